@@ -1,4 +1,5 @@
-// Which file may import which. docs/architecture.md gives the reasons, and `npm run check -- floors` enforces this.
+// Which file may import which. docs/architecture.md gives the reasons, and
+// `npm run check -- floors` enforces this.
 
 /** Without `state-machine`, which only passes on the names of two others. */
 const belowFloorTwo = [
@@ -48,10 +49,15 @@ export const floors = [
   { title: 'test support', packages: { simulation: belowFloorTwo, 'test-cluster': ['api'] } },
 ];
 
-/** What the tests of any package may import too: the stand-ins, and the objects that they speak of. */
+/**
+ * What the tests of any package may import too: the stand-ins, and the objects that they speak of.
+ */
 const inAnyTest = ['api', 'test-cluster', 'simulation'];
 
-/** What tests import by its path. The agent's take the builders of its library, whose tests feed raw data through two real readers. */
+/**
+ * What tests import by its path. The agent's take the builders of its library, whose tests feed raw
+ * data through two real readers.
+ */
 const sharedWithTests = {
   'node-agent': ['^packages/node-update/test/'],
   'node-update': ['^packages/node-agent/src/adapters/(?:pool-list|unit-properties)\\.ts$'],
@@ -174,7 +180,8 @@ export default {
       'unlisted',
       'Add it to the package.json of this folder. Only tests may use what the root has.',
       { path: `${workspace}.*\\bsrc/`, pathNot: '/test/' },
-      // What stands in both `dependencies` and `acceptDependencies` has the types npm and npm-no-pkg.
+      // What stands in both `dependencies` and `acceptDependencies` has the types npm and
+      // npm-no-pkg.
       { dependencyTypes: ['npm-no-pkg', 'npm-unknown'], dependencyTypesNot: ['npm'] },
     ),
     rule(

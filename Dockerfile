@@ -1,19 +1,23 @@
-# One image for the controller, the webhook, the conductor and the agent's installer: see docs/start/install.md.
+# One image for the controller, the webhook, the conductor and the agent's installer: see
+# docs/start/install.md.
 
-# Every FROM names its platform, because buildah 1.33 would otherwise keep that of the stage before. It knows TARGETPLATFORM only if
-# that is declared without a default. In BuildKit 0.12 such a declaration empties it, so its value is saved first.
+# Every FROM names its platform, because buildah 1.33 would otherwise keep that of the stage before.
+# It knows TARGETPLATFORM only if that is declared without a default. In BuildKit 0.12 such a
+# declaration empties it, so its value is saved first.
 ARG SAVED_PLATFORM=$TARGETPLATFORM
 ARG TARGETPLATFORM
 
 ARG BUILD_BASE
 ARG BASE
 
-# The defaults of those two. They are stages, because Dependabot updates an image only where FROM names it.
-# As the default of an ARG, older versions of buildah would take a stage's name for that of an image.
+# The defaults of those two. They are stages, because Dependabot updates an image only where FROM
+# names it. As the default of an ARG, older versions of buildah would take a stage's name for that
+# of an image.
 FROM --platform=$BUILDPLATFORM docker.io/library/node:24.24.0-slim AS build-base
 FROM --platform=${TARGETPLATFORM:-$SAVED_PLATFORM} docker.io/library/node:24.24.0-slim AS base
 
-# Nothing of the target's platform runs here: the programs are plain JavaScript, and the agent is injected into a released Node.
+# Nothing of the target's platform runs here: the programs are plain JavaScript, and the agent is
+# injected into a released Node.
 FROM --platform=$BUILDPLATFORM ${BUILD_BASE:-build-base} AS build
 WORKDIR /source
 COPY . .

@@ -34,7 +34,10 @@ const tested = [
 const allFiles = '<rootDir>/test/**/*.test.ts';
 const slowFiles = '<rootDir>/test/**/*.slow.test.ts';
 
-/** `npm test` leaves out the slow files; see docs/maintainers/testing.md. A jest that a test starts chooses for itself. */
+/**
+ * `npm test` leaves out the slow files; see docs/maintainers/testing.md. A jest that a test starts
+ * chooses for itself.
+ */
 const level = process.env.JEST_LEVEL;
 delete process.env.JEST_LEVEL;
 const testMatch = { quick: [allFiles, '!**/*.slow.test.ts'], slow: [slowFiles] }[level] ?? [
@@ -49,7 +52,10 @@ const needsSources = process.argv.some((flag) =>
 const isDebugged = inspector.url() !== undefined;
 const bundled = needsSources || isDebugged ? [] : packageNames().filter(isBundled);
 
-/** Jest loads every module again for each test file. A bundle is one module where the sources are a hundred. */
+/**
+ * Jest loads every module again for each test file. A bundle is one module where the sources are a
+ * hundred.
+ */
 const bundleMappings = (name) => {
   const manifest = readJson(join(root, 'packages', name, 'package.json'));
   return Object.entries(manifest.exports)
@@ -60,7 +66,10 @@ const bundleMappings = (name) => {
     ]);
 };
 
-/** One jest project per folder, named after it. It runs from its sources, and so does any other package whose bundle is out of date. */
+/**
+ * One jest project per folder, named after it. It runs from its sources, and so does any other
+ * package whose bundle is out of date.
+ */
 const project = (folder) => ({
   ...typeScript,
   displayName: basename(folder),
@@ -84,13 +93,17 @@ const project = (folder) => ({
 export default {
   rootDir: root,
   projects: tested.map(project),
-  // Many tests wait for a process or a socket, so one more worker keeps the cores busy. Further ones make each test cost more CPU time.
+  // Many tests wait for a process or a socket, so one more worker keeps the cores busy. Further
+  // ones make each test cost more CPU time.
   maxWorkers: Math.min(availableParallelism() + 1, 8),
-  // ES modules of finished files are never freed, and a large heap makes collecting garbage and starting processes slow.
+  // ES modules of finished files are never freed, and a large heap makes collecting garbage and
+  // starting processes slow.
   workerIdleMemoryLimit: '800MB',
-  // A busy machine makes tests slow, not wrong; one that hangs still ends. No test sets a lower limit.
+  // A busy machine makes tests slow, not wrong; one that hangs still ends. No test sets a lower
+  // limit.
   testTimeout: 600_000,
-  // A worker that has run hundreds of files needs more than the default 500 ms to exit. One with a leaked handle is still reported.
+  // A worker that has run hundreds of files needs more than the default 500 ms to exit. One with a
+  // leaked handle is still reported.
   workerGracefulExitTimeout: 10_000,
   testSequencer: join(root, 'scripts/jest-sequencer.mjs'),
   collectCoverageFrom: ['packages/*/src/**/*.ts'],

@@ -15,7 +15,8 @@ allowBuilds:
   '@swc/core': false
   esbuild: false
   protobufjs: false
-# dependency-cruiser needs the compiler's API, which TypeScript 7 lacks. Beside 7 it finds no TypeScript file, and reports nothing.
+# dependency-cruiser needs the compiler's API, which TypeScript 7 lacks. Beside 7 it finds no
+# TypeScript file, and reports nothing.
 packageExtensions:
   dependency-cruiser:
     dependencies:

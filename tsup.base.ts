@@ -20,7 +20,8 @@ export const base: Options = {
   format: ['esm', 'cjs'],
   target: 'node20',
   platform: 'node',
-  // Bundles keep their names, so stack traces are readable without shipping the sources a second time.
+  // Bundles keep their names, so stack traces are readable without shipping the sources a second
+  // time.
   sourcemap: false,
   clean: ['dist/*.{js,cjs,map}', '!dist/bin.*'],
   silent: true,
@@ -29,7 +30,10 @@ export const base: Options = {
   plugins: [spreads],
 };
 
-/** esbuild starts each file's code with a comment that names the file, and ends the bundle with its exports. */
+/**
+ * esbuild starts each file's code with a comment that names the file, and ends the bundle with its
+ * exports.
+ */
 const section = /^(?=\/\/ \S+\.[jt]s$|export \{)/m;
 
 /** Generated code is half of the pure packages and is not meant to be read. */
@@ -44,8 +48,8 @@ const minifyGenerated = (bundle: string): string =>
     .join('');
 
 /**
- * Entries share chunks in CommonJS too: esbuild can only split ESM, so each chunk is converted afterwards. The `splitting` option of tsup
- * would also rewrite every `?.` into a slow helper call.
+ * Entries share chunks in CommonJS too: esbuild can only split ESM, so each chunk is converted
+ * afterwards. The `splitting` option of tsup would also rewrite every `?.` into a slow helper call.
  */
 const compactChunks: Plugin = {
   name: 'compact-chunks',
@@ -53,7 +57,8 @@ const compactChunks: Plugin = {
   renderChunk(code) {
     const compact = minifyGenerated(code);
     if (this.format === 'esm') return { code: pureConstants(compact) };
-    // The ESM build is the one to read. Without a format, esbuild keeps the top-level names, which stack traces need.
+    // The ESM build is the one to read. Without a format, esbuild keeps the top-level names, which
+    // stack traces need.
     return {
       code: transformSync(transformSync(compact, { format: 'cjs' }).code, {
         minify: true,
@@ -72,8 +77,9 @@ export const pure: Options = {
 };
 
 /**
- * For a pure package whose entries share most of their code. esbuild would make a chunk for each combination of entries, and those load
- * slowly and call each other through getters in CommonJS. So each entry is made to import the others, which leaves one chunk.
+ * For a pure package whose entries share most of their code. esbuild would make a chunk for each
+ * combination of entries, and those load slowly and call each other through getters in CommonJS. So
+ * each entry is made to import the others, which leaves one chunk.
  */
 export function pureInOneChunk(entry: string[]): Options {
   const files = entry.map((path) => resolve(path));
@@ -90,7 +96,10 @@ export function pureInOneChunk(entry: string[]): Options {
   return { ...pure, entry, esbuildPlugins: [linkEntries] };
 }
 
-/** For packages that load others late. In CommonJS that becomes a late `require`: jest has no `import()` there without a flag. */
+/**
+ * For packages that load others late. In CommonJS that becomes a late `require`: jest has no
+ * `import()` there without a flag.
+ */
 export const lazy: Options = {
   ...base,
   esbuildOptions: (options, { format }) => {
@@ -98,7 +107,9 @@ export const lazy: Options = {
   },
 };
 
-/** A command is started, never imported: it is built as ESM alone and may await at its top level. */
+/**
+ * A command is started, never imported: it is built as ESM alone and may await at its top level.
+ */
 export const command: Options = {
   ...base,
   entry: ['src/bin.ts'],

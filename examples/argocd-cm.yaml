@@ -1,7 +1,9 @@
-# A health check for InPlacePools. Without it, Argo CD shows an application as healthy even if its pool is blocked.
+# A health check for InPlacePools. Without it, Argo CD shows an application as healthy even if its
+# pool is blocked.
 #
 # Add the entry to your argocd-cm, and keep the entries that it has:
-#   kubectl patch configmap argocd-cm --namespace argocd --type merge --patch-file examples/argocd-cm.yaml
+#   kubectl patch configmap argocd-cm --namespace argocd --type merge \
+#     --patch-file examples/argocd-cm.yaml
 # If you install Argo CD with its Helm chart, put the entry under configs.cm instead.
 apiVersion: v1
 kind: ConfigMap

@@ -1,8 +1,10 @@
 # The chart under Flux, with alerts and a dashboard for kube-prometheus-stack.
-# It expects your copy of this repository under vendor/gardener-inplace in the Git repository that Flux follows.
+# It expects your copy of this repository under vendor/gardener-inplace in the Git repository that
+# Flux follows.
 #
-# To remove it, delete the pools in one commit and the chart in a later one, so that the controller can give the nodes back.
-# If both went together, cordons and taints stay. Check any host that has failed, wait for running updates, and clear them with:
+# To remove it, delete the pools in one commit and the chart in a later one, so that the controller
+# can give the nodes back. If both went together, cordons and taints stay. Check any host that has
+# failed, wait for running updates, and clear them with:
 #   kubectl inplace release --failed $(kubectl get nodes -o name -l '!worker.gardener.cloud/pool')
 apiVersion: v1
 kind: Namespace

@@ -1,6 +1,8 @@
-# Checks and hooks for a policy. In an InPlacePool they go under spec.policy, and the Secrets into the controller's namespace.
-# Each chat's address is a password, so its Secret holds it: kubectl create secret generic slack -n inplace --from-literal=url=ADDRESS
-# A chat gets at most one message a second. Let pools that write to the same chat name the same Secret, so that they take turns.
+# Checks and hooks for a policy. In an InPlacePool they go under spec.policy, and the Secrets into
+# the controller's namespace. Each chat's address is a password, so its Secret holds it:
+#   kubectl create secret generic slack -n inplace --from-literal=url=ADDRESS
+# A chat gets at most one message a second. Let pools that write to the same chat name the same
+# Secret, so that they take turns.
 checks:
   - name: mimir
     url: https://mimir.example.com/prometheus

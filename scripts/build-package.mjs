@@ -1,4 +1,5 @@
-// The script `build` of each package: compiles and bundles the package in the current folder, and writes its declarations.
+// The script `build` of each package: compiles and bundles the package in the current folder, and
+// writes its declarations.
 import { basename } from 'node:path';
 import { compile, emitTypes } from './stages/build.mjs';
 import { bundle } from './stages/bundle.mjs';

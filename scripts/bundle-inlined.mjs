@@ -1,6 +1,7 @@
-// Bundles the package in the current folder with everything that is not among its `dependencies`. It reads only sources, so the order of
-// builds does not matter. The code ships once, as CommonJS: Node loads that faster, and jest needs no flag for it. Each ES module is a few
-// lines in front of it. Names and lines stay, for stack traces.
+// Bundles the package in the current folder with everything that is not among its `dependencies`.
+// It reads only sources, so the order of builds does not matter. The code ships once, as CommonJS:
+// Node loads that faster, and jest needs no flag for it. Each ES module is a few lines in front of
+// it. Names and lines stay, for stack traces.
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { build } from 'rolldown';
@@ -17,7 +18,8 @@ const fromSources = {
   resolveId: {
     filter: { id: /^@gardener-inplace\/|^@kubernetes\/client-node$/ },
     handler(id, importer) {
-      // Only the kubeconfig reader is used. The package's index would add the whole generated client.
+      // Only the kubeconfig reader is used. The package's index would add the whole generated
+      // client.
       if (id === '@kubernetes/client-node') return this.resolve(`${id}/dist/config.js`, importer);
       // An installation from a git URL has no links between our packages.
       const [, folder, ...path] = id.split('/');
@@ -31,7 +33,8 @@ const fromSources = {
 };
 
 /**
- * CommonJS cannot await at the top level. So what follows a program's imports becomes a promise, which its ES module awaits.
+ * CommonJS cannot await at the top level. So what follows a program's imports becomes a promise,
+ * which its ES module awaits.
  * @type {import('rolldown').Plugin}
  */
 const awaitedPrograms = {

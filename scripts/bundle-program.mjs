@@ -1,4 +1,5 @@
-// Bundles the program from its sources, with everything it needs, so that a test can start it as a real process without a build.
+// Bundles the program from its sources, with everything it needs, so that a test can start it as a
+// real process without a build.
 import { realpathSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';

@@ -1,6 +1,6 @@
-// Looks through every file that git would add for what must not be published: paths of somebody's machine, the registry it happens
-// to use, addresses that we don't own, lock files of npm, focused or skipped tests, properties without end, and reminders
-// of unfinished work.
+// Looks through every file that git would add for what must not be published: paths of somebody's
+// machine, the registry it happens to use, addresses that we don't own, lock files of npm, focused
+// or skipped tests, properties without end, and reminders of unfinished work.
 import { execFileSync } from 'node:child_process';
 import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -21,7 +21,10 @@ const configuredRegistry = () => {
 
 const literally = (text) => text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
-/** The hosts of the registry that this machine installs from: an address of it would work nowhere else. */
+/**
+ * The hosts of the registry that this machine installs from: an address of it would work nowhere
+ * else.
+ */
 const registryHosts = () => {
   const configured = configuredRegistry();
   const host =

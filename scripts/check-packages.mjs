@@ -1,5 +1,6 @@
-// Packs every package and looks at the tarballs as a stranger would: publint and attw read them, then they are installed
-// in an empty folder somewhere else, where every entry is loaded as ESM and as CJS, tested in jest and used from TypeScript.
+// Packs every package and looks at the tarballs as a stranger would: publint and attw read them,
+// then they are installed in an empty folder somewhere else, where every entry is loaded as ESM and
+// as CJS, tested in jest and used from TypeScript.
 import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

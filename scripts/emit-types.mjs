@@ -1,5 +1,6 @@
-// `node emit-types.mjs PACKAGE...` copies the declarations that a package's entries can reach from .tsbuild/src into dist/types, with those
-// of the packages that it inlines. They ship once, as .d.cts, which both module systems can import; the .d.ts of an entry re-exports them.
+// `node emit-types.mjs PACKAGE...` copies the declarations that a package's entries can reach from
+// .tsbuild/src into dist/types, with those of the packages that it inlines. They ship once, as
+// .d.cts, which both module systems can import; the .d.ts of an entry re-exports them.
 import { existsSync, mkdirSync, readFileSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { reachableDeclarations } from './packages/declarations.mjs';
@@ -15,7 +16,10 @@ const withTabs = (text) => text.replace(/^(?: {4})+/gm, (spaces) => '\t'.repeat(
 const exportsOf = (name) => readJson(inRoot('packages', name, 'package.json')).exports;
 const moduleOf = (target) => /^\.\/dist\/types\/(.+)\.d\.ts$/.exec(target.import?.types ?? '')?.[1];
 
-/** A module is named by its path below dist/types. Those of an inlined package are in `inlined/PACKAGE`. */
+/**
+ * A module is named by its path below dist/types. Those of an inlined package are in
+ * `inlined/PACKAGE`.
+ */
 function declarationsOf(name) {
   const inlined = inlinedIn(name);
   const read = (module) => {

@@ -1,6 +1,7 @@
-// What tests get as 'fast-check'. A property that fails is shrunk towards a small counterexample, and over large inputs that search may
-// take so long that the test looks slow instead of wrong. Cut short, it fails with the smallest counterexample so far. The time counts
-// from the first failure, so a property that holds tries all its inputs, however busy the machine is.
+// What tests get as 'fast-check'. A property that fails is shrunk towards a small counterexample,
+// and over large inputs that search may take so long that the test looks slow instead of wrong. Cut
+// short, it fails with the smallest counterexample so far. The time counts from the first failure,
+// so a property that holds tries all its inputs, however busy the machine is.
 import fc from '../node_modules/fast-check/lib/fast-check.js';
 
 const shrinkingMilliseconds = 50_000;

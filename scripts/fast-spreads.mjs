@@ -1,5 +1,6 @@
-// In Node 20, `{ ...node, phase }` gets a new hidden class every time it runs. That makes it five to ten times slower than other objects,
-// and slows down all code that reads it. A spread that is not the first member does not have that cost, and spreading null adds nothing.
+// In Node 20, `{ ...node, phase }` gets a new hidden class every time it runs. That makes it five
+// to ten times slower than other objects, and slows down all code that reads it. A spread that is
+// not the first member does not have that cost, and spreading null adds nothing.
 import { parseAst } from 'rolldown/parseAst';
 
 /**
@@ -16,7 +17,8 @@ function findSpreads(node, offsets) {
 }
 
 /**
- * Rewrites `{ ...a, b }` to `{ ...null, ...a, b }`, which has the same value. Every line keeps its number.
+ * Rewrites `{ ...a, b }` to `{ ...null, ...a, b }`, which has the same value. Every line keeps its
+ * number.
  * @param {string} code
  * @param {'js' | 'ts'} lang
  * @returns {string}

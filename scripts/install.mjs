@@ -1,4 +1,5 @@
-// Installs packages of this clone into the project in the current folder. See docs/start/install.md.
+// Installs packages of this clone into the project in the current folder. See
+// docs/start/install.md.
 import { installCommand } from './stages/pack.mjs';
 import { requireNode, requireUnix } from './stages/requirements.mjs';
 

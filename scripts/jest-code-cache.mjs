@@ -1,4 +1,5 @@
-// Jest compiles every module again for each test file, itself included. That is a quarter of the time of a small file.
+// Jest compiles every module again for each test file, itself included. That is a quarter of the
+// time of a small file.
 import vm from 'node:vm';
 
 /** @type {Map<string, { code: string, data: Buffer }>} */
@@ -10,7 +11,10 @@ const dataOf = (file, code) =>
 /** Node cannot serve an `import()` in code that was compiled earlier. */
 const isReusable = (code) => !code.includes('import(');
 
-/** Lets V8 reuse what it has compiled for an earlier test file of this process. Each file still gets its own instance of every module. */
+/**
+ * Lets V8 reuse what it has compiled for an earlier test file of this process. Each file still gets
+ * its own instance of every module.
+ */
 export function reuseCompiledCode() {
   const { compileFunction, SourceTextModule } = vm;
   vm.compileFunction = (code, parameters, options) => {

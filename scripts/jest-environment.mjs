@@ -13,8 +13,8 @@ reuseCompiledCode();
 /** Jest's environment without its largest costs. */
 export default class LeanEnvironment extends TestEnvironment {
   /**
-   * In jest's sandbox, a global such as `Object` is read through an interceptor and a Proxy, some 50 times slower than usual. Jest has no
-   * option for a context with an ordinary global object.
+   * In jest's sandbox, a global such as `Object` is read through an interceptor and a Proxy, some
+   * 50 times slower than usual. Jest has no option for a context with an ordinary global object.
    */
   constructor(config, context) {
     const { createContext } = vm;
@@ -42,8 +42,8 @@ const { run, getStore } = AsyncLocalStorage.prototype;
 const running = new WeakMap();
 
 /**
- * Jest keeps the running test in a storage, which slows down every promise before Node 24. While tests run one after the other, a variable
- * does the same.
+ * Jest keeps the running test in a storage, which slows down every promise before Node 24. While
+ * tests run one after the other, a variable does the same.
  * @this {AsyncLocalStorage<unknown>}
  */
 function runInTurn(store, callback, ...args) {

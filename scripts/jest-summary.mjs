@@ -1,8 +1,9 @@
 import { writeFileSync } from 'node:fs';
 
 /**
- * Prints the one plain closing line that CI reads: "N passed, N failed, N skipped". Where jest is one stage of several
- * the counts go to the file that JEST_COUNTS names instead; the last stage prints them.
+ * Prints the one plain closing line that CI reads: "N passed, N failed, N skipped". Where jest is
+ * one stage of several the counts go to the file that JEST_COUNTS names instead; the last stage
+ * prints them.
  */
 export default class Summary {
   onRunComplete(_contexts, results) {

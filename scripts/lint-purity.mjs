@@ -1,5 +1,5 @@
-// A plugin of oxlint. Its own rules refuse `Date.now`, `Math.random` and globals such as `process` in the pure packages.
-// These two refuse the ways around them.
+// A plugin of oxlint. Its own rules refuse `Date.now`, `Math.random` and globals such as `process`
+// in the pure packages. These two refuse the ways around them.
 
 /** The parents of a name that is used as a type, or compared with `instanceof`. */
 const harmless = ['TSTypeReference', 'TSTypeQuery', 'TSInterfaceHeritage', 'BinaryExpression'];

@@ -1,12 +1,16 @@
 import { isIP, Socket } from 'node:net';
 
-// Tests reach nobody beyond this machine: what one needs it brings. A connection elsewhere fails at once, and says so.
+// Tests reach nobody beyond this machine: what one needs it brings. A connection elsewhere fails at
+// once, and says so.
 const mark = Symbol.for('gardener-inplace.loopback-only');
 
 const isLoopback = (host) =>
   host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
 
-/** Of `connect(options)`, `connect(port, host)`, `connect(path)`, and of what Node makes of them: an array with the options first. */
+/**
+ * Of `connect(options)`, `connect(port, host)`, `connect(path)`, and of what Node makes of them: an
+ * array with the options first.
+ */
 const hostOf = ([first, second]) => {
   const options = Array.isArray(first) ? first[0] : first;
   if (typeof options === 'object' && options !== null)

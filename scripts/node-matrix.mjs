@@ -1,4 +1,5 @@
-// Runs all tests of jest on each supported version of Node but this one, and a user's programs on each major of client-node.
+// Runs all tests of jest on each supported version of Node but this one, and a user's programs on
+// each major of client-node.
 import { tryClientNode } from './packages/client-node.mjs';
 import { installNode, otherNodes } from './packages/nodes.mjs';
 import { pack } from './packages/pack.mjs';

@@ -1,5 +1,6 @@
-// Builds `gardener-inplace` and `kubectl-inplace` when npm installs this repository from a git URL. npm runs this script
-// twice in its clone, and package managers also run it in a developer's checkout, where it does nothing.
+// Builds `gardener-inplace` and `kubectl-inplace` when npm installs this repository from a git URL.
+// npm runs this script twice in its clone, and package managers also run it in a developer's
+// checkout, where it does nothing.
 import { closeSync, openSync, writeSync } from 'node:fs';
 import { assemblePrograms, isAssembled } from './packages/root-package.mjs';
 import { bundle } from './stages/bundle.mjs';
@@ -20,12 +21,14 @@ const progress = (step) => {
   }
 };
 
-// npm has no documented sign of a git installation: it sets this variable for the first and clones into this folder.
+// npm has no documented sign of a git installation: it sets this variable for the first and clones
+// into this folder.
 const isGitInstall =
   process.env._PACOTE_NO_PREPARE_ !== undefined || /[\\/]_cacache[\\/]tmp[\\/]git-clone/.test(root);
 
 if (isGitInstall && !isAssembled()) {
-  // npm passes --global on to the installation in its clone, which then overwrites the folder that it is installing into.
+  // npm passes --global on to the installation in its clone, which then overwrites the folder that
+  // it is installing into.
   if (process.env.npm_config_global === 'true' || process.env.npm_config_location === 'global') {
     console.error(
       'npm cannot build a git URL with --global. In a clone, run `node scripts/install.mjs --global cli`.',

@@ -1,12 +1,14 @@
-// A bundler keeps a top-level constant that is computed, such as `const shape = object({…})`, even if nothing uses it, because the call
-// might have an effect. In a pure package none has. So each is marked, and an import brings only what it uses.
+// A bundler keeps a top-level constant that is computed, such as `const shape = object({…})`, even
+// if nothing uses it, because the call might have an effect. In a pure package none has. So each is
+// marked, and an import brings only what it uses.
 /** @import { ESTree } from 'rolldown/utils' */
 import { parseAst } from 'rolldown/parseAst';
 
 const mark = '/* @__PURE__ */ ';
 
 /**
- * Whether every bundler sees that evaluating an expression has no effect. Reading a property, spreading and arithmetic can all run code.
+ * Whether every bundler sees that evaluating an expression has no effect. Reading a property,
+ * spreading and arithmetic can all run code.
  * @param {ESTree.Node} node
  * @returns {boolean}
  */
@@ -54,7 +56,8 @@ function marked(code, value) {
 }
 
 /**
- * Marks the value of each top-level variable of a module as free of effects. Every line keeps its number.
+ * Marks the value of each top-level variable of a module as free of effects. Every line keeps its
+ * number.
  * @param {string} code
  * @returns {string}
  */

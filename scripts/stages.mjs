@@ -1,5 +1,6 @@
-// The root commands. Runs from a fresh clone with nothing but Node and npm: installs what is missing, builds what
-// changed, then does what was asked. `node scripts/stages.mjs COMMAND [arguments]`; tools/README.md lists the commands.
+// The root commands. Runs from a fresh clone with nothing but Node and npm: installs what is
+// missing, builds what changed, then does what was asked.
+// `node scripts/stages.mjs COMMAND [arguments]`; tools/README.md lists the commands.
 import { commands } from './stages/commands.mjs';
 import { requireNode, requireUnix } from './stages/requirements.mjs';
 

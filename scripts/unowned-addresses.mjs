@@ -1,5 +1,5 @@
-// The project has no address yet: its names on npm, on GitHub and in image registries are free for anybody to take.
-// docs/maintainers/releasing.md says what to change here once they are ours.
+// The project has no address yet: its names on npm, on GitHub and in image registries are free for
+// anybody to take. docs/maintainers/releasing.md says what to change here once they are ours.
 
 const name = 'gardener-inplace';
 
@@ -26,7 +26,10 @@ const hasAddress = (line) =>
     ([, host = '', path = '']) => (host + path).includes(name) && !isReserved(host),
   );
 
-/** A command that takes packages by name, with its arguments up to the end of the command or of the quotation around it. */
+/**
+ * A command that takes packages by name, with its arguments up to the end of the command or of the
+ * quotation around it.
+ */
 const commands =
   /\b(?:(?:npm|pnpm|yarn|bun|deno)(?: -\S+| global)* (?:install|i|add|update|exec|x|dlx|pack)|npx|pnpx|bunx)((?: +[^\s`;|&#]+)+)/g;
 const ourName = new RegExp(
@@ -40,14 +43,16 @@ const fetchesByName = (line) =>
     .some((words) => !words.includes('--no') && words.some((word) => ourName.test(word)));
 
 /**
- * Whether the line sends our scope to the reader's own registry, and runs the next line only if that has worked.
+ * Whether the line sends our scope to the reader's own registry, and runs the next line only if
+ * that has worked.
  * @param {string} line
  */
 const setsRegistryFirst = (line) =>
   line.trim() === `printf '\\n@${name}:registry=%s\\n' "\${REGISTRY:?}" >> .npmrc &&`;
 
 /**
- * The lines of a file that name an address that we don't own, or fetch one of our packages from a registry.
+ * The lines of a file that name an address that we don't own, or fetch one of our packages from a
+ * registry.
  * @param {string} text
  * @returns {{ index: number, what: string }[]} lines count from 0
  */

@@ -1,4 +1,5 @@
-# Looks for known vulnerabilities. A new advisory does not block changes that leave the dependencies alone.
+# Looks for known vulnerabilities. A new advisory does not block changes that leave the dependencies
+# alone.
 name: Audit
 
 on:

@@ -36,7 +36,8 @@ jobs:
     with:
       suite: ${{ matrix.suite }}
 
-  # Fails if there is a newer Node than the one in the agent's executable. See docs/maintainers/upkeep.md.
+  # Fails if there is a newer Node than the one in the agent's executable. See
+  # docs/maintainers/upkeep.md.
   agent-node:
     runs-on: ubuntu-24.04
     timeout-minutes: 15

@@ -1,4 +1,5 @@
-# This workflow has never run. See docs/maintainers/releasing.md. npm's trusted publisher names this file and the environment `npm`.
+# This workflow has never run. See docs/maintainers/releasing.md. npm's trusted publisher names this
+# file and the environment `npm`.
 name: Release
 
 on: workflow_dispatch
@@ -31,7 +32,8 @@ jobs:
       - id: ready
         run: node scripts/release/ready.mjs
 
-  # Jobs of their own: they run third-party packages that are not in the lock file, and must not be able to publish.
+  # Jobs of their own: they run third-party packages that are not in the lock file, and must not be
+  # able to publish.
   ci:
     needs: ready
     permissions:
@@ -44,7 +46,8 @@ jobs:
       contents: read
     uses: ./.github/workflows/audit.yaml
 
-  # The suites that need root are run by hand first. Timings are left out: a runner's speed says nothing about a release.
+  # The suites that need root are run by hand first. Timings are left out: a runner's speed says
+  # nothing about a release.
   verify:
     needs: ready
     strategy:
@@ -110,7 +113,8 @@ jobs:
           include-hidden-files: true
           if-no-files-found: error
 
-  # A job of its own: it runs no code of the repository, and can be repeated with the digests of the first attempt.
+  # A job of its own: it runs no code of the repository, and can be repeated with the digests of the
+  # first attempt.
   attest:
     needs: [ready, image]
     if: needs.image.outputs.image-digest != ''
@@ -172,7 +176,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@820762786026740c76f36085b0efc47a31fe5020 # v7.0.0
         with:
-          # Trusted publishing needs Node 22.14 and npm 11.5.1. Node 24 has come with such an npm since 24.5.
+          # Trusted publishing needs Node 22.14 and npm 11.5.1. Node 24 has come with such an npm
+          # since 24.5.
           node-version: ^24.5.0
           package-manager-cache: false
       - run: node scripts/release/publish.mjs --provenance

@@ -1,4 +1,5 @@
-# Publishes the manual on GitHub Pages. This workflow has never run. See docs/maintainers/documentation.md.
+# Publishes the manual on GitHub Pages. This workflow has never run. See
+# docs/maintainers/documentation.md.
 name: Site
 
 on:

@@ -2,7 +2,8 @@ apiVersion: v2
 name: gardener-inplace
 description: In-place node updates with InPlacePools. Installs the CRD, the controller, the webhook and the node agent.
 type: application
-# `npm run release:version` sets both. Publishing adds `home`, `sources`, `maintainers` and the image.
+# `npm run release:version` sets both. Publishing adds `home`, `sources`, `maintainers` and the
+# image.
 version: 0.1.0
 appVersion: '0.1.0'
 kubeVersion: '>=1.30.0-0'

@@ -1,4 +1,5 @@
-# image is commented out, because it may also be one string, and Helm cannot replace a map by a string.
+# image is commented out, because it may also be one string, and Helm cannot replace a map by a
+# string.
 
 # The container image, as one string or as a map with repository, tag, digest and pullPolicy.
 # Required if you install the chart from a clone. Default: the image of the chart's release.
@@ -16,21 +17,26 @@
 imagePullSecrets: []
 # Labels of every object and pod.
 commonLabels: {}
-# Runs one controller and one webhook in their node's network, on the ports 9781, 9782 and 9743. For clusters without a pod network.
+# Runs one controller and one webhook in their node's network, on the ports 9781, 9782 and 9743. For
+# clusters without a pod network.
 hostNetwork: false
-# The address of the API server as `https://HOST:PORT`, for clusters without kube-proxy. Pods then use the node's DNS. Default: the Service `kubernetes`.
+# The address of the API server as `https://HOST:PORT`, for clusters without kube-proxy. Pods then
+# use the node's DNS. Default: the Service `kubernetes`.
 apiServer: ''
 
 # The CustomResourceDefinition of InPlacePools.
 crd:
-  # Installs the CRD. Turn this off if something else manages the CRD. Helm never deletes the CRD, because that would delete every pool.
+  # Installs the CRD. Turn this off if something else manages the CRD. Helm never deletes the CRD,
+  # because that would delete every pool.
   enabled: true
 
 # The controller selects the next node, drains it, and uncordons it after the update.
 controller:
-  # Keys of the controller's configuration file: `logLevel` (debug, info, warn or error) and `probePort`.
+  # Keys of the controller's configuration file: `logLevel` (debug, info, warn or error) and
+  # `probePort`.
   config: {}
-  # CPU and memory. The default fits 100 nodes. Request 192Mi for 1,000 nodes, and 384Mi for 5,000. The Node.js heap follows the limit.
+  # CPU and memory. The default fits 100 nodes. Request 192Mi for 1,000 nodes, and 384Mi for 5,000.
+  # The Node.js heap follows the limit.
   resources:
     requests: { cpu: 100m, memory: 160Mi }
     limits: { memory: 512Mi }
@@ -60,12 +66,14 @@ controller:
   # replicas: 2
   # How the pods are spread. Replaces the default, which prefers one pod on each node.
   # topologySpreadConstraints: []
-  # The security context of the pods. Replaces the default, which runs as user 65532 with the runtime's seccomp profile.
+  # The security context of the pods. Replaces the default, which runs as user 65532 with the
+  # runtime's seccomp profile.
   # podSecurityContext: {}
 
 # The admission webhook refuses an invalid InPlacePool when you apply it.
 webhook:
-  # Installs the webhook. Without the webhook, an invalid pool is stored, but the controller does not roll it out.
+  # Installs the webhook. Without the webhook, an invalid pool is stored, but the controller does
+  # not roll it out.
   enabled: true
   # Keys of the webhook's configuration file: `logLevel`, `port` and `probePort`.
   config: {}
@@ -109,14 +117,18 @@ webhook:
   # replicas: 2
   # How the pods are spread. Replaces the default, which prefers one pod on each node.
   # topologySpreadConstraints: []
-  # The security context of the pods. Replaces the default, which runs as user 65532 with the runtime's seccomp profile.
+  # The security context of the pods. Replaces the default, which runs as user 65532 with the
+  # runtime's seccomp profile.
   # podSecurityContext: {}
 
-# The node agent runs a pool's commands. A DaemonSet installs the agent on each host as a systemd unit.
+# The node agent runs a pool's commands. A DaemonSet installs the agent on each host as a systemd
+# unit.
 agent:
-  # The kubelet's kubeconfig on the host. With this default, those of k3s, RKE2, k0s and EKS are found too.
+  # The kubelet's kubeconfig on the host. With this default, those of k3s, RKE2, k0s and EKS are
+  # found too.
   kubeconfig: /etc/kubernetes/kubelet.conf
-  # Keys of the agent's configuration file: `logLevel`, `probePort`, `commandPrefix`, `systemctl`, `timeouts.reboot` and `timeouts.poll`.
+  # Keys of the agent's configuration file: `logLevel`, `probePort`, `commandPrefix`, `systemctl`,
+  # `timeouts.reboot` and `timeouts.poll`.
   config: {}
   # Removes the agent from its nodes. `helm uninstall` alone leaves the agent on the hosts.
   uninstall: false
@@ -129,7 +141,8 @@ agent:
     requests: { cpu: 1m, memory: 8Mi }
   # Labels that a node must have to run the pods.
   nodeSelector: {}
-  # With an empty list, the pods tolerate every taint. Set tolerations only to keep the agent off some nodes.
+  # With an empty list, the pods tolerate every taint. Set tolerations only to keep the agent off
+  # some nodes.
   tolerations: []
   # The affinity of the pods. Nodes of Gardener's pools are always left out.
   affinity: {}
@@ -154,13 +167,15 @@ agent:
 podMonitor:
   # Creates the PodMonitor. Needs the Prometheus Operator's CRDs.
   enabled: false
-  # Labels of the PodMonitor. kube-prometheus-stack reads only those with `release: NAME_OF_ITS_RELEASE`.
+  # Labels of the PodMonitor. kube-prometheus-stack reads only those with
+  # `release: NAME_OF_ITS_RELEASE`.
   labels: {}
   # Annotations of the PodMonitor.
   annotations: {}
   # Time between scrapes, such as 30s. Default: that of Prometheus.
   interval: ''
-  # Relabeling of the targets. Keep `job` and `namespace`. A label that differs between pods ends alerts when the leader changes.
+  # Relabeling of the targets. Keep `job` and `namespace`. A label that differs between pods ends
+  # alerts when the leader changes.
   relabelings: []
   # Relabeling of the samples.
   metricRelabelings: []
@@ -173,16 +188,19 @@ prometheusRule:
   labels: {}
   # Annotations of the PrometheusRule.
   annotations: {}
-  # Labels of every alert, for routing, such as `team: platform`. A `severity` replaces the default, `warning`.
+  # Labels of every alert, for routing, such as `team: platform`. A `severity` replaces the default,
+  # `warning`.
   alertLabels: {}
-  # The address of docs/monitor.md, for the alerts' runbook_url. Default: that of this release, or in a clone the path in the repository.
+  # The address of docs/monitor.md, for the alerts' runbook_url. Default: that of this release, or
+  # in a clone the path in the repository.
   runbookUrl: ''
 
 # The dashboard, as a ConfigMap for Grafana's sidecar.
 grafanaDashboard:
   # Creates the ConfigMap. Needs a sidecar that reads such ConfigMaps, as kube-prometheus-stack has.
   enabled: false
-  # The namespace of the ConfigMap, where the sidecar looks. It must exist. Default: that of the release.
+  # The namespace of the ConfigMap, where the sidecar looks. It must exist. Default: that of the
+  # release.
   namespace: ''
   # Labels of the ConfigMap, by which the sidecar finds it.
   labels: { grafana_dashboard: '1' }

@@ -1,12 +1,14 @@
-# Installs package updates on Debian and Ubuntu, and reboots. Packages on hold, such as the kubelet, stay as they are.
-# Something else must refresh the package lists, such as apt-daily.timer with APT::Periodic::Update-Package-Lists.
+# Installs package updates on Debian and Ubuntu, and reboots. Packages on hold, such as the kubelet,
+# stay as they are. Something else must refresh the package lists, such as apt-daily.timer with
+# APT::Periodic::Update-Package-Lists.
 apiVersion: inplace.gardener.cloud/v1alpha1
 kind: InPlacePool
 metadata:
   name: packages
 spec:
   nodeSelector: {} # all nodes
-  # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is not touched.
+  # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is not
+  # touched.
   upToDate:
     - sh
     - -c
@@ -16,7 +18,8 @@ spec:
         plan=$(apt-get --simulate --with-new-pkgs upgrade) || exit 2
         echo "$plan" | grep -qE '^(Inst|Conf) ' && exit 1
       fi
-      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader has fallen back.
+      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader
+      # has fallen back.
       running=$(uname -r)
       flavour() { version=${1%%-[a-z]*}; echo "$(echo "$version" | tr -cd a-z | sed s/deb//)${1#"$version"}"; }
       newest=$({ echo "$running"; ls /boot/ 2>/dev/null | sed -n 's/^vmlinuz-//p'; } | while read -r each; do

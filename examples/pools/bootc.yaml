@@ -1,6 +1,7 @@
-# Moves bootc hosts to another image. Name it by a digest or by a tag that does not move.
-# The image needs jq, a writable /opt/bin for the agent, such as a link into /var, and bootc-fetch-apply-updates.timer masked.
-# There is no prepare: an image that bootc has fetched is staged, and any reboot would start it.
+# Moves bootc hosts to another image. Name it by a digest or by a tag that does not move. The image
+# needs jq, a writable /opt/bin for the agent, such as a link into /var, and
+# bootc-fetch-apply-updates.timer masked. There is no prepare: an image that bootc has fetched is
+# staged, and any reboot would start it.
 apiVersion: inplace.gardener.cloud/v1alpha1
 kind: InPlacePool
 metadata:
@@ -8,7 +9,8 @@ metadata:
 spec:
   nodeSelector: {} # all nodes
   target: registry.example/node-os:42.1
-  # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is not touched.
+  # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is not
+  # touched.
   upToDate:
     - sh
     - -c

@@ -1,12 +1,14 @@
 # Installs package updates on Fedora, RHEL and its relatives, and reboots.
-# Keep the kubelet out with an "exclude" line in its repository's file, as Kubernetes' own instructions do.
+# Keep the kubelet out with an "exclude" line in its repository's file, as Kubernetes' own
+# instructions do.
 apiVersion: inplace.gardener.cloud/v1alpha1
 kind: InPlacePool
 metadata:
   name: packages
 spec:
   nodeSelector: {} # all nodes
-  # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is not touched.
+  # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is not
+  # touched.
   upToDate:
     - sh
     - -c
@@ -17,7 +19,8 @@ spec:
         dnf --quiet check-update >/dev/null
         case $? in 0) ;; 100) exit 1 ;; *) exit 2 ;; esac
       fi
-      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader has fallen back.
+      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader
+      # has fallen back.
       running=$(uname -r)
       flavour() { version=${1%%-[a-z]*}; echo "$(echo "$version" | tr -cd a-z | sed s/deb//)${1#"$version"}"; }
       newest=$({ echo "$running"; ls /boot/ 2>/dev/null | sed -n 's/^vmlinuz-//p'; } | while read -r each; do

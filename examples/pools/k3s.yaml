@@ -1,5 +1,6 @@
-# Upgrades k3s that its install script has set up: first the servers, then the agents. Take a snapshot of the datastore first.
-# For the next upgrade, change kubernetesVersion, by at most one minor. It is the name of a release, with its suffix.
+# Upgrades k3s that its install script has set up: first the servers, then the agents. Take a
+# snapshot of the datastore first. For the next upgrade, change kubernetesVersion, by at most one
+# minor. It is the name of a release, with its suffix.
 apiVersion: v1
 kind: List
 items:
@@ -12,7 +13,8 @@ items:
         matchExpressions:
           - { key: node-role.kubernetes.io/control-plane, operator: Exists }
       kubernetesVersion: &version v1.34.3+k3s1
-      # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is not touched.
+      # Exit code 0: up to date. 1: needs the update. Anything else is a problem, and the node is
+      # not touched.
       upToDate: &upToDate
         - sh
         - -c

@@ -1,5 +1,6 @@
-# Upgrades a kubeadm cluster on Debian or Ubuntu, with the packages of pkgs.k8s.io: first the control plane, then the workers.
-# Back up etcd first. For the next upgrade, change kubernetesVersion in both pools, by at most one minor.
+# Upgrades a kubeadm cluster on Debian or Ubuntu, with the packages of pkgs.k8s.io: first the
+# control plane, then the workers. Back up etcd first. For the next upgrade, change
+# kubernetesVersion in both pools, by at most one minor.
 apiVersion: inplace.gardener.cloud/v1alpha1
 kind: InPlacePool
 metadata:
@@ -44,7 +45,8 @@ spec:
       new/usr/bin/kubeadm config images list --config config >wanted
       ctr --namespace k8s.io images list --quiet >present || true
       if grep -qvxFf present wanted; then new/usr/bin/kubeadm config images pull --config config; fi
-  # Runs on the drained node, and again after an interruption. If you set the cluster up with --patches, add that flag to kubeadm.
+  # Runs on the drained node, and again after an interruption. If you set the cluster up with
+  # --patches, add that flag to kubeadm.
   apply:
     - sh
     - -ec
@@ -126,7 +128,8 @@ spec:
       systemctl daemon-reload
       systemctl restart kubelet
   policy:
-    # One worker goes first, and must stay healthy for the time of the soak. Give real workloads longer.
+    # One worker goes first, and must stay healthy for the time of the soak. Give real workloads
+    # longer.
     canary: 1
     soak: 30s
     maxUnavailable: 2

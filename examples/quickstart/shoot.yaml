@@ -1,11 +1,13 @@
-# A cluster on machines that can't be replaced: one pool that the controller updates, one that a person does.
+# A cluster on machines that can't be replaced: one pool that the controller updates, one that a
+# person does.
 apiVersion: core.gardener.cloud/v1beta1
 kind: Shoot
 metadata:
   name: demo
   namespace: garden-dev
   annotations:
-    # What the observer of the example holds the controller to: a quarter of 4 nodes in each of 3 zones.
+    # What the observer of the example holds the controller to: a quarter of 4 nodes in each of 3
+    # zones.
     quickstart.example.com/budget-workers: '3'
 spec:
   cloudProfile:
@@ -57,7 +59,8 @@ spec:
           name: containerd
         zones:
           - rack-a
-        # The kubelets of this pool have the gate on already, so its nodes declare the feature from the start.
+        # The kubelets of this pool have the gate on already, so its nodes declare the feature from
+        # the start.
         kubernetes:
           kubelet:
             featureGates:

@@ -1,7 +1,8 @@
 import { defineConfig } from 'tsup';
 import { pure } from '../../tsup.base.ts';
 
-// `versions` is not exported. As an entry it gets a chunk of its own, so that a page that compares no versions leaves out semver.
+// `versions` is not exported. As an entry it gets a chunk of its own, so that a page that compares
+// no versions leaves out semver.
 export default defineConfig({
   ...pure,
   entry: {

@@ -1,7 +1,8 @@
 import { defineConfig } from 'tsup';
 import { lazy } from '../../tsup.base.ts';
 
-// The certificate library costs 20 MB and half a second, so it is loaded only when credentials are rotated.
+// The certificate library costs 20 MB and half a second, so it is loaded only when credentials are
+// rotated.
 export default defineConfig([
   // The program shares its code with the library.
   { ...lazy, entry: ['src/index.ts', 'src/bin.ts'], format: ['esm'], clean: ['!*.cjs'] },

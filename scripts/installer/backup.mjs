@@ -6,7 +6,8 @@ export class Backup {
   #undo = new Map();
 
   /**
-   * Call it before the paths change. A folder that exists is left alone, so name the files in it too.
+   * Call it before the paths change. A folder that exists is left alone, so name the files in it
+   * too.
    * @param {...string} paths
    */
   remember(...paths) {

@@ -1,4 +1,5 @@
-// What pnpm, Yarn and Bun need in a project's files to take our tarballs. Each edit takes a file's text and returns the new text.
+// What pnpm, Yarn and Bun need in a project's files to take our tarballs. Each edit takes a file's
+// text and returns the new text.
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { basename, join, relative } from 'node:path';
@@ -9,8 +10,8 @@ import { isMap, isScalar, parseDocument } from 'yaml';
 /** @typedef {Record<string, string>} Specifiers `file:` paths by package name */
 
 /**
- * The version stays the same when the clone changes, so the name gets a hash of the content. With other bytes under a known name,
- * pnpm 9 fails its integrity check.
+ * The version stays the same when the clone changes, so the name gets a hash of the content. With
+ * other bytes under a known name, pnpm 9 fails its integrity check.
  * @param {string} tarball
  */
 export const hashedName = (tarball) =>

@@ -1,4 +1,5 @@
-// Puts packed packages into a user's project with its own package manager, or leaves the project as it was.
+// Puts packed packages into a user's project with its own package manager, or leaves the project as
+// it was.
 /** @import { Packed } from './edits.mjs' */
 /** @import { Project } from './project.mjs' */
 import { Backup } from './backup.mjs';
@@ -9,7 +10,12 @@ import { findProject } from './project.mjs';
 
 /**
  * Tells the backup about every path before it changes, and resolves with the exit code.
- * @typedef {(project: Project, packed: Packed[], isDev: boolean, backup: Backup) => Promise<number>} Installer
+ * @typedef {(
+ *   project: Project,
+ *   packed: Packed[],
+ *   isDev: boolean,
+ *   backup: Backup
+ * ) => Promise<number>} Installer
  */
 
 /** @type {Record<string, Installer>} */

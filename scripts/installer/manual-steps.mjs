@@ -1,4 +1,5 @@
-// What to do in a project that uses Yarn or Bun. Both take the tarballs, given one line in `resolutions` for each package.
+// What to do in a project that uses Yarn or Bun. Both take the tarballs, given one line in
+// `resolutions` for each package.
 /** @import { Packed } from './edits.mjs' */
 /** @import { Project } from './project.mjs' */
 import { join } from 'node:path';

@@ -1,4 +1,5 @@
-// npm needs no overrides. It must get all our tarballs in one call, or it asks the registry for the others.
+// npm needs no overrides. It must get all our tarballs in one call, or it asks the registry for the
+// others.
 /** @import { Installer } from './install.mjs' */
 /** @import { Packed } from './edits.mjs' */
 import { existsSync, mkdirSync, readFileSync } from 'node:fs';

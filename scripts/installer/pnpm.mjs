@@ -1,4 +1,5 @@
-// pnpm looks up a tarball's dependencies in the registry, unless an override sends each of them to its own tarball.
+// pnpm looks up a tarball's dependencies in the registry, unless an override sends each of them to
+// its own tarball.
 /** @import { Backup } from './backup.mjs' */
 /** @import { Packed } from './edits.mjs' */
 /** @import { Installer } from './install.mjs' */
@@ -18,8 +19,9 @@ import {
 import { declaredIn, fieldsOf, textOf } from './project.mjs';
 
 /**
- * Should an override be missing, the lookup fails at once and without a request, because this is not a valid URL. It needs the `://`:
- * without that, pnpm 9 and 10 take our tarballs for the registry's and leave their paths out of the lock file.
+ * Should an override be missing, the lookup fails at once and without a request, because this is
+ * not a valid URL. It needs the `://`: without that, pnpm 9 and 10 take our tarballs for the
+ * registry's and leave their paths out of the lock file.
  */
 const noRegistry = '--config.@gardener-inplace:registry=https://[unpublished]/';
 
@@ -51,8 +53,8 @@ export const versionToFetch = (root, onPath) => {
 };
 
 /**
- * pnpm reads overrides from package.json up to version 10, and from pnpm-workspace.yaml since 10.5.1. A version that reads both
- * does not merge them, so ours go where the project has its own.
+ * pnpm reads overrides from package.json up to version 10, and from pnpm-workspace.yaml since
+ * 10.5.1. A version that reads both does not merge them, so ours go where the project has its own.
  * @type {(root: string, version: string) => ('package.json' | 'pnpm-workspace.yaml')[]}
  */
 export const filesForOverrides = (root, version) => {

@@ -1,4 +1,5 @@
-// Which package manager a user's project has, and where its workspace begins. Nothing here writes or runs anything.
+// Which package manager a user's project has, and where its workspace begins. Nothing here writes
+// or runs anything.
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join, posix, relative } from 'node:path';
 import { parse } from 'yaml';
@@ -48,7 +49,8 @@ export const fieldsOf = (path) => {
 };
 
 /**
- * The package manager that each field of a package.json names. A choice of several in `devEngines` names none.
+ * The package manager that each field of a package.json names. A choice of several in `devEngines`
+ * names none.
  * @param {string} folder
  * @returns {{ field: string, manager: string, version: string | undefined }[]}
  */
@@ -129,7 +131,8 @@ const rootOf = (folder, candidate = folder) => {
 };
 
 /**
- * Throws, with what to do, if the package manager is in doubt. A project without any sign of one uses npm.
+ * Throws, with what to do, if the package manager is in doubt. A project without any sign of one
+ * uses npm.
  * @param {string} folder
  * @returns {Project}
  */

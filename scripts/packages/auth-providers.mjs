@@ -24,7 +24,8 @@ const renewedByCommand = {
 };
 
 /**
- * Each user of a kubeconfig, and the token that the server must get. Without a token, the command must fail before it asks.
+ * Each user of a kubeconfig, and the token that the server must get. Without a token, the command
+ * must fail before it asks.
  * @returns {[string, object, string | undefined][]}
  */
 const cases = (address) => [
@@ -56,8 +57,12 @@ const kubeconfig = (server, user) =>
   });
 
 /**
- * Lets the installed plugin log in to an empty cluster with each `auth-provider`. The library for them must be loaded only then.
- * @param {(...args: string[]) => Promise<{ ok: boolean, stderr: string, loaded: Set<string> }>} runPlugin runs it in `folder`
+ * Lets the installed plugin log in to an empty cluster with each `auth-provider`. The library for
+ * them must be loaded only then.
+ * @param {(
+ *   ...args: string[]
+ * ) => Promise<{ ok: boolean, stderr: string, loaded: Set<string> }>} runPlugin
+ *   runs it in `folder`
  * @param {string} folder
  */
 export const checkAuthProviders = async (runPlugin, folder) => {

@@ -1,4 +1,5 @@
-// Installs our tarballs beside each major of @kubernetes/client-node, and runs a user's programs there.
+// Installs our tarballs beside each major of @kubernetes/client-node, and runs a user's programs
+// there.
 import assert from 'node:assert/strict';
 import { copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -30,7 +31,10 @@ const withAuthProvider = `import { once } from 'node:events';
   await client.close();
   server.close();`;
 
-/** The manual's check of the guide's controller: conflicts, an outage after each installation, and two retries. */
+/**
+ * The manual's check of the guide's controller: conflicts, an outage after each installation, and
+ * two retries.
+ */
 const withGuide = `import { writeFileSync } from 'node:fs';
   import { startTestCluster } from '@gardener-inplace/test-cluster';
   const cluster = await startTestCluster();

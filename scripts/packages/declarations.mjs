@@ -1,4 +1,5 @@
-// Finds the declarations that a package's entries can reach. It reads the compiler's output as text, since the compiler has no API.
+// Finds the declarations that a package's entries can reach. It reads the compiler's output as
+// text, since the compiler has no API.
 
 /** The comments of a statement and its first word, which the compiler puts at the left margin. */
 const statementStart =
@@ -12,7 +13,10 @@ const reference = /(?:^(?:import|export) .* from |\bimport\()['"]([^'"]+)['"](?:
 /** Stands for all that a file exports. */
 const all = '*';
 
-/** A statement has a comment, and parts that can be left out: the names of an import or export list, or else the whole. */
+/**
+ * A statement has a comment, and parts that can be left out: the names of an import or export list,
+ * or else the whole.
+ */
 const statementOf = (comment, text) => {
   const code = text.replace(/\/\*.*?\*\//gs, '').trim();
   const [, keyword, items, from] = list.exec(code) ?? [];
@@ -51,10 +55,12 @@ const statementsOf = (text) =>
   );
 
 /**
- * The declaration files that the entries reach, each cut down to what is needed. A statement without a name, such as `export *`, stays.
+ * The declaration files that the entries reach, each cut down to what is needed. A statement
+ * without a name, such as `export *`, stays.
  * @param {string[]} entries
  * @param {(module: string) => string} read
- * @param {(path: string, module: string) => string | undefined} resolve the module that an import leads to; none if it is not to be copied
+ * @param {(path: string, module: string) => string | undefined} resolve the module that an import
+ *   leads to; none if it is not to be copied
  * @returns {Map<string, string>} the text of each module
  */
 export const reachableDeclarations = (entries, read, resolve) => {

@@ -25,7 +25,10 @@ const request = { uid: '1', operation: 'CREATE', resource: { resource: 'shoots' 
 globalThis.everything = everything;
 globalThis.answer = everything.answerReview({ request }, everything.shootHandler({ cloudProfileOf: () => undefined }));`;
 
-/** Installs the handlers and nothing else, weighs them, and runs their bundle where only the language's own globals exist. */
+/**
+ * Installs the handlers and nothing else, weighs them, and runs their bundle where only the
+ * language's own globals exist.
+ */
 export const checkHandlersAlone = async (packed, parent, say) => {
   const folder = join(parent, 'webhook');
   mkdirSync(folder);

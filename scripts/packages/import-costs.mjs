@@ -1,4 +1,5 @@
-// An import costs what it uses. Each row is bundled from the installed tarballs, as a user's esbuild would.
+// An import costs what it uses. Each row is bundled from the installed tarballs, as a user's
+// esbuild would.
 import { gzipSync } from 'node:zlib';
 import { build } from 'esbuild';
 import { pure } from './type-check-consumers.mjs';
@@ -9,7 +10,10 @@ const oneNode = [
   { names: 'decodeNode, transitionNode', ceiling: 22_000 },
 ];
 
-/** The largest size in bytes, minified and gzipped. A small import shows that the rest of its package stays behind. */
+/**
+ * The largest size in bytes, minified and gzipped. A small import shows that the rest of its
+ * package stays behind.
+ */
 const imports = [
   ...['node-state', 'state-machine'].flatMap((from) => oneNode.map((row) => ({ from, ...row }))),
   { from: 'admission-handlers', names: 'answerReview', ceiling: 1000 },

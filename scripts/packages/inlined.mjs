@@ -1,4 +1,5 @@
-// A package can contain the packages that it uses, instead of depending on them. The plugin does, so that it installs as one small folder.
+// A package can contain the packages that it uses, instead of depending on them. The plugin does,
+// so that it installs as one small folder.
 import { basename } from 'node:path';
 import { inRoot, readJson } from '../stages/root.mjs';
 
@@ -10,7 +11,8 @@ const compiledAgainst = (folder) =>
 const withAllBelow = (folder) => [folder, ...compiledAgainst(folder).flatMap(withAllBelow)];
 
 /**
- * Our packages whose code is in a package's bundle: those that it compiles against without depending on them, and all below these.
+ * Our packages whose code is in a package's bundle: those that it compiles against without
+ * depending on them, and all below these.
  * @param {string} folder
  * @returns {string[]} their folders, sorted; none for an ordinary package
  */

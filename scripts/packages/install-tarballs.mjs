@@ -7,7 +7,10 @@ import { noRegistry } from './pack.mjs';
 const outOfReach =
   /ENOTFOUND|ECONNREFUSED|ECONNRESET|ETIMEDOUT|EAI_AGAIN|ENOTCACHED|ENETUNREACH|network/i;
 
-/** Installs the tarballs with npm in a folder that knows nothing of this repository; lists what went wrong. */
+/**
+ * Installs the tarballs with npm in a folder that knows nothing of this repository; lists what went
+ * wrong.
+ */
 export const installTarballs = async (packed, folder, say) => {
   const dependencies = Object.fromEntries(
     packed.map(({ name, tarball }) => [name, `file:${tarball}`]),

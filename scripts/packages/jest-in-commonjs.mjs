@@ -10,8 +10,9 @@ const files = ['cordon-labeller', 'cordon-labeller.test'];
 const known = ['@kubernetes/client-node'];
 
 /**
- * Loads every entry, and runs the test that kube-runtime's README shows, in a CommonJS project of jest without a flag for modules. There every
- * `import()` in our bundles fails, also of a library that `require` could load, and so does a `require` of what is ESM alone, which Node can.
+ * Loads every entry, and runs the test that kube-runtime's README shows, in a CommonJS project of
+ * jest without a flag for modules. There every `import()` in our bundles fails, also of a library
+ * that `require` could load, and so does a `require` of what is ESM alone, which Node can.
  */
 export const jestInCommonJS = async (packed, elsewhere) => {
   const folder = join(elsewhere, 'jest-in-commonjs');

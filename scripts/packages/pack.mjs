@@ -2,7 +2,14 @@ import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { inRoot, packageNames, readJson, root } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 
-/** @typedef {{ folder: string, name: string, manifest: Record<string, any>, entries: string[] }} Published */
+/**
+ * @typedef {{
+ *   folder: string,
+ *   name: string,
+ *   manifest: Record<string, any>,
+ *   entries: string[]
+ * }} Published
+ */
 
 /**
  * The entries that a user can import, without patterns and without package.json itself.
@@ -29,8 +36,9 @@ export const published = () =>
     }));
 
 /**
- * npm looks up a tarball's dependencies in the registry ahead of time, even those that it was given as tarballs too. The scope is
- * not ours there. A registry that is not a URL makes each lookup fail at once, without a request or a retry.
+ * npm looks up a tarball's dependencies in the registry ahead of time, even those that it was given
+ * as tarballs too. The scope is not ours there. A registry that is not a URL makes each lookup fail
+ * at once, without a request or a retry.
  */
 export const noRegistry = '--@gardener-inplace:registry=unpublished';
 
@@ -78,7 +86,10 @@ export const findPnpm = async (
   return stdout.trim();
 };
 
-/** Packs packages as they would be published. Other tarballs in the folder stay: a project may refer to them. */
+/**
+ * Packs packages as they would be published. Other tarballs in the folder stay: a project may refer
+ * to them.
+ */
 export const pack = async (packages = published(), out = inRoot('.cache/tarballs')) => {
   mkdirSync(out, { recursive: true });
   const filters = packages.flatMap(({ name }) => ['--filter', name]);

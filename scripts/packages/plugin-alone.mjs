@@ -84,7 +84,10 @@ const checkInstalled = async (plugin, folder, say) => {
   ];
 };
 
-/** Installs the plugin and nothing else, where no folder above has packages either. Weighs it, and uses it as a library and as a program. */
+/**
+ * Installs the plugin and nothing else, where no folder above has packages either. Weighs it, and
+ * uses it as a library and as a program.
+ */
 export const checkPluginAlone = async (packed, say) => {
   const plugin = packed.find(({ folder }) => folder === 'cli');
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-plugin-')));

@@ -5,12 +5,15 @@ import { publint } from 'publint';
 import { formatMessage } from 'publint/utils';
 
 /**
- * TypeScript's old resolution, `node10`, knows no `exports`, and finds further entries only through `typesVersions`. The root of
- * state-machine is made of the entries of these packages, and its types would silently become `any` there.
+ * TypeScript's old resolution, `node10`, knows no `exports`, and finds further entries only through
+ * `typesVersions`. The root of state-machine is made of the entries of these packages, and its
+ * types would silently become `any` there.
  */
 const needsNode10 = ['node-state', 'rollout'];
 
-/** Problems that publint and attw see in the tarballs, and sources that ship beside their bundle. */
+/**
+ * Problems that publint and attw see in the tarballs, and sources that ship beside their bundle.
+ */
 export const readTarballs = async (packed) => {
   const problems = [];
   for (const { folder, name, tarball, entries } of packed) {

@@ -1,4 +1,5 @@
-// The typed API of client-node drops the fields that it does not know. No answer may be wrong because of that without a warning.
+// The typed API of client-node drops the fields that it does not know. No answer may be wrong
+// because of that without a warning.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,7 +7,9 @@ import { startControlPlane } from '../../tests/cluster/control-plane/dist/index.
 
 const needs = (...value) => ({ ok: true, value });
 
-/** The answers for raw JSON. Two answers would also be equal if the server had dropped the fields. */
+/**
+ * The answers for raw JSON. Two answers would also be equal if the server had dropped the fields.
+ */
 const rawAnswers = (source) => ({
   createNodeFeatureIndex: [`${source}-new`],
   declaredFeaturesHandler: [true, false],
@@ -26,7 +29,10 @@ const droppedFields = (major) => ({
   'requiredForScheduling 1.37': 'bindMountOptions',
 });
 
-/** A dropped field gets one warning, with the first answer that it may change. Every other answer is that for raw JSON. */
+/**
+ * A dropped field gets one warning, with the first answer that it may change. Every other answer is
+ * that for raw JSON.
+ */
 function checkAnswers(output, sources, major) {
   const lines = output.trim().split('\n');
   const results = lines.map((line) => JSON.parse(line));
@@ -55,11 +61,13 @@ function checkAnswers(output, sources, major) {
 }
 
 /**
- * Runs lists-and-informers.ts against a new control plane. Lists and informers get a process each, since a process is warned only once.
+ * Runs lists-and-informers.ts against a new control plane. Lists and informers get a process each,
+ * since a process is warned only once.
  *
  * @param {string} project the folder in which the program is compiled
  * @param {string} major
- * @param {(args: string[], env: Record<string, string>) => Promise<string>} runNode resolves with the output
+ * @param {(args: string[], env: Record<string, string>) => Promise<string>} runNode resolves with
+ *   the output
  * @throws AssertionError, or ControlPlaneProblem if the control plane is not built
  */
 export async function tryRealServer(project, major, runNode) {

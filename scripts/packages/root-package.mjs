@@ -1,4 +1,5 @@
-// The root package is what npm installs from a git URL: the quickstart in dist/, and our packages in dist/node_modules.
+// The root package is what npm installs from a git URL: the quickstart in dist/, and our packages
+// in dist/node_modules.
 import { cpSync, existsSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { inRoot, readJson } from '../stages/root.mjs';
@@ -14,7 +15,8 @@ const mainProgram = inRoot('dist/gardener-inplace.js');
 export const isAssembled = () => existsSync(mainProgram);
 
 /**
- * Bundles the quickstart and its landscape into a folder, next to its manifests and scripts. It imports the published packages by name.
+ * Bundles the quickstart and its landscape into a folder, next to its manifests and scripts. It
+ * imports the published packages by name.
  * @param {string} folder
  * @returns {Promise<string>} the file to run
  */
@@ -67,7 +69,8 @@ export const assemblePrograms = async () => {
 };
 
 /**
- * npm installs only what the root's package.json lists, so that must be exactly what the packages need from third parties.
+ * npm installs only what the root's package.json lists, so that must be exactly what the packages
+ * need from third parties.
  * @returns {string[]} what to change
  */
 export const checkRootDependencies = () => {

@@ -1,4 +1,5 @@
-// No file names the repository's address. A package gets it when it is published, from the repository that publishes it.
+// No file names the repository's address. A package gets it when it is published, from the
+// repository that publishes it.
 import { posix } from 'node:path';
 
 /**

@@ -1,4 +1,5 @@
-// The chart as it is published. It knows its image and the repository's address, which the one in the repository does not.
+// The chart as it is published. It knows its image and the repository's address, which the one in
+// the repository does not.
 import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parse, stringify } from 'yaml';
@@ -9,7 +10,8 @@ import { chartFolder } from './versions.mjs';
 
 /**
  * @param {string} folder a new one
- * @param {import('./settings.mjs').Settings & { commit: string, digest: string }} release with the digest of the image
+ * @param {import('./settings.mjs').Settings & { commit: string, digest: string }} release with the
+ *   digest of the image
  */
 export const writePublishedChart = (
   folder,
@@ -21,7 +23,8 @@ export const writePublishedChart = (
   const rewrite = (name, change) =>
     writeFileSync(join(folder, name), change(readFileSync(join(folder, name), 'utf8')));
   const chart = parse(readFileSync(join(folder, 'Chart.yaml'), 'utf8'));
-  // Annotations and not values, because `helm upgrade --reuse-values` would keep the image of the old chart.
+  // Annotations and not values, because `helm upgrade --reuse-values` would keep the image of the
+  // old chart.
   const annotations = {
     ...chart.annotations,
     'inplace.gardener.cloud/image-repository': image,

@@ -1,4 +1,5 @@
-// A company publishes the packages of a clone to a registry of its own, and its projects install them by name.
+// A company publishes the packages of a clone to a registry of its own, and its projects install
+// them by name.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import { realpathSync } from 'node:fs';
@@ -8,7 +9,13 @@ import { published } from '../packages/pack.mjs';
 import { readJson } from '../stages/root.mjs';
 import { runIn, scope, startRegistry, withTools } from './sandbox.mjs';
 
-/** @type {(cwd: string, block: 'publish' | 'pnpm' | 'npm', env: Record<string, string>) => Promise<string>} */
+/**
+ * @type {(
+ *   cwd: string,
+ *   block: 'publish' | 'pnpm' | 'npm',
+ *   env: Record<string, string>
+ * ) => Promise<string>}
+ */
 const runBlock = (cwd, block, env) =>
   runIn(cwd, ['bash', '-e', join(import.meta.dirname, 'company-registry.sh'), block], {
     ...withTools,
@@ -32,7 +39,8 @@ export const publishToCompany = async ({ folder, repository, project }) => {
   // The sandbox's registry plays npm's, which must stay empty until the release.
   const { registry, stop } = await startRegistry(join(folder, 'company-registry'));
   try {
-    // What `npm login` leaves behind. bash passes on a variable with such a name, and dash does not.
+    // What `npm login` leaves behind. bash passes on a variable with such a name, and dash does
+    // not.
     const login = { [`npm_config_${registry.replace('http:', '')}:_authToken`]: 'rehearsal' };
     const clients = /** @type {const} */ (['pnpm', 'npm']);
     // The last line lacks its line break, as in many a file.

@@ -1,4 +1,5 @@
-# The lines of "Publish to your company's registry" in docs/start/install.md. company-registry.mjs runs one block at a time.
+# The lines of "Publish to your company's registry" in docs/start/install.md. company-registry.mjs
+# runs one block at a time.
 case "$1" in
 publish)
   for package in packages/*/; do npm pkg set version="${VERSION:?}" --prefix "$package"; done

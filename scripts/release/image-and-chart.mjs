@@ -1,4 +1,5 @@
-// The rehearsal of publish-image.mjs: the real command pushes to a registry on loopback, and Helm installs the chart from there.
+// The rehearsal of publish-image.mjs: the real command pushes to a registry on loopback, and Helm
+// installs the chart from there.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import { readFileSync, rmSync } from 'node:fs';
@@ -25,9 +26,13 @@ const workloads = ['Deployment', 'DaemonSet'].map((kind) => ({
   namespaced: true,
 }));
 
-/** Keeps buildah's images and Helm's files in the folder, and the maintainer's logins away from both. The host stands in for Docker Hub. */
+/**
+ * Keeps buildah's images and Helm's files in the folder, and the maintainer's logins away from
+ * both. The host stands in for Docker Hub.
+ */
 const environmentIn = (folder, host, helm) => {
-  // The driver vfs would copy the whole file system for every layer, and fill a hosted runner's disk.
+  // The driver vfs would copy the whole file system for every layer, and fill a hosted runner's
+  // disk.
   const storage = `[storage]
 driver = "overlay"
 graphroot = "${folder}/storage"

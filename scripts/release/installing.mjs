@@ -1,4 +1,5 @@
-// The user's side: every way to get the programs and libraries, each in an empty folder outside the checkout.
+// The user's side: every way to get the programs and libraries, each in an empty folder outside the
+// checkout.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
@@ -69,7 +70,10 @@ export const quickstartFromRegistry = async ({ folder }) => {
   );
 };
 
-/** Runs a command exactly as the manual prints it. Users' projects are next to the copy of the repository, as the manual assumes. */
+/**
+ * Runs a command exactly as the manual prints it. Users' projects are next to the copy of the
+ * repository, as the manual assumes.
+ */
 const runDocumented = async (cwd, major, script) =>
   runIn(cwd, ['sh', '-ec', script], { ...(await withNpm(major)), npm_config_yes: 'true' });
 

@@ -1,4 +1,5 @@
-// A release cannot remove an annotation that it does not know. After a rollback, the observer excuses that and nothing else.
+// A release cannot remove an annotation that it does not know. After a rollback, the observer
+// excuses that and nothing else.
 import { spawnSync } from 'node:child_process';
 import { root } from '../stages/root.mjs';
 

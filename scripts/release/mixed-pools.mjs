@@ -1,11 +1,15 @@
-// Controller and agents are never upgraded at the same moment. An InPlacePool must finish under every mix of two releases.
+// Controller and agents are never upgraded at the same moment. An InPlacePool must finish under
+// every mix of two releases.
 import assert from 'node:assert/strict';
 import { hostNames, startPoolCluster } from './pool-cluster.mjs';
 
 const previous = { controller: 'previous', agents: 'previous' };
 const current = { controller: 'current', agents: 'current' };
 
-/** The programs of `later` take over when one node is done, the second runs `apply`, and the third waits. */
+/**
+ * The programs of `later` take over when one node is done, the second runs `apply`, and the third
+ * waits.
+ */
 export const mixes = [
   {
     title: 'its agents under the new controller',

@@ -1,4 +1,5 @@
-// scripts/install.mjs in projects that use pnpm. Where overrides live, and what a lock file notices, differs by version.
+// scripts/install.mjs in projects that use pnpm. Where overrides live, and what a lock file
+// notices, differs by version.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import { appendFileSync, cpSync, existsSync, readFileSync, readdirSync } from 'node:fs';

@@ -1,4 +1,5 @@
-// An InPlacePool under real programs of any release. The API server is in memory, and each host is a directory.
+// An InPlacePool under real programs of any release. The API server is in memory, and each host is
+// a directory.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
@@ -23,7 +24,10 @@ const programs = {
 
 const script = (line) => `#!/bin/sh\ncd "$INPLACE_ROOT" || exit 2\n${line}\n`;
 
-/** The flag that sets the clock of a Node process ahead. The clocks of the controller and the agent read `Date.now`. */
+/**
+ * The flag that sets the clock of a Node process ahead. The clocks of the controller and the agent
+ * read `Date.now`.
+ */
 const clockAhead = (milliseconds) =>
   `--import=data:text/javascript,const { now } = Date; Date.now = () => now() + ${milliseconds};`;
 
@@ -40,7 +44,8 @@ export const podOn = (nodeName) => ({
 });
 
 /**
- * Three hosts on `v1` with a pod each, and the pool `metal`, which wants `v2`. No program runs until `run` is called.
+ * Three hosts on `v1` with a pod each, and the pool `metal`, which wants `v2`. No program runs
+ * until `run` is called.
  *
  * @param {string} folder a new directory
  * @param {string} libraries the directory with the built `api` and `test-cluster`
@@ -163,7 +168,10 @@ export const startPoolCluster = async (folder, libraries, spec) => {
       pool().status?.conditions.some(
         ({ type, status }) => type === 'Complete' && status === 'True',
       ) === true,
-    /** Kills the programs that run, and starts those of these directories of packages. A running command goes on. */
+    /**
+     * Kills the programs that run, and starts those of these directories of packages. A running
+     * command goes on.
+     */
     run: async ({ controller, agents }) => {
       await start('controller', join(controller, 'controller/dist/bin.js'));
       for (const name of hostNames) await start(name, join(agents, 'node-agent/dist/bin.js'));

@@ -1,4 +1,5 @@
-// Publishes the image and then the chart, with buildah and Helm. Log in to the registry first. See docs/maintainers/releasing.md.
+// Publishes the image and then the chart, with buildah and Helm. Log in to the registry first. See
+// docs/maintainers/releasing.md.
 import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -16,8 +17,9 @@ const helm = (args, { isPlainHttp }) =>
   execute('helm', [...args, ...(isPlainHttp ? ['--plain-http'] : [])]);
 
 /**
- * The chart goes last, so a version without one is unfinished and may be replaced. So may what an earlier attempt of the workflow has
- * pushed before it failed: only what this attempt pushes gets its provenance.
+ * The chart goes last, so a version without one is unfinished and may be replaced. So may what an
+ * earlier attempt of the workflow has pushed before it failed: only what this attempt pushes gets
+ * its provenance.
  */
 const isPublished = async (release) => {
   const { ok, stdout, stderr } = await helm(

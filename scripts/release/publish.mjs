@@ -1,5 +1,6 @@
-// `node scripts/release/publish.mjs [--dry-run] [--provenance]`: publishes the versions that npm does not have yet, and tags each.
-// pnpm packs, which replaces `workspace:` ranges. npm publishes: `changeset publish` would call pnpm, and pass on no --provenance.
+// `node scripts/release/publish.mjs [--dry-run] [--provenance]`: publishes the versions that npm
+// does not have yet, and tags each. pnpm packs, which replaces `workspace:` ranges. npm publishes:
+// `changeset publish` would call pnpm, and pass on no --provenance.
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -63,7 +64,8 @@ if (flags.some((flag) => flag !== '--dry-run' && flag !== '--provenance'))
 const repository = readRepository();
 if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) process.exit(1);
 
-// Dependencies go first, so that a release that fails halfway leaves no package that cannot be installed.
+// Dependencies go first, so that a release that fails halfway leaves no package that cannot be
+// installed.
 const all = withDependencies(published());
 const onNpm = await Promise.all(all.map(isOnNpm));
 const pending = all.filter((_, index) => !onNpm[index]);

@@ -1,4 +1,5 @@
-// The maintainer's side: the real `release:version` and publish.mjs, run in the sandbox's copy of the repository.
+// The maintainer's side: the real `release:version` and publish.mjs, run in the sandbox's copy of
+// the repository.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import { appendFileSync, readFileSync, readdirSync } from 'node:fs';
@@ -52,7 +53,10 @@ export const version = async ({ repository }) => {
   await commitAll(repository, 'Release');
 };
 
-/** The workflow's command, in the workflow's environment. It lacks --provenance, which would write to Sigstore's public log. */
+/**
+ * The workflow's command, in the workflow's environment. It lacks --provenance, which would write
+ * to Sigstore's public log.
+ */
 const publishAsWorkflow = async (repository, registry, major, ...flags) =>
   runIn(repository, ['node', 'scripts/release/publish.mjs', ...flags], {
     ...(await withNpm(major)),
@@ -64,7 +68,8 @@ const publishAsWorkflow = async (repository, registry, major, ...flags) =>
 
 /** @param {Sandbox} sandbox */
 export const publish = async ({ repository, registry, npmrc }) => {
-  // Both the scope and each manifest name the sandbox's registry, so a maintainer's own settings cannot send a package elsewhere.
+  // Both the scope and each manifest name the sandbox's registry, so a maintainer's own settings
+  // cannot send a package elsewhere.
   appendFileSync(join(repository, '.npmrc'), npmrc);
   for (const { folder } of published()) {
     const manifest = manifestIn(repository, folder);
@@ -101,7 +106,8 @@ export const publish = async ({ repository, registry, npmrc }) => {
 };
 
 /**
- * A fix to a package in the middle of the graph must release neither its dependencies nor its dependents, but the programs, which contain it.
+ * A fix to a package in the middle of the graph must release neither its dependencies nor its
+ * dependents, but the programs, which contain it.
  * @param {Sandbox} sandbox
  */
 export const publishFix = async ({ repository, registry, project }) => {

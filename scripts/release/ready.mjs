@@ -1,4 +1,5 @@
-// The first job of the Release workflow: fails at once if the release could not be published, and hands the registry to the later jobs.
+// The first job of the Release workflow: fails at once if the release could not be published, and
+// hands the registry to the later jobs.
 import { appendFileSync } from 'node:fs';
 import { asCommand } from './command.mjs';
 import { readSettings } from './settings.mjs';

@@ -1,5 +1,5 @@
-// Records half-finished InPlacePool rollouts under the programs of a release, for test/stored of controller and node-update.
-// Names of courses after the checkout record only those.
+// Records half-finished InPlacePool rollouts under the programs of a release, for test/stored of
+// controller and node-update. Names of courses after the checkout record only those.
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -28,7 +28,9 @@ const isCordoned = (world, name) =>
     .nodes()
     .some(({ metadata, spec }) => metadata.name === name && spec?.unschedulable === true);
 
-/** The hosts run `prepare` at the same time, so now and then another one takes the turn of `node-1`. */
+/**
+ * The hosts run `prepare` at the same time, so now and then another one takes the turn of `node-1`.
+ */
 const requireOrder = (world) => {
   const [first, ...others] = hostNames.map((name) => world.host(name).history.includes('apply'));
   if (!first && others.includes(true))
@@ -70,7 +72,10 @@ const crashing = (pod) => {
   return { ...pod, status };
 };
 
-/** The application crashes on the canary for five minutes, which stops the rollout. Then its pod is deleted. */
+/**
+ * The application crashes on the canary for five minutes, which stops the rollout. Then its pod is
+ * deleted.
+ */
 const crashOnCanary = async (world, until) => {
   await until(() => isFirstUpdated(world));
   const { store } = world.cluster;
@@ -80,7 +85,9 @@ const crashOnCanary = async (world, until) => {
   store.remove(world.resources.pods, pod.metadata);
 };
 
-/** As `crashOnCanary`, but a second pod of the application runs well on the canary, and stays there. */
+/**
+ * As `crashOnCanary`, but a second pod of the application runs well on the canary, and stays there.
+ */
 const crashBesideHealthyPod = async (world, until) => {
   await until(() => isFirstUpdated(world));
   const pod = podOn('node-1');
@@ -91,7 +98,10 @@ const crashBesideHealthyPod = async (world, until) => {
   await crashOnCanary(world, until);
 };
 
-/** The user cancels the drain of `node-1` while its pod is terminating. Evicted pods end only during `until`. */
+/**
+ * The user cancels the drain of `node-1` while its pod is terminating. Evicted pods end only during
+ * `until`.
+ */
 const cancelFirstDrain = async (world, until) => {
   await until(() => world.pods().some(({ metadata }) => metadata.deletionTimestamp !== undefined));
   if (!isCordoned(world, 'node-1'))
@@ -106,7 +116,10 @@ const cachePodOn = (nodeName) => {
   return { ...pod, metadata: { ...metadata, name: `cache-${nodeName}`, ownerReferences } };
 };
 
-/** The application that has stopped `v2` is deleted. A week later the pool gets `v3`, for which the verdict lapses. */
+/**
+ * The application that has stopped `v2` is deleted. A week later the pool gets `v3`, for which the
+ * verdict lapses.
+ */
 const lapse = async (world, until) => {
   await crashOnCanary(world, until);
   for (const { metadata } of world.pods())
@@ -117,7 +130,10 @@ const lapse = async (world, until) => {
   await until(() => hasInRecord(world, 'lapsedAt'));
 };
 
-/** All hosts are up to date. The second request comes while the first node runs `apply`, and has to wait. */
+/**
+ * All hosts are up to date. The second request comes while the first node runs `apply`, and has to
+ * wait.
+ */
 const requestTwo = async (world, until) => {
   const request = (name) => runPlugin(world, 'request', name, '--reason', 'GPU error', '--yes');
   await until(() => world.isComplete());
@@ -127,7 +143,10 @@ const requestTwo = async (world, until) => {
   world.remove('node-1', 'held');
 };
 
-/** Each course ends half way. The pool is paused until all hosts have answered, so that `node-1` goes first. */
+/**
+ * Each course ends half way. The pool is paused until all hosts have answered, so that `node-1`
+ * goes first.
+ */
 const courses = {
   automatic: { spec: {}, isOver: (world) => world.host('node-2').history.includes('boot') },
   soaking: {

@@ -1,4 +1,5 @@
-// Records half-finished rollouts of a release's `runNodeRollout` with the option `update`, for test/stored of controller.
+// Records half-finished rollouts of a release's `runNodeRollout` with the option `update`, for
+// test/stored of controller.
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { hostNames, podOn } from './pool-cluster.mjs';
@@ -20,7 +21,10 @@ const hasNote = (store, word) =>
 /** Ends when its signal aborts, as a flash that can be interrupted does. */
 const untilAborted = (signal) => once(signal, 'abort').then(() => Promise.reject(signal.reason));
 
-/** What `update` does, and when the program is stopped. The states that it writes while it stops are recorded too. */
+/**
+ * What `update` does, and when the program is stopped. The states that it writes while it stops are
+ * recorded too.
+ */
 const courses = {
   // The last states are those of a stop during the second update.
   stopped: {

@@ -28,7 +28,10 @@ export const openRelease = async (script) => {
   const load = (name) => import(pathToFileURL(join(packages, name, 'dist/index.js')).href);
   const { mergePatchOf } = await load('kube-runtime');
 
-  /** Collects states as lines of merge patches, and skips those that differ from the one before only by times and versions. */
+  /**
+   * Collects states as lines of merge patches, and skips those that differ from the one before only
+   * by times and versions.
+   */
   const createSeries = (lineOf) => {
     const lines = [];
     let last = {};

@@ -1,4 +1,5 @@
-// Verdaccio on a free loopback port, without uplinks. It reports the port to its parent process and ends with it.
+// Verdaccio on a free loopback port, without uplinks. It reports the port to its parent process and
+// ends with it.
 import { createServer } from 'node:http';
 import { createRequire } from 'node:module';
 import { join } from 'node:path';
@@ -19,7 +20,10 @@ const verdaccio = await runServer({
 /** The paths with our scope that were requested so far. */
 const asked = [];
 
-/** Stands in for both sides of trusted publishing: GitHub issues an ID token, and npm trades it for a token to publish with. */
+/**
+ * Stands in for both sides of trusted publishing: GitHub issues an ID token, and npm trades it for
+ * a token to publish with.
+ */
 const ownAnswer = ({ url, headers: { authorization } }) => {
   if (url === '/-/asked') return asked;
   if (url.startsWith('/-/id-token')) return { value: 'id-token' };

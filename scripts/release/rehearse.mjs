@@ -42,7 +42,14 @@ const stepWith = (revision, title, run) => ({
   skip: revision ? undefined : noHistory,
 });
 
-/** @returns {{ title: string, run: (sandbox: import('./sandbox.mjs').Sandbox) => Promise<void>, isEssential?: boolean, skip?: string }[]} */
+/**
+ * @returns {{
+ *   title: string,
+ *   run: (sandbox: import('./sandbox.mjs').Sandbox) => Promise<void>,
+ *   isEssential?: boolean,
+ *   skip?: string
+ * }[]}
+ */
 const stepsFor = (all, previous) => [
   ...[11, 12].flatMap((major) => [
     { title: `npm ${major}: npx from a git URL runs the quickstart`, run: npxFromGit(major) },

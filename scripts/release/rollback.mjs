@@ -1,5 +1,6 @@
-// Can an operator roll back in the middle of a rollout? The quickstart kills its controller halfway. From then on, every
-// controller, node agent and kubectl plugin that starts is the previous release, and finds what this release has stored.
+// Can an operator roll back in the middle of a rollout? The quickstart kills its controller
+// halfway. From then on, every controller, node agent and kubectl plugin that starts is the
+// previous release, and finds what this release has stored.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import {
@@ -22,21 +23,24 @@ import { changelogEntry } from './publishing.mjs';
 import { runIn, scope, writeFiles } from './sandbox.mjs';
 
 /**
- * These stand in for the previous release until there is one, oldest first. They are also baselines of `npm run check -- api`.
- * Each comment says what that build and the older ones lack. These are the reasons for the steps for going back in docs/upgrading.md.
+ * These stand in for the previous release until there is one, oldest first. They are also baselines
+ * of `npm run check -- api`. Each comment says what that build and the older ones lack. These are
+ * the reasons for the steps for going back in docs/upgrading.md.
  */
 const beforeFirstRelease = [
   // The controller does not delete pools, so it never removes the finalizer of a MachineDeployment.
   '1330c7a4ea57332a7456c0b007bd05e8bbde76d6',
   // `roll` does not drain. It takes the cordon of a newer `roll` for a user's cordon.
-  // The agent obeys only one InPlacePool. If several pools select its node, all skip the node with POOL_OVERLAP.
-  // The controller never answers a control plane node's request to reboot.
+  // The agent obeys only one InPlacePool. If several pools select its node, all skip the node with
+  // POOL_OVERLAP. The controller never answers a control plane node's request to reboot.
   '19d03a028f167bf30e3257c5b6edaf03b7258dbd',
   // The programs forget that a failing workload has stopped the rollout.
-  // A drain does not store how long it has been asking pods to leave. A drain that runs during the upgrade gets its whole timeout again.
+  // A drain does not store how long it has been asking pods to leave. A drain that runs during the
+  // upgrade gets its whole timeout again.
   '417bbd0b1aed7f0166ed6ae172a4797c89d206a6',
-  // The programs take an exclusion label with the value `true` for another tool's, and do not return the node to its load balancers.
-  // The controller cannot continue an update that `kubectl inplace request` asked for.
+  // The programs take an exclusion label with the value `true` for another tool's, and do not
+  // return the node to its load balancers. The controller cannot continue an update that
+  // `kubectl inplace request` asked for.
   '0d44562e53ca4047a321b7b4a33f2edfe1c2ec92',
   // The controller reads a hold with `cancelDrain` as a plain hold, which lets a drain go on.
   '91cee8ae31e79e4209d63b6d7157942e197182bb',
@@ -46,10 +50,15 @@ const beforeFirstRelease = [
 
 const programs = ['controller', 'node-agent', 'cli'];
 
-/** A release that cannot simply be rolled back says what to do in a sentence that begins like this. */
+/**
+ * A release that cannot simply be rolled back says what to do in a sentence that begins like this.
+ */
 const warning = 'Before you roll back';
 
-/** @returns {Promise<(string | undefined)[]>} tags or commits, oldest first; undefined for one that this clone lacks */
+/**
+ * @returns {Promise<(string | undefined)[]>} tags or commits, oldest first; undefined for one that
+ *   this clone lacks
+ */
 export const previousReleases = async () => {
   const git = (...args) => execute('git', args, { cwd: root });
   const tag = await git('describe', '--tags', '--abbrev=0', '--match', `${scope}/*`, 'HEAD^');
@@ -76,7 +85,10 @@ const buildRelease = async (revision, sandbox) => {
   return writeFiles(folder, { built: '' });
 };
 
-/** Takes the place of a program, logs each start, and switches releases at the controller's second start. */
+/**
+ * Takes the place of a program, logs each start, and switches releases at the controller's second
+ * start.
+ */
 const launcher = (name, previous, log) => `
 import { appendFileSync, readFileSync } from 'node:fs';
 const log = ${JSON.stringify(log)};
@@ -85,7 +97,9 @@ appendFileSync(log, isRolledBack ? 'previous ${name}\\n' : 'current ${name}\\n')
 await import(isRolledBack ? ${JSON.stringify(pathToFileURL(previous).href)} : './current.js');
 `;
 
-/** Takes the place of the simulation, to give the quickstart an observer that knows of the rollback. */
+/**
+ * Takes the place of the simulation, to give the quickstart an observer that knows of the rollback.
+ */
 const simulation = (revision) => `
 import { excuseNewerAnnotations } from ${JSON.stringify(new URL('leftovers.mjs', import.meta.url).href)};
 import * as current from './current.js';

@@ -1,4 +1,5 @@
-// Where a rehearsal happens: a temporary folder with a copy of the repository, a registry on loopback, and users' projects.
+// Where a rehearsal happens: a temporary folder with a copy of the repository, a registry on
+// loopback, and users' projects.
 import assert from 'node:assert/strict';
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
@@ -20,7 +21,9 @@ export const scope = '@gardener-inplace';
 
 export const support = readJson(inRoot('tools/upkeep/support.json'));
 
-/** Installed on demand, since no other command needs them. Verdaccio 6.8 is the last for Node 20. */
+/**
+ * Installed on demand, since no other command needs them. Verdaccio 6.8 is the last for Node 20.
+ */
 const tools = ['verdaccio@6.8.0', 'yarn@1.22.22', readJson(inRoot('package.json')).packageManager];
 const folderOf = (packages) => inRoot('.cache/release-tools', packages.join('_'));
 const toolsFolder = folderOf(tools);
@@ -33,8 +36,8 @@ const npms = {
 };
 
 /**
- * What `npm run` adds would let a user's project find this checkout, and git's variables would point git at it. GitHub's describe the
- * workflow around the rehearsal, not the one that it plays.
+ * What `npm run` adds would let a user's project find this checkout, and git's variables would
+ * point git at it. GitHub's describe the workflow around the rehearsal, not the one that it plays.
  */
 const isInherited = (name) =>
   !/^(GIT(HUB)?_|INIT_CWD$|NODE_PATH$|npm_(package|lifecycle|execpath|node_execpath|config_(local_prefix|user_agent|loglevel)))/.test(
@@ -56,7 +59,8 @@ export const withTools = {
 };
 
 /**
- * Runs a program to its end, and throws its last output if it fails. Only pnpm and yarn find our tools on their PATH.
+ * Runs a program to its end, and throws its last output if it fails. Only pnpm and yarn find our
+ * tools on their PATH.
  * @param {string} cwd
  * @param {string[]} command
  * @param {Record<string, string>} env
@@ -117,7 +121,8 @@ const installTools = async (packages) => {
 
 /**
  * @param {11 | 12} major
- * @returns {Promise<Record<string, string>>} the environment in which `npm`, `npx` and `node` are those of this version of npm
+ * @returns {Promise<Record<string, string>>} the environment in which `npm`, `npx` and `node` are
+ *   those of this version of npm
  */
 export const withNpm = async (major) => {
   await installTools(npms[major]);
@@ -169,7 +174,8 @@ export const startRegistry = async (storage) => {
  * @property {string} repository the copy that is released
  * @property {string} registry its URL
  * @property {string} npmrc sends our scope, and nothing else, to the registry
- * @property {(name: string, files?: Record<string, string | object>) => string} project creates a user's project and returns its folder
+ * @property {(name: string, files?: Record<string, string | object>) => string} project creates a
+ *   user's project and returns its folder
  * @property {() => Promise<void>} stop stops the registry
  */
 

@@ -1,4 +1,5 @@
-// The image's software bill of materials, in CycloneDX. It comes from the lock file, because no scanner can see what a bundle contains.
+// The image's software bill of materials, in CycloneDX. It comes from the lock file, because no
+// scanner can see what a bundle contains.
 import { execute } from '../packages/execute.mjs';
 import { findPnpm, published, withDependencies } from '../packages/pack.mjs';
 import { root } from '../stages/root.mjs';
@@ -7,7 +8,10 @@ import { agentNode, baseTag, programs } from './versions.mjs';
 
 const component = (type, name, version, purl) => ({ type, name, version, purl, 'bom-ref': purl });
 
-/** What the lock file does not know: the base of the image, and the Node inside the agent's executable. */
+/**
+ * What the lock file does not know: the base of the image, and the Node inside the agent's
+ * executable.
+ */
 const runtimes = () => {
   const base = baseTag();
   const node = agentNode();
@@ -33,7 +37,8 @@ export const sbomOf = async ({ version, source }) => {
   if (!ok) throw new Error(`pnpm could not list the dependencies: ${stderr}`);
   const { metadata, components, dependencies, ...head } = JSON.parse(stdout);
 
-  // pnpm lists only the packages of ours that another one needs, and names the private root as the whole.
+  // pnpm lists only the packages of ours that another one needs, and names the private root as the
+  // whole.
   const ours = withDependencies(published().filter(({ folder }) => programs.includes(folder))).map(
     ({ name, manifest }) => ({
       ...component(

@@ -1,4 +1,5 @@
-// Where a release goes. No file names the project's addresses: they are two variables, and this is the one place that reads them.
+// Where a release goes. No file names the project's addresses: they are two variables, and this is
+// the one place that reads them.
 
 /**
  * @typedef {object} Settings

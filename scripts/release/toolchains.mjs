@@ -1,4 +1,5 @@
-// What `--all` adds: the published packages in the bundlers, test runners and compilers that users have.
+// What `--all` adds: the published packages in the bundlers, test runners and compilers that users
+// have.
 /** @import { Sandbox } from './sandbox.mjs' */
 import assert from 'node:assert/strict';
 import { readdirSync } from 'node:fs';

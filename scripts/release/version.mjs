@@ -1,4 +1,5 @@
-// `npm run release:version`: turns the changesets into versions and changelogs, and gives the chart the version of the programs.
+// `npm run release:version`: turns the changesets into versions and changelogs, and gives the chart
+// the version of the programs.
 import { readFileSync, writeFileSync } from 'node:fs';
 import { inlinedIn } from '../packages/inlined.mjs';
 import { findPnpm, published } from '../packages/pack.mjs';
@@ -14,7 +15,10 @@ const releasedBy = (file) => {
   ].map(([, folder]) => folder);
 };
 
-/** Changesets releases a package for its dependencies, but not for the packages that its bundle contains. */
+/**
+ * Changesets releases a package for its dependencies, but not for the packages that its bundle
+ * contains.
+ */
 const addChangesetsForInlined = () => {
   const released = new Set(changesets().flatMap(releasedBy));
   for (const { folder, name } of published()) {

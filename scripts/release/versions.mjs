@@ -2,7 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { inRoot, packageNames, readJson, root } from '../stages/root.mjs';
 
-/** The packages in the image. They are released together, and the image and the chart have their version. */
+/**
+ * The packages in the image. They are released together, and the image and the chart have their
+ * version.
+ */
 export const programs = ['cli', 'controller', 'admission', 'node-agent'];
 
 export const chartFolder = 'charts/gardener-inplace';
@@ -39,8 +42,9 @@ export const versionedChart = (chart, version) => {
 };
 
 /**
- * With changesets left, publishing would ship changes under the old version, and without a changelog. With uncommitted changes, it would
- * ship something other than the commit that its tags and links name.
+ * With changesets left, publishing would ship changes under the old version, and without a
+ * changelog. With uncommitted changes, it would ship something other than the commit that its tags
+ * and links name.
  * @throws Error unless `release:version` has run, and its result is committed
  */
 export const requireVersions = () => {

@@ -28,8 +28,9 @@ export const emitTypes = (names, stdio) =>
 
 /**
  * Installs, compiles and bundles what changed.
- * @param {{ projects?: string[], types?: boolean, quiet?: boolean }} options the TypeScript projects (by default all of
- *   them, tests included), whether declarations go into dist, and whether standard output is to stay clean
+ * @param {{ projects?: string[], types?: boolean, quiet?: boolean }} options the TypeScript
+ *   projects (by default all of them, tests included), whether declarations go into dist, and
+ *   whether standard output is to stay clean
  * @returns {Promise<number>} the exit code of the stage that failed, or 0
  */
 export const build = async ({ projects = ['.'], types = false, quiet = false } = {}) => {

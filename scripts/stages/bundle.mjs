@@ -42,8 +42,8 @@ const isFresh = (name, hash) =>
 export const isBundled = (name) => isFresh(name, inputsHash(name));
 
 /**
- * Bundles the packages whose inputs changed since they were last bundled, two at a time. No bundle reads another,
- * so their order does not matter.
+ * Bundles the packages whose inputs changed since they were last bundled, two at a time. No bundle
+ * reads another, so their order does not matter.
  * @returns {Promise<number>} the exit code of the first that failed
  */
 export const bundle = async (stdio, names = packageNames(), onStart = (_name) => {}) => {

@@ -1,4 +1,5 @@
-// The static checks of the repository. Each expects a finished build, and answers with its exit code.
+// The static checks of the repository. Each expects a finished build, and answers with its exit
+// code.
 import { closeSync, openSync, readFileSync, rmSync, writeSync } from 'node:fs';
 import { checkGenerated } from './generate.mjs';
 import { jestFlags } from './jest.mjs';
@@ -9,7 +10,10 @@ import { shortRunFlags } from './v8-flags.mjs';
 /**
  * @typedef {object} Check
  * @property {string} about
- * @property {(args: string[], stdio?: import('node:child_process').StdioOptions) => Promise<number>} run
+ * @property {(
+ *   args: string[],
+ *   stdio?: import('node:child_process').StdioOptions
+ * ) => Promise<number>} run
  * @property {true} [isQuick] `npm test` runs it; `npm run test:all` also runs the others
  */
 

@@ -24,7 +24,9 @@ const launch = (name, file, args, quiet = false, flags = []) => {
   );
 };
 
-/** Builds a folder, then hands over to its program; its output and its exit code are the command's. */
+/**
+ * Builds a folder, then hands over to its program; its output and its exit code are the command's.
+ */
 const program =
   (name, folder, { file = 'main.js', quiet = false } = {}) =>
   async (args) =>

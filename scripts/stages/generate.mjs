@@ -21,7 +21,10 @@ const pages = async (flags) => {
 export const checkGenerated = async (stdio) =>
   Math.max(await run('sources', ['--check'], stdio), await run('pages', ['--check'], stdio));
 
-/** Types are checked by the build that follows: until the sources are written, the packages may not compile. */
+/**
+ * Types are checked by the build that follows: until the sources are written, the packages may not
+ * compile.
+ */
 const compileGenerators = () =>
   node([inRoot('node_modules/typescript/bin/tsc'), '-p', inRoot(generators), '--noCheck']);
 

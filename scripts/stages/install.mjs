@@ -36,7 +36,10 @@ export const pnpmInstall = (options) =>
     options,
   );
 
-/** Installs the dependencies of the lock file through the pnpm that package.json names; nothing to do costs nothing. */
+/**
+ * Installs the dependencies of the lock file through the pnpm that package.json names; nothing to
+ * do costs nothing.
+ */
 export const install = async (stdio) => {
   const hash = wanted();
   if (isInstalled(hash)) return 0;

@@ -18,9 +18,10 @@ const readCounts = () => {
 
 /**
  * @param {string[]} args
- * @param {{ node?: string, level?: 'quick' | 'slow' }} options the program of Node, and which files to run; by default, all
- * @returns {Promise<{ code: number, passed: number, failed: number, skipped: number }>} never without a failure where jest
- *   failed
+ * @param {{ node?: string, level?: 'quick' | 'slow' }} options the program of Node, and which files
+ *   to run; by default, all
+ * @returns {Promise<{ code: number, passed: number, failed: number, skipped: number }>} never
+ *   without a failure where jest failed
  */
 export const jest = async (args = [], { node = process.execPath, level = '' } = {}) => {
   mkdirSync(inRoot('.cache'), { recursive: true });

@@ -38,7 +38,8 @@ const withTarballs = async (names, use) => {
 };
 
 /**
- * `npm run pack -- state-machine`: packs the named packages and those they depend on. Standard output is the install line alone.
+ * `npm run pack -- state-machine`: packs the named packages and those they depend on. Standard
+ * output is the install line alone.
  * @param {string[]} args
  */
 export const packCommand = async (args) =>

@@ -10,7 +10,10 @@ export const inRoot = (...parts) => join(root, ...parts);
 /** @param {string} file */
 export const readJson = (file) => JSON.parse(readFileSync(file, 'utf8'));
 
-/** Names of the published packages. The folder may hold other things, such as the `.DS_Store` of macOS. */
+/**
+ * Names of the published packages. The folder may hold other things, such as the `.DS_Store` of
+ * macOS.
+ */
 export const packageNames = () =>
   readdirSync(inRoot('packages')).filter((name) =>
     existsSync(inRoot('packages', name, 'package.json')),

@@ -3,14 +3,16 @@ import { since } from './duration.mjs';
 import { root } from './root.mjs';
 
 /**
- * Stage lines go to standard error where standard output belongs to a machine, as with `bench --json`.
+ * Stage lines go to standard error where standard output belongs to a machine, as with
+ * `bench --json`.
  * @param {'stdout' | 'stderr'} target
  * @returns {(line: string) => void}
  */
 export const reporterTo = (target) => (line) => process[target].write(`${line}\n`);
 
 /**
- * Runs one stage and says how long it took. The work answers with an exit code, or with nothing for success.
+ * Runs one stage and says how long it took. The work answers with an exit code, or with nothing for
+ * success.
  * @param {string} title
  * @param {() => number | undefined | Promise<number | undefined>} work
  * @returns {Promise<number>} the exit code
@@ -28,10 +30,15 @@ export const stage = async (title, work, report = reporterTo('stdout')) => {
 };
 
 /**
- * Runs a program to its end with its output passed through; never reads from a terminal unless asked to.
+ * Runs a program to its end with its output passed through; never reads from a terminal unless
+ * asked to.
  * @param {string} program
  * @param {string[]} args
- * @param {{ env?: Record<string, string>, cwd?: string, stdio?: import('node:child_process').StdioOptions }} [options]
+ * @param {{
+ *   env?: Record<string, string>,
+ *   cwd?: string,
+ *   stdio?: import('node:child_process').StdioOptions
+ * }} [options]
  * @returns {Promise<number>} its exit code
  */
 export const run = (

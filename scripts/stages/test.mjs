@@ -1,4 +1,5 @@
-// `npm test` and `npm run test:all`. Every stage runs even if an earlier one has failed, so that one run shows all there is to mend.
+// `npm test` and `npm run test:all`. Every stage runs even if an earlier one has failed, so that
+// one run shows all there is to mend.
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { closingLine } from '../suites/verdict.mjs';
@@ -23,8 +24,13 @@ const leftOutOfQuick = [
 
 /**
  * The checks report before jest starts. The last line counts them and the tests.
- * @param {{ names?: string[], jestArgs?: string[], level?: 'quick' | 'slow', notes?: string[] }} plan without arguments, jest does not run;
- *   without a level, it has all files
+ * @param {{
+ *   names?: string[],
+ *   jestArgs?: string[],
+ *   level?: 'quick' | 'slow',
+ *   notes?: string[]
+ * }} plan
+ *   without arguments, jest does not run; without a level, it has all files
  * @returns {Promise<number>} the exit code of the first stage that failed
  */
 const runTests = async ({ names = [], jestArgs, level, notes = [] }) => {

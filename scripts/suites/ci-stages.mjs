@@ -8,8 +8,8 @@ const knownNeeds = ['Go', 'Chromium', 'upstream'];
 const inBackground = /\| *in the background *$/;
 
 /**
- * @param {string} table a stage per line: `title | minutes | needs | command`, and optionally `| in the background`. Lines that start with
- *   `#` are comments.
+ * @param {string} table a stage per line: `title | minutes | needs | command`, and optionally
+ *   `| in the background`. Lines that start with `#` are comments.
  * @returns {Stage[]}
  * @throws Error for a line that is not a stage, or if there is no stage
  */

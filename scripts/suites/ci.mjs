@@ -1,4 +1,5 @@
-// Runs the stages that `.ci/run` passes on standard input: all of them, or those that its arguments name.
+// Runs the stages that `.ci/run` passes on standard input: all of them, or those that its arguments
+// name.
 import { text } from 'node:stream/consumers';
 import { requireNode } from '../stages/requirements.mjs';
 import { node } from '../stages/stage.mjs';

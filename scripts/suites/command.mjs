@@ -9,7 +9,8 @@ import { root } from '../stages/root.mjs';
 /**
  * @typedef {object} CommandOptions
  * @property {number} seconds the deadline
- * @property {number} graceSeconds how long processes get to end by themselves before they are killed
+ * @property {number} graceSeconds how long processes get to end by themselves before they are
+ *   killed
  * @property {NodeJS.ProcessEnv} env
  * @property {(text: string) => void} onOutput gets standard output and standard error
  * @property {AbortSignal} signal ends the command early
@@ -60,7 +61,8 @@ const kill = (pid, signal) => {
  */
 const killLeftOvers = async (mark, graceSeconds) => {
   const end = performance.now() + graceSeconds * 1_000;
-  // A process shows no environment for a moment while it changes its program, so one look is not enough.
+  // A process shows no environment for a moment while it changes its program, so one look is not
+  // enough.
   const look = async () => {
     const first = markedProcesses(mark);
     await sleep(50);

@@ -1,4 +1,5 @@
-// A suite gets a folder for the logs of the programs that it starts. The folder stays only if the suite fails.
+// A suite gets a folder for the logs of the programs that it starts. The folder stays only if the
+// suite fails.
 import { existsSync, readFileSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { inRoot } from '../stages/root.mjs';
@@ -19,7 +20,8 @@ export const lastLines = (text, count) =>
     .map((line) => `    ${line.slice(0, 300)}`);
 
 /**
- * The end of each log, then where the whole logs are. The last lines of an audit log say nothing about a failure.
+ * The end of each log, then where the whole logs are. The last lines of an audit log say nothing
+ * about a failure.
  * @param {string} folder
  */
 export const logEnds = (folder) => [

@@ -1,4 +1,5 @@
-// The runner behind `.ci/run` and `npm run verify`: every stage of a list runs, whatever happened to the earlier ones.
+// The runner behind `.ci/run` and `npm run verify`: every stage of a list runs, whatever happened
+// to the earlier ones.
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { formatDuration, since } from '../stages/duration.mjs';
@@ -14,19 +15,29 @@ import { closingLine, judge } from './verdict.mjs';
  * @property {string} title
  * @property {string} command words separated by spaces; no shell reads them
  * @property {number} minutes a stage that takes longer has hung, and fails
- * @property {Program | 'upstream' | undefined} [needs] a program to install first, or upstream's files, without which some tests skip
- * @property {boolean} [inBackground] the later stages don't wait for it, and its output follows theirs
+ * @property {Program | 'upstream' | undefined} [needs] a program to install first, or upstream's
+ *   files, without which some tests skip
+ * @property {boolean} [inBackground] the later stages don't wait for it, and its output follows
+ *   theirs
  *
  * @typedef {object} RunOptions
- * @property {boolean} maySkip whether a stage may skip checks for lack of a program that cannot be installed
- * @property {(program: Program) => Promise<string | undefined>} [provide] resolves with the reason if the program stays missing
+ * @property {boolean} maySkip whether a stage may skip checks for lack of a program that cannot be
+ *   installed
+ * @property {(program: Program) => Promise<string | undefined>} [provide] resolves with the reason
+ *   if the program stays missing
  * @property {(text: string) => void} [write]
  * @property {AbortSignal} [signal] ends the running stage and starts no other; the run then fails
  * @property {string} [logs] a new folder for the logs of failed stages
  * @property {number} [graceSeconds]
- * @property {(failed: readonly string[]) => string[]} [notes] gets the titles of the failed stages; its lines end the summary
+ * @property {(failed: readonly string[]) => string[]} [notes] gets the titles of the failed stages;
+ *   its lines end the summary
  *
- * @typedef {import('./verdict.mjs').Verdict & { title: string, took: string, details: string[], files: TimedFile[] }} Outcome
+ * @typedef {import('./verdict.mjs').Verdict & {
+ *   title: string,
+ *   took: string,
+ *   details: string[],
+ *   files: TimedFile[]
+ * }} Outcome
  * @typedef {import('./slowest-files.mjs').TimedFile} TimedFile
  */
 
@@ -164,7 +175,8 @@ const summaryOf = (outcomes, begun, notes) => {
 };
 
 /**
- * Ends with the logs of the failed stages, the slowest test files, each stage's time, and the sum of their closing lines.
+ * Ends with the logs of the failed stages, the slowest test files, each stage's time, and the sum
+ * of their closing lines.
  * @param {readonly Stage[]} stages
  * @param {RunOptions} given
  * @returns {Promise<number>} the exit code

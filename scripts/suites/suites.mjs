@@ -1,4 +1,5 @@
-// The suites of `npm run verify`: everything that `.ci/run` leaves out. tests/README.md and the workflows are checked against this list.
+// The suites of `npm run verify`: everything that `.ci/run` leaves out. tests/README.md and the
+// workflows are checked against this list.
 
 /**
  * @typedef {import('./run-stages.mjs').Stage} Stage

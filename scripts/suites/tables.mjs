@@ -1,4 +1,5 @@
-// The stages of `.ci/run` and the suites of `verify`, as `npm run generate` writes them into the pages and the workflows.
+// The stages of `.ci/run` and the suites of `verify`, as `npm run generate` writes them into the
+// pages and the workflows.
 import { readFileSync } from 'node:fs';
 import { inRoot, readJson } from '../stages/root.mjs';
 import { parseStages } from './ci-stages.mjs';

@@ -1,4 +1,5 @@
-// Decides whether a stage passed. Whatever it left out counts against it, unless the list names an excuse that holds.
+// Decides whether a stage passed. Whatever it left out counts against it, unless the list names an
+// excuse that holds.
 import { stripVTControlCharacters } from 'node:util';
 import { formatDuration } from '../stages/duration.mjs';
 
@@ -12,12 +13,14 @@ import { formatDuration } from '../stages/duration.mjs';
  *
  * @typedef {object} Allowances
  * @property {number} seconds the deadline
- * @property {string | undefined} [missing] why a program that the stage needs is missing and cannot be installed
+ * @property {string | undefined} [missing] why a program that the stage needs is missing and cannot
+ *   be installed
  * @property {boolean} [skipsUpstream] whether the stage has tests that need upstream's files
  */
 
 /**
- * The last `N passed, N failed, N skipped` of the output. The intended differences that conformance counts have passed.
+ * The last `N passed, N failed, N skipped` of the output. The intended differences that conformance
+ * counts have passed.
  * @param {string} output
  * @returns {Counts | undefined}
  */

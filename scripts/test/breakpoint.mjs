@@ -1,5 +1,5 @@
-// A debugger in the process itself. It sets a breakpoint as an editor does, through the source map, and prints where it stops.
-// BREAK_IN is the source file, and BREAK_AT its line, from 1.
+// A debugger in the process itself. It sets a breakpoint as an editor does, through the source map,
+// and prints where it stops. BREAK_IN is the source file, and BREAK_AT its line, from 1.
 import { Session } from 'node:inspector';
 import { SourceMap } from 'node:module';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,5 @@
-// The scripts take the folder above theirs for the repository, so each test runs a copy of them in a small checkout of its own.
+// The scripts take the folder above theirs for the repository, so each test runs a copy of them in
+// a small checkout of its own.
 import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';

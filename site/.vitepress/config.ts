@@ -7,7 +7,10 @@ import { readSidebar } from './sidebar.js';
 
 const content = fileURLToPath(new URL('../.cache/content', import.meta.url));
 
-/** Readers paste their Shoots here, so the browser is told to contact no other host and to run no other script. */
+/**
+ * Readers paste their Shoots here, so the browser is told to contact no other host and to run no
+ * other script.
+ */
 function withSecurityPolicy(html: string): string {
   const inlineScripts = [...html.matchAll(/<script[^>]*>(.*?)<\/script>/gs)]
     .map(([, code = '']) => code)
@@ -45,7 +48,8 @@ export default defineConfig({
   transformHtml: withSecurityPolicy,
   transformPageData: ({ relativePath, frontmatter }) => {
     if (relativePath.startsWith('repository/')) frontmatter['next'] = false;
-    // Not `aside: false`: the outline's scroll timer throws if it fires after the outline is removed.
+    // Not `aside: false`: the outline's scroll timer throws if it fires after the outline is
+    // removed.
     if (relativePath.startsWith('try/')) frontmatter['pageClass'] = 'interactive';
   },
   vite: {

@@ -2,7 +2,10 @@
 import Slugger from 'github-slugger';
 import type { MarkdownEnv, MarkdownRenderer } from 'vitepress';
 
-/** Renders what GitHub renders: diagrams, and `{{` as text. The attributes of a fence are for tools/docs. */
+/**
+ * Renders what GitHub renders: diagrams, and `{{` as text. The attributes of a fence are for
+ * tools/docs.
+ */
 function renderCode({ renderer: { rules }, utils: { escapeHtml } }: MarkdownRenderer): void {
   const { fence } = rules;
   rules.fence = (tokens, index, ...rest) => {
@@ -29,7 +32,10 @@ function labelCells({ core }: MarkdownRenderer): void {
   });
 }
 
-/** In the reference, a row that defines a code or a field gets an anchor, so that the search can lead to it. */
+/**
+ * In the reference, a row that defines a code or a field gets an anchor, so that the search can
+ * lead to it.
+ */
 function anchorRows({ core }: MarkdownRenderer): void {
   core.ruler.push('anchor-rows', ({ tokens, env }) => {
     if (!(env as Partial<MarkdownEnv>).relativePath?.startsWith('reference/')) return;

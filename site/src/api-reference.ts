@@ -19,7 +19,10 @@ interface Manifest {
   >;
 }
 
-/** The source of each entry, with the name by which programs import it. Only our own packages may import `/internal`. */
+/**
+ * The source of each entry, with the name by which programs import it. Only our own packages may
+ * import `/internal`.
+ */
 function readEntries(): Map<string, string> {
   const packages = join(repository, 'packages');
   const entries = new Map<string, string>();
@@ -95,7 +98,10 @@ function listExports(app: Application, project: ProjectReflection, base: string)
   return (project.children ?? []).map(section).join('\n\n');
 }
 
-/** Writes typedoc's pages, which the site serves below `api/`. Returns the Markdown that links to them. */
+/**
+ * Writes typedoc's pages, which the site serves below `api/`. Returns the Markdown that links to
+ * them.
+ */
 export async function writeApiReference(base: string): Promise<string> {
   const entries = readEntries();
   const app = await Application.bootstrap({

@@ -1,10 +1,14 @@
-// Copies docs/ for VitePress, together with every file of the repository that a page links to. So the site needs no other address.
+// Copies docs/ for VitePress, together with every file of the repository that a page links to. So
+// the site needs no other address.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
 import { content, repository } from './folders.js';
 
-/** The Markdown that takes the place of `<!-- site: NAME --> what readers of the repository see <!-- end of site -->`, by name. */
+/**
+ * The Markdown that takes the place of `<!-- site: NAME --> what readers of the repository see <!--
+ * end of site -->`, by name.
+ */
 type Inserts = Readonly<Record<string, string>>;
 
 const insert = /^<!-- site: (\S+) -->$.*?^<!-- end of site -->$/gms;
@@ -35,7 +39,10 @@ function listFiles(): string[] {
   return listed.split('\0').filter((path) => path !== '' && existsSync(join(repository, path)));
 }
 
-/** Where a file or folder of the repository is on the site. VitePress skips names that start with a dot, and reads others as downloads. */
+/**
+ * Where a file or folder of the repository is on the site. VitePress skips names that start with a
+ * dot, and reads others as downloads.
+ */
 export function pageOf(path: string): string {
   if (path === 'docs/README.md') return 'index.md';
   if (path.startsWith('docs/') && (path.endsWith('.md') || isImage(path)))

@@ -13,7 +13,10 @@ export default class SuiteEnvironment extends LeanEnvironment {
     if (name === 'hook_failure' && hook.type === 'beforeAll') failOnce(hook.parent, state);
   }
 
-  /** Jest's reporter holds standard output back for 100 ms, and drops what it still holds when the run ends. */
+  /**
+   * Jest's reporter holds standard output back for 100 ms, and drops what it still holds when the
+   * run ends.
+   */
   async teardown() {
     await sleep(150);
     await super.teardown();
@@ -27,7 +30,10 @@ export default class SuiteEnvironment extends LeanEnvironment {
   }
 }
 
-/** Jest can only skip a test before it starts. Ours find out while they run that the machine lacks something. */
+/**
+ * Jest can only skip a test before it starts. Ours find out while they run that the machine lacks
+ * something.
+ */
 const skipIfUnavailable = (test) => {
   const [error] = test.errors.flat();
   if (test.errors.length !== 1 || error?.name !== 'Unavailable') return;
@@ -35,7 +41,10 @@ const skipIfUnavailable = (test) => {
   Object.assign(test, { errors: [], status: 'skip' });
 };
 
-/** Jest gives the error of a failed start to each test, and there may be hundreds. Only the first that was asked for stays. */
+/**
+ * Jest gives the error of a failed start to each test, and there may be hundreds. Only the first
+ * that was asked for stays.
+ */
 const failOnce = (block, { testNamePattern }) => {
   const first = block.children.find(({ name }) => testNamePattern?.test(name) ?? true);
   if (first !== undefined) block.children = [first];

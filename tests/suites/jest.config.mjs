@@ -5,7 +5,10 @@ import { typeScript } from '../../scripts/jest-typescript.mjs';
 
 const source = join(import.meta.dirname, 'src');
 
-/** One project per folder with a `*.suite.ts`. The packages under test come from their bundles, as users get them. */
+/**
+ * One project per folder with a `*.suite.ts`. The packages under test come from their bundles, as
+ * users get them.
+ */
 const project = (name) => ({
   ...typeScript,
   displayName: name,

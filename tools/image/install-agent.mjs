@@ -1,5 +1,6 @@
-// `node install-agent.mjs install|uninstall`, in the privileged init container of the agent's DaemonSet. It runs the installer of the
-// image's agent on the host, and waits while an update runs there.
+// `node install-agent.mjs install|uninstall`, in the privileged init container of the agent's
+// DaemonSet. It runs the installer of the image's agent on the host, and waits while an update runs
+// there.
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -20,7 +21,8 @@ writeFileSync(
   { mode: 0o600 },
 );
 
-// The pod shares the host's processes, so the host sees the container's files here. No writable or executable folder is needed there.
+// The pod shares the host's processes, so the host sees the container's files here. No writable or
+// executable folder is needed there.
 const container = `/proc/${process.pid}/root`;
 const installer = [`${container}/app/bin/gardener-inplace-node-agent`, command];
 if (command === 'install') installer.push('--config', `${container}${configFile}`);

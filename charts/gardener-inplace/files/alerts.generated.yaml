@@ -1,11 +1,13 @@
 # Copied from examples/alerts.yaml by `npm run generate`.
-# Prometheus rules for gardener-inplace. The first group is for every kind of pool. Remove the other groups for programs that you do not run.
-# Each runbook_url is a path in the repository. Put the address of your copy before it.
+# Prometheus rules for gardener-inplace. The first group is for every kind of pool. Remove the other
+# groups for programs that you do not run. Each runbook_url is a path in the repository. Put the
+# address of your copy before it.
 groups:
   - name: gardener-inplace
-    # Only the leader reports a pool, and drains evict the leader. So these rules drop the labels pod and instance, and while no pod
-    # reports a pool, they use its last value for ten minutes. Their order matters: a rule that reads ALERTS leaves a fault to an
-    # earlier one. The reason of a pool is no label, because each change of it would start the alert's clock again.
+    # Only the leader reports a pool, and drains evict the leader. So these rules drop the labels
+    # pod and instance, and while no pod reports a pool, they use its last value for ten minutes.
+    # Their order matters: a rule that reads ALERTS leaves a fault to an earlier one. The reason of
+    # a pool is no label, because each change of it would start the alert's clock again.
     rules:
       - alert: InPlaceNodeFailed
         # The second half is for earlier releases, whose metrics name no node.

@@ -1,4 +1,7 @@
-{{/* Node's options for a memory limit, as `programManifests` computes them. Empty without a limit in a usual unit. */}}
+{{/*
+Node's options for a memory limit, as `programManifests` computes them. Empty without a limit in a
+usual unit.
+*/}}
 {{- define "gardener-inplace.heap" -}}
 {{- $limit := (.limits | default dict).memory | toString }}
 {{- $unit := get (dict "Mi" 1 "Gi" 1024 "M" 0.95 "G" 950) (regexFind "[A-Za-z]*$" $limit) | default 0 }}
@@ -25,7 +28,10 @@ and tlsSecret.
 {{- $tolerations = prepend $tolerations (dict "key" $cordon "operator" "Exists" "effect" "NoSchedule") }}
 {{- end }}
 {{- $tolerations = concat $tolerations ($own.tolerations | default list) }}
-{{- /* Cluster API's drain must skip a pod that can come back to the cordoned node, also if the user's tolerations allow that. */}}
+{{- /*
+Cluster API's drain must skip a pod that can come back to the cordoned node, also if the user's
+tolerations allow that.
+*/}}
 {{- $podLabels := deepCopy ($own.podLabels | default dict) }}
 {{- range $tolerations }}
 {{- if and (eq (.key | default $cordon) $cordon) (eq (.effect | default "NoSchedule") "NoSchedule") }}

@@ -3,7 +3,10 @@
 chart lacks.
 */}}
 
-{{/* The published chart has its image in annotations. The one in the repository has none, so the value is required there. */}}
+{{/*
+The published chart has its image in annotations. The one in the repository has none, so the value
+is required there.
+*/}}
 {{- define "gardener-inplace.image" -}}
 {{- $repository := index .Chart.Annotations "inplace.gardener.cloud/image-repository" }}
 {{- $image := .Values.image | default dict }}
@@ -28,14 +31,19 @@ imagePullPolicy: {{ . }}
 {{- end }}
 {{- end }}
 
-{{/* Takes root, name, isPod and the user's labels. The name is what selectors match, so it cannot be replaced. */}}
+{{/*
+Takes root, name, isPod and the user's labels. The name is what selectors match, so it cannot be
+replaced.
+*/}}
 {{- define "gardener-inplace.labels" -}}
 {{- $chart := .root.Chart }}
 {{- $standard := dict "app.kubernetes.io/instance" .root.Release.Name "app.kubernetes.io/managed-by" .root.Release.Service }}
 {{- $_ := set $standard "app.kubernetes.io/part-of" "gardener-inplace" }}
 {{- $_ = set $standard "app.kubernetes.io/component" (trimPrefix "gardener-inplace-" .name) }}
 {{- $_ = set $standard "app.kubernetes.io/version" $chart.AppVersion }}
-{{- /* Flux can put the Git revision into the chart's version, and a pod must not restart for that. */}}
+{{- /*
+Flux can put the Git revision into the chart's version, and a pod must not restart for that.
+*/}}
 {{- if not .isPod }}
 {{- $_ = set $standard "helm.sh/chart" (printf "gardener-inplace-%s" $chart.Version | replace "+" "_" | trunc 63 | trimSuffix "_") }}
 {{- end }}
@@ -68,7 +76,10 @@ annotations: {{ toJson . }}
 {{- end }}
 {{- end }}
 
-{{/* The resources under a key of a program's values. Takes own, key and the defaults, which Helm has not merged if own is of the first chart. */}}
+{{/*
+The resources under a key of a program's values. Takes own, key and the defaults, which Helm has not
+merged if own is of the first chart.
+*/}}
 {{- define "gardener-inplace.resources" -}}
 {{- $given := get .own .key | default dict }}
 {{- toJson (ternary $given (merge (deepCopy $given) .defaults) (hasKey .own "extraVolumeMounts")) }}

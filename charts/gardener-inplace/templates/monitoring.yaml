@@ -14,7 +14,8 @@ spec:
       - { key: app.kubernetes.io/name, operator: In, values: [gardener-inplace-controller, gardener-inplace-admission] }
   podMetricsEndpoints:
     - port: probes
-      # The label node names the node that is updated, even if a relabeling gives the pod's own node that name.
+      # The label node names the node that is updated, even if a relabeling gives the pod's own
+      # node that name.
       honorLabels: true
       {{- include "gardener-inplace.fields" (dict "values" $monitor "keys" (list "interval" "relabelings" "metricRelabelings")) | indent 6 }}
 {{- end }}

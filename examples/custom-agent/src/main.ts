@@ -55,7 +55,8 @@ function work({ order, next }: Journal, isWithdrawn: boolean): Journal['next'] {
       'the node was uncordoned or its update was canceled, so it may have pods again',
     );
   if (next === 'install') execFileSync(osTool, ['install', target], { stdio: 'inherit' });
-  // The shutdown may kill this command, so its end says nothing. If no reboot follows, the controller's timeout fails the node.
+  // The shutdown may kill this command, so its end says nothing. If no reboot follows, the
+  // controller's timeout fails the node.
   else spawnSync(osTool, ['reboot'], { stdio: 'inherit' });
   return 'reboot';
 }

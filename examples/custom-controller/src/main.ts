@@ -60,7 +60,8 @@ async function reconcile() {
     record: plan.record,
     status: plan.isComplete ? `${target} is complete` : (plan.blocker?.detail ?? ''),
   };
-  await core.replaceNamespacedConfigMap({ ...configMap, body: stored }); // before any write; throws if it has changed since it was read
+  // before any write; throws if it has changed since it was read
+  await core.replaceNamespacedConfigMap({ ...configMap, body: stored });
   for (const { subject, why, writes } of plan.decisions)
     console.log(subject, why, await sendWrites(writes, config, { evictions: memory }));
   dueAt = Math.min(dueAt, Date.now() + (plan.requeueAfter ?? Infinity));

@@ -1,4 +1,5 @@
-// A stand-in for our node agent. It speaks the protocol as node-update/src/pools does, but runs no command of any pool.
+// A stand-in for our node agent. It speaks the protocol as node-update/src/pools does, but runs no
+// command of any pool.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, mergePatch, nameOf } from '@gardener-inplace/api/helpers';
 import {
@@ -40,7 +41,9 @@ interface Run {
 
 const isOutdated = ({ running, installed }: HostState): boolean => running !== installed;
 
-/** Returns a function that decides the agent's next step. It remembers the update that is under way. */
+/**
+ * Returns a function that decides the agent's next step. It remembers the update that is under way.
+ */
 export function createAgent(): (
   node: Node,
   pools: readonly InPlacePool[],
@@ -121,7 +124,9 @@ function continueRun(
   };
 }
 
-/** The annotations that must change for the Node to show one current report for each of its pools. */
+/**
+ * The annotations that must change for the Node to show one current report for each of its pools.
+ */
 function changedReports(
   node: Node,
   pools: readonly InPlacePool[],

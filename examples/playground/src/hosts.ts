@@ -82,7 +82,8 @@ export async function installKernel(client: KubeClient, version: string): Promis
     ({ metadata }) => metadata?.annotations?.[installedKernel] !== undefined,
   );
   const body = { metadata: { annotations: { [installedKernel]: version } } };
-  // One after the other, so that the first host is the canary, and the pool has noticed when this returns.
+  // One after the other, so that the first host is the canary, and the pool has noticed when this
+  // returns.
   for (const node of hosts) {
     await client.patch(resources.nodes, { name: nameOf(node) }, { type: 'merge', body });
     await sleep(3 * pauseMilliseconds);

@@ -1,4 +1,5 @@
-// A cluster without Gardener: four hosts, a workload with a budget, and the real controller with one InPlacePool.
+// A cluster without Gardener: four hosts, a workload with a budget, and the real controller with
+// one InPlacePool.
 import { until } from '@gardener-inplace-tests/cluster/until';
 import {
   type InPlacePool,

@@ -41,8 +41,8 @@ export interface PlaygroundOptions {
 const log = createLogger({ level: 'error' });
 
 /**
- * Starts the quickstart's Shoot in this process and changes its versions. Resolves when the automatic pool is updated and the nodes of
- * the manual pool wait to be selected.
+ * Starts the quickstart's Shoot in this process and changes its versions. Resolves when the
+ * automatic pool is updated and the nodes of the manual pool wait to be selected.
  */
 export async function startPlayground({
   nodesOnly,

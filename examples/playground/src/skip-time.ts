@@ -1,5 +1,6 @@
-// The controller's waits are the real ones, such as five minutes for a crashing application. The plugin reads the computer's clock, so the
-// playground cannot run its own clock faster. Instead, it moves everything that has happened into the past.
+// The controller's waits are the real ones, such as five minutes for a crashing application. The
+// plugin reads the computer's clock, so the playground cannot run its own clock faster. Instead, it
+// moves everything that has happened into the past.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { resources } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
@@ -17,7 +18,10 @@ const aging = [
   resources.podDisruptionBudgets,
 ];
 
-/** Also finds the times in annotations and in the pool's record. It leaves out fractions of a second, which do not change. */
+/**
+ * Also finds the times in annotations and in the pool's record. It leaves out fractions of a
+ * second, which do not change.
+ */
 const times = /\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?=(?:\.\d+)?Z)/g;
 
 function olderBy<T>(milliseconds: number, value: T): T {
@@ -41,7 +45,8 @@ export async function skipTimeOnRequest(
     const pool = store
       .list(resources.inPlacePools)
       .find(({ metadata }) => metadata.annotations?.[skip] !== undefined);
-    // An agent knows its attempt by the time of its start, so that time must stay while the attempt is open.
+    // An agent knows its attempt by the time of its start, so that time must stay while the attempt
+    // is open.
     if (pool === undefined || store.list(resources.nodes).some(isUpdating)) continue;
     const { [skip]: duration = '', ...annotations } = pool.metadata.annotations ?? {};
     store.put(resources.inPlacePools, { ...pool, metadata: { ...pool.metadata, annotations } });

@@ -16,14 +16,18 @@ const policy = [
   'maxUnavailable: 2',
   // One node goes first, and the others only follow if it is healthy afterwards.
   'canary: 1',
-  // How long a node may be worse than before. The default is 30 minutes, since drivers can take long to load.
+  // How long a node may be worse than before. The default is 30 minutes, since drivers can take
+  // long to load.
   'recoveryTimeout: 1s',
 ];
 
 const isCandidate = ({ metadata }: Node) => metadata?.labels?.[marks.candidate] !== undefined;
 const countGPUs = (nodes: readonly Node[]) => nodes.reduce((sum, node) => sum + gpusOf(node), 0);
 
-/** `kubectl inplace roll` selects the nodes of a manual pool by a policy. It sees that the canary lost its GPUs, and stops. */
+/**
+ * `kubectl inplace roll` selects the nodes of a manual pool by a policy. It sees that the canary
+ * lost its GPUs, and stops.
+ */
 export async function stopBadImage(stage: Stage): Promise<void> {
   const { cluster, landscape, manifests, screen, views, wait } = stage;
   screen.act(`Trying a bad image on pool ${manual}: ${badImage} lacks the GPU driver`);
@@ -38,7 +42,8 @@ export async function stopBadImage(stage: Stage): Promise<void> {
   screen.line(`$ kubectl inplace roll ${manual} --policy policy.yaml   # ${policy.join(', ')}`);
   const file = join(landscape.directory, 'policy.yaml');
   await writeFile(file, `${policy.join('\n')}\n`);
-  // `run` is the plugin as a function. A process would be the previous release in the rollback rehearsal, and might not know these keys.
+  // `run` is the plugin as a function. A process would be the previous release in the rollback
+  // rehearsal, and might not know these keys.
   const args = [
     'roll',
     manual,

@@ -1,4 +1,5 @@
-// An in-place update from start to end. Read this file first; each step is a function in update.ts or bad-image.ts.
+// An in-place update from start to end. Read this file first; each step is a function in update.ts
+// or bad-image.ts.
 import { join } from 'node:path';
 import { renderTimeline } from '@gardener-inplace/cli';
 import { createObserver } from '@gardener-inplace/simulation';
@@ -30,12 +31,14 @@ await runDemo(async ({ options, screen, undo }) => {
   const cluster = await startTestCluster();
   await undo.add(() => cluster.stop());
 
-  // The observer shares no code with the controller, and checks every write against the invariants of a rollout.
+  // The observer shares no code with the controller, and checks every write against the invariants
+  // of a rollout.
   const observer = createObserver(expectationsOf(manifests));
   cluster.onWrite((write) => observer.see(write));
   const phases = recordPhases(cluster);
 
-  // Our webhook, controller and node agents run as processes. The rest of Gardener and Kubernetes is simulated.
+  // Our webhook, controller and node agents run as processes. The rest of Gardener and Kubernetes
+  // is simulated.
   const stage = await startStage({
     cluster,
     observer,

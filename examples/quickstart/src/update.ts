@@ -1,5 +1,6 @@
 // The steps of a good update. Pool `workers` is the automatic one, and pool `gpu` the manual one.
-// `views` reads the cluster as it is now. Calls that begin with `check` end the run if something is not as described.
+// `views` reads the cluster as it is now. Calls that begin with `check` end the run if something is
+// not as described.
 import { inPlaceConfigOf, type Node, resources } from '@gardener-inplace/api';
 import { isKubeError } from '@gardener-inplace/kube-runtime';
 import { planUpdatePath } from '@gardener-inplace/validation';
@@ -23,7 +24,10 @@ import {
   type Stage,
 } from '@gardener-inplace-tests/cluster/demo';
 
-/** The `trainer` pods of workloads.yaml need this feature, so they only run on nodes that declare it. */
+/**
+ * The `trainer` pods of workloads.yaml need this feature, so they only run on nodes that declare
+ * it.
+ */
 const feature = 'RestartAllContainersOnContainerExits';
 const declaresFeature = ({ status }: Node) => status?.declaredFeatures?.includes(feature);
 
@@ -47,7 +51,10 @@ export async function createShoot({
   screen.line(`the pods that need it run on ${[...hosts].sort().join(', ')}`);
 }
 
-/** From Kubernetes 1.35 straight to 1.37: the admission webhook refuses, and names the field and the rule. */
+/**
+ * From Kubernetes 1.35 straight to 1.37: the admission webhook refuses, and names the field and the
+ * rule.
+ */
 export async function skipMinorVersion({ landscape, screen, views }: Stage): Promise<void> {
   screen.act(`Requesting Kubernetes ${skipping}, which skips a minor version`);
   const next = withVersions(views.shoot()!, { ...wanted, kubernetes: skipping });
@@ -65,7 +72,10 @@ export async function skipMinorVersion({ landscape, screen, views }: Stage): Pro
   checkRules(answer.causes, 'spec.kubernetes.version', 'V-SHOOT-12');
 }
 
-/** `planUpdatePath` finds the valid steps to the refused version. It needs only the CloudProfile, and no cluster. */
+/**
+ * `planUpdatePath` finds the valid steps to the refused version. It needs only the CloudProfile,
+ * and no cluster.
+ */
 export function planPath({ manifests: { cloudProfile }, screen, views }: Stage): void {
   screen.act(`Planning a valid path to Kubernetes ${skipping}`);
   const { spec } = views.shoot()!;
@@ -103,7 +113,10 @@ const fates: Readonly<Record<string, string>> = {
   rolled: 'replaced by new machines',
 };
 
-/** `reviewShoot` says what a change would do to each pool. Then the change is applied: Kubernetes 1.36 and a newer image. */
+/**
+ * `reviewShoot` says what a change would do to each pool. Then the change is applied: Kubernetes
+ * 1.36 and a newer image.
+ */
 export async function requestUpdate({
   landscape,
   manifests: { cloudProfile },
@@ -131,7 +144,10 @@ export async function requestUpdate({
   screen.line('the webhook accepted the change');
 }
 
-/** The controller drains and updates a few nodes at a time. Its state is stored in the cluster, so it survives `kill -9`. */
+/**
+ * The controller drains and updates a few nodes at a time. Its state is stored in the cluster, so
+ * it survives `kill -9`.
+ */
 export async function rollAutomaticPool({ landscape, screen, views, wait }: Stage): Promise<void> {
   screen.act('Updating the automatic pool within its maxUnavailable; the manual pool waits');
   const pools = [automatic, manual];

@@ -24,7 +24,10 @@ interface HandlerInput extends Omit<DeclaredFeaturesHandlerOptions, 'nodes'> {
   readonly nodes: ClusterNodes<Input<Node>>;
 }
 
-/** Names the feature gates that are probably typos of gates that the handlers read. Gates that they don't read are ignored. */
+/**
+ * Names the feature gates that are probably typos of gates that the handlers read. Gates that they
+ * don't read are ignored.
+ */
 export function featureGateWarnings(featureGates: unknown): readonly string[] {
   const ofFeatures = forVersion('latest').features.flatMap(
     ({ requirements }) => requirements.featureGates ?? [],
@@ -37,10 +40,11 @@ export function featureGateWarnings(featureGates: unknown): readonly string[] {
 }
 
 /**
- * Rejects updates of running pods, and from 1.37 on ResourceSlices, that need a feature their node does not declare.
+ * Rejects updates of running pods, and from 1.37 on ResourceSlices, that need a feature their node
+ * does not declare.
  *
- * If an update writes an init container's `100m` as `0.1`, the API server's admission plugin sees a change. A webhook receives `100m` for
- * both values, so it sees no change.
+ * If an update writes an init container's `100m` as `0.1`, the API server's admission plugin sees a
+ * change. A webhook receives `100m` for both values, so it sees no change.
  *
  * @throws TypeError if an option is missing or misspelt.
  * @source KEP-5328

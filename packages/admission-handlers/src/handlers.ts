@@ -37,13 +37,19 @@ import {
   withWarnings,
 } from './review.js';
 
-/** Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each request. */
+/**
+ * Where `shootHandler` finds CloudProfiles, and how it judges. Default of `now`: the time of each
+ * request.
+ */
 export interface ShootHandlerOptions<
   Custom extends ShootRule = Rule<ShootUpdate>,
 > extends ShootOptions<Custom> {
   /** Looks up the CloudProfile of a Shoot. If it returns undefined, see `shootHandler`. */
   readonly cloudProfileOf: (shoot: Shoot) => CloudProfile | undefined;
-  /** For options that change while the webhook runs. Called for each request; its options win, and its rules are added. */
+  /**
+   * For options that change while the webhook runs. Called for each request; its options win, and
+   * its rules are added.
+   */
   readonly optionsOf?: () => ShootOptions<Custom>;
 }
 
@@ -59,9 +65,14 @@ export interface AsyncShootHandlerOptions<
 
 type Profile = Input<CloudProfile> | Input<NamespacedCloudProfile> | undefined;
 
-/** What `shootHandler` takes: `AsyncShootHandlerOptions` with a lookup of either kind of profile. */
+/**
+ * What `shootHandler` takes: `AsyncShootHandlerOptions` with a lookup of either kind of profile.
+ */
 interface AnyShootHandlerOptions extends Omit<ShootHandlerOptions<ShootRule>, 'cloudProfileOf'> {
-  /** Looks up the profile that a Shoot names, as the server stores it. If the result is undefined, see `shootHandler`. */
+  /**
+   * Looks up the profile that a Shoot names, as the server stores it. If the result is undefined,
+   * see `shootHandler`.
+   */
   readonly cloudProfileOf: (shoot: Shoot) => Profile | PromiseLike<Profile>;
 }
 
@@ -72,8 +83,9 @@ export const passes = ({ operation, subResource }: AdmissionRequest): boolean =>
 const decoded = { causes: 'first', unknownFields: 'ignore', defaults: false } as const;
 
 /**
- * gardener-controller-manager chooses versions by Gardener's rules, and writes a whole maintenance in one update. If a strict rule refused
- * one version, the Shoot would miss all its updates in every window. This is the account that gardener-operator gives it.
+ * gardener-controller-manager chooses versions by Gardener's rules, and writes a whole maintenance
+ * in one update. If a strict rule refused one version, the Shoot would miss all its updates in
+ * every window. This is the account that gardener-operator gives it.
  */
 const maintenanceUser = 'system:serviceaccount:kube-system:gardener-controller-manager';
 
@@ -81,16 +93,23 @@ const isPromise = (value: unknown): value is PromiseLike<unknown> =>
   typeof (value as PromiseLike<unknown> | undefined)?.then === 'function';
 
 /**
- * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes, deletions and other subresources pass. The
- * handler answers synchronously unless `cloudProfileOf` returns a promise. Here `now` defaults to the time of each request.
+ * Judges Shoots in the order of an API server: structure, rules, CloudProfile. Status writes,
+ * deletions and other subresources pass. The handler answers synchronously unless `cloudProfileOf`
+ * returns a promise. Here `now` defaults to the time of each request.
  *
- * If the profile is not found or cannot be used, a new Shoot and every change of the spec are refused, unless the Shoot is being deleted.
- * `strict` does not apply to the writes of gardener-controller-manager, so that it cannot block a Shoot's maintenance.
+ * If the profile is not found or cannot be used, a new Shoot and every change of the spec are
+ * refused, unless the Shoot is being deleted. `strict` does not apply to the writes of
+ * gardener-controller-manager, so that it cannot block a Shoot's maintenance.
  *
  * ```ts
- * const handler = shootHandler({ cloudProfileOf, featureGates: { InPlaceNodeUpdates: true }, rules: [ourRule] });
+ * const handler = shootHandler({
+ *   cloudProfileOf,
+ *   featureGates: { InPlaceNodeUpdates: true },
+ *   rules: [ourRule],
+ * });
  * ```
- * @throws TypeError without `cloudProfileOf`, or if an option is misspelt. Other unknown keys get a warning in each answer.
+ * @throws TypeError without `cloudProfileOf`, or if an option is misspelt. Other unknown keys get a
+ *   warning in each answer.
  */
 export function shootHandler(options: AnyShootHandlerOptions): Handler {
   const { cloudProfileOf, optionsOf = () => ({}), ...fixed } = options ?? {};
@@ -185,7 +204,8 @@ export function cloudProfileHandler(optionsOf: OptionsOf = () => ({})): Handler 
 }
 
 /**
- * Judges NamespacedCloudProfiles against their parents. The handler answers synchronously unless `parentOf` returns a promise.
+ * Judges NamespacedCloudProfiles against their parents. The handler answers synchronously unless
+ * `parentOf` returns a promise.
  *
  * @param parentOf looks up the parent. If the result is undefined, the profile is refused.
  */
@@ -221,7 +241,10 @@ export function namespacedCloudProfileHandler(
   };
 }
 
-/** Judges MachineDeployments. machine-controller-manager does not reconcile one that fails these rules. */
+/**
+ * Judges MachineDeployments. machine-controller-manager does not reconcile one that fails these
+ * rules.
+ */
 export function machineDeploymentHandler(optionsOf: OptionsOf = () => ({})): Handler {
   requireFunction('optionsOf', optionsOf);
   return (request) =>

@@ -9,9 +9,11 @@ const notRead =
   'the nodes and the other pools could not be read, so only the controller checks the version and the order';
 
 /**
- * Judges InPlacePools with `judgeInPlacePool`. A write that adds no error passes, so an invalid pool can be paused, annotated and deleted.
+ * Judges InPlacePools with `judgeInPlacePool`. A write that adds no error passes, so an invalid
+ * pool can be paused, annotated and deleted.
  *
- * @param surroundingsOf reads the nodes and pools. If the result is undefined, the pool is judged alone, with a warning.
+ * @param surroundingsOf reads the nodes and pools. If the result is undefined, the pool is judged
+ *   alone, with a warning.
  */
 export function inPlacePoolHandler(
   surroundingsOf: () =>

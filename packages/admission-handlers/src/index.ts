@@ -1,10 +1,10 @@
 /**
- * Answers AdmissionReviews for Gardener's kinds and for declared features, under any HTTP framework. Create a handler for each kind, and
- * pass it with the request's body to `answerReview`.
+ * Answers AdmissionReviews for Gardener's kinds and for declared features, under any HTTP
+ * framework. Create a handler for each kind, and pass it with the request's body to `answerReview`.
  *
  * - Answer a request: {@link answerReview}
- * - Judge Gardener's kinds: {@link shootHandler}, {@link cloudProfileHandler}, {@link namespacedCloudProfileHandler},
- *   {@link machineDeploymentHandler}
+ * - Judge Gardener's kinds: {@link shootHandler}, {@link cloudProfileHandler},
+ *   {@link namespacedCloudProfileHandler}, {@link machineDeploymentHandler}
  * - Judge InPlacePools: {@link inPlacePoolHandler}, or {@link judgeInPlacePool} without a request
  * - Judge pods and ResourceSlices: {@link declaredFeaturesHandler}
  *

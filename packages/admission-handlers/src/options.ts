@@ -22,7 +22,9 @@ export function refuseNearMisses(options: unknown, known: readonly string[]): vo
   if (misspelt !== undefined) throw new TypeError(misspelt);
 }
 
-/** Warnings for the keys that are no near miss. Such a key may still have been meant to add a check. */
+/**
+ * Warnings for the keys that are no near miss. Such a key may still have been meant to add a check.
+ */
 export const unknownOptions = (options: object): readonly string[] =>
   Object.entries(options)
     .filter(
@@ -37,7 +39,10 @@ export function requireFunction(name: string, value: unknown): void {
     );
 }
 
-/** The options of one request: those that `optionsOf` sets over the fixed ones, with the gates and rules of both. */
+/**
+ * The options of one request: those that `optionsOf` sets over the fixed ones, with the gates and
+ * rules of both.
+ */
 export function optionsNow(
   optionsOf: () => ShootOptions,
   fixed: ShootOptions = {},

@@ -1,4 +1,5 @@
-// The one verdict on an InPlacePool. It is here because it needs `validation` and `rollout`, and neither may carry the other's weight.
+// The one verdict on an InPlacePool. It is here because it needs `validation` and `rollout`, and
+// neither may carry the other's weight.
 import { type InPlacePool, type Input, isRecord, nearMisses } from '@gardener-inplace/api';
 import { sameContent, warnOfKind } from '@gardener-inplace/api/helpers';
 import { checkPolicy, type PolicyError } from '@gardener-inplace/rollout';
@@ -12,13 +13,16 @@ import {
 
 /** The result of `judgeInPlacePool`. `planInPlacePool` takes it as `review`. */
 export interface InPlacePoolVerdict extends InPlacePoolReview {
-  /** Why the write must be refused: those of `errors` and `versionErrors` that `old` does not have. The others become warnings. */
+  /**
+   * Why the write must be refused: those of `errors` and `versionErrors` that `old` does not have.
+   * The others become warnings.
+   */
   readonly newErrors: readonly FieldError[];
 }
 
 /**
- * Judges an InPlacePool with its policy, as `kubectl inplace validate`, the webhook and the controller do. It never throws on a malformed
- * pool.
+ * Judges an InPlacePool with its policy, as `kubectl inplace validate`, the webhook and the
+ * controller do. It never throws on a malformed pool.
  *
  * ```ts
  * const { newErrors, warnings } = judgeInPlacePool(pool, { old, pools, nodes });
@@ -28,7 +32,9 @@ export interface InPlacePoolVerdict extends InPlacePoolReview {
 export function judgeInPlacePool(
   given: Input<InPlacePool>,
   options: InPlacePoolSurroundings & {
-    /** The stored pool that this one replaces, and whose status it keeps. Default: the pool is new. */
+    /**
+     * The stored pool that this one replaces, and whose status it keeps. Default: the pool is new.
+     */
     readonly old?: Input<InPlacePool> | null | undefined;
   } = {},
 ): InPlacePoolVerdict {
@@ -45,7 +51,8 @@ export function judgeInPlacePool(
   const errors = [...review.errors, ...review.versionErrors];
   if (!old || errors.length === 0) return { ...review, newErrors: errors };
 
-  // Nodes come and go, and one with another version must not keep the pool's other fields from being changed.
+  // Nodes come and go, and one with another version must not keep the pool's other fields from
+  // being changed.
   const keepsVersion = pool?.spec?.kubernetesVersion === old.spec?.kubernetesVersion;
   const kept = [
     ...keptErrors(review.errors, pool, old, reviewWithPolicy(old, surroundings)),
@@ -109,7 +116,10 @@ const bareSelector = (text = 'none'): readonly string[] =>
 /** After an error of these rules, `reviewInPlacePool` checks no others. */
 const decisiveRules = ['STRUCTURE-01', 'V-POOL-01'];
 
-/** The errors that the stored pool has too. Each stored error excuses only one, so a copy of a bad entry is new. */
+/**
+ * The errors that the stored pool has too. Each stored error excuses only one, so a copy of a bad
+ * entry is new.
+ */
 function keptErrors(
   errors: readonly FieldError[],
   pool: unknown,
@@ -139,7 +149,10 @@ function specBeside(pool: unknown, errors: readonly FieldError[]): object {
   );
 }
 
-/** An error stays the same when its entry moves in a list, or the list or object that it is about is edited. Another bad value is new. */
+/**
+ * An error stays the same when its entry moves in a list, or the list or object that it is about is
+ * edited. Another bad value is new.
+ */
 function identityOf({ rule, field, detail }: FieldError, pool: unknown): string {
   const value = valueAt(pool, field);
   return JSON.stringify([
@@ -150,7 +163,10 @@ function identityOf({ rule, field, detail }: FieldError, pool: unknown): string 
   ]);
 }
 
-/** Keys may contain dots, so the path cannot be split. It may also lead into a string, such as a window in its short form. */
+/**
+ * Keys may contain dots, so the path cannot be split. It may also lead into a string, such as a
+ * window in its short form.
+ */
 function valueAt(value: unknown, field: string): unknown {
   if (field === '' || typeof value !== 'object' || value === null) return value;
   for (const [key, inner] of Object.entries(value)) {

@@ -40,7 +40,9 @@ export interface AdmissionReview {
   readonly kind: 'AdmissionReview';
   /** What the API server asks: the operation, and the new and the stored object. */
   readonly request?: AdmissionRequest;
-  /** The verdict. Send the whole review back as JSON with the HTTP status 200, also for a denial. */
+  /**
+   * The verdict. Send the whole review back as JSON with the HTTP status 200, also for a denial.
+   */
   readonly response?: {
     readonly uid: string;
     readonly allowed: boolean;
@@ -73,7 +75,8 @@ export function reviewProblem(body: unknown): string | undefined {
 }
 
 /**
- * Answers an AdmissionReview with a handler's verdict. If the handler throws or the review has no request, the answer is a denial.
+ * Answers an AdmissionReview with a handler's verdict. If the handler throws or the review has no
+ * request, the answer is a denial.
  *
  * @param onFailure receives what the handler threw; pass your logger
  * @example const answer = await answerReview(JSON.parse(body), shootHandler({ cloudProfileOf }));

@@ -22,7 +22,10 @@ export interface Answer {
 /** Answers a parsed JSON body. */
 export type Route = (body: unknown) => Promise<Answer> | Answer;
 
-/** `answerReview` as a route for `startAdmissionServer`. A body that is not an AdmissionReview gets the status 400. */
+/**
+ * `answerReview` as a route for `startAdmissionServer`. A body that is not an AdmissionReview gets
+ * the status 400.
+ */
 export const reviewRoute =
   (handler: Handler, onFailure?: FailureListener): Route =>
   async (body) => {
@@ -32,8 +35,9 @@ export const reviewRoute =
   };
 
 /**
- * The scheduler extender's filter verb. Responds with 503 until the node cache has synced, so that the scheduler retries soon. Rejecting
- * unknown nodes instead would leave the pod pending for minutes.
+ * The scheduler extender's filter verb. Responds with 503 until the node cache has synced, so that
+ * the scheduler retries soon. Rejecting unknown nodes instead would leave the pod pending for
+ * minutes.
  */
 export const extenderRoute =
   (

@@ -20,7 +20,10 @@ const { version } = createRequire(import.meta.url)('../package.json') as {
   readonly version: string;
 };
 
-/** A wrong kubeconfig or missing rights must not hang silently. A list that keeps progressing may take longer. */
+/**
+ * A wrong kubeconfig or missing rights must not hang silently. A list that keeps progressing may
+ * take longer.
+ */
 const syncSeconds = 60;
 
 async function run({

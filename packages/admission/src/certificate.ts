@@ -38,7 +38,10 @@ export interface CertificateListener {
   read?(isUsable: boolean): void;
 }
 
-/** Polls the files, because file watchers miss the symlink swap of a mounted Secret. Returns a function that stops polling. */
+/**
+ * Polls the files, because file watchers miss the symlink swap of a mounted Secret. Returns a
+ * function that stops polling.
+ */
 export function watchCertificate(
   files: CertificateFiles,
   loaded: CertificatePair,

@@ -12,7 +12,9 @@ import { allQuestions, type WebhookQuestion } from './questions.js';
 export interface AdmissionConfig {
   /** Kubernetes version of the API server, for example `1.36.2`. */
   readonly kubernetesVersion: string;
-  /** Feature gates of Kubernetes and Gardener. New in-place pools need `InPlaceNodeUpdates: true`. */
+  /**
+   * Feature gates of Kubernetes and Gardener. New in-place pools need `InPlaceNodeUpdates: true`.
+   */
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /** Path of a kubeconfig. Default: as kubectl, then the pod's service account. */
   readonly kubeconfig?: string;
@@ -26,7 +28,10 @@ export interface AdmissionConfig {
   readonly certificateFile?: string;
   /** Path of the certificate's key. */
   readonly keyFile?: string;
-  /** With `inPlacePools`: make a certificate at the start, and add it to the webhook's registration. Default: false. */
+  /**
+   * With `inPlacePools`: make a certificate at the start, and add it to the webhook's registration.
+   * Default: false.
+   */
   readonly selfSigned?: boolean;
   /** Spelling of field names in messages. Default: `shipped`. */
   readonly vocabulary?: 'gep' | 'shipped';
@@ -36,9 +41,15 @@ export interface AdmissionConfig {
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
   /** Check InPlacePools, and nothing else. Default: false. */
   readonly inPlacePools?: boolean;
-  /** With `inPlacePools`: the controller's namespace, which must hold the Secrets of a pool. Default: only the controller checks that. */
+  /**
+   * With `inPlacePools`: the controller's namespace, which must hold the Secrets of a pool.
+   * Default: only the controller checks that.
+   */
   readonly controllerNamespace?: string;
-  /** What to check. The program starts only if it can check all of these. Default: whatever the cluster allows. */
+  /**
+   * What to check. The program starts only if it can check all of these. Default: whatever the
+   * cluster allows.
+   */
   readonly questions?: readonly WebhookQuestion[];
 }
 

@@ -2,7 +2,10 @@ import type { IncomingMessage, Server, ServerResponse } from 'node:http';
 import type { Socket } from 'node:net';
 import { mostConnections } from './memory.js';
 
-/** An API server does not pipeline, but its next request may arrive just before the last response counts as sent. */
+/**
+ * An API server does not pipeline, but its next request may arrive just before the last response
+ * counts as sent.
+ */
 const maximumPipelined = 4;
 
 /** With TLS, a request has another socket object than its connection. */
@@ -10,8 +13,9 @@ const peerOf = ({ remoteAddress, remotePort, localAddress }: Socket): string =>
   `${remoteAddress} ${remotePort} ${localAddress}`;
 
 /**
- * Limits the connections of a server and the requests that queue on each. The idle connection that was used longest ago makes room, or a
- * busy one if none is idle, so that other clients cannot lock out the API server. Returns a function that closes all.
+ * Limits the connections of a server and the requests that queue on each. The idle connection that
+ * was used longest ago makes room, or a busy one if none is idle, so that other clients cannot lock
+ * out the API server. Returns a function that closes all.
  */
 export function limitConnections(server: Server, maximum = mostConnections()): () => void {
   const open = new Map<string, { readonly socket: Socket; requests: number }>();

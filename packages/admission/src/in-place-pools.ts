@@ -1,4 +1,5 @@
-// The webhook for a cluster with InPlacePools. Pools are written rarely, so it reads the cluster for each request and keeps no cache.
+// The webhook for a cluster with InPlacePools. Pools are written rarely, so it reads the cluster
+// for each request and keeps no cache.
 import { inPlacePoolHandler, reviewRoute } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, type Node, resources } from '@gardener-inplace/api';
 import {
@@ -65,7 +66,8 @@ export const poolWebhookConfiguration = (at: WebhookPlace, authority: string | u
         ...targetOf(at, path),
         ...(authority && { caBundle: Buffer.from(authority).toString('base64') }),
       },
-      // The controller applies the same rules, and the webhook may be down because of the rollout that someone wants to stop.
+      // The controller applies the same rules, and the webhook may be down because of the rollout
+      // that someone wants to stop.
       failurePolicy: 'Ignore',
       rules: [
         {

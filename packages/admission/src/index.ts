@@ -1,6 +1,7 @@
 /**
- * The validating webhook and scheduler extender, as a server with its caches and manifests. For a webhook in your own HTTP server,
- * `@gardener-inplace/admission-handlers` is enough; this package re-exports it.
+ * The validating webhook and scheduler extender, as a server with its caches and manifests. For a
+ * webhook in your own HTTP server, `@gardener-inplace/admission-handlers` is enough; this package
+ * re-exports it.
  *
  * - Serve it from your own process: {@link startWebhook}, {@link startAdmissionServer}
  * - Deploy it: {@link readAdmissionConfig}, {@link webhookManifests}, {@link webhookConfiguration}

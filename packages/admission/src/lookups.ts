@@ -15,7 +15,10 @@ interface Lookup<T> {
 
 export type Lookups = <T extends KubeObject>(name: SourceName) => Lookup<T>;
 
-/** Runs a decision on current objects. It may run several times. If they cannot be read, `refuse` gets the reason. */
+/**
+ * Runs a decision on current objects. It may run several times. If they cannot be read, `refuse`
+ * gets the reason.
+ */
 export type WithLookups = <R>(
   decide: (lookups: Lookups) => R | Promise<R>,
   refuse: (reason: string) => R,
@@ -46,7 +49,10 @@ const reasonOf = (error: unknown): string => {
     : `the API server answers ${error.code} ${error.reason}`;
 };
 
-/** Reads from the server. Requests for the same object share one read. It lists by name, which needs no more rights than the cache. */
+/**
+ * Reads from the server. Requests for the same object share one read. It lists by name, which needs
+ * no more rights than the cache.
+ */
 function createLiveReads(
   client: KubeClient,
   sources: Sources,
@@ -54,7 +60,8 @@ function createLiveReads(
   const running = new Map<string, Promise<Objects>>();
   const read = async (name: SourceName, selection: object): Promise<Objects> => {
     try {
-      // The signal bounds all pages together. With the limit, the client begins no retry that would outlast it.
+      // The signal bounds all pages together. With the limit, the client begins no retry that would
+      // outlast it.
       const limits = {
         signal: AbortSignal.timeout(readMilliseconds),
         timeoutMilliseconds: readMilliseconds,
@@ -89,8 +96,9 @@ function createLiveReads(
 }
 
 /**
- * A decision first runs on the caches. If it asks for something that they lack, or that a stale one holds, its result is dropped: the
- * objects are read from the server, and it runs again. A decision that needs no object never waits.
+ * A decision first runs on the caches. If it asks for something that they lack, or that a stale one
+ * holds, its result is dropped: the objects are read from the server, and it runs again. A decision
+ * that needs no object never waits.
  */
 export function createLookups(client: KubeClient, sources: Sources): WithLookups {
   const readLive = createLiveReads(client, sources);
@@ -120,7 +128,8 @@ export function createLookups(client: KubeClient, sources: Sources): WithLookups
       if (name === undefined || keys === undefined) return result;
       const isStale = stale.has(name);
       const needsAll = live.has(name) || keys.has(all) || keys.size > maximumKeys;
-      // A current cache lacks at most what was created a moment ago. That is not worth a full list, nor a refusal of its own.
+      // A current cache lacks at most what was created a moment ago. That is not worth a full list,
+      // nor a refusal of its own.
       if (needsAll && !isStale) return result;
       try {
         const reads = (needsAll ? ([all] as const) : [...keys]).map(

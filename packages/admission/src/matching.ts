@@ -11,10 +11,16 @@ interface Rule {
   readonly operations: readonly ('CREATE' | 'UPDATE')[];
 }
 
-/** Selects the writes that an API server sends to a webhook. The webhook allows all others, so an outage need not block them. */
+/**
+ * Selects the writes that an API server sends to a webhook. The webhook allows all others, so an
+ * outage need not block them.
+ */
 export interface Matching {
   readonly rules: readonly Rule[];
-  /** In CEL. Reading an absent field is an error that refuses the write, so every optional field is guarded. */
+  /**
+   * In CEL. Reading an absent field is an error that refuses the write, so every optional field is
+   * guarded.
+   */
   readonly matchConditions: readonly { readonly name: string; readonly expression: string }[];
 }
 
@@ -33,8 +39,8 @@ interface Stored {
 }
 
 /**
- * The operations in an annotation. gardener-apiserver trims, deduplicates and shuffles them on every update (`cleanUpOperation`), so the
- * text can change although the client did not touch it.
+ * The operations in an annotation. gardener-apiserver trims, deduplicates and shuffles them on
+ * every update (`cleanUpOperation`), so the text can change although the client did not touch it.
  */
 const operationsIn = (value: unknown): readonly unknown[] => {
   if (value === undefined) return [];
@@ -44,8 +50,9 @@ const operationsIn = (value: unknown): readonly unknown[] => {
 };
 
 /**
- * Whether an update keeps the spec and asks for no new operation. Refusing it could not undo anything, but would block labels and
- * finalizers, and with them the object's deletion. `gardenerMatching` says the same in CEL.
+ * Whether an update keeps the spec and asks for no new operation. Refusing it could not undo
+ * anything, but would block labels and finalizers, and with them the object's deletion.
+ * `gardenerMatching` says the same in CEL.
  */
 export function asksForNothing(
   question: GardenerQuestion,
@@ -86,7 +93,10 @@ function gardenerMatching(question: GardenerQuestion): Matching {
   };
 }
 
-/** `admit` refuses an update without an object wherever it checks at all, so it can tell which resources a version and its gates cover. */
+/**
+ * `admit` refuses an update without an object wherever it checks at all, so it can tell which
+ * resources a version and its gates cover.
+ */
 const isChecked = (path: string, server: Component | undefined): boolean => {
   const [resource = '', subresource = ''] = path.split('/');
   return (
@@ -128,7 +138,8 @@ function declaredFeaturesMatching(server: Component | undefined): Matching {
       },
       condition: boundPodChanges,
     },
-    // The server converts other versions to v1. In v1beta1, the fields of a device are in another place.
+    // The server converts other versions to v1. In v1beta1, the fields of a device are in another
+    // place.
     {
       rule: {
         apiGroups: ['resource.k8s.io'],
@@ -145,6 +156,9 @@ function declaredFeaturesMatching(server: Component | undefined): Matching {
   };
 }
 
-/** There are no rules if this server has nothing to ask. Without `server`, the result suits every version and gate. */
+/**
+ * There are no rules if this server has nothing to ask. Without `server`, the result suits every
+ * version and gate.
+ */
 export const matchingOf = (question: WebhookQuestion, server: Component | undefined): Matching =>
   question === 'declared-features' ? declaredFeaturesMatching(server) : gardenerMatching(question);

@@ -8,13 +8,19 @@ export const defaultBodyBytes = 7 * mebibyte;
 
 const heapBytes = (): number => getHeapStatistics().heap_size_limit;
 
-/** An API server opens one connection for each review in progress. With TLS and full headers, one takes about a quarter of this. */
+/**
+ * An API server opens one connection for each review in progress. With TLS and full headers, one
+ * takes about a quarter of this.
+ */
 export const mostConnections = (): number =>
   Math.max(512, Math.floor(heapBytes() / (256 * kibibyte)));
 
 /** One request's part of the memory for all requests in progress. */
 export interface Share {
-  /** Sets the size of the share if there is room. `never`: it would not fit even without other requests. */
+  /**
+   * Sets the size of the share if there is room. `never`: it would not fit even without other
+   * requests.
+   */
   resize(bytes: number): 'done' | 'later' | 'never';
   /** Returns the share for good. */
   release(): void;
@@ -27,8 +33,8 @@ const largePart = 0.75;
 const sharedBytes = (): number => Math.min(heapBytes() / 6, 128 * mebibyte);
 
 /**
- * Divides a sixth of the heap among the requests in progress. The rest is for the caches, the one request that is being judged, and
- * garbage. Large requests leave a quarter to small ones.
+ * Divides a sixth of the heap among the requests in progress. The rest is for the caches, the one
+ * request that is being judged, and garbage. Large requests leave a quarter to small ones.
  *
  * @param maximumBodyBytes if the caller has chosen it, a body of this size always fits
  */
@@ -55,7 +61,10 @@ export function createShares(maximumBodyBytes = 0): () => Share {
   };
 }
 
-/** Counts brackets and separators. Those in strings count too, because some strings hold lists that rules split. */
+/**
+ * Counts brackets and separators. Those in strings count too, because some strings hold lists that
+ * rules split.
+ */
 function entriesIn(json: Uint8Array): number {
   let entries = 0;
   for (let at = 0; at < json.length; at += 1) {
@@ -73,8 +82,8 @@ const bytesPerEntry = 80;
 const parsedBytes = (json: Uint8Array): number => 3 * json.length + bytesPerEntry * entriesIn(json);
 
 /**
- * Reads a body, and grows the share to what it will take once parsed. Only bytes that have arrived count, so a slow sender cannot
- * reserve memory. Anything but a string says why reading stopped.
+ * Reads a body, and grows the share to what it will take once parsed. Only bytes that have arrived
+ * count, so a slow sender cannot reserve memory. Anything but a string says why reading stopped.
  */
 export async function readBody(
   request: IncomingMessage,
@@ -104,7 +113,10 @@ export async function readBody(
   return room === 'done' ? { text: body.toString('utf8') } : room;
 }
 
-/** Each entry of a list may break several rules, and their errors take far more memory than the entry. */
+/**
+ * Each entry of a list may break several rules, and their errors take far more memory than the
+ * entry.
+ */
 const bytesPerJudgedEntry = 8 * kibibyte;
 
 const jsonOf = (value: unknown): Buffer => Buffer.from(JSON.stringify(value ?? null));
@@ -114,7 +126,10 @@ export const entriesOf = (value: unknown): number => entriesIn(jsonOf(value));
 /** Whether the errors that rules could find in this many entries fit in the heap. */
 export const canJudge = (entries: number): boolean => entries * bytesPerJudgedEntry <= heapBytes();
 
-/** Whether the review of an update fits, which holds the object twice. A small share is left for the rest of it. */
+/**
+ * Whether the review of an update fits, which holds the object twice. A small share is left for the
+ * rest of it.
+ */
 export function fitsTwice(object: unknown): boolean {
   const json = jsonOf(object);
   return (

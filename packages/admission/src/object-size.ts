@@ -3,7 +3,9 @@ import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
 import { type GardenerQuestion, judgedAnnotations } from './matching.js';
 import { canJudge, entriesOf, fitsTwice } from './memory.js';
 
-/** Sizes are counted before the structure is checked, so any part may be missing or of another type. */
+/**
+ * Sizes are counted before the structure is checked, so any part may be missing or of another type.
+ */
 type Unchecked<T> = Partial<T> | null | undefined;
 
 function poolsOf(shoot: Unchecked<Shoot>): readonly Unchecked<ShootWorker>[] {
@@ -49,8 +51,9 @@ const judgedEntries: Readonly<
 };
 
 /**
- * Whether the errors of an object might not fit in memory, or its next update would not. The old object has the same limit as the new
- * one and takes nothing from it, so what is admitted can be edited.
+ * Whether the errors of an object might not fit in memory, or its next update would not. The old
+ * object has the same limit as the new one and takes nothing from it, so what is admitted can be
+ * edited.
  */
 export const isTooLarge = (
   question: GardenerQuestion,

@@ -58,7 +58,8 @@ export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): Readon
 }
 
 /**
- * The webhook's permissions, for a ClusterRole. MachineDeployments arrive with each request and are never read.
+ * The webhook's permissions, for a ClusterRole. MachineDeployments arrive with each request and are
+ * never read.
  *
  * @param questions default: all of them
  * @example admissionAccess(['declared-features']) // list and watch nodes

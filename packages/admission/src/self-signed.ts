@@ -1,4 +1,5 @@
-// A certificate without an issuer: each pod makes its own, and adds it to the registration's `caBundle`. No key ever leaves its pod.
+// A certificate without an issuer: each pod makes its own, and adds it to the registration's
+// `caBundle`. No key ever leaves its pod.
 import { KeyObject, X509Certificate } from 'node:crypto';
 import { resources } from '@gardener-inplace/api';
 import {
@@ -11,7 +12,10 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import type { CertificatePair } from './certificate.js';
 
-/** Not the name for a given certificate, whose `caBundle` Helm owns: a rollback to that would end in a conflict. */
+/**
+ * Not the name for a given certificate, whose `caBundle` Helm owns: a rollback to that would end in
+ * a conflict.
+ */
 export const selfSignedName = 'gardener-inplace-pools-self-signed';
 
 interface Registration extends KubeObject {
@@ -48,7 +52,10 @@ async function createCertificate(host: string): Promise<CertificatePair> {
   };
 }
 
-/** Resolves once the API server trusts the certificate, or with undefined after the signal. Until the signal, it restores that trust. */
+/**
+ * Resolves once the API server trusts the certificate, or with undefined after the signal. Until
+ * the signal, it restores that trust.
+ */
 export function selfSigned(
   client: KubeClient,
   log: Logger,
@@ -115,7 +122,10 @@ const fixedFields = [
   'failurePolicy',
 ];
 
-/** RBAC would also let the webhook rewrite its rules, and so have every Secret that is written sent to it. */
+/**
+ * RBAC would also let the webhook rewrite its rules, and so have every Secret that is written sent
+ * to it.
+ */
 export function selfSignedAdmission(user: string): readonly Manifest[] {
   const [apiVersion, metadata] = ['admissionregistration.k8s.io/v1', { name: selfSignedName }];
   const { apiGroups, resources: plurals } = selfSignedAccess;

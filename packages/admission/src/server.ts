@@ -61,12 +61,17 @@ const after = (milliseconds: number, run: () => void): NodeJS.Timeout =>
   setTimeout(run, Math.min(milliseconds, 2 ** 31 - 1));
 
 /**
- * Serves admission reviews and the scheduler extender. A renewed certificate is loaded without a restart. If it is invalid, the old one
- * stays in use. Requests in progress share a sixth of the heap; one that does not fit gets status 503 and `Retry-After`.
+ * Serves admission reviews and the scheduler extender. A renewed certificate is loaded without a
+ * restart. If it is invalid, the old one stays in use. Requests in progress share a sixth of the
+ * heap; one that does not fit gets status 503 and `Retry-After`.
  *
  * @throws Error if the certificate or the port cannot be used.
  * @example
- * const server = await startAdmissionServer({ routes: { '/validate/shoots': reviewRoute(shootHandler({ cloudProfileOf })) }, tls, log });
+ * const server = await startAdmissionServer({
+ *   routes: { '/validate/shoots': reviewRoute(shootHandler({ cloudProfileOf })) },
+ *   tls,
+ *   log,
+ * });
  */
 export async function startAdmissionServer(
   options: AdmissionServerOptions,
@@ -156,7 +161,8 @@ async function serve(
       else log.error({ err }, 'Admission request failed');
       return written(failure(500, 'the request could not be answered'));
     });
-  // A route may keep its body after the client has left, and a client may leave the response unread.
+  // A route may keep its body after the client has left, and a client may leave the response
+  // unread.
   const { socket } = request;
   const closed = new Promise((resolve) => response.once('close', resolve));
   const limit = after(2 * deadlineMilliseconds + writingMilliseconds, () => {

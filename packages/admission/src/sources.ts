@@ -20,7 +20,8 @@ export type SourceName =
   | 'nodes';
 
 /**
- * The result of reading a kind. `absent`: the server has no such kind. `forbidden`: the account may not read it, whether or not it exists.
+ * The result of reading a kind. `absent`: the server has no such kind. `forbidden`: the account may
+ * not read it, whether or not it exists.
  */
 export type Reading = 'unknown' | 'read' | 'absent' | 'forbidden';
 
@@ -80,7 +81,8 @@ export function createSources(
   const found = new Set<SourceName>();
   const refuse = (name: SourceName, error: unknown): void => {
     const refusal = refusalIn(error);
-    // Refusals are logged with the questions, and a filled cache that stays behind is reported as stale.
+    // Refusals are logged with the questions, and a filled cache that stays behind is reported as
+    // stale.
     const isUsual = refusal !== undefined || informers[name].hasSynced();
     log[isUsual ? 'debug' : 'warn']({ err: error }, 'Watch interrupted');
     // A temporary outage does not clear an earlier refusal.

@@ -6,7 +6,10 @@ import {
   sleep,
 } from '@gardener-inplace/kube-runtime';
 
-/** API servers send a bookmark about once a minute. A cache that has heard nothing for longer is listed again. */
+/**
+ * API servers send a bookmark about once a minute. A cache that has heard nothing for longer is
+ * listed again.
+ */
 export const idleMilliseconds = 75_000;
 
 /** Silence is no failure, so it counts by itself until the list has arrived. */
@@ -14,7 +17,10 @@ export const isCurrent = ({ consecutiveFailures, quietMilliseconds }: InformerHe
   consecutiveFailures === 0 && quietMilliseconds <= idleMilliseconds;
 
 const checkMilliseconds = 1000;
-/** Watches break routinely, and the next list takes a moment. A state is reported once this many checks in a row have seen it. */
+/**
+ * Watches break routinely, and the next list takes a moment. A state is reported once this many
+ * checks in a row have seen it.
+ */
 const checksInARow = 3;
 
 interface Reporting {
@@ -23,7 +29,10 @@ interface Reporting {
   readonly clock: Clock;
 }
 
-/** Logs when a filled cache becomes stale and when it recovers, and keeps its metrics, until the signal aborts. */
+/**
+ * Logs when a filled cache becomes stale and when it recovers, and keeps its metrics, until the
+ * signal aborts.
+ */
 export async function reportStaleness(
   caches: ReadonlyMap<string, { health(): InformerHealth }>,
   { log, metrics, clock }: Reporting,

@@ -8,12 +8,18 @@ import {
 } from './webhook-options.js';
 
 /**
- * The ValidatingWebhookConfiguration for `gardener-inplace-admission`. Every webhook fails closed, and match conditions keep away the
- * writes that it would allow anyway. Pods in `kube-system` and in the program's own namespace are exempt, so that an outage cannot block
- * its own repair. Shoots and MachineDeployments are checked in every namespace, because many of Gardener's own Shoots are in `garden`.
+ * The ValidatingWebhookConfiguration for `gardener-inplace-admission`. Every webhook fails closed,
+ * and match conditions keep away the writes that it would allow anyway. Pods in `kube-system` and
+ * in the program's own namespace are exempt, so that an outage cannot block its own repair. Shoots
+ * and MachineDeployments are checked in every namespace, because many of Gardener's own Shoots are
+ * in `garden`.
  *
  * @throws ConfigError with every invalid option.
- * @example webhookConfiguration({ at: { service: { namespace: 'garden', name: 'gardener-inplace-admission' } }, authority });
+ * @example
+ * webhookConfiguration({
+ *   at: { service: { namespace: 'garden', name: 'gardener-inplace-admission' } },
+ *   authority,
+ * });
  */
 export function webhookConfiguration(options: WebhookConfigurationOptions): object {
   webhookOptionsFormat.check(options, 'webhookConfiguration');

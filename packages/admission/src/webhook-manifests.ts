@@ -23,29 +23,49 @@ import { authorityProblems, authoritySchema, questionsSchema } from './webhook-o
 
 /** Options of `webhookManifests`. */
 export interface WebhookManifestOptions {
-  /** An image with `gardener-inplace-admission` on its path, such as one built from this project's Dockerfile. */
+  /**
+   * An image with `gardener-inplace-admission` on its path, such as one built from this project's
+   * Dockerfile.
+   */
   readonly image: string;
-  /** Namespace that the webhook runs in. For a virtual garden of gardener-operator, it must be `garden`. */
+  /**
+   * Namespace that the webhook runs in. For a virtual garden of gardener-operator, it must be
+   * `garden`.
+   */
   readonly namespace: string;
-  /** The webhook's configuration. `questions` also decides its rights and what the API server sends to it. */
+  /**
+   * The webhook's configuration. `questions` also decides its rights and what the API server sends
+   * to it.
+   */
   readonly config: Omit<
     AdmissionConfig,
     'kubeconfig' | 'server' | 'certificateFile' | 'keyFile' | 'selfSigned'
   >;
-  /** PEM of the CA that signed the serving certificate. With `inPlacePools` it may be `self-signed`: each pod then makes its own. */
+  /**
+   * PEM of the CA that signed the serving certificate. With `inPlacePools` it may be `self-signed`:
+   * each pod then makes its own.
+   */
   readonly authority: string;
-  /** TLS Secret with a certificate for `gardener-inplace-admission.NAMESPACE.svc`. Default: `gardener-inplace-admission-tls`. */
+  /**
+   * TLS Secret with a certificate for `gardener-inplace-admission.NAMESPACE.svc`. Default:
+   * `gardener-inplace-admission-tls`.
+   */
   readonly tlsSecret?: string;
   /**
-   * If the webhook serves an API server that is hosted in this cluster, such as a virtual garden: its user there, and the Secret whose key
-   * `kubeconfig` logs in as that user.
+   * If the webhook serves an API server that is hosted in this cluster, such as a virtual garden:
+   * its user there, and the Secret whose key `kubeconfig` logs in as that user.
    */
   readonly target?: { readonly user: string; readonly secret: string };
   /** Run one pod, in the network of its node. Default: false. */
   readonly hostNetwork?: boolean;
-  /** `https://HOST:PORT` at which the pods reach the API server. Default: the Service `kubernetes`. */
+  /**
+   * `https://HOST:PORT` at which the pods reach the API server. Default: the Service `kubernetes`.
+   */
   readonly apiServer?: string;
-  /** Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512. Default: 512. */
+  /**
+   * Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512.
+   * Default: 512.
+   */
   readonly memoryMebibytes?: number;
 }
 
@@ -109,11 +129,18 @@ const format = defineConfig<WebhookManifestOptions>(
 );
 
 /**
- * The objects that run the webhook and register it. Apply `control` to the cluster that runs the pods. `target` is for the cluster
- * that they serve, and is empty if that is the same one. You provide the Secrets.
+ * The objects that run the webhook and register it. Apply `control` to the cluster that runs the
+ * pods. `target` is for the cluster that they serve, and is empty if that is the same one. You
+ * provide the Secrets.
  *
  * @throws ConfigError with every invalid option.
- * @example webhookManifests({ image, namespace: 'gardener-inplace', config: { kubernetesVersion: '1.36.2' }, authority }).control;
+ * @example
+ * webhookManifests({
+ *   image,
+ *   namespace: 'gardener-inplace',
+ *   config: { kubernetesVersion: '1.36.2' },
+ *   authority,
+ * }).control;
  */
 export function webhookManifests(
   options: WebhookManifestOptions,
@@ -167,7 +194,8 @@ export function webhookManifests(
       ? { kind: 'User', name: target.user }
       : { kind: 'ServiceAccount', name: program, namespace },
   });
-  // A hosted API server would look a Service up among its own objects, but it can use the DNS of the cluster that hosts it.
+  // A hosted API server would look a Service up among its own objects, but it can use the DNS of
+  // the cluster that hosts it.
   const at = target
     ? { url: `https://${program}.${namespace}.svc` }
     : { service: { namespace, name: program } };
@@ -185,8 +213,9 @@ export function webhookManifests(
 }
 
 /**
- * The cluster may have a single node, so the pods may run on the control plane, and no PodDisruptionBudget blocks a drain. They do not
- * tolerate a cordon, because this webhook fails open and nothing needs it during a drain.
+ * The cluster may have a single node, so the pods may run on the control plane, and no
+ * PodDisruptionBudget blocks a drain. They do not tolerate a cordon, because this webhook fails
+ * open and nothing needs it during a drain.
  */
 function forInPlacePools(objects: readonly Manifest[]): readonly Manifest[] {
   const tolerations = [
@@ -201,8 +230,9 @@ function forInPlacePools(objects: readonly Manifest[]): readonly Manifest[] {
 }
 
 /**
- * Where Gardener denies all traffic, an annotation of the Service opens the pods' port. A hosted API server is a pod in the same
- * namespace. The cluster's own API server calls from outside, so no pod selector can match it.
+ * Where Gardener denies all traffic, an annotation of the Service opens the pods' port. A hosted
+ * API server is a pod in the same namespace. The cluster's own API server calls from outside, so no
+ * pod selector can match it.
  */
 function withIngress(
   objects: readonly Manifest[],

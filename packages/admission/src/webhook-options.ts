@@ -32,7 +32,10 @@ export interface WebhookConfigurationOptions {
   readonly authority: string;
   /** What to check. Default: everything. */
   readonly questions?: readonly WebhookQuestion[];
-  /** Version and gates of the API server, as the webhook has them. Checks that they turn off are left out. Default: none is left out. */
+  /**
+   * Version and gates of the API server, as the webhook has them. Checks that they turn off are
+   * left out. Default: none is left out.
+   */
   readonly server?: {
     readonly version: string;
     readonly featureGates?: Readonly<Record<string, boolean>>;

@@ -46,9 +46,14 @@ export interface WebhookOptions {
   readonly server: Component;
   /** Returns the time of a request. Default: the system clock. */
   readonly clock?: (() => Date) | undefined;
-  /** What to check. Only the kinds needed for it are watched. Default: whatever the cluster allows. */
+  /**
+   * What to check. Only the kinds needed for it are watched. Default: whatever the cluster allows.
+   */
   readonly questions?: readonly WebhookQuestion[] | undefined;
-  /** Receives the health of the caches. Pass the result of `createMetrics`, to one webhook only. Default: no metrics. */
+  /**
+   * Receives the health of the caches. Pass the result of `createMetrics`, to one webhook only.
+   * Default: no metrics.
+   */
   readonly metrics?: Pick<Metrics, 'gauge' | 'informer'> | undefined;
 }
 
@@ -56,7 +61,10 @@ export interface WebhookOptions {
 export interface Webhook {
   /** All routes. Those for checks that are unavailable respond with 503. */
   readonly routes: Readonly<Record<string, Route>>;
-  /** Whether discovery has finished and at least one check is available or, with `questions`, all of those are. */
+  /**
+   * Whether discovery has finished and at least one check is available or, with `questions`, all of
+   * those are.
+   */
   readonly hasSynced: () => boolean;
   /** Resolves with true once `hasSynced` is true, or with false if the webhook stops first. */
   readonly synced: Promise<boolean>;
@@ -67,8 +75,9 @@ export interface Webhook {
 }
 
 /**
- * Starts the CloudProfile and Node caches, and returns the routes that use them. While a cache is stale, requests that need it read from
- * the API server, or are refused with the reason. Updates of Gardener's kinds that keep the spec and ask for no operation always pass.
+ * Starts the CloudProfile and Node caches, and returns the routes that use them. While a cache is
+ * stale, requests that need it read from the API server, or are refused with the reason. Updates of
+ * Gardener's kinds that keep the spec and ask for no operation always pass.
  *
  * @throws TypeError if `questions` is invalid, or a key of `validation` or `server` is misspelt.
  */
@@ -76,7 +85,10 @@ export function startWebhook(options: WebhookOptions, signal: AbortSignal): Webh
   return openWebhook(options, signal);
 }
 
-/** `startWebhook` for the program, which also needs to know whether the first lists are making progress. */
+/**
+ * `startWebhook` for the program, which also needs to know whether the first lists are making
+ * progress.
+ */
 export function openWebhook(
   {
     client,
@@ -216,7 +228,10 @@ const unavailable = (reason: string): Verdict =>
     `the request cannot be checked now: ${reason}; try again later`,
   );
 
-/** The scheduler shows `Error` on the pod and tries again. Of a failed request it would show only the status code. */
+/**
+ * The scheduler shows `Error` on the pod and tries again. Of a failed request it would show only
+ * the status code.
+ */
 const unfiltered = (reason: string): Answer => ({
   code: 200,
   body: { Error: `node declared features: ${reason}` },

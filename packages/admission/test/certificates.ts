@@ -6,7 +6,9 @@ import type { CertificateFiles } from '../src/index.js';
 
 const algorithm = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' } as const;
 
-/** A self-signed certificate for loopback, written as a mounted Secret has it. Answers with its PEM. */
+/**
+ * A self-signed certificate for loopback, written as a mounted Secret has it. Answers with its PEM.
+ */
 export async function writeCertificate(
   directory: string,
   name = 'webhook',

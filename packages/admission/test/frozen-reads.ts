@@ -13,7 +13,10 @@ const frozen = <T>(value: T): T => {
   return value;
 };
 
-/** A client whose objects can't be changed: whoever changes what a cache was filled with by it fails. */
+/**
+ * A client whose objects can't be changed: whoever changes what a cache was filled with by it
+ * fails.
+ */
 export const frozenReads = (client: KubeClient): KubeClient => ({
   ...client,
   list: async (resource, options) => frozen(await client.list(resource, options)),

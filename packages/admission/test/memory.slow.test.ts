@@ -38,7 +38,10 @@ afterEach(async () => {
   await server.stop();
 });
 
-/** Resolves with the status and `Retry-After`, or with `held` once the route has the body. The body is sent in chunks. */
+/**
+ * Resolves with the status and `Retry-After`, or with `held` once the route has the body. The body
+ * is sent in chunks.
+ */
 const post = (path: string, body: string, headers: object = {}): Promise<string> =>
   new Promise((resolve, reject) => {
     onHeld = () => resolve('held');

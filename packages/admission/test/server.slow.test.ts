@@ -215,7 +215,10 @@ describe('the admission server', () => {
 });
 
 describe('an admission server that stops', () => {
-  /** A review that has begun, on a connection that the client would keep, and the way to let it be answered. */
+  /**
+   * A review that has begun, on a connection that the client would keep, and the way to let it be
+   * answered.
+   */
   const begin = async (options: Partial<AdmissionServerOptions> = {}) => {
     let answer: () => void = () => undefined;
     let hasBegun: () => void = () => undefined;

@@ -80,7 +80,10 @@ async function lose(fault: Fault): Promise<void> {
   await until(async () => !/^reflector_failures_total\S+ 0$/m.test(await metrics.text()));
 }
 
-/** The caches cannot catch up, because their lists never end. Reads with a time limit, which live reads have, go through. */
+/**
+ * The caches cannot catch up, because their lists never end. Reads with a time limit, which live
+ * reads have, go through.
+ */
 function withoutRelists(): void {
   const direct = client;
   const seen = new Set<string>();

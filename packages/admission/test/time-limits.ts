@@ -14,7 +14,10 @@ export const holdDeadlines = (): void =>
     ],
   });
 
-/** The webhook gives a read a few real seconds, which a busy machine may use up. These lists end only with `stop`. */
+/**
+ * The webhook gives a read a few real seconds, which a busy machine may use up. These lists end
+ * only with `stop`.
+ */
 export const withoutReadLimits = (
   client: ClosableKubeClient,
   stop?: AbortSignal,

@@ -8,7 +8,10 @@ export interface CustomResourceTraits {
   readonly hasStatus: boolean;
 }
 
-/** The custom kinds among `resources`: InPlacePool, and the others as Gardener and machine-controller-manager define them. */
+/**
+ * The custom kinds among `resources`: InPlacePool, and the others as Gardener and
+ * machine-controller-manager define them.
+ */
 export const customResources = {
   cloudProfiles: { shortNames: ['cprofile', 'cpfl'], hasStatus: false },
   namespacedCloudProfiles: { shortNames: ['ncpfl'], hasStatus: true },

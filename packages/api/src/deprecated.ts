@@ -3,15 +3,27 @@ import type { Result } from './values/result.js';
 import { comparisonResult, minorSkipResult } from './values/version-comparison.js';
 import { forceReading } from './vocabulary/force.js';
 
-/** @deprecated This returns an object, not a boolean. Use {@link comparisonResult}, and read its `value`. */
+/**
+ * @deprecated This returns an object, not a boolean. Use {@link comparisonResult}, and read its
+ *   `value`.
+ */
 export const compareVersions: typeof comparisonResult = comparisonResult;
 
-/** @deprecated This returns an object, not a boolean. Use {@link comparisonResult} with `<`, and read its `value`. */
+/**
+ * @deprecated This returns an object, not a boolean. Use {@link comparisonResult} with `<`, and
+ *   read its `value`.
+ */
 export const isVersionLowerThan = (a: string, b: string): Result<boolean> =>
   comparisonResult(a, '<', b);
 
-/** @deprecated This returns an object, not a boolean. Use {@link minorSkipResult}, and read its `value`. */
+/**
+ * @deprecated This returns an object, not a boolean. Use {@link minorSkipResult}, and read its
+ *   `value`.
+ */
 export const skipsMinor: typeof minorSkipResult = minorSkipResult;
 
-/** @deprecated This returns an object, not a boolean. Use {@link forceReading}, and read its `value`. */
+/**
+ * @deprecated This returns an object, not a boolean. Use {@link forceReading}, and read its
+ *   `value`.
+ */
 export const isUpdateForced: typeof forceReading = forceReading;

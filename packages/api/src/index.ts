@@ -1,12 +1,13 @@
 /**
- * The objects of in-place node updates as types and schemas, and readers for their values. Start here to type a Shoot, a Machine or a Node,
- * or to compare versions and quantities as Gardener and Kubernetes do.
+ * The objects of in-place node updates as types and schemas, and readers for their values. Start
+ * here to type a Shoot, a Machine or a Node, or to compare versions and quantities as Gardener and
+ * Kubernetes do.
  *
  * - Name things in a cluster: {@link resources}, {@link marks}, {@link operations}
- * - Read a Shoot or a CloudProfile: {@link isInPlace}, {@link effectiveKubernetesVersion}, {@link pendingWorkersOf},
- *   {@link inPlaceConfigOf}
- * - Compare and parse values: {@link comparisonResult}, {@link orderVersions}, {@link parseVersion}, {@link parseQuantity},
- *   {@link durationMilliseconds}
+ * - Read a Shoot or a CloudProfile: {@link isInPlace}, {@link effectiveKubernetesVersion},
+ *   {@link pendingWorkersOf}, {@link inPlaceConfigOf}
+ * - Compare and parse values: {@link comparisonResult}, {@link orderVersions},
+ *   {@link parseVersion}, {@link parseQuantity}, {@link durationMilliseconds}
  * - Work with whole objects: {@link schemas}, {@link toPlain}
  *
  * @packageDocumentation

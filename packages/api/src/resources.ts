@@ -12,7 +12,10 @@ export interface ResourceType {
   readonly namespaced: boolean;
 }
 
-/** Every resource that this project reads or writes. Plain rows, so that a bundler can leave them out. */
+/**
+ * Every resource that this project reads or writes. Plain rows, so that a bundler can leave them
+ * out.
+ */
 export const resources = {
   nodes: { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false },
   pods: { group: '', version: 'v1', plural: 'pods', kind: 'Pod', namespaced: true },

@@ -140,7 +140,10 @@ const asked: readonly (readonly [string, object, readonly Question[]])[] = [
   ],
 ];
 
-/** A value with any one place in it, the whole among them, replaced by junk: the same junk at two places of the object at once. */
+/**
+ * A value with any one place in it, the whole among them, replaced by junk: the same junk at two
+ * places of the object at once.
+ */
 function* damaged(value: unknown): Generator<unknown> {
   yield* junk;
   if (typeof value !== 'object' || value === null) return;

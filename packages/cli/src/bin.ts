@@ -9,22 +9,26 @@ const { version } = JSON.parse(
 
 const command = commandToken(process.argv.slice(2))?.value ?? '';
 const interrupted = new AbortController();
-// A handler would wait for a computation or for stdin, so commands with nothing to finish keep the default and end at once.
+// A handler would wait for a computation or for stdin, so commands with nothing to finish keep the
+// default and end at once.
 const endsAtOnce =
   ['validate', 'path', 'impact', 'next', '__complete'].includes(command) ||
   process.argv.includes('-');
-// On a machine with much memory, V8 lets the heap grow to four times what is in use, which for a large cluster is most of a gigabyte.
+// On a machine with much memory, V8 lets the heap grow to four times what is in use, which for a
+// large cluster is most of a gigabyte.
 if (!endsAtOnce || process.argv.includes('-'))
   process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=30');
 // A second Ctrl-C ends the process at once, as without us.
-// `roll` has to end the commands of its checks and hooks, also if its terminal is closed or its policy came from stdin.
+// `roll` has to end the commands of its checks and hooks, also if its terminal is closed or its
+// policy came from stdin.
 const signals = ['SIGINT', 'SIGTERM', ...(command === 'roll' ? ['SIGHUP'] : [])];
 const handleSignals = (): void =>
   signals.forEach((name) => process.once(name, () => interrupted.abort()));
 if (!endsAtOnce) handleSignals();
 else if (command === 'roll') process.stdin.once('end', handleSignals);
-// A reader that has seen enough, such as `head`, is no failure, but must not turn a finding or a half-done job into exit code 0.
-// Commands therefore run to their end, except for the two that could go on for hours.
+// A reader that has seen enough, such as `head`, is no failure, but must not turn a finding or a
+// half-done job into exit code 0. Commands therefore run to their end, except for the two that
+// could go on for hours.
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') process.exit(1);

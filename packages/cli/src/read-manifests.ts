@@ -1,7 +1,8 @@
 import type { FileObject } from './files/read-objects.js';
 
 /**
- * The objects in a YAML or JSON file, or in a folder, read as kubectl reads them. Each can tell the line of a field.
+ * The objects in a YAML or JSON file, or in a folder, read as kubectl reads them. Each can tell the
+ * line of a field.
  *
  * ```ts
  * const [shoot] = await readManifests('shoot.yaml');

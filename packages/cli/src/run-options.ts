@@ -1,7 +1,9 @@
 /** A stream to write text to, such as `process.stdout`. */
 export interface Output {
   write(text: string): unknown;
-  /** Whether this is a terminal. Progress is redrawn in place only on a terminal. Default: false. */
+  /**
+   * Whether this is a terminal. Progress is redrawn in place only on a terminal. Default: false.
+   */
   readonly isTTY?: boolean | undefined;
   /** Width of the terminal, in characters. Default: 80. */
   readonly columns?: number | undefined;
@@ -11,7 +13,10 @@ export interface Output {
 
 /** A stream to read text from, such as `process.stdin`. */
 export interface Input extends AsyncIterable<string | Uint8Array> {
-  /** Whether this is a terminal. Without one, commands that ask for confirmation need `--yes`. Default: false. */
+  /**
+   * Whether this is a terminal. Without one, commands that ask for confirmation need `--yes`.
+   * Default: false.
+   */
   readonly isTTY?: boolean | undefined;
 }
 

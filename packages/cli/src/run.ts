@@ -19,8 +19,9 @@ import type { RunOptions } from './run-options.js';
 const interrupted = 130;
 
 /**
- * Runs `kubectl inplace` with its arguments and resolves to the exit code: 0 done, 1 error, 130 interrupted; a command documents
- * further ones. Data goes to stdout, everything else to stderr. Never rejects.
+ * Runs `kubectl inplace` with its arguments and resolves to the exit code: 0 done, 1 error, 130
+ * interrupted; a command documents further ones. Data goes to stdout, everything else to stderr.
+ * Never rejects.
  *
  * @example
  * const { stdout, stderr, env } = process;

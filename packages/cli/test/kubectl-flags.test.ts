@@ -11,7 +11,9 @@ let here: TestCluster;
 let there: TestCluster;
 let folder: string;
 
-/** Contexts by name, of which the first is the current one: a cluster, and a namespace of its own. */
+/**
+ * Contexts by name, of which the first is the current one: a cluster, and a namespace of its own.
+ */
 const kubeconfig = (contexts: Readonly<Record<string, readonly [TestCluster, string]>>): string =>
   JSON.stringify({
     apiVersion: 'v1',

@@ -1,4 +1,5 @@
-// `validate` leaves these fields to Gardener, so running the manual's samples does not show that one is missing.
+// `validate` leaves these fields to Gardener, so running the manual's samples does not show that
+// one is missing.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from '@jest/globals';

@@ -54,7 +54,10 @@ export const shoot = (spec: object = {}, pool: object = {}) => ({
   },
 });
 
-/** Runs a command line; each list of objects in it becomes a YAML file, which `{ folder }` puts in a folder of its own. */
+/**
+ * Runs a command line; each list of objects in it becomes a YAML file, which `{ folder }` puts in a
+ * folder of its own.
+ */
 export async function withFiles(
   ...words: readonly (string | readonly object[] | { folder: readonly object[] })[]
 ): Promise<Outcome> {

@@ -2,7 +2,9 @@ import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from '@jest/globals';
 
-/** Modules that a module loads at once, and packages among them; `import()` and types load nothing. */
+/**
+ * Modules that a module loads at once, and packages among them; `import()` and types load nothing.
+ */
 async function loadedBy(file: string, seen = new Set<string>()): Promise<ReadonlySet<string>> {
   if (seen.has(file)) return seen;
   seen.add(file);

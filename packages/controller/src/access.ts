@@ -29,14 +29,18 @@ export const controlAccess: readonly AccessRule[] = [
     resources: ['machinedeployments/status', 'machinesets/status', 'machines/status'],
     verbs: ['patch'],
   },
-  // Its own Lease, and those that show whether machine-controller-manager and the provider's machine controller are running.
+  // Its own Lease, and those that show whether machine-controller-manager and the provider's
+  // machine controller are running.
   { ...leases, resourceNames: [...rivalLeases, machineControllerLease, leaseName], verbs: ['get'] },
   { ...leases, resourceNames: [leaseName], verbs: ['update'] },
   // RBAC cannot restrict `create` by name.
   { ...leases, verbs: ['create'] },
 ];
 
-/** Cluster-wide permissions for InPlacePools. The controller cannot write a spec, which would make it root on the nodes. */
+/**
+ * Cluster-wide permissions for InPlacePools. The controller cannot write a spec, which would make
+ * it root on the nodes.
+ */
 export const inPlacePoolAccess: readonly AccessRule[] = [
   {
     apiGroups: ['inplace.gardener.cloud'],
@@ -46,7 +50,10 @@ export const inPlacePoolAccess: readonly AccessRule[] = [
   { apiGroups: ['inplace.gardener.cloud'], resources: ['inplacepools/status'], verbs: ['patch'] },
 ];
 
-/** With InPlacePools, the permissions in the controller's own namespace: its Lease, and the Secrets that checks and hooks may name. */
+/**
+ * With InPlacePools, the permissions in the controller's own namespace: its Lease, and the Secrets
+ * that checks and hooks may name.
+ */
 export const ownNamespaceAccess: readonly AccessRule[] = [
   { ...leases, resourceNames: [leaseName], verbs: ['get', 'update'] },
   { ...leases, verbs: ['create'] },
@@ -63,8 +70,9 @@ export const targetAccess: readonly AccessRule[] = [
 ];
 
 /**
- * Permissions in `kube-system` of the cluster with the nodes, for pools that run Gardener's own node agent. That agent does not report
- * which configuration it applied, so the controller reads the agent's Secret.
+ * Permissions in `kube-system` of the cluster with the nodes, for pools that run Gardener's own
+ * node agent. That agent does not report which configuration it applied, so the controller reads
+ * the agent's Secret.
  *
  * @example agentSecretAccess(['workers']); // may get Secret gardener-node-agent-workers
  */
@@ -80,14 +88,17 @@ export const agentSecretAccess = (pools: readonly string[]): readonly AccessRule
         },
       ];
 
-/** Optional permissions to record Events, in the namespace of the machines and in `default` of the cluster with the nodes. */
+/**
+ * Optional permissions to record Events, in the namespace of the machines and in `default` of the
+ * cluster with the nodes.
+ */
 export const eventAccess: readonly AccessRule[] = [
   { apiGroups: ['events.k8s.io'], resources: ['events'], verbs: ['create', 'patch'] },
 ];
 
 /**
- * Optional permissions: to set the condition `DisruptionTarget` on a pod before deleting it, to see which pods are tied to their node by a
- * volume, and to notice DRA devices that an update loses.
+ * Optional permissions: to set the condition `DisruptionTarget` on a pod before deleting it, to see
+ * which pods are tied to their node by a volume, and to notice DRA devices that an update loses.
  */
 export const disruptionAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['pods/status'], verbs: ['patch'] },
@@ -101,7 +112,10 @@ export const nodeLeaseAccess = {
   rules: [{ ...leases, verbs: ['list'] }],
 };
 
-/** Optional permissions for the policy `waitForPods`, to tell a scale-down from pods that are not created. */
+/**
+ * Optional permissions for the policy `waitForPods`, to tell a scale-down from pods that are not
+ * created.
+ */
 export const workloadAccess: readonly AccessRule[] = [
   { apiGroups: ['apps'], resources: ['replicasets', 'statefulsets'], verbs: ['get'] },
 ];

@@ -5,7 +5,10 @@ import { sendWrites, type SendWritesOptions, type SendWritesResult } from './sen
 
 /** Where {@link applyDecision} writes to. */
 export interface ApplyDecisionOptions {
-  /** The cluster with the Machine objects. `createKubeClient` accepts a `KubeConfig` of `@kubernetes/client-node`. */
+  /**
+   * The cluster with the Machine objects. `createKubeClient` accepts a `KubeConfig` of
+   * `@kubernetes/client-node`.
+   */
   readonly control: KubeClient;
   /** The cluster with the nodes and pods. Default: `control`. */
   readonly target?: KubeClient | undefined;

@@ -8,11 +8,11 @@ import type {
 } from '@gardener-inplace/api';
 
 /**
- * One of our kinds as a `KubernetesObject` of `@kubernetes/client-node` 1.x and 2.x, for `makeInformer` and its other generic functions.
- * The planners take it as it is.
+ * One of our kinds as a `KubernetesObject` of `@kubernetes/client-node` 1.x and 2.x, for
+ * `makeInformer` and its other generic functions. The planners take it as it is.
  *
- * Its metadata names no timestamps, because client-node declares them as `Date`s but delivers strings for custom resources. To read them,
- * convert the object with `toPlain`.
+ * Its metadata names no timestamps, because client-node declares them as `Date`s but delivers
+ * strings for custom resources. To read them, convert the object with `toPlain`.
  *
  * @example makeInformer<KubernetesObjectOf<Worker>>(kubeConfig, path, listWorkers);
  */

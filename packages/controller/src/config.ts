@@ -14,7 +14,10 @@ type CheckedPolicy = Extract<ReturnType<typeof checkPolicy>, { readonly ok: true
 
 /** The configuration file of `gardener-inplace-controller`. */
 export interface ControllerConfig {
-  /** Namespace of the MachineDeployments. With `inPlacePools`, that of the controller's Lease and of the Secrets that pools may name. */
+  /**
+   * Namespace of the MachineDeployments. With `inPlacePools`, that of the controller's Lease and of
+   * the Secrets that pools may name.
+   */
   readonly namespace: string;
   /** Run the cluster's InPlacePools instead of MachineDeployments. Default: false. */
   readonly inPlacePools?: boolean;
@@ -32,7 +35,9 @@ export interface ControllerConfig {
   readonly logLevel?: 'debug' | 'info' | 'warn' | 'error';
   /** Port of /healthz, /readyz and /metrics. Default: 8081. */
   readonly probePort?: number;
-  /** Elect one active replica. Turn this off only if no second process can ever run. Default: true. */
+  /**
+   * Elect one active replica. Turn this off only if no second process can ever run. Default: true.
+   */
   readonly leaderElection?: boolean;
 }
 
@@ -61,7 +66,8 @@ export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSch
   leaderElection: boolean(
     'Elect one active replica. Turn this off only if no second process can ever run. Default: true.',
   ),
-  // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same verdict in the same words.
+  // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same verdict
+  // in the same words.
   policy: { type: 'object', description: 'How and when nodes are updated.' },
 };
 

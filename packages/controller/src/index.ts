@@ -1,5 +1,6 @@
 /**
- * Rolls out MachineDeployments with the strategy `InPlaceUpdate`, as a program or inside your own process.
+ * Rolls out MachineDeployments with the strategy `InPlaceUpdate`, as a program or inside your own
+ * process.
  *
  * - Run the controller: {@link runPoolController}, {@link createPoolRecorder}
  * - Roll a manual pool from its nodes alone: {@link runConductor}

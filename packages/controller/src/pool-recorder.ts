@@ -19,10 +19,15 @@ export interface PoolRecorderOptions extends Omit<
 }
 
 /**
- * Creates a recorder that writes each Event to the cluster that holds its object, where `kubectl describe` finds it.
+ * Creates a recorder that writes each Event to the cluster that holds its object, where
+ * `kubectl describe` finds it.
  *
  * @throws ConfigError without a client.
- * @example runPoolController({ control, target, namespace, log, recorder: createPoolRecorder({ control, target }) }, signal);
+ * @example
+ * runPoolController(
+ *   { control, target, namespace, log, recorder: createPoolRecorder({ control, target }) },
+ *   signal,
+ * );
  */
 export function createPoolRecorder({
   control,

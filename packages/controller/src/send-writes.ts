@@ -9,12 +9,18 @@ import type { Write } from '@gardener-inplace/rollout';
 import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
 import { type Performer, performWrites } from './loop/perform.js';
 
-/** A `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x, a function that sends an HTTP request, or a client from `createKubeClient`. */
+/**
+ * A `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x, a function that sends an HTTP request, or
+ * a client from `createKubeClient`.
+ */
 export type ClusterConnection = KubeConfigShape | KubeFetch | KubeClient;
 
 /** Options of {@link sendWrites}. */
 export interface SendWritesOptions {
-  /** The cluster with the nodes and pods, if it is not the one with the Machines. Default: the same cluster. */
+  /**
+   * The cluster with the nodes and pods, if it is not the one with the Machines. Default: the same
+   * cluster.
+   */
   readonly target?: ClusterConnection | undefined;
   /** Records the answers to evictions. Default: none, so every plan repeats a refused eviction. */
   readonly evictions?: EvictionMemory | undefined;
@@ -32,7 +38,10 @@ export type SendWritesResult =
       readonly applied: false;
       /** Which write was refused and why, for a log. */
       readonly reason: string;
-      /** The snapshot was out of date, which is routine. Otherwise the server failed or denied a request: back off. */
+      /**
+       * The snapshot was out of date, which is routine. Otherwise the server failed or denied a
+       * request: back off.
+       */
       readonly isConflict: boolean;
       /** How long to wait, if known. */
       readonly retryAfterSeconds?: number | undefined;
@@ -44,12 +53,13 @@ const withoutCaches: Performer['ownWrites'] = {
 };
 
 /**
- * Sends the writes of one decision of `planNodes` or `planPool`, those of `planConductor`, or the patches of `transitionNode`, in order and
- * with their preconditions and checks. Stops at the first that is refused. A refused eviction is reported, but does not stop the other
- * evictions. Never send writes twice: read and plan again.
+ * Sends the writes of one decision of `planNodes` or `planPool`, those of `planConductor`, or the
+ * patches of `transitionNode`, in order and with their preconditions and checks. Stops at the first
+ * that is refused. A refused eviction is reported, but does not stop the other evictions. Never
+ * send writes twice: read and plan again.
  *
- * @throws TypeError if `writes` is not a list of writes, or a cluster is not a {@link ClusterConnection}; KubeError if a `KubeConfig` is
- *   unusable. Nothing has been sent then.
+ * @throws TypeError if `writes` is not a list of writes, or a cluster is not a
+ *   {@link ClusterConnection}; KubeError if a `KubeConfig` is unusable. Nothing has been sent then.
  * @example
  * const result = await sendWrites(decision.writes, kubeConfig);
  * if (!result.applied && !result.isConflict) console.error(result.reason);
@@ -95,7 +105,10 @@ export async function sendWrites(
 
 const userAgent = 'gardener-inplace';
 
-/** One client per KubeConfig, so that calls share its connections and its login. Idle connections do not keep a process alive. */
+/**
+ * One client per KubeConfig, so that calls share its connections and its login. Idle connections do
+ * not keep a process alive.
+ */
 const opened = new WeakMap<
   KubeConfigShape,
   { readonly identity: string; readonly client: Promise<KubeClient> }
@@ -110,7 +123,8 @@ function clientOf(connection: ClusterConnection): KubeClient | Promise<KubeClien
       'sendWrites: a cluster must be a KubeConfig, a function like fetch, or a client from createKubeClient',
     );
   const kubeconfig = connection as KubeConfigShape;
-  // A client keeps the server and the login plugin of its start, but the caller may switch the context.
+  // A client keeps the server and the login plugin of its start, but the caller may switch the
+  // context.
   const identity = JSON.stringify([
     kubeconfig.getCurrentCluster(),
     kubeconfig.getCurrentUser()?.exec,

@@ -25,7 +25,10 @@ const rightsOf = (where: string, rules: readonly AccessRule[]): readonly string[
     ),
   );
 
-/** What a controller with lease and events asks each server for while something happens: of the one with the machines, in which namespace. */
+/**
+ * What a controller with lease and events asks each server for while something happens: of the one
+ * with the machines, in which namespace.
+ */
 async function askedFor(
   agents: boolean,
   play: (world: PoolWorld, hasAsked: (right: string) => boolean) => Promise<void>,
@@ -112,7 +115,10 @@ const rollTwice = async (world: PoolWorld, hasAsked: (right: string) => boolean)
   await world.until(() => isAt('metal-v3', 2) && world.sets().length === 2);
 };
 
-/** A second deployment of the pool, which does not hold the record, selects, and the selected node goes. */
+/**
+ * A second deployment of the pool, which does not hold the record, selects, and the selected node
+ * goes.
+ */
 const loseANode = async (world: PoolWorld, hasAsked: (right: string) => boolean): Promise<void> => {
   const { metadata, spec } = world.deployment();
   const other = { matchLabels: { name: 'pool-z2' } };

@@ -133,7 +133,10 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       ),
     /** Ends the running process, as the loss of its Lease does. */
     end: (): Promise<void> => end(),
-    /** Starts a new process in place of the running one. Resolves once its caches are filled, which takes real time. */
+    /**
+     * Starts a new process in place of the running one. Resolves once its caches are filled, which
+     * takes real time.
+     */
     async start(
       more: Pick<ControllerOptions, 'policy'> = {},
       through = (each: KubeClient) => each,

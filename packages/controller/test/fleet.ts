@@ -37,7 +37,10 @@ export interface FleetOptions {
   readonly forbidden?: string;
 }
 
-/** A pool with everything that acts in a cluster: kubelets, agents that reboot for five minutes, scheduler, workloads and the controller. */
+/**
+ * A pool with everything that acts in a cluster: kubelets, agents that reboot for five minutes,
+ * scheduler, workloads and the controller.
+ */
 export interface Fleet {
   readonly cluster: TestCluster;
   readonly client: KubeClient;
@@ -45,7 +48,10 @@ export interface Fleet {
   readonly list: <T>(resource: (typeof resources)[keyof typeof resources]) => readonly T[];
   readonly pods: () => readonly Pod[];
   readonly node: (name: string) => Node;
-  /** Wants another template, and lets time pass until the condition holds or so many minutes are over. */
+  /**
+   * Wants another template, and lets time pass until the condition holds or so many minutes are
+   * over.
+   */
   readonly update: (isDone: () => boolean, mostMinutes: number) => Promise<void>;
   readonly run: (isDone: () => boolean, mostMinutes: number) => Promise<void>;
   /** What the controller's readiness probe says. */

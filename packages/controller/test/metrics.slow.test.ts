@@ -41,7 +41,8 @@ it('exports every metric that the manual lists or alerts on, and the manual list
     (path) => readFile(new URL(`../../../${path}`, import.meta.url), 'utf8'),
   );
   const page = (await Promise.all(files)).join();
-  // The webhook registers the first itself, and its tests look for it. The others are words of Prometheus.
+  // The webhook registers the first itself, and its tests look for it. The others are words of
+  // Prometheus.
   const others = [
     'gardener_inplace_cache_stale',
     'last_over_time',

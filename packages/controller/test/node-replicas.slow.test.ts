@@ -1,4 +1,5 @@
-// Replicas of `runNodeRollout` with updates that take a quarter of an hour, amid outages, crashes and wrong clocks. Time is virtual.
+// Replicas of `runNodeRollout` with updates that take a quarter of an hour, amid outages, crashes
+// and wrong clocks. Time is virtual.
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import {

@@ -1,4 +1,5 @@
-// The option `update` of `runNodeRollout`. Time is virtual, so no limit passes because the machine is busy.
+// The option `update` of `runNodeRollout`. Time is virtual, so no limit passes because the machine
+// is busy.
 import { once } from 'node:events';
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { mergePatch, nameOf } from '@gardener-inplace/api/helpers';

@@ -75,7 +75,10 @@ const hasStarted = (): boolean =>
   nodes().some(({ metadata }) => metadata?.labels?.[marks.selected] !== undefined);
 const isComplete = (): boolean => eventsOf(pool).includes('RolloutCompleted');
 
-/** Starts the program, and waits until nothing happens any more because the update of the node a hangs. */
+/**
+ * Starts the program, and waits until nothing happens any more because the update of the node a
+ * hangs.
+ */
 async function hang(): Promise<void> {
   pool.outcomes = { a: 'hangs' };
   await pool.start();

@@ -20,7 +20,10 @@ import { frozenReads } from './frozen-reads.js';
 
 export const namespace = 'shoot--dev--demo';
 
-/** A cluster with one deployment, its controller, a machine provider that makes a node for every machine, and agents that succeed at once. */
+/**
+ * A cluster with one deployment, its controller, a machine provider that makes a node for every
+ * machine, and agents that succeed at once.
+ */
 export interface PoolWorld {
   readonly cluster: TestCluster;
   readonly client: ClosableKubeClient;

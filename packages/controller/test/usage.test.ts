@@ -12,9 +12,11 @@ describe('typical use', () => {
     const { control, target } = controllerManifests({
       image: 'registry.example/gardener-inplace-controller:1',
       config: { namespace: 'shoot--dev--demo', policy: { failureBudget: 2 } },
-      target: { user: 'gardener-inplace', secret: 'target-kubeconfig' }, // left out where the nodes are in the same cluster
+      // left out where the nodes are in the same cluster
+      target: { user: 'gardener-inplace', secret: 'target-kubeconfig' },
     });
-    console.log(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: control })); // | kubectl apply -f -
+    // | kubectl apply -f -
+    console.log(JSON.stringify({ apiVersion: 'v1', kind: 'List', items: control }));
 
     const { items } = JSON.parse(said[0] ?? '') as { readonly items: readonly KubeObject[] };
     expect(items.map(({ kind }) => kind)).toContain('Deployment');

@@ -37,7 +37,10 @@ export interface VirtualPoolOptions {
   readonly labelsOf?: (name: string) => Readonly<Record<string, string>>;
 }
 
-/** Kubelets, machines and agents of one pool, and a clock that they all live by; a controller is started beside them. */
+/**
+ * Kubelets, machines and agents of one pool, and a clock that they all live by; a controller is
+ * started beside them.
+ */
 export interface VirtualPool {
   readonly time: VirtualTime;
   readonly cluster: TestCluster;

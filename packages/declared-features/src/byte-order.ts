@@ -1,10 +1,13 @@
-/** A unit of UTF-16 on the scale of its UTF-8 bytes: surrogates stand for code points above everything else. */
+/**
+ * A unit of UTF-16 on the scale of its UTF-8 bytes: surrogates stand for code points above
+ * everything else.
+ */
 const rank = (unit: number): number =>
   unit >= 0xe000 ? unit - 0x800 : unit >= 0xd800 ? unit + 0x2000 : unit;
 
 /**
- * Orders strings by their UTF-8 bytes, the order of `status.declaredFeatures`: `/`, digits, capitals, lower case.
- * Never by locale.
+ * Orders strings by their UTF-8 bytes, the order of `status.declaredFeatures`: `/`, digits,
+ * capitals, lower case. Never by locale.
  */
 export const byBytes = (a: string, b: string): number => {
   const shared = Math.min(a.length, b.length);

@@ -3,7 +3,10 @@ import type { Registry } from './registry/registry.js';
 import { forVersion, releaseOf, type Release } from './registry/releases.js';
 import { warnOfMisspeltGate } from './slips.js';
 
-/** The scheduler, API server or kubelet to act as. `{ version: '1.36.3' }` selects the defaults of that release. */
+/**
+ * The scheduler, API server or kubelet to act as. `{ version: '1.36.3' }` selects the defaults of
+ * that release.
+ */
 export interface Component {
   /** Its own version; inference needs it. */
   readonly version?: string | null;

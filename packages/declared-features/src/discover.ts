@@ -13,17 +13,22 @@ const isDeclaredBy = (feature: Feature, configuration: NodeConfiguration): boole
 };
 
 /**
- * Returns the features that a kubelet declares in `status.declaredFeatures`, in byte order. An autoscaler can use it for the template of a
- * node that doesn't exist yet.
+ * Returns the features that a kubelet declares in `status.declaredFeatures`, in byte order. An
+ * autoscaler can use it for the template of a node that doesn't exist yet.
  *
- * Only a feature's own gate and runtime flags are read. Prerequisite gates are checked elsewhere. An explicit `NodeDeclaredFeatures: false`
- * means nothing is declared, except from 1.37 on, where it is ignored.
+ * Only a feature's own gate and runtime flags are read. Prerequisite gates are checked elsewhere.
+ * An explicit `NodeDeclaredFeatures: false` means nothing is declared, except from 1.37 on, where
+ * it is ignored.
  *
  * ```ts
- * discover({ kubeletVersion: '1.36.2', featureGates: { RestartAllContainersOnContainerExits: true } });
+ * discover({
+ *   kubeletVersion: '1.36.2',
+ *   featureGates: { RestartAllContainersOnContainerExits: true },
+ * });
  * // ['RestartAllContainersOnContainerExits']
  * ```
- * @param registry which features the kubelet knows; by default those of its version, and the latest without one
+ * @param registry which features the kubelet knows; by default those of its version, and the latest
+ *   without one
  * @source KEP-5328 "Discovery"
  */
 export function discover(

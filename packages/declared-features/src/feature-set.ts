@@ -1,7 +1,10 @@
 import type { Result } from '@gardener-inplace/api';
 import type { Registry } from './registry/registry.js';
 
-/** A set of positions in a registry of a certain size. Sets over registries of different sizes can't be compared. */
+/**
+ * A set of positions in a registry of a certain size. Sets over registries of different sizes can't
+ * be compared.
+ */
 export interface FeatureSet {
   readonly size: number;
   readonly positions: ReadonlySet<number>;
@@ -24,7 +27,10 @@ export const featureSetOf = (registry: Registry, names: Iterable<string>): Featu
     [...names].map((name) => registry.positions.get(name) ?? -1),
   );
 
-/** Returns the positions that are only in the first set, ascending. Error `SIZE_MISMATCH` for sets from different registries. */
+/**
+ * Returns the positions that are only in the first set, ascending. Error `SIZE_MISMATCH` for sets
+ * from different registries.
+ */
 export function difference(a: FeatureSet, b: FeatureSet): Result<readonly number[]> {
   if (a.size !== b.size) {
     return {
@@ -42,7 +48,10 @@ export function difference(a: FeatureSet, b: FeatureSet): Result<readonly number
   };
 }
 
-/** @deprecated This returns an object, not a boolean. Use {@link difference}: its `value` is empty if `a` is a subset of `b`. */
+/**
+ * @deprecated This returns an object, not a boolean. Use {@link difference}: its `value` is empty
+ *   if `a` is a subset of `b`.
+ */
 export function isSubset(a: FeatureSet, b: FeatureSet): Result<boolean> {
   const missing = difference(a, b);
   return missing.ok ? { ok: true, value: missing.value.length === 0 } : missing;

@@ -2,11 +2,15 @@ import type { Pod } from '@gardener-inplace/api';
 
 /** The kubelet's configuration at startup, which is the only input of discovery. */
 export interface NodeConfiguration {
-  /** Feature gates of the kubelet. A gate that is not listed is off, except `NodeDeclaredFeatures`, which discovery takes as on. */
+  /**
+   * Feature gates of the kubelet. A gate that is not listed is off, except `NodeDeclaredFeatures`,
+   * which discovery takes as on.
+   */
   readonly featureGates: Readonly<Record<string, boolean>>;
   /**
-   * What the container runtime says it can do, by CRI flag: `userNamespacesHostNetwork`, `mountOptions`, `seccompProfileOCI`,
-   * `cgroupMountMode`, `podNetworkIsolated` and, of the default runtime handler, `cgroupNamespaces`. Not listed means false.
+   * What the container runtime says it can do, by CRI flag: `userNamespacesHostNetwork`,
+   * `mountOptions`, `seccompProfileOCI`, `cgroupMountMode`, `podNetworkIsolated` and, of the
+   * default runtime handler, `cgroupNamespaces`. Not listed means false.
    */
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
   /** Only read by the feature that 1.35 had for exclusive CPUs. */
@@ -22,12 +26,14 @@ export interface FeatureRequirements {
 }
 
 /**
- * One declarable feature: data and small predicates. The built-in ones and your own have the same shape.
+ * One declarable feature: data and small predicates. The built-in ones and your own have the same
+ * shape.
  *
- * Predicates receive unvalidated objects, so any field may be missing or have the wrong type. If a predicate throws, inference returns an
- * error and discovery omits the feature.
+ * Predicates receive unvalidated objects, so any field may be missing or have the wrong type. If a
+ * predicate throws, inference returns an error and discovery omits the feature.
  *
- * To read fields that `Pod` lacks, name your client's type: `Feature<V1Pod>`. The pod's times are then still strings, not Dates.
+ * To read fields that `Pod` lacks, name your client's type: `Feature<V1Pod>`. The pod's times are
+ * then still strings, not Dates.
  *
  * ```ts
  * const gpuSharing: Feature = {
@@ -42,7 +48,9 @@ export interface FeatureRequirements {
 export interface Feature<P = unknown> {
   /** The name in `status.declaredFeatures`. Case-sensitive. */
   readonly name: string;
-  /** The last version in which the feature is declared and required. No limit if absent or invalid. */
+  /**
+   * The last version in which the feature is declared and required. No limit if absent or invalid.
+   */
   readonly maxVersion?: string;
   /** The gates and runtime flags that a node needs to declare it. */
   readonly requirements: FeatureRequirements;
@@ -51,8 +59,9 @@ export interface Feature<P = unknown> {
   /** Whether the pod can only run on a node that declares the feature. Absent: never. */
   isNeededToRun?(pod: Pod & P): boolean;
   /**
-   * Whether changing the pod in this way can only be done by a node that declares the feature. Absent: never. From 1.38 on, an update
-   * also needs the feature if `isNeededToRun` holds for the new pod but not for the old one.
+   * Whether changing the pod in this way can only be done by a node that declares the feature.
+   * Absent: never. From 1.38 on, an update also needs the feature if `isNeededToRun` holds for the
+   * new pod but not for the old one.
    */
   isNeededToUpdate?(oldPod: Pod & P, newPod: Pod & P): boolean;
 }

@@ -3,8 +3,10 @@
  *
  * - Which nodes can run a pod: {@link feasibleNodes}
  * - What a pod needs: {@link requiredForScheduling}, {@link requiredForUpdate}
- * - What a node lacks, and an index for many pods: {@link matchNode}, {@link createNodeFeatureIndex}
- * - What a kubelet will declare, and what a change of it breaks: {@link discover}, {@link preflight}
+ * - What a node lacks, and an index for many pods: {@link matchNode},
+ *   {@link createNodeFeatureIndex}
+ * - What a kubelet will declare, and what a change of it breaks: {@link discover},
+ *   {@link preflight}
  * - Act as an API server or a scheduler extender: {@link admit}, {@link extenderFilter}
  * - Add features of your own: {@link registryFor}, {@link createRegistry}
  *

@@ -27,11 +27,15 @@ export function notAPod(pod: unknown): Requirement | undefined {
 
 function podFor(registry: Registry, pod: Input<Pod>): Pod {
   readable(() => warnOfDroppedPodFields(pod, registry));
-  // The built-in features read no time, so only the predicates of a custom registry need a converted pod.
+  // The built-in features read no time, so only the predicates of a custom registry need a
+  // converted pod.
   return (isBuiltIn(registry) ? (pod as Pod) : withoutDates<Pod>(pod)) ?? {};
 }
 
-/** About half of the built-in features concern only updates. Leaving them out makes the question about a pod faster. */
+/**
+ * About half of the built-in features concern only updates. Leaving them out makes the question
+ * about a pod faster.
+ */
 const runningFeatures: ReadonlyMap<Registry, readonly Feature[]> = new Map(
   builtIn.map((registry) => [
     registry,
@@ -70,17 +74,19 @@ const infer = (
 };
 
 /**
- * Infers which features a node must declare to run a pod. They follow from its spec and, from 1.38 on, from the device resources in the
- * status of a pod that was already scheduled.
+ * Infers which features a node must declare to run a pod. They follow from its spec and, from 1.38
+ * on, from the device resources in the status of a pod that was already scheduled.
  *
  * ```ts
  * const required = requiredForScheduling(pod, '1.36.2');
  * const answer = required.ok ? matchNode(required.value, node) : required;
  * const fits = answer.ok && answer.value.isMatch;
  * ```
- * @param pod a Pod, or the pod template of a workload. Returns the error `WRONG_KIND` for a promise, text, a list or another kind.
- * @param targetVersion the version of the calling scheduler or kubelet. Features past their `maxVersion` are assumed to be on every node.
- * Returns the error `TARGET_VERSION_MISSING` or `VERSION_UNPARSABLE` for a missing or invalid version.
+ * @param pod a Pod, or the pod template of a workload. Returns the error `WRONG_KIND` for a
+ *   promise, text, a list or another kind.
+ * @param targetVersion the version of the calling scheduler or kubelet. Features past their
+ *   `maxVersion` are assumed to be on every node. Returns the error `TARGET_VERSION_MISSING` or
+ *   `VERSION_UNPARSABLE` for a missing or invalid version.
  * @param registry default: the features of that version
  * @source KEP-5328 "Inference"
  */
@@ -100,8 +106,8 @@ export function requiredForScheduling(
 }
 
 /**
- * Infers from the old and new pod which features the node must declare to apply the update. From 1.38 on, these include the features
- * that the new pod needs to run and the old one did not.
+ * Infers from the old and new pod which features the node must declare to apply the update. From
+ * 1.38 on, these include the features that the new pod needs to run and the old one did not.
  *
  * ```ts
  * requiredForUpdate(podWith({ cpu: '1' }), podWith({ cpu: '2' }), '1.36.2');
@@ -123,7 +129,10 @@ export function requiredForUpdate(
   });
 }
 
-/** {@link requiredForUpdate} for a component, whose release may differ from that of its version. @internal */
+/**
+ * {@link requiredForUpdate} for a component, whose release may differ from that of its
+ * version. @internal
+ */
 export function inferForUpdate(
   oldPod: Input<Pod>,
   newPod: Input<Pod>,

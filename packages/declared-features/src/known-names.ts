@@ -4,8 +4,9 @@ import type { Registry } from './registry/registry.js';
 import { textOf } from './text.js';
 
 /**
- * Returns the registered names in a list, sorted and without duplicates, as a scheduler reads them. Unknown names from newer kubelets are
- * ignored. Unlike upstream, it loses no names from an unsorted list.
+ * Returns the registered names in a list, sorted and without duplicates, as a scheduler reads them.
+ * Unknown names from newer kubelets are ignored. Unlike upstream, it loses no names from an
+ * unsorted list.
  *
  * ```ts
  * knownNames(forVersion('1.36'), node.status?.declaredFeatures);
@@ -22,11 +23,13 @@ export function knownNames(
 }
 
 /**
- * Like {@link knownNames}, but every name must be registered, unique and in order. Otherwise it returns the error
- * `FEATURE_UNKNOWN`, or `LIST_NOT_SORTED` for a name that is registered but repeated or out of order.
+ * Like {@link knownNames}, but every name must be registered, unique and in order. Otherwise it
+ * returns the error `FEATURE_UNKNOWN`, or `LIST_NOT_SORTED` for a name that is registered but
+ * repeated or out of order.
  *
  * ```ts
- * registeredNames(forVersion('1.36'), ['Misspelt']); // { ok: false, error: { code: 'FEATURE_UNKNOWN', … } }
+ * registeredNames(forVersion('1.36'), ['Misspelt']);
+ * // { ok: false, error: { code: 'FEATURE_UNKNOWN', … } }
  * ```
  * @source k8s.io/component-helpers/nodedeclaredfeatures
  */

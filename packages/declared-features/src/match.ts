@@ -20,10 +20,11 @@ const matched: Match = { isMatch: true };
 const fewNames = 16;
 
 /**
- * Checks whether every required feature is declared. A missing list declares nothing, and an empty requirement always matches. For a Node
- * object, use `matchNode`.
+ * Checks whether every required feature is declared. A missing list declares nothing, and an empty
+ * requirement always matches. For a Node object, use `matchNode`.
  *
- * Order and duplicates are ignored, whereas upstream loses names from an unsorted list. Unknown names are compared like any other.
+ * Order and duplicates are ignored, whereas upstream loses names from an unsorted list. Unknown
+ * names are compared like any other.
  *
  * ```ts
  * match(['A', 'B'], ['B', 'C']); // { isMatch: false, unsatisfied: ['A'] }
@@ -44,10 +45,11 @@ export function match(
 }
 
 /**
- * {@link match} for a Node. `ok` does not mean that the node fits: read `value.isMatch`. To filter nodes, use `feasibleNodes`.
+ * {@link match} for a Node. `ok` does not mean that the node fits: read `value.isMatch`. To filter
+ * nodes, use `feasibleNodes`.
  *
- * Returns the error `NODE_MISSING` if features are required and the node is missing, and `WRONG_KIND` for a promise, text, a list or
- * another kind.
+ * Returns the error `NODE_MISSING` if features are required and the node is missing, and
+ * `WRONG_KIND` for a promise, text, a list or another kind.
  *
  * ```ts
  * matchNode(['A'], undefined); // { ok: false, error: { code: 'NODE_MISSING', … } }

@@ -1,7 +1,10 @@
 import { toPlain, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { kindProblem, warnOfDroppedFields, warnOfKind } from '@gardener-inplace/api/helpers';
 
-/** Returns undefined if reading throws. An unvalidated object may have null anywhere, or a getter that throws. */
+/**
+ * Returns undefined if reading throws. An unvalidated object may have null anywhere, or a getter
+ * that throws.
+ */
 export const readable = <T>(read: () => T): T | undefined => {
   try {
     return read();
@@ -29,11 +32,17 @@ export function wrongKind(
   return problem && `expected ${problem}`;
 }
 
-/** Whether a value may be a pod or a node. Warns if not, for functions whose result has no place for an error. */
+/**
+ * Whether a value may be a pod or a node. Warns if not, for functions whose result has no place for
+ * an error.
+ */
 export const isOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean =>
   readable(() => warnOfKind(value, kind)) !== true;
 
-/** The entries that may be of this kind; the others get a warning. Text is one such entry, not a list of letters or bytes. */
+/**
+ * The entries that may be of this kind; the others get a warning. Text is one such entry, not a
+ * list of letters or bytes.
+ */
 export function onlyOf<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
   const isText = typeof entries === 'string' || ArrayBuffer.isView(entries);
   return (isText ? [entries as T] : [...entries]).filter((entry) => isOrWarn(entry, kind));
@@ -54,8 +63,8 @@ export const featuresOrWarn = (node: Input<Node> | null | undefined): readonly s
   isOrWarn(node, 'Node') ? declaredFeaturesOf(node) : [];
 
 /**
- * An object for code outside this package, which expects strings as times. A client that makes Dates makes them in the metadata too,
- * so objects without one there are not searched.
+ * An object for code outside this package, which expects strings as times. A client that makes
+ * Dates makes them in the metadata too, so objects without one there are not searched.
  */
 export function withoutDates<T extends Node | Pod>(object: Input<Node | Pod>): T {
   const time = readable(

@@ -1,4 +1,5 @@
-// Slips in a caller's settings that would otherwise change an answer unnoticed. These functions have never thrown for them.
+// Slips in a caller's settings that would otherwise change an answer unnoticed. These functions
+// have never thrown for them.
 import { nearMisses } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 

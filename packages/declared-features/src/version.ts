@@ -16,10 +16,12 @@ const isNumber = /^[0-9]+$/;
 const numbersOf = (text: string): readonly bigint[] => text.split('.').map(BigInt);
 
 /**
- * Reads a version: semantic where it is one, otherwise the numbers it begins with (`v0.0.0-master+$Format:%H$` is 0.0.0).
- * Undefined if there are not at least two numbers, or for a string of more than 256 characters.
+ * Reads a version: semantic where it is one, otherwise the numbers it begins with
+ * (`v0.0.0-master+$Format:%H$` is 0.0.0). Undefined if there are not at least two numbers, or for a
+ * string of more than 256 characters.
  *
- * This is not Gardener's reading (see `parseVersion` of the api package): missing parts, pre-releases and odd suffixes count differently.
+ * This is not Gardener's reading (see `parseVersion` of the api package): missing parts,
+ * pre-releases and odd suffixes count differently.
  *
  * @source k8s.io/apimachinery version.Parse
  * @internal
@@ -71,8 +73,8 @@ const comparePreReleases = (a: readonly string[], b: readonly string[]): number 
 };
 
 /**
- * Whether a version is later than another. Extra parts count when they are not zero (`1.38.4` is later than `1.38`), a release is later
- * than its pre-releases, build metadata never counts.
+ * Whether a version is later than another. Extra parts count when they are not zero (`1.38.4` is
+ * later than `1.38`), a release is later than its pre-releases, build metadata never counts.
  *
  * @internal
  */

@@ -93,7 +93,10 @@ const featureGates = {
 const good = node('n', ['A'], '1.36.2');
 const slice = { devices: [{ nodeAllocatableResources: { cpu: {} } }], allNodes: true };
 
-/** Every public function, asked about something in every place where a pod, a node or a list may stand. */
+/**
+ * Every public function, asked about something in every place where a pod, a node or a list may
+ * stand.
+ */
 const questions: Readonly<Record<string, (odd: never, component: features.Component) => unknown>> =
   {
     requiredForScheduling: (odd, { version }) => features.requiredForScheduling(odd, version),

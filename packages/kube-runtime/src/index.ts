@@ -1,9 +1,13 @@
 /**
- * The parts of a long-running Kubernetes controller in Node.js. It knows nothing of Gardener or in-place updates.
+ * The parts of a long-running Kubernetes controller in Node.js. It knows nothing of Gardener or
+ * in-place updates.
  *
- * - Talk to an API server: {@link createKubeClient}, {@link listAll}, {@link patchIfChanged}, {@link evictPod}, {@link isKubeError}
- * - Watch and reconcile: {@link createInformer}, {@link keyOf}, {@link createWorkQueue}, {@link runController}
- * - Run in production: {@link runProgram}, {@link createLeaderElector}, {@link createEventRecorder}, {@link createLogger}
+ * - Talk to an API server: {@link createKubeClient}, {@link listAll}, {@link patchIfChanged},
+ *   {@link evictPod}, {@link isKubeError}
+ * - Watch and reconcile: {@link createInformer}, {@link keyOf}, {@link createWorkQueue},
+ *   {@link runController}
+ * - Run in production: {@link runProgram}, {@link createLeaderElector},
+ *   {@link createEventRecorder}, {@link createLogger}
  * - Test without waiting: {@link createManualClock}
  *
  * @packageDocumentation

@@ -16,11 +16,17 @@ import {
 
 /** Options of `agentManifests`. Name at least one pool or Secret, or give only `inPlacePools`. */
 export interface AgentManifestOptions {
-  /** Worker pools that run this agent. Agents may read the Secret `gardener-node-agent-POOL` of each. */
+  /**
+   * Worker pools that run this agent. Agents may read the Secret `gardener-node-agent-POOL` of
+   * each.
+   */
   readonly pools?: readonly string[];
   /** Further Secrets in `kube-system` that agents may read, such as those in their `tokens`. */
   readonly secrets?: readonly string[];
-  /** Whether agents may write Leases in `kube-system`. Set it to false together with `health.heartbeat`. Default: true. */
+  /**
+   * Whether agents may write Leases in `kube-system`. Set it to false together with
+   * `health.heartbeat`. Default: true.
+   */
   readonly heartbeat?: boolean;
   /** For a cluster with InPlacePools: a DaemonSet that installs the agent on every node. */
   readonly inPlacePools?: InstallerOptions;
@@ -57,9 +63,10 @@ const format = defineConfig<AgentManifestOptions>(
 );
 
 /**
- * The roles of node agents, bound to the group in their client certificates. There is no workload: the agent runs as a systemd unit,
- * because it restarts the kubelet and the machine. An admission policy (Kubernetes 1.30 or later) limits them to heartbeat Leases.
- * With `inPlacePools`, the result is instead the kubelets' right to read pools, and a DaemonSet that installs the unit.
+ * The roles of node agents, bound to the group in their client certificates. There is no workload:
+ * the agent runs as a systemd unit, because it restarts the kubelet and the machine. An admission
+ * policy (Kubernetes 1.30 or later) limits them to heartbeat Leases. With `inPlacePools`, the
+ * result is instead the kubelets' right to read pools, and a DaemonSet that installs the unit.
  *
  * @throws ConfigError with every invalid option.
  * @example agentManifests({ pools: ['workers', 'gpu'] });
@@ -85,7 +92,10 @@ export function agentManifests(options: AgentManifestOptions): readonly Manifest
   ];
 }
 
-/** RBAC has no patterns for names. Without this policy a node could take over every leader election in `kube-system`. */
+/**
+ * RBAC has no patterns for names. Without this policy a node could take over every leader election
+ * in `kube-system`.
+ */
 function leasePolicy(): readonly Manifest[] {
   const apiVersion = 'admissionregistration.k8s.io/v1';
   const metadata = () => ({

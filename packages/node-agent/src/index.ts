@@ -1,6 +1,7 @@
 /**
- * The agent that applies an OperatingSystemConfig to a node and updates the node in place. The program runs it on a real machine; the
- * library runs it with any ports, such as those of a node in memory.
+ * The agent that applies an OperatingSystemConfig to a node and updates the node in place. The
+ * program runs it on a real machine; the library runs it with any ports, such as those of a node in
+ * memory.
  *
  * - Run the agent: {@link runNodeAgent}, {@link createMemoryNode}
  * - Deploy it: {@link readAgentConfig}, {@link agentManifests}

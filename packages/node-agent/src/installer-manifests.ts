@@ -15,7 +15,10 @@ export interface InstallerOptions {
   readonly image: string;
   /** Namespace of the DaemonSet. It must allow privileged pods. */
   readonly namespace: string;
-  /** Keys of the agent's config file, except `nodeName`. Default of `kubeconfig`: that of the kubelet on kubeadm, k3s, RKE2, k0s or EKS. */
+  /**
+   * Keys of the agent's config file, except `nodeName`. Default of `kubeconfig`: that of the
+   * kubelet on kubeadm, k3s, RKE2, k0s or EKS.
+   */
   readonly config?: Readonly<Record<string, unknown>> | undefined;
   /** Remove the agent instead. Deleting the DaemonSet removes nothing. Default: false. */
   readonly uninstall?: boolean | undefined;
@@ -79,7 +82,10 @@ export function installerManifests(options: InstallerOptions): readonly Manifest
 
 const outsideGardener = { matchExpressions: [{ key: marks.pool, operator: 'DoesNotExist' }] };
 
-/** An init container installs, so the pod is ready only afterwards, and what keeps running has no privileges. */
+/**
+ * An init container installs, so the pod is ready only afterwards, and what keeps running has no
+ * privileges.
+ */
 function podOf({ image, config, uninstall = false }: InstallerOptions): object {
   const installer = {
     name: 'installer',
@@ -90,7 +96,8 @@ function podOf({ image, config, uninstall = false }: InstallerOptions): object {
       // The kubelet would expand $(NAME) and $$.
       { name: 'AGENT_CONFIG', value: JSON.stringify(fileOf(config)).replaceAll('$', '\\u0024') },
     ],
-    // An init container's request counts for as long as the pod exists, so it is that of the idle one.
+    // An init container's request counts for as long as the pod exists, so it is that of the idle
+    // one.
     resources: { requests: { cpu: '1m', memory: '8Mi' } },
     securityContext: {
       privileged: true,

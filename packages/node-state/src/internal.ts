@@ -1,5 +1,6 @@
-// Unsupported: any release may change these names. They are for our own packages, which depend on the exact version of this one.
-// A function that has a public namesake takes objects that are checked already.
+// Unsupported: any release may change these names. They are for our own packages, which depend on
+// the exact version of this one. A function that has a public namesake takes objects that are
+// checked already.
 
 export {
   decodeNode,

@@ -1,4 +1,5 @@
-// The labels, annotations and condition behind the phases. `decodeNode` and `transitionNode` are built from these.
+// The labels, annotations and condition behind the phases. `decodeNode` and `transitionNode` are
+// built from these.
 
 export {
   conditionOf,

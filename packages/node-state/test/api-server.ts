@@ -16,7 +16,8 @@ function mergeConditions(
 }
 
 /**
- * The node that an API server stores for a patch. The status subresource drops the spec, and the node itself drops the status.
+ * The node that an API server stores for a patch. The status subresource drops the spec, and the
+ * node itself drops the status.
  *
  * @throws Error if the patch was made for another version of the node
  */

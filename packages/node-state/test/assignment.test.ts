@@ -1,4 +1,5 @@
-// Agent and controller must agree on which InPlacePools a node obeys, and on what it is claimed for.
+// Agent and controller must agree on which InPlacePools a node obeys, and on what it is claimed
+// for.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { assignmentOf } from '../src/agent.js';

@@ -1,4 +1,5 @@
-// What a drain leaves on its node: the cordon, the exclusion from load balancers, and its note. An update undoes only its own.
+// What a drain leaves on its node: the cordon, the exclusion from load balancers, and its note. An
+// update undoes only its own.
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import {

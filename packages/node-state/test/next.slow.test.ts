@@ -33,7 +33,10 @@ const withLabels = (node: Node, labels: Record<string, string>): Node => ({
   metadata: { ...node.metadata, labels: { ...node.metadata?.labels, ...labels } },
 });
 
-/** One node behind an API server, which drops the spec of a status patch and refuses a stale one. A second passes between events. */
+/**
+ * One node behind an API server, which drops the spec of a status patch and refuses a stale one. A
+ * second passes between events.
+ */
 function served(start: Node, vocabulary?: Vocabulary) {
   let stored = start;
   const node = (): Node => stored;

@@ -1,4 +1,5 @@
-// What an agent reports in annotations. A kubelet can write anything there, so each field is checked and bounded.
+// What an agent reports in annotations. A kubelet can write anything there, so each field is
+// checked and bounded.
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { hostReportOf, poolView, stagingOf } from '../src/agent.js';

@@ -1,4 +1,5 @@
-// Walks every sequence of events that `transitionNode` allows, until no new combination of marks appears.
+// Walks every sequence of events that `transitionNode` allows, until no new combination of marks
+// appears.
 import { marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';
@@ -45,7 +46,10 @@ const drainedByGardener = changed(bare, {
   ...withCondition('ReadyForUpdate'),
 });
 
-/** Only the order of times matters, and of the marks that are merely remembered, only whether they are there. */
+/**
+ * Only the order of times matters, and of the marks that are merely remembered, only whether they
+ * are there.
+ */
 function keyOf(node: Node): string {
   const { marks: found } = decodeNode(node);
   const { lastUpdate, rejectedResults, failureMessage, ...deciding } = found;
@@ -76,7 +80,10 @@ function faultOf(node: Node): string | undefined {
     : undefined;
 }
 
-/** The node after each patch of each event that is allowed. A caller may crash after any of them, and go on from there. */
+/**
+ * The node after each patch of each event that is allowed. A caller may crash after any of them,
+ * and go on from there.
+ */
 function* successors(
   { node, path }: Visit,
   vocabularies: readonly Vocabulary[],

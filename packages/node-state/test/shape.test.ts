@@ -1,4 +1,5 @@
-// Objects from outside are checked once. What does not fit is left out with its reason, and the rest is kept.
+// Objects from outside are checked once. What does not fit is left out with its reason, and the
+// rest is kept.
 import { marks, type Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { decodeNode } from '../src/index.js';

@@ -149,7 +149,10 @@ it('after any sequence of events, the noted target is one for which a success ca
     (steps, agentClock) => {
       let node = bare;
       let time = 0;
-      /** What the agent is installing, and what the last success was for. Neither is read from the node's attempt. */
+      /**
+       * What the agent is installing, and what the last success was for. Neither is read from the
+       * node's attempt.
+       */
       let installing: string | undefined;
       let installed: string | undefined;
       for (const { choice, target, agentNamesTarget, seconds } of steps) {

@@ -1,6 +1,7 @@
 /**
- * Updates one node in place: what to change, in which order, and how to resume after a crash or a reboot. It reaches the machine and the
- * cluster only through {@link Ports}. `node-agent` has the ports for Linux and Kubernetes.
+ * Updates one node in place: what to change, in which order, and how to resume after a crash or a
+ * reboot. It reaches the machine and the cluster only through {@link Ports}. `node-agent` has the
+ * ports for Linux and Kubernetes.
  *
  * - Run an update: {@link runNodeAgent}, {@link createMemoryNode}
  * - Ask what it would do: {@link planChange}, {@link decideNext}

@@ -1,4 +1,5 @@
-// Unsupported: any release may change these names. They are for `node-agent`, which depends on the exact version of this package.
+// Unsupported: any release may change these names. They are for `node-agent`, which depends on the
+// exact version of this package.
 
 export { createNotifier, type Notifier } from './agent/notifier.js';
 export { writeFirstKubeconfig } from './credentials/first-kubeconfig.js';

@@ -7,8 +7,9 @@ export interface LinkedSignal {
 }
 
 /**
- * A signal that follows another one and can end before it, which the other one never notices. `AbortSignal.any` is avoided: on Node 20
- * a source that lives long keeps every signal that was derived from it.
+ * A signal that follows another one and can end before it, which the other one never notices.
+ * `AbortSignal.any` is avoided: on Node 20 a source that lives long keeps every signal that was
+ * derived from it.
  */
 export function linkedSignal(source: AbortSignal): LinkedSignal {
   const controller = new AbortController();

@@ -4,7 +4,10 @@ import { stagingOf } from '@gardener-inplace/node-state/agent';
 
 export type Notes = Readonly<Record<string, string | null>>;
 
-/** The annotations that must change for the Node to show these, and this staging. A request to stage goes with what it was for. */
+/**
+ * The annotations that must change for the Node to show these, and this staging. A request to stage
+ * goes with what it was for.
+ */
 export function changedNotes(
   node: Node,
   notes: Readonly<Record<string, string | undefined>>,

@@ -6,7 +6,9 @@ export const paths = {
   damagedJournal: '/var/lib/gardener-inplace-node-agent/damaged-journal.json',
   /** The agent's own copy of the last applied config. */
   lastApplied: '/var/lib/gardener-inplace-node-agent/last-applied-osc.yaml',
-  /** The config of the current run, kept so that the run finishes with the config it started with. */
+  /**
+   * The config of the current run, kept so that the run finishes with the config it started with.
+   */
   inProgress: '/var/lib/gardener-inplace-node-agent/in-progress-osc.yaml',
   lock: '/var/lib/gardener-inplace-node-agent/agent.lock',
   commandOutput: '/var/lib/gardener-inplace-node-agent/os-update.log',
@@ -15,7 +17,10 @@ export const paths = {
   commandTrace: '/var/lib/gardener-inplace-node-agent/end-of-os-update.log',
   /** The last applied config, shared with gardener-node-agent. */
   foreignLastApplied: '/var/lib/gardener-node-agent/last-applied-osc.yaml',
-  /** gardener-node-agent's list of remaining work. Removed when this agent takes over, so that outdated work is never resumed. */
+  /**
+   * gardener-node-agent's list of remaining work. Removed when this agent takes over, so that
+   * outdated work is never resumed.
+   */
   foreignChanges: '/var/lib/gardener-node-agent/last-computed-osc-changes.yaml',
   machineName: '/var/lib/gardener-node-agent/machine-name',
   bootstrapToken: '/var/lib/gardener-node-agent/credentials/bootstrap-token',

@@ -20,7 +20,9 @@ export interface ClientApi extends Pick<
 const plainNode = toPlain<Node | undefined>;
 const plainSecret = toPlain<Secret | undefined>;
 
-/** Turns a client's Dates into strings. The agent compares times, and writes them to its journal. */
+/**
+ * Turns a client's Dates into strings. The agent compares times, and writes them to its journal.
+ */
 export const withPlainObjects = (api: ClientApi): NodeApi => ({
   getNode: async () => plainNode(await api.getNode()),
   patchNode: async (body) => plainNode(await api.patchNode(body)),

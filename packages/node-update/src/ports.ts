@@ -5,7 +5,10 @@ import type { Logger } from '@gardener-inplace/kube-runtime';
 export interface FileSystem {
   /** `undefined` when there is no such file. */
   read(path: string): Promise<Uint8Array | undefined>;
-  /** All or nothing, also across a power failure: temporary file, fsync, rename, fsync of the directory. */
+  /**
+   * All or nothing, also across a power failure: temporary file, fsync, rename, fsync of the
+   * directory.
+   */
   write(path: string, content: Uint8Array | string, mode: number): Promise<void>;
   /** Removes a file. Succeeds if it does not exist, and leaves a directory alone. */
   remove(path: string): Promise<void>;
@@ -15,28 +18,46 @@ export interface FileSystem {
   removeEmptyDirectory(path: string): Promise<void>;
   /** Creates a directory and its parents with mode 0755. Succeeds if it exists. */
   makeDirectory?(path: string): Promise<void>;
-  /** The names in a directory; none if it does not exist. Without this method, only the config's own files are found by name. */
+  /**
+   * The names in a directory; none if it does not exist. Without this method, only the config's own
+   * files are found by name.
+   */
   list?(directory: string): Promise<readonly string[]>;
   /** Without this method the file is read to find out. */
   exists?(path: string): Promise<boolean>;
-  /** Where the path leads once links among its directories are resolved. Two paths of one file give the same result. */
+  /**
+   * Where the path leads once links among its directories are resolved. Two paths of one file give
+   * the same result.
+   */
   locate?(path: string): Promise<string>;
   /** The file's permission bits; `undefined` when there is no such file. */
   modeOf?(path: string): Promise<number | undefined>;
-  /** Copies a file with the guarantees of `write`. Without this method a staged file passes through memory. */
+  /**
+   * Copies a file with the guarantees of `write`. Without this method a staged file passes through
+   * memory.
+   */
   copy?(from: string, to: string, mode: number): Promise<void>;
-  /** Bytes of the file system that holds the path; `undefined` if there is no such path. Without this method the disk is never short. */
+  /**
+   * Bytes of the file system that holds the path; `undefined` if there is no such path. Without
+   * this method the disk is never short.
+   */
   space?(path: string): Promise<{ readonly free: number; readonly total: number } | undefined>;
 }
 
-/** The init system. Every call resolves when the job is finished and rejects when it failed. The agent sets no time limit. */
+/**
+ * The init system. Every call resolves when the job is finished and rejects when it failed. The
+ * agent sets no time limit.
+ */
 export interface ServiceManager {
   daemonReload(): Promise<void>;
   enable(unit: string): Promise<void>;
   disable(unit: string): Promise<void>;
   stop(unit: string): Promise<void>;
   restart(unit: string): Promise<void>;
-  /** What runs for the unit now; `undefined` when the init system doesn't say. Without it, a kubelet has to answer for longer. */
+  /**
+   * What runs for the unit now; `undefined` when the init system doesn't say. Without it, a kubelet
+   * has to answer for longer.
+   */
   process?(unit: string): Promise<UnitProcess | undefined>;
   /** The state of each unit, in the same order; `undefined` if the init system does not say. */
   states?(units: readonly string[]): Promise<readonly UnitState[] | undefined>;
@@ -49,7 +70,10 @@ export interface UnitState {
   readonly activeState: string;
   readonly subState: string;
   readonly result: string;
-  /** It is normally inactive: a oneshot service, one that another unit triggers, or one whose conditions were not met. */
+  /**
+   * It is normally inactive: a oneshot service, one that another unit triggers, or one whose
+   * conditions were not met.
+   */
   readonly runsOnDemand: boolean;
   /** When the state last changed, in milliseconds on the monotonic clock. */
   readonly changed: number | undefined;
@@ -76,7 +100,10 @@ export interface CommandRequest {
   readonly command: string;
   readonly args: readonly string[];
   readonly deadlineMilliseconds: number;
-  /** Travels in the child's environment, so that the command is found again after the agent was killed. */
+  /**
+   * Travels in the child's environment, so that the command is found again after the agent was
+   * killed.
+   */
   readonly attempt: string;
   /** Variables that are added to the agent's environment, or replace some of it. Default: none. */
   readonly environment?: Readonly<Record<string, string>>;
@@ -102,15 +129,22 @@ export interface CommandTrace {
 
 /** Runs programs, never through a shell. */
 export interface CommandRunner {
-  /** Never rejects for what the program does. Rejects with the signal's reason when aborted; the program then keeps running. */
+  /**
+   * Never rejects for what the program does. Rejects with the signal's reason when aborted; the
+   * program then keeps running.
+   */
   run(request: CommandRequest, signal: AbortSignal): Promise<CommandResult>;
-  /** Whether a command of that attempt, or a child of it, is alive. A daemon that it has left does not count. */
+  /**
+   * Whether a command of that attempt, or a child of it, is alive. A daemon that it has left does
+   * not count.
+   */
   isRunning(attempt: string): Promise<boolean>;
   /** Ends what is alive of that attempt. */
   stop(attempt: string): Promise<void>;
   /**
-   * What became of a command of that attempt that is no longer alive, also after a reboot; `undefined` when it never began. Without this
-   * method a command that ended unseen counts as killed, and runs again.
+   * What became of a command of that attempt that is no longer alive, also after a reboot;
+   * `undefined` when it never began. Without this method a command that ended unseen counts as
+   * killed, and runs again.
    */
   traceOf?(attempt: string): Promise<CommandTrace | undefined>;
 }
@@ -118,10 +152,15 @@ export interface CommandRunner {
 /** The API server, seen from one node. Reads are live: no cache stands between. */
 export interface NodeApi {
   getNode(): Promise<Node | undefined>;
-  /** JSON merge patch. `undefined` when its resourceVersion was stale: read again and decide again. */
+  /**
+   * JSON merge patch. `undefined` when its resourceVersion was stale: read again and decide again.
+   */
   patchNode(body: object): Promise<Node | undefined>;
   getSecret(name: string): Promise<Secret | undefined>;
-  /** `spec.renewTime` of the kubelet's Lease; `undefined` if there is none, or the agent may not read it. */
+  /**
+   * `spec.renewTime` of the kubelet's Lease; `undefined` if there is none, or the agent may not
+   * read it.
+   */
   getLeaseRenewal?(): Promise<string | undefined>;
   /** Every pod bound to this node. */
   listPods(): Promise<readonly Pod[]>;
@@ -146,7 +185,10 @@ export interface PodReference {
 export interface Clock {
   /** Milliseconds since the epoch. */
   now(): number;
-  /** Milliseconds that no correction of the clock changes, comparable within one boot. Deadlines use it; without it, they use `now`. */
+  /**
+   * Milliseconds that no correction of the clock changes, comparable within one boot. Deadlines use
+   * it; without it, they use `now`.
+   */
   monotonic?(): number;
   /** Rejects with the signal's reason when it is aborted. */
   sleep(milliseconds: number, signal: AbortSignal): Promise<void>;
@@ -180,7 +222,9 @@ export interface ClientCertificate {
   readonly key: string;
 }
 
-/** The user (`commonName`) and group (`organization`) that a client certificate is requested for. */
+/**
+ * The user (`commonName`) and group (`organization`) that a client certificate is requested for.
+ */
 export interface CertificateSubject {
   readonly commonName: string;
   readonly organization: string;
@@ -188,7 +232,10 @@ export interface CertificateSubject {
 
 /** Access to the API server with another kubeconfig: a new one for the agent, or the kubelet's. */
 export interface KubeconfigAccess {
-  /** Why it can't be used now; `undefined` when the server takes it. Rejects only with the signal's reason. */
+  /**
+   * Why it can't be used now; `undefined` when the server takes it. Rejects only with the signal's
+   * reason.
+   */
   refusalOf(kubeconfig: string, signal: AbortSignal): Promise<string | undefined>;
   /** A client certificate, asked for with that kubeconfig. */
   request(
@@ -210,7 +257,10 @@ export interface ImageExtractor {
   extract(file: ImageFile, signal: AbortSignal): Promise<void>;
   /** Downloads an image. Without this method a new sandbox image is not staged. */
   pull?(image: string, signal: AbortSignal): Promise<void>;
-  /** Whether the node has the image. With this method and `remove`, images that were staged in vain are removed. */
+  /**
+   * Whether the node has the image. With this method and `remove`, images that were staged in vain
+   * are removed.
+   */
   has?(image: string, signal: AbortSignal): Promise<boolean>;
   /** Succeeds if the node does not have the image. */
   remove?(image: string): Promise<void>;
@@ -234,7 +284,10 @@ export interface ContainerdProgram {
 
 /** Tests a registry mirror before containerd is pointed at it. */
 export interface RegistryProbe {
-  /** Why the URL does not answer; `undefined` for any HTTP status. TLS is verified, against `authorities` (PEM) if there are any. */
+  /**
+   * Why the URL does not answer; `undefined` for any HTTP status. TLS is verified, against
+   * `authorities` (PEM) if there are any.
+   */
   probe(
     url: string,
     authorities: readonly Uint8Array[],
@@ -242,7 +295,10 @@ export interface RegistryProbe {
   ): Promise<string | undefined>;
 }
 
-/** Collects what is wrong on the node. A source, such as `reconcile` or `tokens`, names one activity of the agent. Never throws. */
+/**
+ * Collects what is wrong on the node. A source, such as `reconcile` or `tokens`, names one activity
+ * of the agent. Never throws.
+ */
 export interface ProblemReporter {
   /** Replaces what this source reported before. An AggregateError counts as several problems. */
   report(source: string, error: unknown): void;
@@ -250,7 +306,10 @@ export interface ProblemReporter {
   clear(source: string): void;
 }
 
-/** The agent's interfaces to the host and the cluster. Optional ones are needed only for the corresponding feature. */
+/**
+ * The agent's interfaces to the host and the cluster. Optional ones are needed only for the
+ * corresponding feature.
+ */
 export interface Ports {
   readonly files: FileSystem;
   readonly services: ServiceManager;

@@ -27,15 +27,19 @@ interface NodeAgentInput extends Omit<NodeAgentOptions, 'ports'> {
   readonly ports: Omit<Ports, 'api'> & { readonly api: ClientApi };
 }
 
-/** Why the agent ended: it was told to, or its process must begin again (own unit or credentials changed). */
+/**
+ * Why the agent ended: it was told to, or its process must begin again (own unit or credentials
+ * changed).
+ */
 export type NodeAgentEnd = 'stopped' | 'restart';
 
 /**
- * Applies the OperatingSystemConfig to one node, and updates the node in place once the orchestrator allows it. Runs until the signal
- * aborts, and leaves no watches or timers behind. After a crash it resumes from its journal.
+ * Applies the OperatingSystemConfig to one node, and updates the node in place once the
+ * orchestrator allows it. Runs until the signal aborts, and leaves no watches or timers behind.
+ * After a crash it resumes from its journal.
  *
- * The heartbeat and the health checks belong to the agent program, so this function does not run them. It reports its errors to
- * `ports.problems`.
+ * The heartbeat and the health checks belong to the agent program, so this function does not run
+ * them. It reports its errors to `ports.problems`.
  *
  * @source GEP-0031 "Gardener Node Agent"
  * @example await runNodeAgent({ ports, nodeName: 'node-1', signal: controller.signal });

@@ -25,17 +25,32 @@ export interface Settings {
   readonly secretName?: string;
   /** The agent's own unit. When it changes, the agent exits and its supervisor restarts it. */
   readonly ownUnit: string;
-  /** Units of a config that are never written or removed, in addition to `gardener-node-agent.service`. */
+  /**
+   * Units of a config that are never written or removed, in addition to
+   * `gardener-node-agent.service`.
+   */
   readonly unmanagedUnits?: readonly string[];
-  /** Files of a config that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
+  /**
+   * Files of a config that are never written or removed, in addition to
+   * `/opt/bin/gardener-node-agent`.
+   */
   readonly unmanagedFiles?: readonly string[];
-  /** The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and `VERSION_ID`. */
+  /**
+   * The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and
+   * `VERSION_ID`.
+   */
   readonly osVersionField?: string;
-  /** Program and first arguments that download an OS version, the last argument, before the drain. Default: the OS is not staged. */
+  /**
+   * Program and first arguments that download an OS version, the last argument, before the drain.
+   * Default: the OS is not staged.
+   */
   readonly osStageCommand?: readonly string[];
   /** The agent's kubeconfig; renewed with a certificate authority rotation. */
   readonly agentKubeconfig: string;
-  /** URL of the API server for kubeconfigs that are written. Default: the one that the replaced kubeconfig names. */
+  /**
+   * URL of the API server for kubeconfigs that are written. Default: the one that the replaced
+   * kubeconfig names.
+   */
   readonly apiServer?: string;
   /** The cluster's certificate authorities, for kubeconfigs that are written. */
   readonly clusterCA: string;

@@ -15,7 +15,10 @@ import {
 
 class Killed extends Error {}
 
-/** A node before its update, with an effect counter that can kill the agent: from then on nothing has an effect any more. */
+/**
+ * A node before its update, with an effect counter that can kill the agent: from then on nothing
+ * has an effect any more.
+ */
 async function nodeBeforeUpdate(): Promise<{
   memory: MemoryNode;
   killAt: (effect: number) => void;

@@ -37,7 +37,10 @@ export const textFile = (path: string, data: string, permissions = 0o644): File 
   content: { inline: { encoding: '', data } },
 });
 
-/** A config of an in-place pool: kubelet with its configuration and unit, and whatever the test is about. */
+/**
+ * A config of an in-place pool: kubelet with its configuration and unit, and whatever the test is
+ * about.
+ */
 export function config({
   os = '1.0.0',
   kubelet = '1.31.1',

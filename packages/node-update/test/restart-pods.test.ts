@@ -13,7 +13,10 @@ interface Call extends PodReference {
   readonly call: number;
 }
 
-/** Runs an update that restarts both pods, with an API server that may refuse to delete them; answers with the calls that it got. */
+/**
+ * Runs an update that restarts both pods, with an API server that may refuse to delete them;
+ * answers with the calls that it got.
+ */
 async function restarted(
   refusal: (call: Call) => string | undefined,
 ): Promise<{ readonly memory: MemoryNode; readonly calls: string[] }> {

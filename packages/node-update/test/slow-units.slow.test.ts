@@ -35,7 +35,9 @@ const withDriver = (parts: ConfigParts = {}) =>
 const skipped = (at: number): string =>
   `inactive ConditionResult=no ConditionTimestampMonotonic=${at}`;
 
-/** A node on which every job of one unit is slow. The test says what `systemctl show` prints for it. */
+/**
+ * A node on which every job of one unit is slow. The test says what `systemctl show` prints for it.
+ */
 async function slowNode(
   before: OperatingSystemConfig | 'new' = config(),
   slow = driver.name,

@@ -21,7 +21,10 @@ import {
   textFile,
 } from './fixture.js';
 
-/** A settled node that is told to reach another config, run until idle; jobs are those of the update. */
+/**
+ * A settled node that is told to reach another config, run until idle; jobs are those of the
+ * update.
+ */
 async function updated(
   before: OperatingSystemConfig,
   after: OperatingSystemConfig,

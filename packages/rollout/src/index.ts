@@ -1,18 +1,24 @@
 /**
- * Decides, explains and forecasts the in-place rollout of a pool: objects go in, conditional writes and reasons come out. Send the writes
- * with `sendWrites` of `@gardener-inplace/controller`, or with a client that sends each patch unchanged and with its `type`.
+ * Decides, explains and forecasts the in-place rollout of a pool: objects go in, conditional writes
+ * and reasons come out. Send the writes with `sendWrites` of `@gardener-inplace/controller`, or
+ * with a client that sends each patch unchanged and with its `type`.
  *
  * - For a pool without Machines: {@link planNodes}
- * - For a pool with Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter}, {@link explain}
- * - For a Shoot's pool, from its nodes alone: {@link nodePools}, {@link explainNodePool}, {@link planConductor}
- * - Before the rollout of a Shoot's pool: {@link checkPolicy}, {@link checkDrain}, {@link forecastPool}
+ * - For a pool with Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter},
+ *   {@link explain}
+ * - For a Shoot's pool, from its nodes alone: {@link nodePools}, {@link explainNodePool},
+ *   {@link planConductor}
+ * - Before the rollout of a Shoot's pool: {@link checkPolicy}, {@link checkDrain},
+ *   {@link forecastPool}
  *
- * The building blocks are in `/policy`, `/drain` and `/reading`, and those for one kind of pool in `/machines`, `/conductor` and `/nodes`.
+ * The building blocks are in `/policy`, `/drain` and `/reading`, and those for one kind of pool in
+ * `/machines`, `/conductor` and `/nodes`.
  *
  * @packageDocumentation
  */
 
-// These appear in the planner's signatures, so its users can name them without depending on node-state.
+// These appear in the planner's signatures, so its users can name them without depending on
+// node-state.
 export type {
   CheckedObject,
   Finding,

@@ -1,4 +1,5 @@
-// For pools with Machines: the parts of `planPool`, and machine-controller-manager's names and limits.
+// For pools with Machines: the parts of `planPool`, and machine-controller-manager's names and
+// limits.
 
 export { formatRecord, type PoolRecord, type Slot } from './core/record/record.js';
 export type { Budget } from './core/types.js';

@@ -1,4 +1,5 @@
-// For reading a large cluster: check each object once, keep little of a pod, and fetch only what a plan needs.
+// For reading a large cluster: check each object once, keep little of a pod, and fetch only what a
+// plan needs.
 
 export { createPodReader, type PodReaderOptions } from './drain/pod-reader.js';
 export { trimPod } from './drain/trim-pod.js';

@@ -1,5 +1,6 @@
 /**
- * Simulates what surrounds a controller in a cluster, on a clock that plays hours in seconds. Works with any API server.
+ * Simulates what surrounds a controller in a cluster, on a clock that plays hours in seconds. Works
+ * with any API server.
  *
  * - Control time: {@link createVirtualTime}
  * - Simulate nodes: {@link startKubelets}, {@link memoryHost}, {@link startAgents}

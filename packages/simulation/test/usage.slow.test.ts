@@ -90,7 +90,8 @@ describe('typical use', () => {
     );
     await time.runUntil(() => time.clock.monotonic() > 60_000);
 
-    // In the place of your controller: one that takes both nodes at once, where the pool can spare one.
+    // In the place of your controller: one that takes both nodes at once, where the pool can spare
+    // one.
     const hasty = await createKubeClient({
       server: { url: cluster.url },
       userAgent: 'hasty/1.0.0',

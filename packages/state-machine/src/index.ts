@@ -1,11 +1,15 @@
 /**
- * `@gardener-inplace/node-state` and `@gardener-inplace/rollout` in one package, with all their names at its root.
+ * `@gardener-inplace/node-state` and `@gardener-inplace/rollout` in one package, with all their
+ * names at its root.
  *
  * - For one node: {@link transitionNode}, {@link decodeNode}, {@link possibleTransitions}
  * - For a pool without Machines: {@link planNodes}
- * - For a pool with Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter}, {@link explain}
- * - For a Shoot's pool, from its nodes alone: {@link nodePools}, {@link explainNodePool}, {@link planConductor}
- * - Before the rollout of a Shoot's pool: {@link checkPolicy}, {@link checkDrain}, {@link forecastPool}
+ * - For a pool with Machines: {@link poolSnapshots}, {@link planPool}, {@link requeueAfter},
+ *   {@link explain}
+ * - For a Shoot's pool, from its nodes alone: {@link nodePools}, {@link explainNodePool},
+ *   {@link planConductor}
+ * - Before the rollout of a Shoot's pool: {@link checkPolicy}, {@link checkDrain},
+ *   {@link forecastPool}
  *
  * @packageDocumentation
  */

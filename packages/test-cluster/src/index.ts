@@ -1,5 +1,6 @@
 /**
- * A Kubernetes API server in memory, for tests. It speaks the real protocol and injects faults on demand.
+ * A Kubernetes API server in memory, for tests. It speaks the real protocol and injects faults on
+ * demand.
  *
  * - Start one: {@link startTestCluster}
  *

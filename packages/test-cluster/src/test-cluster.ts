@@ -11,13 +11,16 @@ import type { Store } from './store/store.js';
 export interface TestClusterOptions {
   /** Port on 127.0.0.1. Default: any free port. */
   readonly port?: number;
-  /** PEM certificate and key for HTTPS. Clients trust `caBundle`, by default the certificate itself. Default: plain HTTP. */
+  /**
+   * PEM certificate and key for HTTPS. Clients trust `caBundle`, by default the certificate itself.
+   * Default: plain HTTP.
+   */
   readonly tls?: ServingCertificate & { readonly caBundle?: string };
   /** Additional custom resources to serve. */
   readonly resources?: readonly CustomResource[];
   /**
-   * Whether a namespace must exist before something is created in it. Default: it is created. `default`, `kube-node-lease`, `kube-public` and
-   * `kube-system` always exist.
+   * Whether a namespace must exist before something is created in it. Default: it is created.
+   * `default`, `kube-node-lease`, `kube-public` and `kube-system` always exist.
    */
   readonly namespaces?: NamespacePolicy;
   /** Base URLs of the Services that webhook configurations name, by `namespace/name`. */
@@ -35,7 +38,9 @@ export interface Watches {
   readonly count: number;
   /** Sends a bookmark now on every watch that allows them. */
   bookmark(): void;
-  /** Ends every open watch, or those of one resource (plural): cleanly, or with a connection reset. */
+  /**
+   * Ends every open watch, or those of one resource (plural): cleanly, or with a connection reset.
+   */
   drop(how: 'close' | 'reset', resource?: string): void;
 }
 
@@ -53,11 +58,14 @@ export interface TestCluster {
   readonly watches: Watches;
   /** Open connections. */
   readonly connections: number;
-  /** Calls the listener after every stored client write. Exceptions become process warnings. Returns a function that unsubscribes. */
+  /**
+   * Calls the listener after every stored client write. Exceptions become process warnings. Returns
+   * a function that unsubscribes.
+   */
   onWrite(listener: (write: WriteRecord) => void): () => void;
   /**
-   * Calls the listener for every request, before faults apply. Exceptions become process warnings. Returns a function that
-   * unsubscribes.
+   * Calls the listener for every request, before faults apply. Exceptions become process warnings.
+   * Returns a function that unsubscribes.
    */
   onRequest(listener: (request: RequestFacts) => void): () => void;
   /** The whole state as YAML. */

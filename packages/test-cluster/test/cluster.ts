@@ -86,7 +86,9 @@ export const machine = (name: string, rest: object = {}) => ({
   ...rest,
 });
 
-/** An open watch: `next` gives one event after the other, and undefined once the stream has ended. */
+/**
+ * An open watch: `next` gives one event after the other, and undefined once the stream has ended.
+ */
 export async function watch({ url }: TestCluster, path: string, query = '') {
   const aborter = new AbortController();
   const response = await fetch(`${url}${path}?watch=1&${query}`, { signal: aborter.signal });
@@ -130,7 +132,10 @@ export async function watch({ url }: TestCluster, path: string, query = '') {
   };
 }
 
-/** Lets the server's own controllers finish what the latest write set off: they work in the turns that follow it. */
+/**
+ * Lets the server's own controllers finish what the latest write set off: they work in the turns
+ * that follow it.
+ */
 export async function settled(): Promise<void> {
   for (let turn = 0; turn < 10; turn++) await new Promise(setImmediate);
 }

@@ -14,7 +14,10 @@ interface TypedShoot<Given extends Partial<Shoot>> extends ShootView {
   readonly poolsByName: ReadonlyMap<string, TypedPool>;
 }
 
-/** Custom rules run only once the structure is sound, so unlike the built-in ones they can trust the types. */
+/**
+ * Custom rules run only once the structure is sound, so unlike the built-in ones they can trust the
+ * types.
+ */
 interface TypedUpdate extends ShootUpdate {
   readonly shoot: TypedShoot<Shoot>;
   readonly old: TypedShoot<Partial<Shoot>>;
@@ -24,7 +27,13 @@ interface TypedUpdate extends ShootUpdate {
 /**
  * A rule of your own, for the option `rules`. It needs only an `id`, a `sentence` and a `check`.
  *
- * @example const rule: ShootRule = { id: 'OURS-01', sentence: 'no testing', check: ({ shoot }) => (shoot.spec.purpose === 'testing' ? [forbidden(fieldPath('spec', 'purpose'))] : []) };
+ * @example
+ * const rule: ShootRule = {
+ *   id: 'OURS-01',
+ *   sentence: 'no testing',
+ *   check: ({ shoot }) =>
+ *     shoot.spec.purpose === 'testing' ? [forbidden(fieldPath('spec', 'purpose'))] : [],
+ * };
  */
 export type ShootRule = Runnable<TypedUpdate>;
 

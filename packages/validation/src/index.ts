@@ -1,10 +1,12 @@
 /**
- * Decides whether Gardener accepts a Shoot, a CloudProfile or a MachineDeployment, and which versions a pool can reach in place.
+ * Decides whether Gardener accepts a Shoot, a CloudProfile or a MachineDeployment, and which
+ * versions a pool can reach in place.
  *
  * - Get the verdict on a Shoot: {@link judgeShoot}
  * - Fill a form and a progress bar: {@link versionChoices}, {@link updateProgress}
- * - Check other kinds: {@link checkStructure}, {@link validateCloudProfile}, {@link validateNamespacedCloudProfile},
- *   {@link validateMachineDeployment}, {@link reviewInPlacePool}
+ * - Check other kinds: {@link checkStructure}, {@link validateCloudProfile},
+ *   {@link validateNamespacedCloudProfile}, {@link validateMachineDeployment},
+ *   {@link reviewInPlacePool}
  * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}
  * - Prepare the input: {@link asUpdateOf}, {@link mergeCloudProfile}
  * - Report errors: {@link forbidden}, {@link toStatus}

@@ -21,7 +21,10 @@ import { checkStructure } from './rules/structure.js';
 
 /** The cluster around an InPlacePool. Rules that need what is left out are not checked. */
 export interface InPlacePoolSurroundings {
-  /** Every InPlacePool. One with the name of the reviewed pool is ignored, and so is one without the structure of its kind. */
+  /**
+   * Every InPlacePool. One with the name of the reviewed pool is ignored, and so is one without the
+   * structure of its kind.
+   */
   readonly pools?: readonly Input<InPlacePool>[] | undefined;
   /** Every node, also those of other pools. */
   readonly nodes?: readonly Input<Node>[] | undefined;
@@ -35,14 +38,19 @@ export interface InPlacePoolSurroundings {
 export interface InPlacePoolReview {
   /** Why the pool is unacceptable. With any of these, no node may start. */
   readonly errors: readonly FieldError[];
-  /** What is allowed, but probably not meant. Each begins with its field. Computed when it is read. */
+  /**
+   * What is allowed, but probably not meant. Each begins with its field. Computed when it is read.
+   */
   readonly warnings: readonly string[];
   /** By node name: why the node must not be drained for the pool's Kubernetes version. */
   readonly refusals: Readonly<
     Record<
       string,
       {
-        /** `VERSION_REFUSED` needs a person. `API_SERVER_BEHIND` ends when the control plane is updated. */
+        /**
+         * `VERSION_REFUSED` needs a person. `API_SERVER_BEHIND` ends when the control plane is
+         * updated.
+         */
         readonly code: 'VERSION_REFUSED' | 'API_SERVER_BEHIND';
         /** What is wrong. */
         readonly cause: string;
@@ -51,7 +59,10 @@ export interface InPlacePoolReview {
       }
     >
   >;
-  /** The refusals for a downgrade or a skipped minor, as at most one error each, to reject the version before it is stored. */
+  /**
+   * The refusals for a downgrade or a skipped minor, as at most one error each, to reject the
+   * version before it is stored.
+   */
   readonly versionErrors: readonly FieldError[];
 }
 
@@ -60,12 +71,18 @@ type Refusals = Pick<InPlacePoolReview, 'refusals' | 'versionErrors'>;
 const noRefusals: Refusals = { refusals: {}, versionErrors: [] };
 
 /**
- * Judges an InPlacePool, and its Kubernetes version for each of its nodes. It never throws on a malformed pool. An unknown field is an
- * error only in `spec`. It does not check the values of `spec.policy`. For the whole verdict, call `judgeInPlacePool` of
+ * Judges an InPlacePool, and its Kubernetes version for each of its nodes. It never throws on a
+ * malformed pool. An unknown field is an error only in `spec`. It does not check the values of
+ * `spec.policy`. For the whole verdict, call `judgeInPlacePool` of
  * `@gardener-inplace/admission-handlers`.
  *
  * ```ts
- * const { errors, warnings, refusals } = reviewInPlacePool(pool, { pools, nodes, serverVersion: 'v1.33.4', namespace: 'gardener-inplace' });
+ * const { errors, warnings, refusals } = reviewInPlacePool(pool, {
+ *   pools,
+ *   nodes,
+ *   serverVersion: 'v1.33.4',
+ *   namespace: 'gardener-inplace',
+ * });
  * ```
  * @throws TypeError if an option is misspelt
  */
@@ -140,7 +157,10 @@ function order(a: string, b: string): number {
   return result.ok ? result.value : Number.NaN;
 }
 
-/** A request reaches only one of the API servers. The others are at least as new as the kubelets of their nodes. */
+/**
+ * A request reaches only one of the API servers. The others are at least as new as the kubelets of
+ * their nodes.
+ */
 function oldestServer(
   nodes: readonly Node[],
   serverVersion: string | undefined,

@@ -20,7 +20,10 @@ export interface FieldError {
   readonly params: Params;
 }
 
-/** Names one field the way the Kubernetes API does: `spec.provider.workers[1].machine.type`, `metadata.annotations[gardener.cloud/operation]`. */
+/**
+ * Names one field the way the Kubernetes API does: `spec.provider.workers[1].machine.type`,
+ * `metadata.annotations[gardener.cloud/operation]`.
+ */
 export interface FieldPath {
   /** The field `names` below this one, one step each. */
   child(...names: readonly string[]): FieldPath;
@@ -33,8 +36,8 @@ export interface FieldPath {
 }
 
 /**
- * Path steps are joined only when they are printed, so a rule may build paths it never reports. A class, because rules build thousands:
- * objects of one class share their functions.
+ * Path steps are joined only when they are printed, so a rule may build paths it never reports. A
+ * class, because rules build thousands: objects of one class share their functions.
  */
 class Step implements FieldPath {
   constructor(
@@ -65,13 +68,17 @@ class Step implements FieldPath {
  * Starts a path at the top of an object.
  *
  * ```ts
- * `${fieldPath('spec', 'provider').child('workers').index(1).child('machine', 'type')}`; // spec.provider.workers[1].machine.type
+ * `${fieldPath('spec', 'provider').child('workers').index(1).child('machine', 'type')}`;
+ * // spec.provider.workers[1].machine.type
  * ```
  */
 export const fieldPath = (first: string, ...rest: readonly string[]): FieldPath =>
   new Step(undefined, first).child(...rest);
 
-/** A violation found by a check. The runner adds the rule id and message to make it a {@link FieldError}. */
+/**
+ * A violation found by a check. The runner adds the rule id and message to make it a
+ * {@link FieldError}.
+ */
 export interface Finding {
   /** The kind of error, as the Kubernetes API classifies it. */
   readonly type: ErrorType;
@@ -100,7 +107,10 @@ export interface Rule<Context> {
   readonly decisive?: boolean;
   /** Run this rule only with `strict: true`. Default false. */
   readonly strict?: boolean;
-  /** Its messages, keyed by `ID` or `ID/problem`. `{name}` is replaced by that parameter of a finding. Default: its sentence. */
+  /**
+   * Its messages, keyed by `ID` or `ID/problem`. `{name}` is replaced by that parameter of a
+   * finding. Default: its sentence.
+   */
   readonly messages?: Readonly<Record<string, string>>;
   readonly check: (context: Context) => readonly Finding[];
 }
@@ -113,8 +123,9 @@ const finding =
 /** Reports an invalid value. */
 export const invalid = finding('Invalid');
 /**
- * Reports a well-formed value that is not allowed in this state or combination. Return it from the `check` of a custom rule; `invalid`,
- * `required`, `duplicate` and `notSupported` report the other error types.
+ * Reports a well-formed value that is not allowed in this state or combination. Return it from the
+ * `check` of a custom rule; `invalid`, `required`, `duplicate` and `notSupported` report the other
+ * error types.
  */
 export const forbidden = finding('Forbidden');
 /** Reports a missing value. */
@@ -140,7 +151,10 @@ const showOne = (value: unknown): string => {
 const show = (value: unknown): string =>
   Array.isArray(value) ? shorten(value.slice(0, 40).map(showOne).join(', ')) : showOne(value);
 
-/** Messages split into text and, at the odd places, the names of parameters. A form fills the same few in thousands of times. */
+/**
+ * Messages split into text and, at the odd places, the names of parameters. A form fills the same
+ * few in thousands of times.
+ */
 const templates = new Map<string, readonly string[]>();
 
 function fill(template: string, params: Params): string {

@@ -76,7 +76,11 @@ const summary = (causes: readonly StatusCause[]): string => {
  * Converts errors to a `metav1.Status` with code 422, reason `Invalid` and one cause per error.
  *
  * ```ts
- * toStatus({ kind: 'Shoot', group: 'core.gardener.cloud' }, 'crazy-botany', judgeShoot({ old, shoot }, { now }).errors);
+ * toStatus(
+ *   { kind: 'Shoot', group: 'core.gardener.cloud' },
+ *   'crazy-botany',
+ *   judgeShoot({ old, shoot }, { now }).errors,
+ * );
  * ```
  */
 export function toStatus(

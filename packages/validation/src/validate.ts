@@ -21,13 +21,17 @@ import { machineDeploymentRules, machineDeploymentState } from './rules/machine-
 import { admissionRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
 
 interface ShootValidationOptions extends ValidationOptions {
-  /** The profile that the Shoot names. Default: none, so versions, images and machine types are not looked up. */
+  /**
+   * The profile that the Shoot names. Default: none, so versions, images and machine types are not
+   * looked up.
+   */
   readonly cloudProfile?: Input<CloudProfile> | undefined;
 }
 
 /**
- * Without `options.cloudProfile`, this leaves out whether versions and machine types are offered, and whether an image supports in-place
- * updates. It returns the errors of a new Shoot, and never throws on a malformed one.
+ * Without `options.cloudProfile`, this leaves out whether versions and machine types are offered,
+ * and whether an image supports in-place updates. It returns the errors of a new Shoot, and never
+ * throws on a malformed one.
  *
  * For a verdict, use `judgeShoot`, which also checks the structure and fills in defaults.
  */
@@ -46,14 +50,18 @@ export function validateShootCreate(
 }
 
 /**
- * Without `options.cloudProfile`, this leaves out `minVersionForUpdate`, whether an image supports in-place updates, and whether versions
- * and machine types are offered. It returns the errors of a Shoot update. Pools are matched by name, and `status` is read from the new Shoot.
+ * Without `options.cloudProfile`, this leaves out `minVersionForUpdate`, whether an image supports
+ * in-place updates, and whether versions and machine types are offered. It returns the errors of a
+ * Shoot update. Pools are matched by name, and `status` is read from the new Shoot.
  *
- * For a verdict, use `judgeShoot`, which also checks the structure and the provider's rules, and fills in defaults.
+ * For a verdict, use `judgeShoot`, which also checks the structure and the provider's rules, and
+ * fills in defaults.
  *
  * ```ts
- * for (const { field, detail } of validateShootUpdate(old, shoot, { cloudProfile })) console.error(`${field}: ${detail}`);
- * // spec.provider.workers[0].machine.type: cannot change from m5.large to m5.xlarge: an in-place update keeps the machine
+ * for (const { field, detail } of validateShootUpdate(old, shoot, { cloudProfile }))
+ *   console.error(`${field}: ${detail}`);
+ * // spec.provider.workers[0].machine.type: cannot change from m5.large to m5.xlarge: an in-place
+ * //   update keeps the machine
  * ```
  */
 export function validateShootUpdate(
@@ -89,7 +97,10 @@ function withProfileErrors(
   ];
 }
 
-/** A request to store a Shoot. Deletions, and updates that change neither spec nor metadata, are not checked. */
+/**
+ * A request to store a Shoot. Deletions, and updates that change neither spec nor metadata, are not
+ * checked.
+ */
 export interface ShootAdmissionRequest extends AdmissionRequest {
   readonly old?: Shoot;
   readonly shoot: Shoot;
@@ -97,9 +108,10 @@ export interface ShootAdmissionRequest extends AdmissionRequest {
 }
 
 /**
- * Checks a Shoot's versions, images, machine types and zones against its CloudProfile. Call it after {@link validateShootCreate} or
- * {@link validateShootUpdate} has passed. `options.now` determines which versions have expired. For a verdict, use `judgeShoot`: this is
- * only its last step.
+ * Checks a Shoot's versions, images, machine types and zones against its CloudProfile. Call it
+ * after {@link validateShootCreate} or {@link validateShootUpdate} has passed. `options.now`
+ * determines which versions have expired. For a verdict, use `judgeShoot`: this is only its last
+ * step.
  */
 export function admitShoot(
   request: Pick<ShootAdmissionRequest, 'operation'> &
@@ -114,7 +126,10 @@ export function admitShoot(
   return runBlocks(admissionRules, admission, admission.settings.strict);
 }
 
-/** Validates the Kubernetes and machine image versions of a CloudProfile, and nothing else in it. Pass `old` for an update. */
+/**
+ * Validates the Kubernetes and machine image versions of a CloudProfile, and nothing else in it.
+ * Pass `old` for an update.
+ */
 export function validateCloudProfile(
   profile: Input<CloudProfile>,
   options: ValidationOptions & {
@@ -128,7 +143,9 @@ export function validateCloudProfile(
   return runBlocks(cloudProfileRules, state, state.settings.strict);
 }
 
-/** Validates the versions of a NamespacedCloudProfile against its parent. Pass `old` for an update. */
+/**
+ * Validates the versions of a NamespacedCloudProfile against its parent. Pass `old` for an update.
+ */
 export function validateNamespacedCloudProfile(
   request: {
     /** The NamespacedCloudProfile to store. */
@@ -152,7 +169,8 @@ export function validateNamespacedCloudProfile(
 }
 
 /**
- * Validates a MachineDeployment. machine-controller-manager does not reconcile one that fails these rules.
+ * Validates a MachineDeployment. machine-controller-manager does not reconcile one that fails these
+ * rules.
  *
  * @source machine-controller-manager ValidateMachineDeployment
  */
@@ -179,7 +197,10 @@ export function validateWorkerResource(
   return runBlocks(workerRules, state, state.settings.strict);
 }
 
-/** Validates the in-place section and immutable fields of an OperatingSystemConfig. Pass `old` for an update. */
+/**
+ * Validates the in-place section and immutable fields of an OperatingSystemConfig. Pass `old` for
+ * an update.
+ */
 export function validateOperatingSystemConfig(
   request: {
     readonly operatingSystemConfig: Input<OperatingSystemConfig>;

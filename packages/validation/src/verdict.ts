@@ -26,32 +26,49 @@ import { knownFeatures } from './rules/shoot/kubernetes-minors.js';
 import { providerRules } from './rules/shoot/providers.js';
 import { checkShootStructure } from './rules/structure.js';
 
-/** A Shoot to create or, with `old`, to update. The objects may come straight from a parser or a client. */
+/**
+ * A Shoot to create or, with `old`, to update. The objects may come straight from a parser or a
+ * client.
+ */
 export interface ShootRequest {
   /** The Shoot to store, as a manifest or as a server would receive it. */
   readonly shoot: unknown;
   /** The stored Shoot, or the manifest it was made from. */
   readonly old?: unknown;
   /**
-   * The profile that the Shoot names: a CloudProfile, or a NamespacedCloudProfile as the server stores it. Without it, versions, images and
-   * machine types are not looked up.
+   * The profile that the Shoot names: a CloudProfile, or a NamespacedCloudProfile as the server
+   * stores it. Without it, versions, images and machine types are not looked up.
    */
   readonly cloudProfile?: unknown;
 }
 
-/** The defaults suit manifests. A webhook sets `{ causes: 'first', unknownFields: 'ignore', defaults: false }`. */
+/**
+ * The defaults suit manifests. A webhook sets `{ causes: 'first', unknownFields: 'ignore',
+ * defaults: false }`.
+ */
 export interface JudgeShootOptions<
   Custom extends ShootRule = Rule<ShootUpdate>,
 > extends ValidationOptions {
   /** Decides which versions have expired: a `Date` or an RFC 3339 time. Required. */
   readonly now: string | Date;
-  /** `first` stops after the first step that finds errors, as an API server does. Default: `all`. */
+  /**
+   * `first` stops after the first step that finds errors, as an API server does. Default: `all`.
+   */
   readonly causes?: 'all' | 'first';
-  /** `ignore` is for objects that a server has accepted: the fields and values of other Gardener releases pass. Default: `error`. */
+  /**
+   * `ignore` is for objects that a server has accepted: the fields and values of other Gardener
+   * releases pass. Default: `error`.
+   */
   readonly unknownFields?: 'error' | 'ignore';
-  /** Whether to fill in what the server would: versions, images, reserved resources, the stored status. Default: true. */
+  /**
+   * Whether to fill in what the server would: versions, images, reserved resources, the stored
+   * status. Default: true.
+   */
   readonly defaults?: boolean;
-  /** Your own rules, which run after the built-in ones. For a new Shoot, `old.spec` and every `before` are undefined. Default: none. */
+  /**
+   * Your own rules, which run after the built-in ones. For a new Shoot, `old.spec` and every
+   * `before` are undefined. Default: none.
+   */
   readonly rules?: readonly Custom[];
 }
 
@@ -67,9 +84,15 @@ export interface ShootJudgement {
   readonly shoot: Shoot;
   /** The stored Shoot that it was compared with. */
   readonly old: Shoot | undefined;
-  /** Fields that the server fills in from the CloudProfile. They were not checked, because no profile was given. */
+  /**
+   * Fields that the server fills in from the CloudProfile. They were not checked, because no
+   * profile was given.
+   */
   readonly unresolved: readonly string[];
-  /** What may make the verdict wrong: a missing profile, an object of another name, an unknown key, a mistyped option. Otherwise absent. */
+  /**
+   * What may make the verdict wrong: a missing profile, an object of another name, an unknown key,
+   * a mistyped option. Otherwise absent.
+   */
   readonly warnings?: readonly string[];
 }
 
@@ -80,14 +103,16 @@ interface Objects {
 }
 
 /**
- * Decides whether a Shoot may be created or updated, in the API server's steps: structure, defaults, rules, CloudProfile. `reviewShoot` in
- * `@gardener-inplace/worker-pool` adds the effect on each pool. For a verdict alone, this is the function to use.
+ * Decides whether a Shoot may be created or updated, in the API server's steps: structure,
+ * defaults, rules, CloudProfile. `reviewShoot` in `@gardener-inplace/worker-pool` adds the effect
+ * on each pool. For a verdict alone, this is the function to use.
  *
  * ```ts
  * const { allowed, errors } = judgeShoot({ old, shoot, cloudProfile }, { now: new Date() });
  * ```
- * @throws TypeError if `shoot` or `now` is missing, `now` is not a time, or the name of an option or a member of the request is misspelt.
- * Other unknown keys get a warning. Malformed objects never throw: a promise, text, a list or another kind is an error of the structure.
+ * @throws TypeError if `shoot` or `now` is missing, `now` is not a time, or the name of an option
+ *   or a member of the request is misspelt. Other unknown keys get a warning. Malformed objects
+ *   never throw: a promise, text, a list or another kind is an error of the structure.
  */
 export function judgeShoot(
   request: ShootRequest,
@@ -182,8 +207,8 @@ function prepareSteps(given: Objects, options: JudgeShootOptions<ShootRule>, set
 }
 
 /**
- * The errors of `judgeShoot` with `{ unknownFields: 'ignore' }` for a new Shoot. It skips the check of the structure, so that the bundle
- * of a form needs no schemas.
+ * The errors of `judgeShoot` with `{ unknownFields: 'ignore' }` for a new Shoot. It skips the check
+ * of the structure, so that the bundle of a form needs no schemas.
  */
 export function creationErrors(
   shoot: unknown,
@@ -286,7 +311,9 @@ const lookalikes = {
 
 const splitCamelCase = (key: string): string => key.replace(/(?<=[a-z])[A-Z]/g, ' $&');
 
-/** Both are optional, so a misspelt name would turn their rules off and allow a forbidden change. */
+/**
+ * Both are optional, so a misspelt name would turn their rules off and allow a forbidden change.
+ */
 function refuseMisspelt(request: ShootRequest): void {
   for (const name of ['old', 'cloudProfile'] as const) {
     const given =
@@ -342,7 +369,8 @@ function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
 /**
  * The errors of the static rules or, if there are none, those of the CloudProfile.
  *
- * @deprecated Use {@link judgeShoot}, which also checks the structure and the provider's rules, and fills in defaults.
+ * @deprecated Use {@link judgeShoot}, which also checks the structure and the provider's rules, and
+ *   fills in defaults.
  */
 export function shootVerdict(
   request: {
@@ -366,9 +394,10 @@ export function shootVerdict(
 const keyOf = ({ rule, field, detail }: FieldError): string => `${rule} ${field} ${detail}`;
 
 /**
- * The errors that hold for any Gardener release. The rules follow one release, but a newer server knows more values, and an older one
- * has stored settings that are refused today. Blocking those would stop every write to such a Shoot, even the removal of a finalizer.
- * An unknown update strategy stays an error, since every rule about in-place updates depends on it.
+ * The errors that hold for any Gardener release. The rules follow one release, but a newer server
+ * knows more values, and an older one has stored settings that are refused today. Blocking those
+ * would stop every write to such a Shoot, even the removal of a finalizer. An unknown update
+ * strategy stays an error, since every rule about in-place updates depends on it.
  *
  * @param stored the errors that the stored Shoot has without any change
  */

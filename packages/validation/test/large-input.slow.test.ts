@@ -196,7 +196,9 @@ describe('two long lists', () => {
 });
 
 describe('YAML anchors', () => {
-  /** Nine aliases of the level below on each of nine levels: small as a graph, endless as a tree. */
+  /**
+   * Nine aliases of the level below on each of nine levels: small as a graph, endless as a tree.
+   */
   const laughs = [
     'x0: &x0 { a: 1 }',
     ...Array.from({ length: 9 }, (_, level) => {

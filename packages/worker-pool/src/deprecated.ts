@@ -2,8 +2,14 @@
 import { minorUpdateResult } from './diff/kubelet-version.js';
 import { osMatchResult } from './diff/os-version.js';
 
-/** @deprecated This returns an object, not a boolean. Use {@link minorUpdateResult}, and read its `value`. */
+/**
+ * @deprecated This returns an object, not a boolean. Use {@link minorUpdateResult}, and read its
+ *   `value`.
+ */
 export const isMinorUpdate: typeof minorUpdateResult = minorUpdateResult;
 
-/** @deprecated This returns an object, not a boolean. Use {@link osMatchResult}, and read its `value`. */
+/**
+ * @deprecated This returns an object, not a boolean. Use {@link osMatchResult}, and read its
+ *   `value`.
+ */
 export const isSameOsVersion: typeof osMatchResult = osMatchResult;

@@ -4,7 +4,10 @@ import { fail, ok } from './result.js';
 
 const alphabet = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Base64 of a string's UTF-8 bytes; written out because neither Node's Buffer nor the browser's btoa exists everywhere. @internal */
+/**
+ * Base64 of a string's UTF-8 bytes; written out because neither Node's Buffer nor the browser's
+ * btoa exists everywhere. @internal
+ */
 export function base64(text: string): string {
   const bytes = utf8ToBytes(text);
   let encoded = '';
@@ -39,8 +42,9 @@ export function fromBase64(encoded: string): Result<string> {
 }
 
 /**
- * JSON with sorted keys and without members that are null: values that mean the same give the same text, so that a checksum over
- * it changes only with the content. What JSON cannot hold is written as null: a value inside itself, or one below more levels than API server reads.
+ * JSON with sorted keys and without members that are null: values that mean the same give the same
+ * text, so that a checksum over it changes only with the content. What JSON cannot hold is written
+ * as null: a value inside itself, or one below more levels than API server reads.
  *
  * @internal
  */

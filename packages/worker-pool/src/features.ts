@@ -1,4 +1,5 @@
-// The declared features that the nodes of a pool lose through a change of their Shoot's kubelet settings.
+// The declared features that the nodes of a pool lose through a change of their Shoot's kubelet
+// settings.
 import {
   effectiveKubelet,
   effectiveKubernetesVersion,
@@ -19,14 +20,18 @@ import type { PoolImpact, ShootReview } from './index.js';
 /** A feature that the nodes of a pool declare before the change, and not after it. */
 export interface LostFeature {
   readonly name: string;
-  /** Whether the kubelets restart without a drain and reject their running pods that need the feature. */
+  /**
+   * Whether the kubelets restart without a drain and reject their running pods that need the
+   * feature.
+   */
   readonly endsRunningPods: boolean;
   /** What follows for pods, in words. */
   readonly detail: string;
 }
 
 /**
- * The declared features (KEP-5328) that the nodes of one pool lose through a change, as `kubectl inplace impact` shows them.
+ * The declared features (KEP-5328) that the nodes of one pool lose through a change, as
+ * `kubectl inplace impact` shows them.
  *
  * @param review the result of `reviewShoot`
  * @param pool one of the `pools` of its `impact()`
@@ -61,7 +66,8 @@ function kubeletOf(shoot: Shoot | undefined, poolName: string): Kubelet | undefi
   const registry = registryFor(version);
   const configuration = {
     featureGates,
-    // A Shoot does not say what the container runtime can do, so every feature that depends on it may be in use.
+    // A Shoot does not say what the container runtime can do, so every feature that depends on it
+    // may be in use.
     runtimeFeatures: Object.fromEntries(
       registry.features.flatMap(({ requirements }) =>
         Object.entries(requirements.runtimeFeatures ?? {}),

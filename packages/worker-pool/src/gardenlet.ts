@@ -1,4 +1,5 @@
-// What a stand-in for gardenlet needs: the objects that a Shoot's pools become, and the Shoot's status during an update.
+// What a stand-in for gardenlet needs: the objects that a Shoot's pools become, and the Shoot's
+// status during an update.
 export { generationChange, type GenerationChange } from './gardenlet/generation.js';
 export {
   buildMachineDeployments,

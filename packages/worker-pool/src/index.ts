@@ -1,10 +1,12 @@
 /**
- * Tells what a change to a Shoot does to each worker pool, and derives a pool's objects and hashes as Gardener does.
+ * Tells what a change to a Shoot does to each worker pool, and derives a pool's objects and hashes
+ * as Gardener does.
  *
  * - See the effect of a Shoot change: {@link reviewShoot}
- * - Write a node config by hand: {@link reviewNodeConfig}, {@link nodeAgentSecretOf}, {@link diffOperatingSystemConfig}
- * - Derive a pool's objects: {@link buildWorker}, {@link buildMachineDeployments}, {@link buildOperatingSystemConfig},
- *   {@link desiredHashOf}
+ * - Write a node config by hand: {@link reviewNodeConfig}, {@link nodeAgentSecretOf},
+ *   {@link diffOperatingSystemConfig}
+ * - Derive a pool's objects: {@link buildWorker}, {@link buildMachineDeployments},
+ *   {@link buildOperatingSystemConfig}, {@link desiredHashOf}
  *
  * @packageDocumentation
  */

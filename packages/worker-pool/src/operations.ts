@@ -40,10 +40,12 @@ export function withOperation(
 }
 
 /**
- * Normalizes both operation annotations as the API server does, trimming whitespace and removing an empty annotation.
+ * Normalizes both operation annotations as the API server does, trimming whitespace and removing an
+ * empty annotation.
  *
  * ```ts
- * normalizeOperations(shoot).metadata?.annotations?.['gardener.cloud/operation']; // 'reconcile' for ' reconcile;reconcile '
+ * normalizeOperations(shoot).metadata?.annotations?.['gardener.cloud/operation'];
+ * // 'reconcile' for ' reconcile;reconcile '
  * ```
  * @source Gardener, `mustIncreaseGeneration`
  */

@@ -6,15 +6,18 @@ import { fail, ok } from './result.js';
 export const isAbsent = (value: unknown): value is null | undefined =>
   value === undefined || value === null;
 
-/** A caller's Shoot as the API server would send it. Anything else has no pools, so it gets a warning. @internal */
+/**
+ * A caller's Shoot as the API server would send it. Anything else has no pools, so it gets a
+ * warning. @internal
+ */
 export function plainShoot(shoot: Input<Shoot>): Shoot {
   warnOfKind(shoot, 'Shoot');
   return toPlain<Shoot>(shoot);
 }
 
 /**
- * The items of a list in a manifest: none where there is something else, and without holes. Manifests are written by
- * people, and not everyone has a server check their structure first.
+ * The items of a list in a manifest: none where there is something else, and without holes.
+ * Manifests are written by people, and not everyone has a server check their structure first.
  *
  * @internal
  */
@@ -68,8 +71,8 @@ export const machineCount = (value: unknown): Result<number> =>
     : fail('COUNT_EXPECTED', value, 'is not a non-negative integer');
 
 /**
- * The text that a manifest holds at a place: empty where nothing is. Errors: `TEXT_EXPECTED`, for example for a number that YAML
- * made of an unquoted version.
+ * The text that a manifest holds at a place: empty where nothing is. Errors: `TEXT_EXPECTED`, for
+ * example for a number that YAML made of an unquoted version.
  *
  * @internal
  */
@@ -80,7 +83,9 @@ export function textOf(value: unknown): Result<string> {
     : fail('TEXT_EXPECTED', value, 'is not a string; put it in quotes in YAML');
 }
 
-/** A value as a sentence shows it: what people put into a manifest need not have a string. @internal */
+/**
+ * A value as a sentence shows it: what people put into a manifest need not have a string. @internal
+ */
 export const shown = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'
     ? String(value).slice(0, 200)

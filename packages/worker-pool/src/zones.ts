@@ -1,7 +1,8 @@
 import type { IntOrString } from '@gardener-inplace/api';
 
 /**
- * A zone's share of a number. It is divided evenly, and the remainder goes to the first zones. Shares add up to `total`.
+ * A zone's share of a number. It is divided evenly, and the remainder goes to the first zones.
+ * Shares add up to `total`.
  *
  * ```ts
  * [0, 1, 2].map((zone) => shareOf(5, zone, 3)); // [2, 2, 1]
@@ -12,14 +13,15 @@ export const shareOf = (total: number, zone: number, zones: number): number =>
   Math.floor(total / zones) + (zone < total % zones ? 1 : 0);
 
 /**
- * A zone's share of a budget. A number is distributed like machines. A percentage stays as it is while zones have equal
- * size; otherwise it grows or shrinks with the zone's share of `total`, rounded up, so that a small zone isn't left
- * without any.
+ * A zone's share of a budget. A number is distributed like machines. A percentage stays as it is
+ * while zones have equal size; otherwise it grows or shrinks with the zone's share of `total`,
+ * rounded up, so that a small zone isn't left without any.
  *
  * ```ts
  * [0, 1].map((zone) => shareOfBudget('50%', 3, zone, 2)); // ['67%', '34%']
  * ```
- * @param total the number the percentage refers to: the pool's maximum for surge, its minimum for unavailable machines
+ * @param total the number the percentage refers to: the pool's maximum for surge, its minimum for
+ *   unavailable machines
  * @source Gardener, `DistributePositiveIntOrPercent`
  */
 export function shareOfBudget(

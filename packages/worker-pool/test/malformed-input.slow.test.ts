@@ -46,7 +46,10 @@ const facts = { runningOsVersion: '1592.1.0', hostName: 'h' };
 const listIn = <Item>(list: readonly Item[] | undefined): readonly Item[] =>
   Array.isArray(list) ? list : [];
 const poolsIn = (input: Manifests) => listIn(input.shoot?.spec?.provider?.workers);
-/** Another object of the same content, so that nothing is equal by being the same; what is too deep to be copied is the same. */
+/**
+ * Another object of the same content, so that nothing is equal by being the same; what is too deep
+ * to be copied is the same.
+ */
 const copyOf = <Value>(value: Value): Value => {
   try {
     return structuredClone(value);

@@ -31,7 +31,8 @@ describe('typical use', () => {
       { now: new Date() },
     ).impact();
     console.log(allowed, pools[0]?.fate, pools[0]?.drains); // true inPlaceAuto true
-    console.log(pools[0]?.triggers); // [{ item: 'kubernetesMinor', path: 'spec.kubernetes.version', before: '1.32', after: '1.33' }]
+    // [{ item: 'kubernetesMinor', path: 'spec.kubernetes.version', before: '1.32', after: '1.33' }]
+    console.log(pools[0]?.triggers);
 
     const worker = buildWorker({ shoot: changed, namespace: 'shoot--dev--botany' });
     if (!worker.ok) throw new Error(worker.error.detail);

@@ -9,7 +9,10 @@ function picture(svg: string): VNode {
   return h('div', { innerHTML: svg, style: { minWidth: `${Number(width) * 0.6}px` } });
 }
 
-/** A Mermaid diagram. Mermaid is several times as large as the rest of a page, so only pages with a diagram load it. */
+/**
+ * A Mermaid diagram. Mermaid is several times as large as the rest of a page, so only pages with a
+ * diagram load it.
+ */
 export const Diagram = defineComponent(
   (props: { readonly source: string }) => {
     const { isDark } = useData();

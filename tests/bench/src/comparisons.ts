@@ -23,8 +23,8 @@ import {
 import type { Comparison } from './row.js';
 
 /**
- * What is measured, package by package; each is set up when it is its turn. A short run leaves out upstream's library, which has to be
- * built, and all sizes but the one with goals.
+ * What is measured, package by package; each is set up when it is its turn. A short run leaves out
+ * upstream's library, which has to be built, and all sizes but the one with goals.
  */
 export function* comparisons(isShort: boolean): Generator<Comparison> {
   yield shootUpdate(isShort);

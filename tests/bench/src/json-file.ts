@@ -13,8 +13,9 @@ async function processorTime(work: () => Promise<unknown>): Promise<number> {
 }
 
 /**
- * Reading a dump of `kubectl get -o json`, against reading the file and `JSON.parse`. Cutting a List into items takes a second pass over
- * its text, which is the price of reading any size. The best of five rounds counts.
+ * Reading a dump of `kubectl get -o json`, against reading the file and `JSON.parse`. Cutting a
+ * List into items takes a second pass over its text, which is the price of reading any size. The
+ * best of five rounds counts.
  */
 export async function jsonFile(): Promise<Row> {
   const text = JSON.stringify(

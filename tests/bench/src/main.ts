@@ -131,7 +131,10 @@ async function* rows(): AsyncGenerator<Row> {
   }
 }
 
-/** A row is skipped if it has a goal but its peer is missing. A short run does without the peers that Go builds. */
+/**
+ * A row is skipped if it has a goal but its peer is missing. A short run does without the peers
+ * that Go builds.
+ */
 async function run(): Promise<Record<'passed' | 'failed' | 'skipped', number>> {
   const count = { passed: 0, failed: 0, skipped: 0 };
   for await (const row of rows()) {

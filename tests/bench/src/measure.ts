@@ -13,8 +13,8 @@ export interface Effort {
 let _sink: unknown;
 
 /**
- * Measures both sides in turn and compares the best of each: whatever else the machine does only ever makes a round
- * slower, so the fastest one is nearest to what the work itself takes.
+ * Measures both sides in turn and compares the best of each: whatever else the machine does only
+ * ever makes a round slower, so the fastest one is nearest to what the work itself takes.
  */
 export const measure = (
   { name, input, goal, ours, peer, peerTook, floor, warmUpMs: leastWarmUpMs = 0 }: Comparison,
@@ -43,7 +43,10 @@ const warmUp = (work: () => unknown, { warmUpMs }: Effort): void => {
   once(work, warmUpMs);
 };
 
-/** Microseconds of processor time per call, over as many calls as fit into the time. Waiting for a busy machine costs none. */
+/**
+ * Microseconds of processor time per call, over as many calls as fit into the time. Waiting for a
+ * busy machine costs none.
+ */
 const once = (work: () => unknown, ms: number): number => {
   const begun = performance.now();
   const before = process.cpuUsage();

@@ -46,7 +46,10 @@ const situations: Readonly<Record<string, (world: World, nodes: readonly string[
     migrates(world, { app: 'virt-launcher', start: 3 }, [...nodes, ...nodes, ...nodes]),
 };
 
-/** The simulated time of a rollout with each kind of pool. The peer is the shell loop. A rollout that kills a pod misses the goal. */
+/**
+ * The simulated time of a rollout with each kind of pool. The peer is the shell loop. A rollout
+ * that kills a pod misses the goal.
+ */
 export function* rolloutTimes(): Generator<Row> {
   for (const [situation, build] of Object.entries(situations)) {
     const minutesOf = (driver: Driver): number => {
@@ -79,7 +82,9 @@ export function* rolloutTimes(): Generator<Row> {
 
 export const totalWorkRow = 'rollout against its total work';
 
-/** What the health gates cost. The peer is the sum of all drains and reboots, divided by the limit. */
+/**
+ * What the health gates cost. The peer is the sum of all drains and reboots, divided by the limit.
+ */
 export function* timesAgainstWork(): Generator<Row> {
   for (const limit of [1, 5])
     for (const [kind, driver] of Object.entries(kinds).filter(([name]) => !name.includes('hand'))) {

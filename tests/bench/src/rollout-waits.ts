@@ -1,4 +1,5 @@
-// Where a good rollout spends the time that the shell loop does not, in seeded clusters with ordinary applications.
+// Where a good rollout spends the time that the shell loop does not, in seeded clusters with
+// ordinary applications.
 import {
   clusterOf,
   type Driver,
@@ -81,7 +82,10 @@ function play(
 const meanOf = (minutes: Minutes, use: string): number =>
   minutes.filter((each) => each === use).length / clusters;
 
-/** For each policy: the cluster with the median ratio, and the mean minutes beyond the loop by what they were spent on. */
+/**
+ * For each policy: the cluster with the median ratio, and the mean minutes beyond the loop by what
+ * they were spent on.
+ */
 export function* rolloutWaits(): Generator<Row> {
   const row = { name: rolloutWaitsRow, unit: 'min' } as const;
   for (const [name, policy] of Object.entries(policies)) {

@@ -1,4 +1,7 @@
-/** One line of the benchmark, as a machine reads it. Times are microseconds of processor time per operation, unless a unit says otherwise. */
+/**
+ * One line of the benchmark, as a machine reads it. Times are microseconds of processor time per
+ * operation, unless a unit says otherwise.
+ */
 export interface Row {
   readonly name: string;
   /** What was measured on, in words. */
@@ -23,12 +26,18 @@ export interface Comparison {
   readonly name: string;
   readonly input: string;
   readonly goal?: number;
-  /** Least time to run before measuring, in milliseconds: many small functions take long to compile on a busy machine. */
+  /**
+   * Least time to run before measuring, in milliseconds: many small functions take long to compile
+   * on a busy machine.
+   */
   readonly warmUpMs?: number;
   readonly ours: () => unknown;
   /** At most one of these; none when the peer is not installed here. */
   readonly peer?: () => unknown;
-  /** A peer of another language, timed in its own process: microseconds of processor time of its best round. */
+  /**
+   * A peer of another language, timed in its own process: microseconds of processor time of its
+   * best round.
+   */
   readonly peerTook?: number;
   readonly floor?: () => unknown;
 }

@@ -1,6 +1,6 @@
-// Runs the programs of one control plane for the process that forked it, and ends them and removes their folder when that
-// one goes away, also by kill -9: then its end of the channel closes. It stays plain JavaScript so that it starts from
-// the sources too.
+// Runs the programs of one control plane for the process that forked it, and ends them and removes
+// their folder when that one goes away, also by kill -9: then its end of the channel closes. It
+// stays plain JavaScript so that it starts from the sources too.
 import { spawn } from 'node:child_process';
 import { closeSync, cpSync, mkdtempSync, openSync, readdirSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,8 +1,14 @@
 /** How everything that was started is ended again, collected as it starts. */
 export interface Undo {
-  /** Once undoing began, a step is carried out at once and the call rejects: nothing may start any more. */
+  /**
+   * Once undoing began, a step is carried out at once and the call rejects: nothing may start any
+   * more.
+   */
   add(step: () => unknown): Promise<void>;
-  /** Carries out the steps, the latest first, each even when another fails. Later calls wait for the same end. */
+  /**
+   * Carries out the steps, the latest first, each even when another fails. Later calls wait for the
+   * same end.
+   */
   run(): Promise<void>;
 }
 

@@ -13,7 +13,10 @@ let machine: Machine;
 let said: string[];
 let failures: unknown[];
 
-/** An agent that installs a kubelet and asks for its start, as systemctl of the machine would note it. */
+/**
+ * An agent that installs a kubelet and asks for its start, as systemctl of the machine would note
+ * it.
+ */
 const agent = `
 const { writeFileSync } = require('node:fs');
 const root = process.argv[2];

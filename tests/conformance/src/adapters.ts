@@ -13,7 +13,10 @@ export interface Adapters {
   readonly problems: readonly string[];
 }
 
-/** Every `adapters/CASEFILE/*.ts` merged, with the rows of `differences/CASEFILE.ts` and the spelling of `respell/CASEFILE.ts`. A new file needs no registration. */
+/**
+ * Every `adapters/CASEFILE/*.ts` merged, with the rows of `differences/CASEFILE.ts` and the
+ * spelling of `respell/CASEFILE.ts`. A new file needs no registration.
+ */
 export const loadAdapters = async (caseFile: string): Promise<Adapters> => {
   const areas = new Map<string, Area>();
   const problems: string[] = [];

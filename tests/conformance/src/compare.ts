@@ -6,8 +6,9 @@ export interface CompareOptions {
 }
 
 /**
- * Compares every key of `expected` deeply with `actual` and lists the differences, each with its path.
- * At the top level `null` expected means absent; keys of the answer that are not expected are ignored there.
+ * Compares every key of `expected` deeply with `actual` and lists the differences, each with its
+ * path. At the top level `null` expected means absent; keys of the answer that are not expected are
+ * ignored there.
  *
  * @example compareKeys({ errors: [a, b] }, { errors: [b, a] }, { unordered: ['errors'] }) // []
  */

@@ -12,7 +12,10 @@ export interface Request {
   readonly only?: readonly string[];
   /** Leave out areas that have no adapter instead of failing their cases. */
   readonly supportedOnly?: boolean;
-  /** Filled by the caller with errors that escaped an adapter in the background; each counts as failed. */
+  /**
+   * Filled by the caller with errors that escaped an adapter in the background; each counts as
+   * failed.
+   */
   readonly strays?: readonly string[];
 }
 
@@ -22,11 +25,16 @@ export interface Report {
   readonly failed: number;
   readonly differ: number;
   readonly ok: boolean;
-  /** Marks of differences that no case that ran needed; over a whole file of ours they are leftovers. */
+  /**
+   * Marks of differences that no case that ran needed; over a whole file of ours they are
+   * leftovers.
+   */
   readonly unneeded: readonly string[];
 }
 
-/** Runs a case file against the adapters for it; the lines end with `N passed, N failed, N differ`. */
+/**
+ * Runs a case file against the adapters for it; the lines end with `N passed, N failed, N differ`.
+ */
 export const conformance = async ({
   caseFile,
   file,

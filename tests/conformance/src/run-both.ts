@@ -10,8 +10,9 @@ export interface Judged {
 }
 
 /**
- * Judges a case as it is written, and once more in the words of GEP-0031 where it holds a field that has such a name.
- * It passes only if both answers are upstream's, and differs if a difference was needed for either.
+ * Judges a case as it is written, and once more in the words of GEP-0031 where it holds a field
+ * that has such a name. It passes only if both answers are upstream's, and differs if a difference
+ * was needed for either.
  */
 export const runBoth = async (
   test: Case,

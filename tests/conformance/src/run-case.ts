@@ -9,10 +9,15 @@ export type Outcome =
   | { readonly kind: 'failed'; readonly because: readonly string[] }
   | { readonly kind: 'unsupported' };
 
-/** How long one answer may take; an adapter that never answers fails its case instead of the run. */
+/**
+ * How long one answer may take; an adapter that never answers fails its case instead of the run.
+ */
 const answerWithinMs = 30_000;
 
-/** Asks one case of its area's adapter, once per release it lists, and judges the answers. Never throws. */
+/**
+ * Asks one case of its area's adapter, once per release it lists, and judges the answers. Never
+ * throws.
+ */
 export const runCase = async (
   test: Case,
   area: Area | undefined,

@@ -26,7 +26,8 @@ describe('the copies of the shared cases that live with the packages', () => {
       const shared = await conformance({ caseFile, file, supportedOnly: true });
       expect(failures(shared.lines)).toEqual([]);
 
-      // A difference that no shared case needs is shown by a case of our own, with the answer that upstream would give.
+      // A difference that no shared case needs is shown by a case of our own, with the answer that
+      // upstream would give.
       const ownFile = join(import.meta.dirname, 'own-cases', `${caseFile}.json`);
       const own = existsSync(ownFile)
         ? await conformance({ caseFile, file: ownFile })

@@ -98,7 +98,10 @@ const walksOf = (count: number): Size => ({
   walks: { count, length: 200 },
 });
 
-/** The surge of one deployment covers for the nodes of another only in pools that are too large to exhaust. */
+/**
+ * The surge of one deployment covers for the nodes of another only in pools that are too large to
+ * exhaust.
+ */
 const surgingWalksOf = (count: number): Size => ({
   ...base,
   nodes: 4,
@@ -163,11 +166,17 @@ const withoutMachines = (isDeep: boolean): readonly Configuration[] =>
     ),
   );
 
-/** A manual pool does not surge, so it has the same states as without. The usual run shows that in the sizes with more events. */
+/**
+ * A manual pool does not surge, so it has the same states as without. The usual run shows that in
+ * the sizes with more events.
+ */
 const isRepeat = ({ mode, maxSurge, rarities, deadlines, lag }: Configuration): boolean =>
   mode === 'Manual' && maxSurge > 0 && rarities !== true && deadlines !== true && lag === 0;
 
-/** Every size in both vocabularies, both modes, without and with surge; the last walks only where there is any. */
+/**
+ * Every size in both vocabularies, both modes, without and with surge; the last walks only where
+ * there is any.
+ */
 export const configurationsFor = (isDeep: boolean): readonly Configuration[] => [
   soaking,
   ...inEveryKind([...(isDeep ? deep : everyDay), walksOf(isDeep ? 2000 : 18)]).filter(

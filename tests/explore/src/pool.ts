@@ -11,10 +11,16 @@ export interface Job {
   readonly seed: number;
 }
 
-/** States after which a thread starts anew: what it remembers of them is freed, and the small configurations share warm code. */
+/**
+ * States after which a thread starts anew: what it remembers of them is freed, and the small
+ * configurations share warm code.
+ */
 const mostRemembered = 100_000;
 
-/** Explores on so many threads; outcomes are told as they come. Those that have none when the signal is aborted are left out. */
+/**
+ * Explores on so many threads; outcomes are told as they come. Those that have none when the signal
+ * is aborted are left out.
+ */
 export async function exploreAll(
   jobs: readonly Job[],
   threads: number,

@@ -20,7 +20,10 @@ test('the loop finishes in most clusters, but not in all', () => {
 /** Between them, these have every behaviour. In the last, two drains need each other's room. */
 const fixedSeeds = [4, 8, 11, 14, 15, 17, 18, 19, 21, 24, 25, 46, 5044];
 
-/** The short form alternates between the limits. Without FULL_MATRIX=1, a seed gets only the InPlacePool and one other kind. */
+/**
+ * The short form alternates between the limits. Without FULL_MATRIX=1, a seed gets only the
+ * InPlacePool and one other kind.
+ */
 function casesOf(seed: number): (readonly [kind: string, limit: number])[] {
   if (!isShort)
     return Object.keys(kinds).flatMap((kind) => [1, 2].map((limit) => [kind, limit] as const));

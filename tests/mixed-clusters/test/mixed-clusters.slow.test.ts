@@ -10,7 +10,10 @@ const isShort = first === undefined && count === undefined;
 const withoutMoves = [15, 27, 42, 46, 54, 56, 59, 61, 63, 86, 89, 116, 118, 121, 348, 362];
 const withJoiningNodes = [1002, 1028, 1057, 1089, 1121, 1138, 1162, 1235];
 const withMendedHost = [1024, 1082, 1091, 1201, 1224, 1234];
-/** In 1029 and 1456, the bad version spreads if the hours on the downgraded host count. In 1212, good hours have to count. */
+/**
+ * In 1029 and 1456, the bad version spreads if the hours on the downgraded host count. In 1212,
+ * good hours have to count.
+ */
 const withPause = [1029, 1150, 1212, 1456];
 /** The way back has more nodes than a message names. */
 const withLongWayBack = [1095, 1332];

@@ -11,7 +11,8 @@ const isShort = first === undefined && count === undefined;
 const fixedSeeds = [
   2005, // An outage must not erase the verdict.
   2014, // An outage that is over must not excuse the version.
-  2017, // An overload must not erase the verdict, and a failure on updated nodes alone must not lapse.
+  // An overload must not erase the verdict, and a failure on updated nodes alone must not lapse.
+  2017,
   2024, // The autoscaler takes the canary.
   2036, // A retrial must not take the last ready pod.
   2044, // The way back must not delete ready pods, and those must not end the verdict.

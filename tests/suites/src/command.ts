@@ -6,12 +6,16 @@ interface Run {
   readonly atOnce?: number;
   /** The suite's file reads these with `givenOptions`. */
   readonly options?: object;
-  /** What its tests are called, if each is a story of many checks. The closing line then counts the checks. */
+  /**
+   * What its tests are called, if each is a story of many checks. The closing line then counts the
+   * checks.
+   */
   readonly stories?: 'suites' | 'scenes';
 }
 
 /**
- * Translates the arguments of `npm run NAME`. It answers with the exit code if no test is to run, as for `--list`.
+ * Translates the arguments of `npm run NAME`. It answers with the exit code if no test is to run,
+ * as for `--list`.
  * @param pattern what the user gave to jest's `-t`
  * @throws Error with a message for the user
  */

@@ -1,4 +1,5 @@
-// `npm run NAME -- ARGUMENTS`: NAME/command.ts translates the arguments, and jest runs the project NAME.
+// `npm run NAME -- ARGUMENTS`: NAME/command.ts translates the arguments, and jest runs the project
+// NAME.
 import { join } from 'node:path';
 import { buildArgv, runCLI } from 'jest';
 import { type Command, optionsVariable } from './command.js';

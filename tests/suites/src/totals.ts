@@ -10,7 +10,10 @@ interface TestResult {
   readonly numPassingAsserts: number;
 }
 
-/** The tests that started. Jest calls those that were not asked for skipped too, but gives them no duration. */
+/**
+ * The tests that started. Jest calls those that were not asked for skipped too, but gives them no
+ * duration.
+ */
 export const startedIn = ({ testResults }: Results): readonly TestResult[] =>
   testResults
     .flatMap((file) => file.testResults)

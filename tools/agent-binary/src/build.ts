@@ -20,9 +20,14 @@ import { licensesOf, section } from './licenses.mjs';
 import { downloadNode, nodeVersion, platform, run, sha256, verifyNode } from './node-release.js';
 
 export interface BuildOptions {
-  /** Directory of the pinned Node release, unpacked. Default: it is fetched from the npm registry. */
+  /**
+   * Directory of the pinned Node release, unpacked. Default: it is fetched from the npm registry.
+   */
   readonly node?: string | undefined;
-  /** `linux-x64` or `linux-arm64`. Default: this machine's. For another, the executable is not stripped and has no code cache. */
+  /**
+   * `linux-x64` or `linux-arm64`. Default: this machine's. For another, the executable is not
+   * stripped and has no code cache.
+   */
   readonly target?: string | undefined;
 }
 
@@ -30,7 +35,8 @@ export const executableName = 'gardener-inplace-node-agent';
 
 const settings = {
   disableExperimentalSEAWarning: true,
-  // The agent mostly waits: a small young generation and no optimizing compilers save memory and cost it nothing.
+  // The agent mostly waits: a small young generation and no optimizing compilers save memory and
+  // cost it nothing.
   execArgv: [
     '--max-semi-space-size=1',
     '--no-turbofan',
@@ -45,7 +51,10 @@ const settings = {
 /** Node looks for this marker to learn that it contains a program. */
 const fuse = 'NODE_SEA_FUSE_fce680ab2cc467b6e072b8b5df1996b2';
 
-/** Builds the executable from the sources. The result is cached by content: copy it, don't change it. */
+/**
+ * Builds the executable from the sources. The result is cached by content: copy it, don't change
+ * it.
+ */
 export async function buildAgentBinary({ node, target = platform }: BuildOptions = {}): Promise<{
   readonly path: string;
 }> {
@@ -87,7 +96,10 @@ export async function buildAgentBinary({ node, target = platform }: BuildOptions
   }
 }
 
-/** `node` runs here, and `targetNode` becomes the executable. Only the code cache depends on the architecture. */
+/**
+ * `node` runs here, and `targetNode` becomes the executable. Only the code cache depends on the
+ * architecture.
+ */
 async function assemble(
   cwd: string,
   node: string,

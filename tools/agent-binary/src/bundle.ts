@@ -13,8 +13,9 @@ export interface Bundle {
 }
 
 /**
- * Large libraries that most runs never load. V8 keeps all source of the main script in memory, while an asset stays on disk until it is
- * read. Only the kubeconfig reader of client-node is used, for auth providers.
+ * Large libraries that most runs never load. V8 keeps all source of the main script in memory,
+ * while an asset stays on disk until it is read. Only the kubeconfig reader of client-node is used,
+ * for auth providers.
  */
 const onDemand = [
   {

@@ -1,4 +1,5 @@
-// Plain JavaScript, because the plugin is also bundled where nothing is compiled: in the image, and in an installation from git.
+// Plain JavaScript, because the plugin is also bundled where nothing is compiled: in the image, and
+// in an installation from git.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -9,7 +10,8 @@ import { join } from 'node:path';
 export const section = (title, text) => `===== ${title} =====\n\n${text.trim()}\n\n`;
 
 /**
- * The license and notice files of each npm package that one of these files belongs to. Throws for a package without any license.
+ * The license and notice files of each npm package that one of these files belongs to. Throws for a
+ * package without any license.
  * @param {readonly string[]} files
  * @returns {string}
  */

@@ -6,7 +6,10 @@ import { promisify } from 'node:util';
 
 export const run = promisify(execFile);
 
-/** The Node inside the executable. `npm run upkeep -- agent-node` reports a newer one; see docs/maintainers/upkeep.md. */
+/**
+ * The Node inside the executable. `npm run upkeep -- agent-node` reports a newer one; see
+ * docs/maintainers/upkeep.md.
+ */
 export const nodeVersion = '24.24.0';
 
 /** SHA-256 of `bin/node`. */
@@ -21,8 +24,9 @@ export const sha256 = (content: string | Uint8Array): string =>
   createHash('sha256').update(content).digest('hex');
 
 /**
- * Unpacks Node below `folder` and resolves to its directory. The npm package repackages the release of nodejs.org, so that a build needs
- * no other host. The builds of Debian and conda-forge need shared libraries that a node does not have.
+ * Unpacks Node below `folder` and resolves to its directory. The npm package repackages the release
+ * of nodejs.org, so that a build needs no other host. The builds of Debian and conda-forge need
+ * shared libraries that a node does not have.
  */
 export async function downloadNode(folder: string, target = platform): Promise<string> {
   if (checksums[target] === undefined)

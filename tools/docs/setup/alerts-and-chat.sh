@@ -1,5 +1,6 @@
-# Applies the page's reboot.yaml with a local stand-in for Prometheus and Slack. The argument is the step: alert, and later chat.
-# The stand-in outlives its block, and ends when service.url is removed.
+# Applies the page's reboot.yaml with a local stand-in for Prometheus and Slack. The argument is the
+# step: alert, and later chat. The stand-in outlives its block, and ends when service.url is
+# removed.
 set -eo pipefail
 service='
   const fs = require("node:fs");
@@ -14,7 +15,8 @@ service='
     setInterval(() => (fs.existsSync("service.url") && process.uptime() < 600) || process.exit(), 200);
   });'
 
-# apply_pool firing|quiet. The address decides whether the alert fires, so no update can start before the controller knows the hook.
+# apply_pool firing|quiet. The address decides whether the alert fires, so no update can start
+# before the controller knows the hook.
 apply_pool() {
   sed "s|https://prometheus.example.com|$(cat service.url)/$1|; s|inplace/slack|default/slack|" reboot.yaml | kubectl apply -f -
 }

@@ -1,4 +1,5 @@
-# When the alerts of examples/alerts.yaml begin and end, and that one fault raises one alert. Run by promtool.
+# When the alerts of examples/alerts.yaml begin and end, and that one fault raises one alert. Run by
+# promtool.
 rule_files: [alerts.yaml]
 tests:
   - name: no alert ends, doubles or waits longer when nobody reports for five minutes, or two pods do

@@ -1,4 +1,5 @@
-# InPlaceRolloutWaiting of examples/alerts.yaml, run by promtool. Evaluating a week minute by minute would take minutes.
+# InPlaceRolloutWaiting of examples/alerts.yaml, run by promtool. Evaluating a week minute by minute
+# would take minutes.
 rule_files: [alerts.yaml]
 evaluation_interval: 1h
 tests:

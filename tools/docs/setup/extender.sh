@@ -1,4 +1,5 @@
-# Runs a real kube-scheduler with the scheduler.yaml of docs/gardener/webhook.md against the webhook, over TLS.
+# Runs a real kube-scheduler with the scheduler.yaml of docs/gardener/webhook.md against the
+# webhook, over TLS.
 source "$REPO/tools/docs/setup/programs.sh"
 service=gardener-inplace-admission.gardener-inplace.svc
 feature=RestartAllContainersOnContainerExits
@@ -13,7 +14,8 @@ YAML
 gardener-inplace-admission --config extender.yaml &> webhook.log &
 port=$(port_of webhook.log 'Webhook started')
 
-# This cluster has no DNS, so the scheduler connects to loopback. It still checks the Service's name in the certificate.
+# This cluster has no DNS, so the scheduler connects to loopback. It still checks the Service's name
+# in the certificate.
 grep -qF "urlPrefix: https://$service/" scheduler.yaml
 sed -E "s|$service|127.0.0.1:$port|; s|( *)caFile: .*|\1caFile: tls.crt\n\1serverName: $service|" scheduler.yaml > local.yaml
 cat >> local.yaml <<YAML

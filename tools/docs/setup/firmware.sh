@@ -1,4 +1,5 @@
-# Runs the manual's firmware controller as a program. Its first flash of metal-2 fails, and the plugin steers it to the end.
+# Runs the manual's firmware controller as a program. Its first flash of metal-2 fails, and the
+# plugin steers it to the end.
 source "$REPO/tools/docs/setup/programs.sh"
 cat >main.js <<'PROGRAM'
 import { rollFirmware } from './firmware.js';

@@ -1,4 +1,5 @@
-# Stands in for the pods of docs/gardener/webhook.md, which never start here: runs the webhook and points its registration at it.
+# Stands in for the pods of docs/gardener/webhook.md, which never start here: runs the webhook and
+# points its registration at it.
 source "$REPO/tools/docs/setup/programs.sh"
 
 openssl req -x509 -newkey rsa:3072 -nodes -keyout local.key -out local.crt -subj /CN=webhook -addext subjectAltName=IP:127.0.0.1
@@ -20,7 +21,8 @@ dry_run() {
 }
 eventually dry_run
 
-# While the webhook is down, the dry run fails. Operations that Gardener reorders, trims or removes do not need the webhook.
+# While the webhook is down, the dry run fails. Operations that Gardener reorders, trims or removes
+# do not need the webhook.
 kill $webhook
 wait $webhook
 is_sent() { [[ $("$@" 2>&1) == *'failed calling webhook'* ]]; }

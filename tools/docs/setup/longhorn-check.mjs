@@ -1,4 +1,5 @@
-// Prints a test for promtool, which runs the query of the pool's check `longhorn` on series like those of Longhorn's managers.
+// Prints a test for promtool, which runs the query of the pool's check `longhorn` on series like
+// those of Longhorn's managers.
 import { readFileSync } from 'node:fs';
 import { parse } from 'yaml';
 

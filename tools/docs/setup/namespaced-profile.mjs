@@ -1,4 +1,5 @@
-// Checks that the guide's webhook tells a NamespacedCloudProfile from a CloudProfile of the same name.
+// Checks that the guide's webhook tells a NamespacedCloudProfile from a CloudProfile of the same
+// name.
 import assert from 'node:assert/strict';
 import { post } from './review.mjs';
 import { app, profiles } from './webhook.mjs';

@@ -1,4 +1,5 @@
-# Brings about the situations of docs/troubleshoot.md in the playground with the InPlacePool `reboot`. The argument names a function below.
+# Brings about the situations of docs/troubleshoot.md in the playground with the InPlacePool
+# `reboot`. The argument names a function below.
 set -eo pipefail
 
 # Retries a command for up to five minutes, then prints the pool's status and fails.
@@ -12,7 +13,8 @@ retry_until() {
 
 explains() { [[ $(kubectl inplace explain "$1") == *"$2"* ]]; }
 
-# Like `explains`, but skips two minutes of the controller's waits after each miss. A skip restarts a running soak.
+# Like `explains`, but skips two minutes of the controller's waits after each miss. A skip restarts
+# a running soak.
 explains_later() {
   explains "$@" && return
   kubectl annotate inplacepool reboot playground/skip=2m --overwrite
@@ -29,7 +31,8 @@ install_on_metal_1_first() {
   kubectl inplace release metal-2 metal-3 metal-4
 }
 
-# Creates the objects that the page only names: the Deployment of `roll`, and one that needs a declared feature.
+# Creates the objects that the page only names: the Deployment of `roll`, and one that needs a
+# declared feature.
 other_objects() {
   for namespace in gardener-inplace research; do
     kubectl create namespace "$namespace" --dry-run=client -o json | kubectl create -f -
@@ -61,7 +64,8 @@ crashing_application() {
   retry_until explains_later reboot 'kubectl cordon metal-1'
 }
 
-# A fixed kernel is waiting. A pause, a hold and the budget of the crashing pods each keep it from metal-1.
+# A fixed kernel is waiting. A pause, a hold and the budget of the crashing pods each keep it from
+# metal-1.
 blocked_fix() {
   kubectl inplace set-aside default/web --undo
   retry_until explains_later reboot 'kubectl cordon metal-1'

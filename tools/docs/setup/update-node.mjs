@@ -1,5 +1,5 @@
-// Runs the controller of docs/libraries/node-state.md on a node whose pod is slow to leave. Every patch conflicts at its first try,
-// and the server is away for a moment after each installation.
+// Runs the controller of docs/libraries/node-state.md on a node whose pod is slow to leave. Every
+// patch conflicts at its first try, and the server is away for a moment after each installation.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -66,7 +66,8 @@ const podNames = async () =>
   (await core.listNamespacedPod({ namespace })).items.map(({ metadata }) => metadata.name).sort();
 const { createNamespacedPodEviction, patchNode, patchNodeStatus } = CoreV1Api.prototype;
 
-// The budget refuses the first eviction. After the second the pod shuts down, and its kubelet removes it after the third.
+// The budget refuses the first eviction. After the second the pod shuts down, and its kubelet
+// removes it after the third.
 const evictions = [];
 CoreV1Api.prototype.createNamespacedPodEviction = async function (request) {
   try {

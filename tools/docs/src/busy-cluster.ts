@@ -1,4 +1,5 @@
-// A sample that works only in a quiet cluster is wrong. So the test clusters of the manual are as busy as real ones.
+// A sample that works only in a quiet cluster is wrong. So the test clusters of the manual are as
+// busy as real ones.
 import type { TestCluster } from '@gardener-inplace/test-cluster';
 
 export const nodes = {
@@ -11,14 +12,20 @@ export const nodes = {
 
 const heartbeatMilliseconds = 500;
 const lagMilliseconds = 300;
-/** Without it, a retry could collide again and again with a heartbeat or another writer's turn, and our programs would skip the node. */
+/**
+ * Without it, a retry could collide again and again with a heartbeat or another writer's turn, and
+ * our programs would skip the node.
+ */
 const calmMilliseconds = 2000;
 
 interface Reporting {
   readonly status?: { readonly conditions?: readonly object[] };
 }
 
-/** Kubelets post their status all the time, and just before a write to their Node, which then conflicts. New watches lag. */
+/**
+ * Kubelets post their status all the time, and just before a write to their Node, which then
+ * conflicts. New watches lag.
+ */
 export function keepBusy(cluster: TestCluster): TestCluster {
   const { store } = cluster;
   let beats = 0;

@@ -1,4 +1,5 @@
-// Loaded with --import by the samples that start a test cluster of their own, so that it is a busy one.
+// Loaded with --import by the samples that start a test cluster of their own, so that it is a busy
+// one.
 import { register, type ResolveHook } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 

@@ -40,7 +40,9 @@ const widthProblem = ({ length }: string, isRow: boolean): string | undefined =>
 const commitHash = /(?:`|commit )(?=\d*[a-f])(?=[a-f]*\d)(?:[\da-f]{7,8}|[\da-f]{40})\b(?!-)`?/;
 const pastRelease = /\b(?:earlier releases?|new since)\b/i;
 
-/** The manual, without the one section that has to name older builds. That is the last of its page. */
+/**
+ * The manual, without the one section that has to name older builds. That is the last of its page.
+ */
 function linesAboutToday({ path, lines }: Page): readonly string[] {
   if (!isManual(path)) return [];
   const start = path === 'docs/upgrading.md' ? lines.indexOf('## Builds from source') : -1;
@@ -80,7 +82,10 @@ function linkProblem(
     : undefined;
 }
 
-/** The covering file has to contain every line of the block, so that the page cannot change without it. */
+/**
+ * The covering file has to contain every line of the block, so that the page cannot change without
+ * it.
+ */
 function coverageProblem(code: string, path: string, covering: string): string | undefined {
   const lines = code.split('\n').map((line) => line.replaceAll(/^\$ |(^|\s)#.*|\\$/g, '').trim());
   const missing = lines.find((line) => !covering.includes(line));

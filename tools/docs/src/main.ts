@@ -15,7 +15,9 @@ const exists = (path: string): boolean => existsSync(join(root, path));
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 const count = { passed: 0, failed: 0, skipped: 0 };
 
-/** A page that a program prints has no room for hidden setup, so that is kept in a page of its own. */
+/**
+ * A page that a program prints has no room for hidden setup, so that is kept in a page of its own.
+ */
 function withSetup(page: Page, all: readonly Page[]): Page {
   const setup = all.find(({ path }) => path === `tools/docs/setup/${page.path}`);
   return setup === undefined
@@ -36,7 +38,8 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
   // Loaded here so that --form works before the packages are bundled.
   const { findControlPlane } = await import('@gardener-inplace-tests/cluster/control-plane');
   const { needsBinaries, runPage } = await import('./session.js');
-  // Pages install and delete things: never in a cluster that the developer happens to be logged in to.
+  // Pages install and delete things: never in a cluster that the developer happens to be logged in
+  // to.
   delete process.env['KUBECONFIG'];
   const found = findControlPlane();
   const binaries = found.from === 'binaries' ? found.folder : undefined;

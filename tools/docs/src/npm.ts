@@ -1,7 +1,10 @@
 // Pages run the real npm, so their install lines run as printed.
 import { homedir } from 'node:os';
 
-/** A line that asks a registry for one of our packages fails with "Invalid URL", whatever has been published under that name. */
+/**
+ * A line that asks a registry for one of our packages fails with "Invalid URL", whatever has been
+ * published under that name.
+ */
 export const noRegistry = '@gardener-inplace:registry=unpublished';
 
 const quoted = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;

@@ -7,7 +7,10 @@ export const needsPromtool = ({ code }: Block): boolean => /^(\$ )?promtool /m.t
 
 export const promtoolFolder = (scratch: string): string => join(scratch, 'prometheus/usr/bin');
 
-/** Whether pages can run promtool. If it is missing, Debian's package is only unpacked: installing it would start a Prometheus server. */
+/**
+ * Whether pages can run promtool. If it is missing, Debian's package is only unpacked: installing
+ * it would start a Prometheus server.
+ */
 export function providePromtool(scratch: string): boolean {
   const cwd = join(scratch, 'prometheus');
   mkdirSync(cwd, { recursive: true });

@@ -28,7 +28,10 @@ export const needsBinaries = ({ cluster, blocks }: Page): boolean =>
   cluster === 'real' ||
   blocks.filter(isRunnable).some(({ code }) => /(^|[$|] |\()kubectl (?!inplace)/m.test(code));
 
-/** Runs the blocks of a page in order, in a folder and a cluster of its own. Resolves with the failures. */
+/**
+ * Runs the blocks of a page in order, in a folder and a cluster of its own. Resolves with the
+ * failures.
+ */
 export async function runPage(page: Page, workspace: Workspace): Promise<string[]> {
   const folder = createFolder(page, workspace);
   const shell = createShell(folder, environment(page, folder, workspace), workspace.signal);

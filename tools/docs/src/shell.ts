@@ -14,7 +14,10 @@ export type Shell = (script: string, until?: string) => Promise<Outcome>;
 
 const timeoutMilliseconds = 600_000;
 
-/** Runs scripts as if they were typed into one terminal: variables and the working directory carry over. */
+/**
+ * Runs scripts as if they were typed into one terminal: variables and the working directory carry
+ * over.
+ */
 export function createShell(folder: string, env: NodeJS.ProcessEnv, signal: AbortSignal): Shell {
   const state = join(folder, '.shell');
   writeFileSync(state, '');

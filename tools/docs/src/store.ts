@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { noRegistry } from './npm.js';
 
-/** Installs every package from its tarball in `store`, outside the checkout, for the pages that have no install line. */
+/**
+ * Installs every package from its tarball in `store`, outside the checkout, for the pages that have
+ * no install line.
+ */
 export async function fillStore(root: string, store: string, signal: AbortSignal): Promise<void> {
   const run = (cwd: string, program: string, ...args: readonly string[]) =>
     promisify(execFile)(program, args, { cwd, signal });

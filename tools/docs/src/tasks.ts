@@ -1,4 +1,5 @@
-// A reader creates one pool, and then follows any number of tasks. So a task shows only its own fields, and all tasks have to fit together.
+// A reader creates one pool, and then follows any number of tasks. So a task shows only its own
+// fields, and all tasks have to fit together.
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import { type Block, isManual, type Page } from './page.js';
 
@@ -14,7 +15,10 @@ const isFields = (value: unknown): value is Fields =>
 
 const isTask = ({ attributes }: Block): boolean => attributes['add-to'] !== undefined;
 
-/** Merges maps and appends lists. Any other value replaces the present one, and `onReplaced` gets its path. */
+/**
+ * Merges maps and appends lists. Any other value replaces the present one, and `onReplaced` gets
+ * its path.
+ */
 function merge(
   present: unknown,
   added: unknown,
@@ -101,13 +105,18 @@ function samplePool(pages: readonly Page[]): Block {
   return block;
 }
 
-/** A page that works on the sample pool finds its file, as a reader does who has created the pool. */
+/**
+ * A page that works on the sample pool finds its file, as a reader does who has created the pool.
+ */
 export function withSamplePool(page: Page, pages: readonly Page[]): Page {
   const usesPool = page.blocks.some((block) => isTask(block) || block.code.includes(sample.file));
   return usesPool ? { ...page, blocks: [samplePool(pages), ...page.blocks] } : page;
 }
 
-/** What a reader does who follows every task of the manual. The pool must then be valid, without a warning. */
+/**
+ * What a reader does who follows every task of the manual. The pool must then be valid, without a
+ * warning.
+ */
 export function allTasks(pages: readonly Page[]): Block[] {
   const code = `kubectl inplace validate -f ${sample.file} 2>&1 | sed '/^note:/d' | diff - <(echo 'inplacepool/reboot valid')`;
   const tasks = blocksOf(pages)

@@ -55,8 +55,8 @@ const noFindings = {
 };
 
 /**
- * The packages as a Mermaid flowchart, with a box for each floor. Implied edges are left out: `cli → validation → api` needs no
- * `cli → api`.
+ * The packages as a Mermaid flowchart, with a box for each floor. Implied edges are left out:
+ * `cli → validation → api` needs no `cli → api`.
  */
 export async function packageGraph(usesOf: UsesOf, floors: readonly Floor[]): Promise<string> {
   // The reporter draws a box for each folder of a path.

@@ -1,4 +1,5 @@
-// `node main.js [--draw]`, in the root of the repository. Checks the imports, or for `npm run generate` only draws the package graph.
+// `node main.js [--draw]`, in the root of the repository. Checks the imports, or for
+// `npm run generate` only draws the package graph.
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { format } from 'dependency-cruiser';

@@ -1,4 +1,5 @@
-// Knip counts a test's import as a use, so it cannot tell whether users install exactly what a package needs.
+// Knip counts a test's import as a use, so it cannot tell whether users install exactly what a
+// package needs.
 import type { ICruiseResult } from 'dependency-cruiser';
 
 interface Manifest {

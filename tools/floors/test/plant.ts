@@ -15,7 +15,10 @@ import { dirname, join, posix } from 'node:path';
 export const root = join(import.meta.dirname, '../../..');
 export const packageNames = readdirSync(join(root, 'packages'));
 
-/** Where it is planted, what is planted, and every rule that reports it. A folder gets a new file; a case without a rule is allowed. */
+/**
+ * Where it is planted, what is planted, and every rule that reports it. A folder gets a new file; a
+ * case without a rule is allowed.
+ */
 export type Fault = readonly [where: string, text: string, ...rules: string[]];
 
 /** The file that a fault is planted in. */

@@ -8,7 +8,10 @@ export const page = (path: string, source: string, lines: readonly string[]): Ou
     .replace(/\n*$/, '\n'),
 });
 
-/** Wraps at 120 characters. No line is broken before a word that Markdown would read as a list, a heading or a quote. */
+/**
+ * Wraps at 120 characters. No line is broken before a word that Markdown would read as a list, a
+ * heading or a quote.
+ */
 export function wrap(text: string, firstPrefix = ''): string[] {
   const [first = '', ...words] = text.split(/ (?![-+*#>|=]|\d+[.)])/);
   const lines = [firstPrefix + first];
@@ -22,7 +25,10 @@ export function wrap(text: string, firstPrefix = ''): string[] {
 /** A list item, `level` lists deep. */
 export const item = (text: string, level = 0): string[] => wrap(text, `${'  '.repeat(level)}- `);
 
-/** Markdown would read `<` as HTML, except in code. There it would print the entity as it is written. */
+/**
+ * Markdown would read `<` as HTML, except in code. There it would print the entity as it is
+ * written.
+ */
 export const escapeHtml = (text: string): string =>
   text.replaceAll(/`[^`]*`|</g, (found) => (found === '<' ? '&lt;' : found));
 

@@ -15,7 +15,10 @@ export interface Output {
 /** What a generator returns. */
 export interface Generated {
   readonly outputs: readonly Output[];
-  /** Matches the generated paths in the folders of the outputs. One that is not among the outputs is left over, and is removed. */
+  /**
+   * Matches the generated paths in the folders of the outputs. One that is not among the outputs is
+   * left over, and is removed.
+   */
   readonly owns?: RegExp;
   /** What a person has to change in the sources. */
   readonly problems?: readonly string[];

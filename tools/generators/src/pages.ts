@@ -1,4 +1,5 @@
-// Generators of the manual's pages and of other files that no package is built from. They import the built packages.
+// Generators of the manual's pages and of other files that no package is built from. They import
+// the built packages.
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { readSupport, supportFiles, supportProblems } from '@gardener-inplace-tools/upkeep';
@@ -34,7 +35,9 @@ function support(): Generated {
   return { outputs: supportFiles(versions), problems: supportProblems(versions) };
 }
 
-/** The lists of CI are plain JavaScript in scripts/, which has to run before anything is compiled. */
+/**
+ * The lists of CI are plain JavaScript in scripts/, which has to run before anything is compiled.
+ */
 const suites = (): Promise<{ readonly outputs: readonly Output[] }> =>
   import(pathToFileURL(join(root, 'scripts/suites/tables.mjs')).href);
 

@@ -1,4 +1,5 @@
-// Generators of files that the packages are built from. They run before the build, so they import no package.
+// Generators of files that the packages are built from. They run before the build, so they import
+// no package.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createGenerator } from 'ts-json-schema-generator';

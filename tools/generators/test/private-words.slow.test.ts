@@ -9,7 +9,10 @@ const root = join(import.meta.dirname, '../../..');
 const privateWords =
   /(?<![\w/.-])(a person|slots?|(is|are|be|as) away|(a|the) conductor|ill|is well|worse|given back|goes alone|marked pods|closed to new pods)(?![\w-])/i;
 
-/** Installed admission policies deny a write with these words, and `roll` recognizes the denial by them. */
+/**
+ * Installed admission policies deny a write with these words, and `roll` recognizes the denial by
+ * them.
+ */
 const denial = 'the conductor may';
 
 const sourcesIn = (folder: string): readonly string[] =>

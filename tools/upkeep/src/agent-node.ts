@@ -37,7 +37,10 @@ const published = (platform: string): readonly string[] =>
     run('npm', ['view', '--json', '--prefer-online', `node-${platform}`, 'versions'], tmpdir()),
   ) as readonly string[];
 
-/** The newest release of the pinned major for any platform. Throws for a list that lacks the pin, which could hide a newer release too. */
+/**
+ * The newest release of the pinned major for any platform. Throws for a list that lacks the pin,
+ * which could hide a newer release too.
+ */
 function newestRelease({ version, platforms }: Pin, versionsOf = published): string {
   const sameMajor = new RegExp(`^${Number.parseInt(version, 10)}\\.\\d+\\.\\d+$`);
   const releases = platforms.flatMap((platform) => {

@@ -73,7 +73,9 @@ function codeToReview(
   );
 }
 
-/** Moves schemas, feature tables, the oracle and the interop programs to a newer Gardener release. */
+/**
+ * Moves schemas, feature tables, the oracle and the interop programs to a newer Gardener release.
+ */
 export function addGardener(wanted: string): Report {
   if (!/^v?1\.\d+(\.\d+)?$/.test(wanted))
     throw new Error(
@@ -99,7 +101,8 @@ export function addGardener(wanted: string): Report {
   run('go', ['mod', 'tidy'], inRoot(gardenerModule));
   const manager = pinnedVersion(goMod, machineControllerManager);
 
-  // Earlier minors stay in the list, so that fields which Gardener has removed since are still accepted.
+  // Earlier minors stay in the list, so that fields which Gardener has removed since are still
+  // accepted.
   const support = readSupport();
   const updated = {
     ...support,

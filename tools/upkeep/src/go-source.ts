@@ -1,4 +1,5 @@
-// Reads facts from upstream's gofmt-formatted sources. Whatever is not in the expected form is an error, never a guess.
+// Reads facts from upstream's gofmt-formatted sources. Whatever is not in the expected form is an
+// error, never a guess.
 
 /** A declared feature as component-helpers defines it. */
 export interface UpstreamFeature {
@@ -78,7 +79,10 @@ export function readFeatures(files: ReadonlyMap<string, string>): readonly Upstr
   return features.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** The top-level declarations of a file by name (`Plugin.Validate`), without comments, imports and layout. */
+/**
+ * The top-level declarations of a file by name (`Plugin.Validate`), without comments, imports and
+ * layout.
+ */
 export function readDeclarations(source: string): ReadonlyMap<string, string> {
   const declarations = new Map<string, string>();
   for (const code of withoutComments(source).split(/\n(?=(?:func|type|const|var) )/)) {
@@ -92,8 +96,9 @@ export function readDeclarations(source: string): ReadonlyMap<string, string> {
 }
 
 /**
- * A gate's default in Kubernetes 1.`minor`, from `kube_features.go`. Undefined if that release has no such gate.
- * Components stay compatible with the previous minor by default, so a stage with a later `MinCompatibilityVersion` does not apply yet.
+ * A gate's default in Kubernetes 1.`minor`, from `kube_features.go`. Undefined if that release has
+ * no such gate. Components stay compatible with the previous minor by default, so a stage with a
+ * later `MinCompatibilityVersion` does not apply yet.
  */
 export function gateDefault(source: string, gate: string, minor: number): boolean | undefined {
   const constant =

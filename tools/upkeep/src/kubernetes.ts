@@ -75,7 +75,10 @@ export function featureDecisions(
   ];
 }
 
-/** The source with the field in its interface; undefined if the interface is not there or the field is not a scalar. */
+/**
+ * The source with the field in its interface; undefined if the interface is not there or the field
+ * is not a scalar.
+ */
 export function withField(
   source: string,
   { struct, name, type }: ApiField,

@@ -62,7 +62,8 @@ function main([command, ...args]: string[]): number {
   return 1;
 }
 
-// Ctrl-C also ends the program that we are waiting for. That counts as a failure, which restores the files.
+// Ctrl-C also ends the program that we are waiting for. That counts as a failure, which restores
+// the files.
 process.on('SIGINT', () => undefined);
 try {
   process.exitCode = main(process.argv.slice(2));

@@ -1,4 +1,5 @@
-// Tables can be generated, but logic is ported by hand. This finds the logic that changed since the releases that were ported.
+// Tables can be generated, but logic is ported by hand. This finds the logic that changed since the
+// releases that were ported.
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { readDeclarations } from './go-source.js';
@@ -40,7 +41,10 @@ interface Watched {
 
 const mention = /declaredfeature|\bndf\b/i;
 
-/** A declaration belongs to the first entry that covers it. The last ones also find code in places that we do not know yet. */
+/**
+ * A declaration belongs to the first entry that covers it. The last ones also find code in places
+ * that we do not know yet.
+ */
 const watched: readonly Watched[] = [
   { module: 'library', folder: 'nodedeclaredfeatures/features', ours: 'features/' },
   {
@@ -81,7 +85,10 @@ const watched: readonly Watched[] = [
 /** Go files by their path in the module. */
 type Files = ReadonlyMap<string, string>;
 
-/** One line for each file with declarations that were changed, added or removed. Comments, layout and moves within a file don't count. */
+/**
+ * One line for each file with declarations that were changed, added or removed. Comments, layout
+ * and moves within a file don't count.
+ */
 export function changedDeclarations(before: Files, after: Files, only?: RegExp): readonly string[] {
   return [...new Set([...before.keys(), ...after.keys()])].sort().flatMap((file) => {
     const [oldSource = '', source = ''] = [before.get(file), after.get(file)];
@@ -122,7 +129,10 @@ function filesOf({ module, folder }: Watched, sources: Sources): Files {
   );
 }
 
-/** What a person has to port or dismiss to get from the old sources to the new ones. Empty if no logic changed. */
+/**
+ * What a person has to port or dismiss to get from the old sources to the new ones. Empty if no
+ * logic changed.
+ */
 export function logicDecisions(before: Sources, after: Sources): readonly string[] {
   return (['library', 'server'] as const).flatMap((module) => {
     if (before[module] === after[module]) return [];

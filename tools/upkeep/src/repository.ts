@@ -10,7 +10,10 @@ const root = fileURLToPath(new URL('../../../', import.meta.url));
 export interface Report {
   readonly done: readonly string[];
   readonly decisions: readonly string[];
-  /** Set if the product is wrong until a person acts. The command then keeps its changes but exits with 1. */
+  /**
+   * Set if the product is wrong until a person acts. The command then keeps its changes but exits
+   * with 1.
+   */
   readonly unfinished?: string;
 }
 
@@ -39,7 +42,10 @@ export function restore(): void {
   }
 }
 
-/** Returns the program's standard output. `auto` lets Go fetch the newer toolchain that a new release usually needs. */
+/**
+ * Returns the program's standard output. `auto` lets Go fetch the newer toolchain that a new
+ * release usually needs.
+ */
 export function run(program: string, args: readonly string[], cwd = root): string {
   const env = { ...process.env, GOTOOLCHAIN: 'auto', GOWORK: 'off' };
   const { error, status, stdout, stderr } = spawnSync(program, args, {
@@ -60,12 +66,16 @@ export function run(program: string, args: readonly string[], cwd = root): strin
 export function runTool(tool: string, script: string, ...args: readonly string[]): void {
   console.log(`Running ${script} of ${tool}`);
   remember(...run('git', ['ls-files', '*.generated.*']).trim().split('\n'));
-  // Halfway through a move to a new release, the packages that the tool imports may have type errors.
+  // Halfway through a move to a new release, the packages that the tool imports may have type
+  // errors.
   run(process.execPath, ['node_modules/typescript/bin/tsc', '-b', tool, '--noCheck']);
   run(process.execPath, [`${tool}/dist/${script}.js`, ...args]);
 }
 
-/** The newest version of a Go module that is `wanted` or one of its patches. A pre-release counts only if there is no release. */
+/**
+ * The newest version of a Go module that is `wanted` or one of its patches. A pre-release counts
+ * only if there is no release.
+ */
 export function resolveVersion(module: string, wanted: string): string {
   const listed = run('go', ['list', '-m', '-versions', module], tmpdir()).trim().split(' ');
   const matching = listed.filter(

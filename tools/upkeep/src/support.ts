@@ -2,7 +2,10 @@ import { readdirSync } from 'node:fs';
 import { portedFile, readPorted } from './ported-logic.js';
 import { inRoot, pinnedVersion, read, type Report, staleMentions, write } from './repository.js';
 
-/** The versions that we test with, oldest first. Tests, generators and docs/reference/support.md all take them from support.json. */
+/**
+ * The versions that we test with, oldest first. Tests, generators and docs/reference/support.md all
+ * take them from support.json.
+ */
 export interface Support {
   /** One patch of each minor whose declared features we know. */
   readonly kubernetes: readonly string[];
@@ -38,7 +41,8 @@ function renderTable({
   const history = read('packages/validation/src/model/feature-history.generated.ts');
   const oldestMinor = Number(/oldestMinor = (\d+)/.exec(history)?.[1]);
   const newestMinor = Number(/newestMinor = (\d+)/.exec(history)?.[1]);
-  // The history begins with the oldest version of a worker pool, which is three minors before that of a control plane.
+  // The history begins with the oldest version of a worker pool, which is three minors before that
+  // of a control plane.
   const controlPlanes = [`1.${oldestMinor + 3}`, `1.${newestMinor}`];
   const server = pinnedVersion('tests/cluster/control-plane/go/go.mod', 'k8s.io/kubernetes').slice(
     1,
@@ -100,7 +104,10 @@ export function writeSupport(support: Support): void {
   for (const { path, text } of supportFiles(support)) if (read(path) !== text) write(path, text);
 }
 
-/** Where the Go modules and the ported logic disagree with support.json. Needs neither Go nor the network. */
+/**
+ * Where the Go modules and the ported logic disagree with support.json. Needs neither Go nor the
+ * network.
+ */
 export function supportProblems(support: Support): readonly string[] {
   const pins = {
     gardener: pinnedVersion(`${gardenerModule}/go.mod`, 'github.com/gardener/gardener'),
@@ -155,7 +162,10 @@ export function withFlags(support: Support, flags: SupportFlags): Support {
   return { ...support, node, oldestNode, oldestTypeScript };
 }
 
-/** Changes the versions of Node and TypeScript; without flags, only rewrites what follows from support.json. */
+/**
+ * Changes the versions of Node and TypeScript; without flags, only rewrites what follows from
+ * support.json.
+ */
 export function changeSupport(flags: SupportFlags): Report {
   const before = readSupport();
   const after = withFlags(before, flags);

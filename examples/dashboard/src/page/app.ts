@@ -25,7 +25,10 @@ const choices = computed(() =>
   versionChoices({ shoot: shoot.value, pool: pool.value, cloudProfile }, { now: new Date() }),
 );
 
-/** Each answer holds for a change of one field, so the form has one selection. It lapses if the Shoot changes and forbids it. */
+/**
+ * Each answer holds for a change of one field, so the form has one selection. It lapses if the
+ * Shoot changes and forbids it.
+ */
 const selection = ref<{ readonly field: Field; readonly label: string }>();
 const change = computed(() => {
   if (!selection.value) return undefined;

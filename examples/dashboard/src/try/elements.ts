@@ -1,4 +1,5 @@
-// What both tools are made of. Vue inserts every string as text, so nothing that a reader pastes becomes markup.
+// What both tools are made of. Vue inserts every string as text, so nothing that a reader pastes
+// becomes markup.
 import { h, type VNode, type VNodeArrayChildren } from 'vue';
 
 export const panel = (title: string, children: VNodeArrayChildren): VNode =>

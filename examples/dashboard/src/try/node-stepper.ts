@@ -26,7 +26,10 @@ const firstNode: Node = {
   metadata: { name: 'metal-1', resourceVersion: '1' },
 };
 
-/** The events that get a button, in the order of the buttons. The first one that a phase allows is the usual one. */
+/**
+ * The events that get a button, in the order of the buttons. The first one that a phase allows is
+ * the usual one.
+ */
 const commonEvents: readonly (readonly [NodeEvent, string])[] = [
   ['template-changed', 'The controller sees that the node needs an update.'],
   ['slot-granted', 'The controller decides that this node is next, and cordons it.'],

@@ -31,7 +31,10 @@ const verdict = (review: Review): VNode =>
     ...review.notes.map((note) => hint(`Note: ${note}.`)),
   ]);
 
-/** The values are those of the pool's hash, where an image's name and version are joined without a space. */
+/**
+ * The values are those of the pool's hash, where an image's name and version are joined without a
+ * space.
+ */
 const describeTrigger = ({ item, path, before = 'not set', after = 'not set' }: Trigger): string =>
   item === 'machineImage' ? `${path} changes` : `${path}: ${before} → ${after}`;
 

@@ -47,7 +47,10 @@ export interface Review {
 /** etcd stores no object of more than 1.5 MiB. */
 const maxLength = 2_000_000;
 
-/** Of Kubernetes, and of one image. The search for a path compares every pair of versions, and more would freeze the page. */
+/**
+ * Of Kubernetes, and of one image. The search for a path compares every pair of versions, and more
+ * would freeze the page.
+ */
 const maxVersions = 100;
 
 export const describeError = ({ field = '', detail, rule }: FieldError | PathReason): string =>
@@ -68,7 +71,8 @@ function read<T>(
       return field === 'shoot'
         ? refuse('the field is empty: paste a Shoot, or choose an example')
         : { problems: [] };
-    // The other two come from a server, which may be newer than the library. The verdict names unknown fields of the changed Shoot.
+    // The other two come from a server, which may be newer than the library. The verdict names
+    // unknown fields of the changed Shoot.
     const errors = checkStructure(field === 'cloudProfile' ? 'CloudProfile' : 'Shoot', value, {
       unknownFields: 'ignore',
     });
@@ -129,7 +133,8 @@ function pathsOf(
       now: now.toISOString(),
     });
     if (path.steps.length === 0) return [];
-    // A path changes only this pool's versions. The changed Shoot may also remove what is in their way.
+    // A path changes only this pool's versions. The changed Shoot may also remove what is in their
+    // way.
     const direct = { possible: true, steps: path.steps.slice(-1), reasons: [] };
     return [{ ...(allowed ? direct : path), pool }];
   });
@@ -148,7 +153,10 @@ function isSameShoot({ metadata: changed }: Shoot, { metadata: current }: Shoot)
   );
 }
 
-/** After a reader has pasted their own Shoot, the other two fields still hold the example. A verdict against those would be wrong. */
+/**
+ * After a reader has pasted their own Shoot, the other two fields still hold the example. A verdict
+ * against those would be wrong.
+ */
 function belongingTo(shoot: Shoot, current: Shoot | undefined, profile: CloudProfile | undefined) {
   const old = current && isSameShoot(shoot, current) ? current : undefined;
   // The profile of the current Shoot is needed to refuse a move to another profile.

@@ -12,7 +12,9 @@ const titles: Readonly<Record<Field, string>> = {
   cloudProfile: 'CloudProfile',
 };
 
-/** Outside the component, so that a reader who follows a link and comes back finds what they pasted. */
+/**
+ * Outside the component, so that a reader who follows a link and comes back finds what they pasted.
+ */
 const texts = reactive({ ...shootExamples['New OS version'] });
 
 /** What the reader had written when they loaded an example. */

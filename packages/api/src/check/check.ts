@@ -12,7 +12,10 @@ const gardenKinds: readonly Kind[] = ['Shoot', 'CloudProfile', 'NamespacedCloudP
 /** Fields that hold or identify everything else, which no release can make optional. */
 const essential: readonly unknown[] = ['spec', 'provider', 'machine', 'name', 'version'];
 
-/** A compatible API change may add an allowed value or make a field optional. It can't change a type, `apiVersion` or `kind`. */
+/**
+ * A compatible API change may add an allowed value or make a field optional. It can't change a
+ * type, `apiVersion` or `kind`.
+ */
 const mayBeNewer = ({ problem, path }: StructureProblem): boolean =>
   (problem === 'enum' && path.length > 1) ||
   (problem === 'missing' && !essential.includes(path.at(-1)));
@@ -23,14 +26,15 @@ const walkFor = (kind: Kind, unknownFields: UnknownFields): Walk =>
     : new Walk(false, gardenKinds.includes(kind) ? mayBeNewer : undefined);
 
 /**
- * Checks a value against the schema of its kind and returns up to 1000 problems. `checkStructure` in the validation package turns them
- * into messages. A Date counts as its RFC 3339 string.
+ * Checks a value against the schema of its kind and returns up to 1000 problems. `checkStructure`
+ * in the validation package turns them into messages. A Date counts as its RFC 3339 string.
  *
  * ```ts
  * check('Node', { spec: { unschedulable: 'yes' } });
  * // [{ problem: 'type', path: ['spec', 'unschedulable'], value: 'yes', expected: ['boolean'] }]
  * ```
- * @param unknownFields `ignore` accepts unknown fields, and in Shoots and profiles also new enum values and fields that became optional.
+ * @param unknownFields `ignore` accepts unknown fields, and in Shoots and profiles also new enum
+ *   values and fields that became optional.
  */
 export const check = (
   kind: Kind,
@@ -42,8 +46,8 @@ export const check = (
     : [{ problem: 'enum', path: ['kind'], value: kind, expected: Object.keys(validators) }];
 
 /**
- * {@link check} for a Shoot. A bundle that uses only this leaves out the code of the other kinds. For messages, use `checkStructure` of the
- * validation package.
+ * {@link check} for a Shoot. A bundle that uses only this leaves out the code of the other kinds.
+ * For messages, use `checkStructure` of the validation package.
  */
 export const checkShoot = (
   value: unknown,

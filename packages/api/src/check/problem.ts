@@ -9,13 +9,19 @@ export type PathStep =
 
 /** One way in which an object differs from the structure of its kind. */
 export interface StructureProblem {
-  /** A `missing` or `unknown` field; a value of the wrong `type`, not in its `enum` or out of `range`; or the object's `size`. */
+  /**
+   * A `missing` or `unknown` field; a value of the wrong `type`, not in its `enum` or out of
+   * `range`; or the object's `size`.
+   */
   readonly problem: 'missing' | 'unknown' | 'type' | 'enum' | 'range' | 'size';
   /** Where it is. Empty for the object as a whole. */
   readonly path: readonly PathStep[];
   /** The value that was refused. */
   readonly value?: unknown;
-  /** What is allowed there: field names, values, or types (those of JSON Schema, `time`, `duration` or `quantity`). */
+  /**
+   * What is allowed there: field names, values, or types (those of JSON Schema, `time`, `duration`
+   * or `quantity`).
+   */
   readonly expected?: readonly string[];
   /** The bound that was exceeded. */
   readonly limit?: number;

@@ -15,7 +15,9 @@ type AjvError =
       readonly params: { readonly comparison: string; readonly limit: number };
     };
 
-/** A function written by ajv. It checks one value and hands the values inside it back to the walk. */
+/**
+ * A function written by ajv. It checks one value and hands the values inside it back to the walk.
+ */
 export interface Validator {
   (this: Walk, value: unknown): boolean;
   /** What the last call found. */
@@ -31,13 +33,18 @@ export const formats = {
   quantity: (text: string): boolean => parseQuantity(text.trim()).ok,
 };
 
-/** Far more than API server stores. YAML aliases can make a small file stand for billions of values. */
+/**
+ * Far more than API server stores. YAML aliases can make a small file stand for billions of values.
+ */
 const maxValues = 5_000_000;
 const maxProblems = 1_000;
 
 type Parent = Readonly<Record<string | number, unknown>>;
 
-/** One pass over an object: tracks the path, collects what the validators find, and stops at the limits. */
+/**
+ * One pass over an object: tracks the path, collects what the validators find, and stops at the
+ * limits.
+ */
 export class Walk {
   /** Set by a validator that expects a string of a certain format. */
   format: string | undefined;

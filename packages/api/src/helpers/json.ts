@@ -1,6 +1,9 @@
 import { isRecord } from '../values/record.js';
 
-/** Reads a key, and ignores inherited properties: a node or a label may well be called `constructor`. */
+/**
+ * Reads a key, and ignores inherited properties: a node or a label may well be called
+ * `constructor`.
+ */
 export const own = <T>(
   record: Readonly<Record<string, T>> | undefined,
   key: string | number,
@@ -16,7 +19,10 @@ export function parseJson(text: string | undefined): unknown {
   }
 }
 
-/** Applies a JSON merge patch (RFC 7396): null removes, objects merge, everything else replaces. Neither argument is changed. */
+/**
+ * Applies a JSON merge patch (RFC 7396): null removes, objects merge, everything else replaces.
+ * Neither argument is changed.
+ */
 export function mergePatch(target: unknown, patch: unknown): unknown {
   if (!isRecord(patch)) return patch;
   let merged: Record<string, unknown> = { ...(isRecord(target) ? target : {}) };
@@ -36,7 +42,8 @@ const isObject = (value: unknown): value is Readonly<Record<string, unknown>> =>
 const isNullish = (value: unknown): boolean => value === undefined || value === null;
 
 /**
- * Whether two JSON values are equal, whatever the order of their keys. They may be cyclic, and of any depth.
+ * Whether two JSON values are equal, whatever the order of their keys. They may be cyclic, and of
+ * any depth.
  *
  * @param isAbsent which values equal a missing one. Default: null, as for an API server.
  */

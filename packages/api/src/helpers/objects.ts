@@ -16,7 +16,10 @@ export const findCondition = <C extends { readonly type?: string }>(
   type: string,
 ): C | undefined => object?.status?.conditions?.find((condition) => condition.type === type);
 
-/** Whether the `Ready` condition of a node or pod is `True`. A missing object or condition is not ready. */
+/**
+ * Whether the `Ready` condition of a node or pod is `True`. A missing object or condition is not
+ * ready.
+ */
 export const isReady = (
   object:
     | {

@@ -2,7 +2,10 @@ import type { LabelSelector, ObjectMeta } from '../kinds/meta.js';
 import { marks } from '../marks.js';
 import { own } from './json.js';
 
-/** Whether labels satisfy a selector. An empty selector matches all, and an unknown operator nothing. */
+/**
+ * Whether labels satisfy a selector. An empty selector matches all, and an unknown operator
+ * nothing.
+ */
 export const matches = (
   selector: LabelSelector,
   labels: Readonly<Record<string, string>>,
@@ -18,7 +21,10 @@ export const matches = (
 
 type Labelled = { readonly metadata?: Pick<ObjectMeta, 'labels'> };
 
-/** Whether an InPlacePool selects a node. None selects a node of a Gardener pool, because Gardener would update it a second time. */
+/**
+ * Whether an InPlacePool selects a node. None selects a node of a Gardener pool, because Gardener
+ * would update it a second time.
+ */
 export const selectsNode = (
   { spec }: { readonly spec: { readonly nodeSelector: LabelSelector } },
   { metadata }: Labelled,
@@ -26,7 +32,10 @@ export const selectsNode = (
   metadata?.labels?.[marks.pool] === undefined &&
   matches(spec.nodeSelector, metadata?.labels ?? {});
 
-/** The labels of nodes that vote or serve the API: as kubeadm, older kubeadm, k3s and RKE2, and MicroK8s show them. */
+/**
+ * The labels of nodes that vote or serve the API: as kubeadm, older kubeadm, k3s and RKE2, and
+ * MicroK8s show them.
+ */
 export const controlPlaneLabels: readonly string[] = [
   marks.controlPlane,
   'node-role.kubernetes.io/master',

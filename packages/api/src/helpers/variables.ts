@@ -1,4 +1,5 @@
-// The variables of a pool's commands, of checks and of hooks. `$(NAME)` is replaced in text, and a script reads its environment.
+// The variables of a pool's commands, of checks and of hooks. `$(NAME)` is replaced in text, and a
+// script reads its environment.
 import { isRecord } from '../values/record.js';
 
 const ofPools = ['NODE_NAME', 'POOL', 'TARGET', 'KUBERNETES_VERSION'];
@@ -22,7 +23,10 @@ export function withOlderNames(
   return { ...values, ...Object.fromEntries(older) };
 }
 
-/** Gets the variable's name, and the name as it was written. Undefined leaves the placeholder as it is. */
+/**
+ * Gets the variable's name, and the name as it was written. Undefined leaves the placeholder as it
+ * is.
+ */
 type Values = (name: string, written: string) => string | undefined;
 
 /** Replaces each `$(NAME)` of a known variable. A value is not searched again. */
@@ -33,7 +37,10 @@ export const replaceVariables = (text: string, valueOf: Values): string =>
       (ofCalls.includes(nameOf(written)) ? valueOf(nameOf(written), written) : undefined) ?? all,
   );
 
-/** Programs that run the word after an option as code. The number is how many other words may come first, such as a user. */
+/**
+ * Programs that run the word after an option as code. The number is how many other words may come
+ * first, such as a user.
+ */
 const interpreters: readonly (readonly [RegExp, RegExp, number?])[] = [
   [
     /^((r?ba|da|a|z|k|mk|fi|t?c)?sh|python[\d.]*|pwsh|script|npx)$/,
@@ -65,17 +72,26 @@ export function scriptIndex(command: readonly string[]): number {
   return -1;
 }
 
-/** Whether a program may run a word as code although it is no known script: ssh and watch join their arguments for a shell. */
+/**
+ * Whether a program may run a word as code although it is no known script: ssh and watch join their
+ * arguments for a shell.
+ */
 export const mayBeCode = (command: readonly string[], at: number): boolean =>
   /\s|^--command=/.test(command[at]!) ||
   command.slice(0, at).some((word) => /^(\S*\/)?(ssh|watch)$/.test(word));
 
-/** Whether a value has only characters that a shell takes for text, so that it can be put into a word that may be code. */
+/**
+ * Whether a value has only characters that a shell takes for text, so that it can be put into a
+ * word that may be code.
+ */
 export const isSafeInCode = (value: string): boolean => !/[^\w .,:+=@/-]/.test(value);
 
 type Place = 'request' | 'body' | 'program' | 'argument' | 'script';
 
-/** The spellings of shells and templates: where each is taken for ours in upper case, and where in any case. */
+/**
+ * The spellings of shells and templates: where each is taken for ours in upper case, and where in
+ * any case.
+ */
 const lookAlikes: readonly (readonly [RegExp, upper: readonly Place[], any: readonly Place[]])[] = [
   [/\$\( *(\w+) *\)/g, ['program', 'script'], ['request', 'body', 'argument']],
   [/\$(?:\{ *|\((?=\w+$))?(\w+)(?: *\})?/g, ['body', 'program'], ['request', 'argument']],
@@ -101,7 +117,10 @@ const definitions = [
   /\$\{?(\w+)(?: :=|:[-=])/g,
 ];
 
-/** The variables of a shell, of jq or a template, and the named groups of `label_replace`. A script that reads a file may get any. */
+/**
+ * The variables of a shell, of jq or a template, and the named groups of `label_replace`. A script
+ * that reads a file may get any.
+ */
 function definedIn(text: string): (name: string) => boolean {
   const names = new Set(
     definitions.flatMap((pattern) =>
@@ -132,7 +151,8 @@ function unreplacedIn(
       if (!names.includes(name)) {
         if (isPlaceholder) return `has ${all}, which only checks and hooks get`;
       } else if (!all.startsWith('$(') && isDefined(written)) continue;
-      // Any program may hand such a word to a shell, and these names were never meant for anything else.
+      // Any program may hand such a word to a shell, and these names were never meant for anything
+      // else.
       else if (
         place === 'argument' &&
         /^\$\{?\w/.test(all) &&
@@ -150,7 +170,10 @@ function unreplacedIn(
   return undefined;
 }
 
-/** What other tools call the node: kured's `$NODE_ID`, a shell's `$HOSTNAME`, a dashboard's `$instance`. */
+/**
+ * What other tools call the node: kured's `$NODE_ID`, a shell's `$HOSTNAME`, a dashboard's
+ * `$instance`.
+ */
 const namesNode = (name: string): boolean =>
   /^(?:(?:my|k8s|kube|kured)_?)?(?:node|host|instance|machine)(?:_?(?:id|name))?$/i.test(name);
 
@@ -161,8 +184,9 @@ const nodeTemplate =
   /\{\{-? {0,9}[$.\w]{0,30}?\b(\w{1,30}) {0,9}-?\}\}|%24(?:%28|%7B)?(\w{1,30})(?:%29|%7D)?/g;
 
 /**
- * A variable of another tool in a check or hook. Nothing replaces it. A `$` within a word is text, as in the Windows service
- * `MSSQL$EXPRESS`, and so is one before a word in lower case in an address, as in OData's `$filter`.
+ * A variable of another tool in a check or hook. Nothing replaces it. A `$` within a word is text,
+ * as in the Windows service `MSSQL$EXPRESS`, and so is one before a word in lower case in an
+ * address, as in OData's `$filter`.
  */
 function foreignIn(
   text: string,
@@ -197,9 +221,10 @@ const stringsIn = (value: unknown, depth = 0): readonly string[] =>
       : [];
 
 /**
- * The fields of a check, a hook or a pool's spec that have one of our variables in a spelling that is not replaced, each with what to
- * write instead. Such a query would match nothing, and so pass. The variables of other tools count too, except in code, which may have
- * its own, and in a notification, which is better sent with a flaw than not at all.
+ * The fields of a check, a hook or a pool's spec that have one of our variables in a spelling that
+ * is not replaced, each with what to write instead. Such a query would match nothing, and so pass.
+ * The variables of other tools count too, except in code, which may have its own, and in a
+ * notification, which is better sent with a flaw than not at all.
  */
 export function unreplacedVariables(
   subject: unknown,
@@ -243,7 +268,10 @@ export function unreplacedVariables(
   });
 }
 
-/** The `TARGET` of Gardener's pools, such as `kubelet 1.36.2, OS 1592.4.0`. What does not look like a version is left out. */
+/**
+ * The `TARGET` of Gardener's pools, such as `kubelet 1.36.2, OS 1592.4.0`. What does not look like
+ * a version is left out.
+ */
 export const versionsText = (kubelet: unknown, os: unknown): string | undefined =>
   Object.entries({ kubelet, OS: os })
     .flatMap(([label, version]) =>

@@ -1,4 +1,5 @@
-// The typed API of @kubernetes/client-node copies only the fields that its classes were generated with, and drops newer ones.
+// The typed API of @kubernetes/client-node copies only the fields that its classes were generated
+// with, and drops newer ones.
 import { warn } from './warn.js';
 
 type Fields = readonly { readonly name: string }[];
@@ -7,7 +8,9 @@ interface ClientClass {
   readonly getAttributeTypeMap?: () => Fields;
 }
 
-/** The fields that the class of an object can hold. Undefined if it is not a class of the client. */
+/**
+ * The fields that the class of an object can hold. Undefined if it is not a class of the client.
+ */
 export function fieldsOfClass(object: object): Fields | undefined {
   const made: unknown = object.constructor;
   // JSON may have a member of that name.
@@ -38,8 +41,8 @@ function dropsPath(value: unknown, [field, ...rest]: readonly string[]): boolean
 }
 
 /**
- * Calls `console.warn` if `@kubernetes/client-node` has made the object with a class that lacks one of these fields. It warns once for each
- * class and field.
+ * Calls `console.warn` if `@kubernetes/client-node` has made the object with a class that lacks one
+ * of these fields. It warns once for each class and field.
  *
  * @param paths field names from the object down. A list stands for each of its entries.
  * @example warnOfDroppedFields(node, [['status', 'declaredFeatures']]);

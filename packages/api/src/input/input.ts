@@ -20,7 +20,9 @@ type Members<T> = {
     | (undefined extends T[Key] ? undefined : never);
 };
 
-/** A class never fits a type with an index signature, so such a type is also accepted without it. */
+/**
+ * A class never fits a type with an index signature, so such a type is also accepted without it.
+ */
 type NamedMembers<T> = { [Key in keyof T as string extends Key ? never : Key]: T[Key] };
 
 type NotData =
@@ -30,8 +32,9 @@ type NotData =
   | ReadonlySet<unknown>;
 
 /**
- * `T` as Kubernetes clients and YAML parsers provide it: times may be Dates, enumerations are any string, optional members may be
- * `undefined`, and objects may be class instances. Every `T` is an `Input<T>`.
+ * `T` as Kubernetes clients and YAML parsers provide it: times may be Dates, enumerations are any
+ * string, optional members may be `undefined`, and objects may be class instances. Every `T` is an
+ * `Input<T>`.
  *
  * ```ts
  * const nodes: readonly Input<Node>[] = (await coreV1Api.listNode()).items;
@@ -51,7 +54,10 @@ export type Input<T> = T extends string
           : Members<T>
         : T;
 
-/** Limits of the quick check. YAML anchors can make a small document cyclic or huge; such a value is copied instead. */
+/**
+ * Limits of the quick check. YAML anchors can make a small document cyclic or huge; such a value is
+ * copied instead.
+ */
 const maxDepth = 64;
 const maxObjects = 200_000;
 
@@ -107,12 +113,13 @@ function setMember(target: object, name: string, value: unknown): void {
 }
 
 /**
- * A value as the API server would send it: Dates become RFC 3339 strings and `undefined` members are left out. Returns the value
- * itself if there is nothing to convert, and a copy otherwise. It validates nothing and never throws; an invalid Date becomes the
- * string `Invalid Date`.
+ * A value as the API server would send it: Dates become RFC 3339 strings and `undefined` members
+ * are left out. Returns the value itself if there is nothing to convert, and a copy otherwise. It
+ * validates nothing and never throws; an invalid Date becomes the string `Invalid Date`.
  *
  * ```ts
- * toPlain<Pod>({ metadata: { deletionTimestamp: new Date(0) } }); // { metadata: { deletionTimestamp: '1970-01-01T00:00:00Z' } }
+ * toPlain<Pod>({ metadata: { deletionTimestamp: new Date(0) } });
+ * // { metadata: { deletionTimestamp: '1970-01-01T00:00:00Z' } }
  * ```
  */
 export function toPlain<T = unknown>(value: Input<T> | T): T;

@@ -1,4 +1,5 @@
-// Most fields are optional, so a promise, a list or an object of another kind would pass for an empty object of the right one.
+// Most fields are optional, so a promise, a list or an object of another kind would pass for an
+// empty object of the right one.
 import { isRecord } from '../values/record.js';
 import { fieldsOfClass } from './client-classes.js';
 import { warn } from './warn.js';
@@ -38,8 +39,8 @@ function mistakeIn(value: unknown, kind: string): string | undefined {
 }
 
 /**
- * Says why a value cannot be an object of this kind, in words that follow "must be". Undefined if it may be one, also without a `kind`,
- * and for `undefined` and `null`.
+ * Says why a value cannot be an object of this kind, in words that follow "must be". Undefined if
+ * it may be one, also without a `kind`, and for `undefined` and `null`.
  *
  * @example kindProblem(Promise.resolve(node), 'Node') // 'a Node, not a promise: await it first'
  */
@@ -49,7 +50,8 @@ export function kindProblem(value: unknown, kind: string): string | undefined {
 }
 
 /**
- * Calls `console.warn` if the value has a {@link kindProblem}. It is for functions whose result has no place for an error.
+ * Calls `console.warn` if the value has a {@link kindProblem}. It is for functions whose result has
+ * no place for an error.
  *
  * @returns whether it has warned
  */

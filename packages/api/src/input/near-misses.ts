@@ -1,4 +1,7 @@
-/** How many letters must be added, removed, replaced or swapped with a neighbor to turn one word into the other. */
+/**
+ * How many letters must be added, removed, replaced or swapped with a neighbor to turn one word
+ * into the other.
+ */
 export function editDistance(a: string, b: string): number {
   let twoAbove: readonly number[] = [];
   let above = Array.from({ length: b.length + 1 }, (_, index) => index);
@@ -24,7 +27,10 @@ const letters = (name: string): string => name.slice(0, 100).toLowerCase().repla
 
 const sorted = (word: string): string => word.split('').toSorted().join('');
 
-/** Suggests the known name for one that is certainly wrong: the same but for letter case, separators and up to two letters. */
+/**
+ * Suggests the known name for one that is certainly wrong: the same but for letter case, separators
+ * and up to two letters.
+ */
 export function nearestName(name: string, known: readonly string[]): string | undefined {
   const written = letters(name);
   const distances = known.map((each) => editDistance(written, letters(each)));
@@ -32,7 +38,10 @@ export function nearestName(name: string, known: readonly string[]): string | un
   return least <= (written.length < 4 ? 1 : 2) ? known[distances.indexOf(least)] : undefined;
 }
 
-/** Short words have many neighbors that are words of their own: `new` is not a typo of `now`, nor `string` of `strict`. */
+/**
+ * Short words have many neighbors that are words of their own: `new` is not a typo of `now`, nor
+ * `string` of `strict`.
+ */
 function isTypo(written: string, meant: string): boolean {
   if (meant.length < 4)
     return sorted(written) === sorted(meant) && editDistance(written, meant) <= 1;
@@ -40,10 +49,12 @@ function isTypo(written: string, meant: string): boolean {
 }
 
 /**
- * Reports the keys of an object that are probably typos of known keys, where other unknown keys are allowed.
+ * Reports the keys of an object that are probably typos of known keys, where other unknown keys are
+ * allowed.
  *
  * ```ts
- * nearMisses({ stict: true, mine: 1 }, ['strict'], 'option'); // ['unknown option "stict": did you mean "strict"?']
+ * nearMisses({ stict: true, mine: 1 }, ['strict'], 'option');
+ * // ['unknown option "stict": did you mean "strict"?']
  * ```
  * @param noun what the messages call a key
  */

@@ -1,15 +1,20 @@
 import type { Input } from './input.js';
 
-/** Options whose members `Key` hold objects or times from a client. The other options keep their exact types. */
+/**
+ * Options whose members `Key` hold objects or times from a client. The other options keep their
+ * exact types.
+ */
 export type InputOptions<Options, Key extends keyof Options> = Omit<Options, Key> &
   Input<Pick<Options, Key>>;
 
 /**
- * Checks that a caller passed the required options. A misspelt option shows as the missing one; unknown options are ignored.
+ * Checks that a caller passed the required options. A misspelt option shows as the missing one;
+ * unknown options are ignored.
  *
  * @param caller Name of the function, for the error.
  * @param required Options that need a value.
- * @param fromObjects Options that must be named but may be `undefined`, because callers copy them from an object that may lack them.
+ * @param fromObjects Options that must be named but may be `undefined`, because callers copy them
+ *   from an object that may lack them.
  * @throws TypeError that names the missing options.
  */
 export function requireOptions<Options extends object>(

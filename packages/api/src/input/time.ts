@@ -1,4 +1,7 @@
-/** The milliseconds in a Date of any realm, NaN for an invalid one. `instanceof` misses the Dates of iframes and of jest's sandbox. */
+/**
+ * The milliseconds in a Date of any realm, NaN for an invalid one. `instanceof` misses the Dates of
+ * iframes and of jest's sandbox.
+ */
 function millisecondsIn(value: unknown): number | undefined {
   if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function')
     return undefined;
@@ -9,7 +12,10 @@ function millisecondsIn(value: unknown): number | undefined {
   }
 }
 
-/** A Date as Kubernetes writes it: UTC, without a fraction that is zero. Undefined for other values. @internal */
+/**
+ * A Date as Kubernetes writes it: UTC, without a fraction that is zero. Undefined for other
+ * values. @internal
+ */
 export function formatDate(value: unknown): string | undefined {
   const time = millisecondsIn(value);
   if (time === undefined) return undefined;
@@ -22,7 +28,10 @@ const isoTime =
   /^(\d{4}-\d\d-(\d\d))(?:[T ](\d\d:\d\d(?::\d\d(?:\.\d+)?)?) ?(Z|[+-]\d\d:?\d\d)?)?$/i;
 const printedDate = /^\w{3},? \w{2,3} \w{2,3} \d{4} \d\d:\d\d:\d\d GMT/;
 
-/** `Date.parse` alone finds a time in `1.5` and `never 2030`, and takes February 30 for a day in March. */
+/**
+ * `Date.parse` alone finds a time in `1.5` and `never 2030`, and takes February 30 for a day in
+ * March.
+ */
 function parseTime(text: string): number {
   const parts = isoTime.exec(text);
   if (!parts) return printedDate.test(text) ? Date.parse(text) : Number.NaN;
@@ -32,8 +41,8 @@ function parseTime(text: string): number {
 }
 
 /**
- * Milliseconds since 1970 of a Date or an RFC 3339 string; undefined for anything else, including an invalid Date. As in YAML, a
- * date alone means midnight and a time without a zone means UTC.
+ * Milliseconds since 1970 of a Date or an RFC 3339 string; undefined for anything else, including
+ * an invalid Date. As in YAML, a date alone means midnight and a time without a zone means UTC.
  *
  * ```ts
  * timeOf('2026-03-01T00:00:00Z') === timeOf(new Date('2026-03-01')); // true
@@ -67,12 +76,18 @@ export function requireTime(value: unknown, name: string): number {
 
 const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
-/** {@link requireTime} for a time that is written into objects: returns RFC 3339. A string is returned as is. */
+/**
+ * {@link requireTime} for a time that is written into objects: returns RFC 3339. A string is
+ * returned as is.
+ */
 export function requireTimestamp(value: unknown, name: string): string {
   const time = requireTime(value, name);
   return typeof value === 'string' && rfc3339.test(value) ? value : formatTime(time);
 }
 
-/** Whether `Date.parse` reads a string, and it has at most 40 characters. The limit keeps what a node wrote from filling a record. */
+/**
+ * Whether `Date.parse` reads a string, and it has at most 40 characters. The limit keeps what a
+ * node wrote from filling a record.
+ */
 export const isMoment = (text: string): boolean =>
   text.length <= 40 && !Number.isNaN(Date.parse(text));

@@ -23,8 +23,9 @@ export interface ImageInPlaceUpdates {
    */
   readonly supported: boolean;
   /**
-   * Lowest current image version from which an existing pool may move to this one. Absent: only new pools may choose it. Compared
-   * as `comparisonResult(minimum, '<=', current)`: a current version of two parts satisfies every minimum of that minor.
+   * Lowest current image version from which an existing pool may move to this one. Absent: only new
+   * pools may choose it. Compared as `comparisonResult(minimum, '<=', current)`: a current version
+   * of two parts satisfies every minimum of that minor.
    *
    * @source Gardener, `validateMachineImageVersionInPlaceUpdate`
    */
@@ -41,7 +42,10 @@ export interface ExpirableVersion {
   readonly classification?: VersionClassification;
   /** From then on the version can't be chosen any more. Default never. */
   readonly expirationDate?: Timestamp;
-  /** When which classification starts; replaces `classification` and `expirationDate` where the landscape uses it. */
+  /**
+   * When which classification starts; replaces `classification` and `expirationDate` where the
+   * landscape uses it.
+   */
   readonly lifecycle?: readonly VersionLifecycleStage[];
 }
 
@@ -65,7 +69,10 @@ export interface MachineImageVersion extends ExpirableVersion {
   readonly cri?: readonly ContainerRuntimeInterface[];
   /** Constraint on kubelet versions that run on this image, for example `>= 1.26`. */
   readonly kubeletVersionConstraint?: string;
-  /** Sets of machine capabilities that the image supports, each a map such as `{ architecture: ['amd64'] }`. */
+  /**
+   * Sets of machine capabilities that the image supports, each a map such as
+   * `{ architecture: ['amd64'] }`.
+   */
   readonly capabilityFlavors?: readonly unknown[];
   /** Shipped spelling. Absent: not usable for pools that are updated in place. */
   readonly inPlaceUpdates?: ImageInPlaceUpdates;
@@ -85,7 +92,10 @@ export interface ContainerRuntimeInterface {
 export interface MachineImage {
   /** Name by which pools refer to it. */
   readonly name: string;
-  /** How far automatic maintenance moves a pool; unrelated to a pool's `updateStrategy`. Default `major`. */
+  /**
+   * How far automatic maintenance moves a pool; unrelated to a pool's `updateStrategy`. Default
+   * `major`.
+   */
   readonly updateStrategy?: 'patch' | 'minor' | 'major';
   /**
    * In any order.
@@ -111,7 +121,10 @@ export interface MachineType {
   readonly architecture?: string;
   /** Passed through. */
   readonly storage?: unknown;
-  /** Values by capability name, such as `{ architecture: ['amd64'] }`. A capability that is left out has all values of the profile. */
+  /**
+   * Values by capability name, such as `{ architecture: ['amd64'] }`. A capability that is left out
+   * has all values of the profile.
+   */
   readonly capabilities?: unknown;
   /** Settings that pools of this type start from; passed through. */
   readonly machineControllerManager?: unknown;
@@ -154,7 +167,10 @@ export interface CloudProfileSpec {
     /** Number of nodes over all pools. Default: no limit. */
     readonly maxNodesTotal?: Integer;
   };
-  /** Capabilities by which machine types and images are matched, each as `{ name, values }`, preferred values first. */
+  /**
+   * Capabilities by which machine types and images are matched, each as `{ name, values }`,
+   * preferred values first.
+   */
   readonly machineCapabilities?: readonly unknown[];
   /** What Shoots may choose for their control planes. */
   readonly controlPlane?: {
@@ -206,7 +222,10 @@ export interface NamespacedCloudProfileSpec extends CloudProfileSpec {
   };
 }
 
-/** A project's own additions to a CloudProfile. Image versions that the parent has can only be extended in time (V-NCP-01). */
+/**
+ * A project's own additions to a CloudProfile. Image versions that the parent has can only be
+ * extended in time (V-NCP-01).
+ */
 export interface NamespacedCloudProfile extends KubernetesObject<
   'core.gardener.cloud/v1beta1',
   'NamespacedCloudProfile'

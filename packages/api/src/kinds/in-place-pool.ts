@@ -6,41 +6,64 @@ import type {
   Timestamp,
 } from './meta.js';
 
-/** A group of nodes that are updated in place by commands on their hosts. Anyone who may write it can run commands as root there. */
+/**
+ * A group of nodes that are updated in place by commands on their hosts. Anyone who may write it
+ * can run commands as root there.
+ */
 export interface InPlacePool extends KubernetesObject<
   'inplace.gardener.cloud/v1alpha1',
   'InPlacePool'
 > {
   /**
-   * The nodes to update, and the commands that update them. Commands are a program and its arguments, run as root without a shell.
-   * Every node can read the spec, so it must hold no secrets.
+   * The nodes to update, and the commands that update them. Commands are a program and its
+   * arguments, run as root without a shell. Every node can read the spec, so it must hold no
+   * secrets.
    */
   readonly spec: InPlacePoolSpec;
   /** Observed state. */
   readonly status?: InPlacePoolStatus;
 }
 
-/** The desired state of an InPlacePool. Commands are a program and its arguments, run as root without a shell. */
+/**
+ * The desired state of an InPlacePool. Commands are a program and its arguments, run as root
+ * without a shell.
+ */
 export interface InPlacePoolSpec {
   /**
-   * The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If several pools select a node, each of
-   * them updates it, one at a time, unless they name different Kubernetes versions.
+   * The nodes of the pool. `{}` selects all. Nodes of a Gardener worker pool are never selected. If
+   * several pools select a node, each of them updates it, one at a time, unless they name different
+   * Kubernetes versions.
    */
   readonly nodeSelector: LabelSelector;
-  /** The version that the nodes should run, in any format. Commands get it in the environment variable `TARGET`. */
+  /**
+   * The version that the nodes should run, in any format. Commands get it in the environment
+   * variable `TARGET`.
+   */
   readonly target?: string;
-  /** The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands get it in `KUBERNETES_VERSION`. */
+  /**
+   * The kubelet version after the update, such as `1.34.3`. Turns on version skew checks. Commands
+   * get it in `KUBERNETES_VERSION`.
+   */
   readonly kubernetesVersion?: string;
-  /** Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other an error. It must change nothing. */
+  /**
+   * Command that checks whether the node is up to date. Exit code 0 means yes, 1 no, and any other
+   * an error. It must change nothing.
+   */
   readonly upToDate: readonly string[];
   /**
-   * Command that downloads what the update needs while the node is in service. It does not wait for the maintenance window, so it can run
-   * days before the drain. It must be safe to repeat.
+   * Command that downloads what the update needs while the node is in service. It does not wait for
+   * the maintenance window, so it can run days before the drain. It must be safe to repeat.
    */
   readonly prepare?: readonly string[];
-  /** Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is `Always` or `IfRequired`. */
+  /**
+   * Command that updates the drained node. It must be safe to repeat. Required unless `reboot` is
+   * `Always` or `IfRequired`.
+   */
   readonly apply?: readonly string[];
-  /** Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` or `/run/reboot-needed` exists. Default: `Never`. */
+  /**
+   * Whether the node reboots after `apply`. `IfRequired` means if `/run/reboot-required` or
+   * `/run/reboot-needed` exists. Default: `Never`.
+   */
   readonly reboot?: 'Never' | 'IfRequired' | 'Always';
   /** How often each node runs `upToDate`, from `10s` to `12h`. Default: `5m`. */
   readonly interval?: DurationString;
@@ -48,9 +71,15 @@ export interface InPlacePoolSpec {
   readonly orchestrationType?: 'Auto' | 'Manual';
   /** If true, no further update starts. Updates that have begun still finish. Default: false. */
   readonly paused?: boolean;
-  /** Names of the pools that are updated first. This pool starts no update until those pools are complete. */
+  /**
+   * Names of the pools that are updated first. This pool starts no update until those pools are
+   * complete.
+   */
   readonly after?: readonly string[];
-  /** When nodes are updated, how many at once, and with which checks. Default: one node at a time, and no limit in a manual pool. */
+  /**
+   * When nodes are updated, how many at once, and with which checks. Default: one node at a time,
+   * and no limit in a manual pool.
+   */
   readonly policy?: Readonly<Record<string, unknown>>;
 }
 
@@ -62,16 +91,24 @@ export interface InPlacePoolStatus {
   readonly nodes?: Integer;
   /** Number of nodes that are up to date, and on which no update runs or has failed. */
   readonly updatedNodes?: Integer;
-  /** Number of nodes that are being drained or updated, or have not yet recovered from their update. */
+  /**
+   * Number of nodes that are being drained or updated, or have not yet recovered from their update.
+   */
   readonly updatingNodes?: Integer;
-  /** Number of nodes whose update failed or is overdue, or that have not recovered from it in time. */
+  /**
+   * Number of nodes whose update failed or is overdue, or that have not recovered from it in time.
+   */
   readonly failedNodes?: Integer;
   /**
-   * The Kubernetes version of a rollout that has begun on a node and is not complete. Another version is refused unless the annotation
-   * `inplace.gardener.cloud/force-kubernetes-version` names it.
+   * The Kubernetes version of a rollout that has begun on a node and is not complete. Another
+   * version is refused unless the annotation `inplace.gardener.cloud/force-kubernetes-version`
+   * names it.
    */
   readonly pendingKubernetesVersion?: string;
-  /** `Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action. The others are for Helm and Flux. */
+  /**
+   * `Complete`: every node is up to date or set aside. `Blocked`: the rollout needs manual action.
+   * The others are for Helm and Flux.
+   */
   readonly conditions?: readonly InPlacePoolCondition[];
   /** The stored state of the rollout, in an internal format. Do not edit it. */
   readonly record?: string;

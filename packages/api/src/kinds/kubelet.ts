@@ -17,7 +17,8 @@ export interface KubeletReserved {
 }
 
 /**
- * Eviction thresholds: each a quantity or a percentage. A change of `evictionHard` updates nodes in place.
+ * Eviction thresholds: each a quantity or a percentage. A change of `evictionHard` updates nodes in
+ * place.
  *
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
@@ -63,8 +64,8 @@ export interface KubeletEvictionMinimumReclaim {
 }
 
 /**
- * Kubelet settings of a pool or a Shoot. Only `kubeReserved`, `evictionHard` and `cpuManagerPolicy` start an in-place update; all
- * others are applied at once.
+ * Kubelet settings of a pool or a Shoot. Only `kubeReserved`, `evictionHard` and `cpuManagerPolicy`
+ * start an in-place update; all others are applied at once.
  *
  * @source Gardener, pkg/apis/core/v1beta1/types_shoot.go
  */
@@ -85,11 +86,17 @@ export interface KubeletConfig {
   readonly evictionPressureTransitionPeriod?: DurationString;
   /** Maximum termination grace period for soft evictions, in seconds. Default 90. */
   readonly evictionMaxPodGracePeriod?: Integer;
-  /** `none` (default) or `static`. A change updates nodes in place, and the node agent deletes the kubelet's CPU state. */
+  /**
+   * `none` (default) or `static`. A change updates nodes in place, and the node agent deletes the
+   * kubelet's CPU state.
+   */
   readonly cpuManagerPolicy?: string;
   /** Features of the kubelet by name, on or off. */
   readonly featureGates?: Readonly<Record<string, boolean>>;
-  /** Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a pool has its own section. */
+  /**
+   * Whether the kubelet refuses to run on a node with swap. Default true, set by the server where a
+   * pool has its own section.
+   */
   readonly failSwapOn?: boolean;
   /** How pods may use swap. */
   readonly memorySwap?: {
@@ -115,13 +122,15 @@ export interface KubeletConfig {
   /** Disk usage at which image garbage collection stops, in percent. Default 40. */
   readonly imageGCLowThresholdPercent?: Integer;
   /**
-   * When credentials are verified for an image that is already on the node, such as `NeverVerifyPreloadedImages`.
+   * When credentials are verified for an image that is already on the node, such as
+   * `NeverVerifyPreloadedImages`.
    *
    * @since Kubernetes 1.35
    */
   readonly imagePullCredentialsVerificationPolicy?: string;
   /**
-   * Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end stands for everything below.
+   * Images that need no such check, for policy `NeverVerifyAllowlistedImages`; `/*` at the end
+   * stands for everything below.
    *
    * @since Kubernetes 1.35
    */
@@ -134,7 +143,10 @@ export interface KubeletConfig {
   readonly registryPullQPS?: Integer;
   /** Pulls that may exceed the rate for a moment. Default 10. */
   readonly registryBurst?: Integer;
-  /** Whether the kubelet refuses to run where kernel settings differ from what it wants. Default true. */
+  /**
+   * Whether the kubelet refuses to run where kernel settings differ from what it wants. Default
+   * true.
+   */
   readonly protectKernelDefaults?: boolean;
   /** Whether pods without a seccomp profile get that of the runtime. Default false. */
   readonly seccompDefault?: boolean;

@@ -1,18 +1,25 @@
 import type { FailedMachine, MachineTemplate } from './machine.js';
 import type { Condition, IntOrString, Integer, KubernetesObject, LabelSelector } from './meta.js';
 
-/** Who selects nodes: the controller or people. GEP-0031 spells the values in lower case; the shipped controller refuses those. */
+/**
+ * Who selects nodes: the controller or people. GEP-0031 spells the values in lower case; the
+ * shipped controller refuses those.
+ */
 export type OrchestrationType = 'Auto' | 'Manual' | 'auto' | 'manual';
 
 /**
- * How a changed template reaches the machines. There is no default: a deployment without a strategy is never acted on.
+ * How a changed template reaches the machines. There is no default: a deployment without a strategy
+ * is never acted on.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */
 export interface MachineDeploymentStrategy {
   /** Required; anything else fails validation (V-MD-01). */
   readonly type?: 'Recreate' | 'RollingUpdate' | 'InPlaceUpdate';
-  /** For type `InPlaceUpdate`. Both limits are required, even though `Manual` orchestration ignores them. */
+  /**
+   * For type `InPlaceUpdate`. Both limits are required, even though `Manual` orchestration ignores
+   * them.
+   */
   readonly inPlaceUpdate?: {
     /** Additional machines while updating; percentages are rounded up. */
     readonly maxSurge?: IntOrString;
@@ -52,7 +59,10 @@ export interface MachineDeploymentSpec {
   readonly paused?: boolean;
   /** Asks for an earlier template; removed once that is done. Deprecated upstream. */
   readonly rollbackTo?: {
-    /** Number of the template in the annotation `deployment.kubernetes.io/revision`; 0 is the one before. */
+    /**
+     * Number of the template in the annotation `deployment.kubernetes.io/revision`; 0 is the one
+     * before.
+     */
     readonly revision?: Integer;
   };
   /** Seconds. Default: no limit. */

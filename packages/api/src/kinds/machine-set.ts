@@ -50,8 +50,8 @@ export interface MachineSetStatus {
 }
 
 /**
- * The machines of one template. The label `machine-template-hash` tells sets of a deployment apart; the label
- * `node.machine.sapcloud.io/scale-up-disabled` stops a set from creating machines.
+ * The machines of one template. The label `machine-template-hash` tells sets of a deployment apart;
+ * the label `node.machine.sapcloud.io/scale-up-disabled` stops a set from creating machines.
  *
  * @source machine-controller-manager, pkg/apis/machine/v1alpha1
  */

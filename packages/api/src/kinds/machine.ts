@@ -43,7 +43,10 @@ export interface MachineConfiguration {
   readonly nodeConditions?: string;
 }
 
-/** What a machine's node gets. Changes are copied to existing sets and machines and never start an update. */
+/**
+ * What a machine's node gets. Changes are copied to existing sets and machines and never start an
+ * update.
+ */
 export interface NodeTemplate {
   /** Labels and annotations of the node. */
   readonly metadata?: ObjectMeta;
@@ -161,7 +164,9 @@ export interface FailedMachine {
   readonly lastOperation?: MachineLastOperation;
 }
 
-/** Provider settings for creating machines. Pointing a deployment to a new class starts an update. */
+/**
+ * Provider settings for creating machines. Pointing a deployment to a new class starts an update.
+ */
 export interface MachineClass extends KubernetesObject<
   'machine.sapcloud.io/v1alpha1',
   'MachineClass'

@@ -54,7 +54,9 @@ export interface ObjectMeta {
   readonly generateName?: string;
   /** Absent for cluster-scoped objects. */
   readonly namespace?: string;
-  /** Unique over the lifetime of the cluster: a recreated object of the same name has another uid. */
+  /**
+   * Unique over the lifetime of the cluster: a recreated object of the same name has another uid.
+   */
   readonly uid?: string;
   /** Opaque version for optimistic locking: compare for equality only. */
   readonly resourceVersion?: string;
@@ -157,7 +159,9 @@ export interface SecretReference {
 export interface GardenerLastOperation {
   /** `Create`, `Reconcile`, `Delete`, `Migrate` or `Restore`. */
   readonly type: string;
-  /** `Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`. */
+  /**
+   * `Processing`, `Succeeded`, `Error` (tried again), `Failed` (given up), `Pending` or `Aborted`.
+   */
   readonly state: string;
   /** Human-readable description. */
   readonly description?: string;

@@ -56,7 +56,8 @@ export interface NodeStatus {
   /** What runs on it. */
   readonly nodeInfo?: NodeSystemInfo;
   /**
-   * Features this kubelet supports, sorted by byte order (KEP-5328). Absent means unknown or off, and is read as not supported.
+   * Features this kubelet supports, sorted by byte order (KEP-5328). Absent means unknown or off,
+   * and is read as not supported.
    * @since Kubernetes 1.35
    */
   readonly declaredFeatures?: readonly string[];
@@ -67,7 +68,8 @@ export interface NodeStatus {
    */
   readonly capacity?: StringMap;
   /**
-   * Quantities left for pods, by name: capacity less what is reserved and the hard eviction threshold.
+   * Quantities left for pods, by name: capacity less what is reserved and the hard eviction
+   * threshold.
    *
    * @quantities
    */

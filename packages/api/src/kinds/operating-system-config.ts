@@ -10,8 +10,9 @@ import type {
 } from './meta.js';
 
 /**
- * When the pool's credentials were last asked to rotate. A changed time makes the node agent take the new ones. Both sections are
- * present as soon as one time is known; a time that is not known stays empty.
+ * When the pool's credentials were last asked to rotate. A changed time makes the node agent take
+ * the new ones. Both sections are present as soon as one time is known; a time that is not known
+ * stays empty.
  *
  * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
  */
@@ -29,8 +30,8 @@ export interface CredentialsRotation {
 }
 
 /**
- * Desired state of a node that is updated in place. Present only for such pools and purpose `reconcile`; its presence switches the
- * feature on for the node agent.
+ * Desired state of a node that is updated in place. Present only for such pools and purpose
+ * `reconcile`; its presence switches the feature on for the node agent.
  *
  * @since Gardener 1.113
  * @source Gardener, pkg/apis/extensions/v1alpha1/types_operatingsystemconfig.go
@@ -82,7 +83,10 @@ export interface File {
       /** The encoded content. */
       readonly data: string;
     };
-    /** The content is in a Secret of the object's namespace; gardenlet puts it inline for node agents. */
+    /**
+     * The content is in a Secret of the object's namespace; gardenlet puts it inline for node
+     * agents.
+     */
     readonly secretRef?: {
       /** Name of the Secret. */
       readonly name: string;
@@ -96,7 +100,9 @@ export interface File {
       /** Absolute path in the image. */
       readonly filePathInImage: string;
     };
-    /** Whether the OS extension leaves the content as it is on its way to the node. Default false. */
+    /**
+     * Whether the OS extension leaves the content as it is on its way to the node. Default false.
+     */
     readonly transmitUnencoded?: boolean;
   };
 }
@@ -141,7 +147,8 @@ export interface OperatingSystemConfigSpec {
   /** Files of the control plane. */
   readonly files?: readonly File[];
   /**
-   * Shipped spelling of the versions that nodes must reach. Absent for pools that are not updated in place.
+   * Shipped spelling of the versions that nodes must reach. Absent for pools that are not updated
+   * in place.
    *
    * @since Gardener 1.113
    */

@@ -17,7 +17,9 @@ export interface PodDisruptionBudget extends KubernetesObject<'policy/v1', 'PodD
     readonly maxUnavailable?: IntOrString;
     /** Pods of the namespace that are protected. Absent: none. */
     readonly selector?: LabelSelector;
-    /** `IfHealthyBudget` (default) protects pods that aren't ready too; `AlwaysAllow` lets them go. */
+    /**
+     * `IfHealthyBudget` (default) protects pods that aren't ready too; `AlwaysAllow` lets them go.
+     */
     readonly unhealthyPodEvictionPolicy?: string;
   };
   /** Observed state. */

@@ -7,7 +7,10 @@ import type {
   Timestamp,
 } from './meta.js';
 
-/** An object of which only some optional fields are typed. It may have any others, and may be an instance of a client's class. */
+/**
+ * An object of which only some optional fields are typed. It may have any others, and may be an
+ * instance of a client's class.
+ */
 type Partly<Fields> = (Fields & { readonly [field: string]: unknown }) | (Fields & object);
 
 /** What a container, or a pod as a whole, needs and may use. */
@@ -60,7 +63,10 @@ export interface Container {
     /** Options of the mount on the node. */
     readonly bindMountOptions?: readonly string[];
   }[];
-  /** Whether it uses the node's cgroup namespace. Absent: the runtime decides. @since Kubernetes 1.38 */
+  /**
+   * Whether it uses the node's cgroup namespace. Absent: the runtime decides. @since Kubernetes
+   * 1.38
+   */
   readonly hostCgroupNamespace?: boolean;
   /** Its security settings. Only those that need a declared feature are typed. */
   readonly securityContext?: Partly<{
@@ -148,7 +154,10 @@ export interface PodSpec {
   readonly nodeSelector?: StringMap;
   /** Taints that the pod tolerates. */
   readonly tolerations?: readonly Toleration[];
-  /** `Default`, or `Isolated` for a pod that is not attached to the pod network. @since Kubernetes 1.38 */
+  /**
+   * `Default`, or `Isolated` for a pod that is not attached to the pod network. @since Kubernetes
+   * 1.38
+   */
   readonly podNetwork?: string;
   /** Security settings of all containers. Only those that need a declared feature are typed. */
   readonly securityContext?: Partly<{
@@ -214,7 +223,10 @@ export interface PodStatus {
   readonly containerStatuses?: readonly ContainerStatus[];
   /** One entry for each init container. */
   readonly initContainerStatuses?: readonly ContainerStatus[];
-  /** CPU and memory of the node that the pod got through device claims. The scheduler sets it. @since Kubernetes 1.38 */
+  /**
+   * CPU and memory of the node that the pod got through device claims. The scheduler sets
+   * it. @since Kubernetes 1.38
+   */
   readonly extraNodeAllocatableResources?: readonly {
     /** The container that gets them; empty for the whole pod. */
     readonly containerName?: string;

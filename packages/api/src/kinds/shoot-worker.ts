@@ -3,14 +3,18 @@ import type { KubeletConfig } from './kubelet.js';
 import type { DurationString, Integer, IntOrString, StringMap, Timestamp } from './meta.js';
 
 /**
- * Who updates a pool's nodes and how. Pools can't move between rolling and in place; between the two in-place strategies they can.
+ * Who updates a pool's nodes and how. Pools can't move between rolling and in place; between the
+ * two in-place strategies they can.
  *
  * @since Gardener 1.113
  * @source GEP-0031 "Update Strategies"; rules V-SHOOT-01, V-SHOOT-04, V-SHOOT-05
  */
 export type UpdateStrategy = 'AutoRollingUpdate' | 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate';
 
-/** How the machine controller treats the machines of a pool. Defaults are those of the machine controller. */
+/**
+ * How the machine controller treats the machines of a pool. Defaults are those of the machine
+ * controller.
+ */
 export interface MachineControllerManagerSettings {
   /** How long draining may take. Default 2h. */
   readonly machineDrainTimeout?: DurationString;
@@ -27,14 +31,16 @@ export interface MachineControllerManagerSettings {
   /** How many failed machines are kept for inspection. Default 0. */
   readonly autoPreserveFailedMachineMax?: Integer;
   /**
-   * How long an in-place update may take before it counts as failed. Default 20m. Only for pools that are updated in place.
+   * How long an in-place update may take before it counts as failed. Default 20m. Only for pools
+   * that are updated in place.
    *
    * @since Gardener 1.115
    * @source rules V-SHOOT-24, V-SHOOT-25
    */
   readonly inPlaceUpdateTimeout?: DurationString;
   /**
-   * Never declare an unhealthy machine failed. Default true for pools that are updated in place, and only allowed there.
+   * Never declare an unhealthy machine failed. Default true for pools that are updated in place,
+   * and only allowed there.
    *
    * @since Gardener 1.115
    * @source Gardener, `SetDefaults_Worker`
@@ -44,9 +50,15 @@ export interface MachineControllerManagerSettings {
 
 /** The operating system image of a pool. */
 export interface ShootMachineImage {
-  /** Default: the first image of the CloudProfile that fits. A pool that is updated in place keeps it (V-SHOOT-07). */
+  /**
+   * Default: the first image of the CloudProfile that fits. A pool that is updated in place keeps
+   * it (V-SHOOT-07).
+   */
   readonly name?: string;
-  /** Default: the highest version that fits. A pool that is updated in place never goes back (V-SHOOT-15). */
+  /**
+   * Default: the highest version that fits. A pool that is updated in place never goes back
+   * (V-SHOOT-15).
+   */
   readonly version?: string;
   /** Provider-specific settings. A change counts as a change of the image. */
   readonly providerConfig?: unknown;
@@ -77,7 +89,8 @@ export interface Taint {
 }
 
 /**
- * A worker pool of a Shoot. While its in-place update is pending, nothing in it can be changed (V-SHOOT-18).
+ * A worker pool of a Shoot. While its in-place update is pending, nothing in it can be changed
+ * (V-SHOOT-18).
  *
  * @source Gardener, pkg/apis/core/v1beta1/types_shoot.go
  */
@@ -100,12 +113,20 @@ export interface ShootWorker {
     readonly type: string;
     /** CPU architecture. Default: that of the machine type, else `amd64`. */
     readonly architecture?: string;
-    /** Operating system. Default: the pool's current image, or for a new pool the first suitable one in the CloudProfile. */
+    /**
+     * Operating system. Default: the pool's current image, or for a new pool the first suitable one
+     * in the CloudProfile.
+     */
     readonly image?: ShootMachineImage;
   };
-  /** What is absent here is inherited from `spec.kubernetes`; `kubelet` as a whole, never field by field. */
+  /**
+   * What is absent here is inherited from `spec.kubernetes`; `kubelet` as a whole, never field by
+   * field.
+   */
   readonly kubernetes?: {
-    /** Kubelet version, never above the control plane's (V-SHOOT-34). Default: the control plane's. */
+    /**
+     * Kubelet version, never above the control plane's (V-SHOOT-34). Default: the control plane's.
+     */
     readonly version?: string;
     /** Kubelet settings. Default: those of the Shoot; an empty section inherits nothing. */
     readonly kubelet?: KubeletConfig;

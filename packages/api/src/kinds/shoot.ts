@@ -34,7 +34,10 @@ export interface ShootKubernetes {
 export interface ShootMaintenance {
   /** Which versions are updated before they expire. Expired versions are always updated. */
   readonly autoUpdate?: {
-    /** Whether Kubernetes moves to its latest patch version. Default true without `autoUpdate`, otherwise false. */
+    /**
+     * Whether Kubernetes moves to its latest patch version. Default true without `autoUpdate`,
+     * otherwise false.
+     */
     readonly kubernetesVersion?: boolean;
     /** Whether machine images move as far as their `updateStrategy` allows. Default true. */
     readonly machineImageVersion?: boolean;
@@ -52,7 +55,9 @@ export interface ShootMaintenance {
   readonly autoRotation?: unknown;
 }
 
-/** What a user asks for. Only what matters to updates is typed; everything else is passed through. */
+/**
+ * What a user asks for. Only what matters to updates is typed; everything else is passed through.
+ */
 export interface ShootSpec {
   /**
    * Version and settings of the control plane, and of every pool without its own.
@@ -79,7 +84,10 @@ export interface ShootSpec {
   readonly cloudProfileName?: string;
   /** Where the infrastructure is. */
   readonly region?: string;
-  /** Infrastructure credentials. A self-hosted Shoot without any binding runs on machines that Gardener does not manage. */
+  /**
+   * Infrastructure credentials. A self-hosted Shoot without any binding runs on machines that
+   * Gardener does not manage.
+   */
   readonly credentialsBindingName?: string;
   /** Older way to name the credentials; refused from Kubernetes 1.34 on. */
   readonly secretBindingName?: string;
@@ -87,14 +95,20 @@ export interface ShootSpec {
   readonly maintenance?: ShootMaintenance;
   /** A hibernated cluster has no nodes; pending updates are forgotten. */
   readonly hibernation?: {
-    /** Whether the cluster is hibernated. Default false. Refused while a service account key rotates (V-SHOOT-39). */
+    /**
+     * Whether the cluster is hibernated. Default false. Refused while a service account key rotates
+     * (V-SHOOT-39).
+     */
     readonly enabled?: boolean;
     /** Hibernation schedules; passed through. */
     readonly schedules?: readonly unknown[];
   };
   /** What Gardener runs in the cluster. */
   readonly systemComponents?: {
-    /** Can't be switched while pools are updated in place, below Kubernetes 1.34 or with kube-proxy in mode IPVS (V-SHOOT-17). */
+    /**
+     * Can't be switched while pools are updated in place, below Kubernetes 1.34 or with kube-proxy
+     * in mode IPVS (V-SHOOT-17).
+     */
     readonly nodeLocalDNS?: {
       /** Whether each node has a DNS cache. Default false. */
       readonly enabled?: boolean;
@@ -138,7 +152,10 @@ export interface CredentialRotation {
   readonly lastCompletionTriggeredTime?: Timestamp;
   /** When the old credential was last dropped. */
   readonly lastCompletionTime?: Timestamp;
-  /** Pools deferred from this rotation. Not to be confused with pools whose in-place update is pending. */
+  /**
+   * Pools deferred from this rotation. Not to be confused with pools whose in-place update is
+   * pending.
+   */
   readonly pendingWorkersRollouts?: readonly PendingWorkersRollout[];
   /** Of the etcd encryption key only: completes by itself once prepared. */
   readonly autoCompleteAfterPrepared?: boolean;
@@ -193,7 +210,10 @@ export interface ShootStatus {
   readonly conditions?: readonly Condition[];
   /** Whether the cluster is hibernated. */
   readonly hibernated?: boolean;
-  /** Types `Create`, `Reconcile`, `Delete`, `Migrate`, `Restore`; states `Processing`, `Succeeded`, `Error`, `Failed`, `Pending`, `Aborted`. */
+  /**
+   * Types `Create`, `Reconcile`, `Delete`, `Migrate`, `Restore`; states `Processing`, `Succeeded`,
+   * `Error`, `Failed`, `Pending`, `Aborted`.
+   */
   readonly lastOperation?: GardenerLastOperation;
   /** Why the last operation did not succeed. */
   readonly lastErrors?: readonly unknown[];

@@ -52,7 +52,10 @@ export interface WorkerPool {
   readonly kubelet?: KubeletConfig;
   /** As in the Shoot. */
   readonly machineControllerManager?: MachineControllerManagerSettings;
-  /** `gardener-node-agent-<pool>` for pools that are updated in place; others get a content hash suffix. */
+  /**
+   * `gardener-node-agent-<pool>` for pools that are updated in place; others get a content hash
+   * suffix.
+   */
   readonly nodeAgentSecretName?: string;
   /** Where the script is that a new machine runs first. */
   readonly userDataSecretRef?: {

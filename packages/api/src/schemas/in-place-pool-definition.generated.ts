@@ -1,7 +1,10 @@
 // Generated from the types of packages/api by `npm run generate`. Do not edit.
 import type { KubernetesObject } from '../kinds/meta.js';
 
-/** The CustomResourceDefinition of InPlacePool, as in `manifests/crds`. It needs none of Gardener's definitions. */
+/**
+ * The CustomResourceDefinition of InPlacePool, as in `manifests/crds`. It needs none of
+ * Gardener's definitions.
+ */
 export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s.io/v1', 'CustomResourceDefinition'>> & {
   /** Names, schema and printer columns. */
   readonly spec: Readonly<Record<string, unknown>>;

@@ -11,8 +11,8 @@ const open = (value: unknown): unknown => {
 };
 
 /**
- * The variant of a schema that lets unknown fields pass, for objects of a newer API than this package knows. Everything else is
- * checked as before.
+ * The variant of a schema that lets unknown fields pass, for objects of a newer API than this
+ * package knows. Everything else is checked as before.
  *
  * ```ts
  * const validate = ajv.compile(openSchema(schemas.Shoot));

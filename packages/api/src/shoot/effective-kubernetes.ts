@@ -4,7 +4,8 @@ import type { Shoot } from '../kinds/shoot.js';
 import type { ShootWorker } from '../kinds/shoot-worker.js';
 
 /**
- * The Kubernetes version that a pool runs: its own, or else that of the Shoot. Empty if neither is set.
+ * The Kubernetes version that a pool runs: its own, or else that of the Shoot. Empty if neither is
+ * set.
  *
  * @source Gardener, `CalculateEffectiveKubernetesVersion`
  */
@@ -14,8 +15,8 @@ export const effectiveKubernetesVersion = (
 ): string => worker?.kubernetes?.version ?? shoot?.spec?.kubernetes?.version ?? '';
 
 /**
- * The kubelet settings that a pool runs with: its own section as a whole, even an empty one, or else that of the Shoot. Sections
- * are never merged.
+ * The kubelet settings that a pool runs with: its own section as a whole, even an empty one, or
+ * else that of the Shoot. Sections are never merged.
  *
  * @source Gardener, `CalculateEffectiveKubeletConfiguration`
  */

@@ -2,8 +2,9 @@ import type { NamespacedCloudProfile } from '../kinds/cloud-profile.js';
 import { isRecord } from '../values/record.js';
 
 /**
- * The CloudProfile that Gardener holds a Shoot against. For a stored NamespacedCloudProfile that is its `status.cloudProfileSpec`. Until
- * Gardener has filled that in, the result has the kind `NamespacedCloudProfile`. Any other value is returned as it is.
+ * The CloudProfile that Gardener holds a Shoot against. For a stored NamespacedCloudProfile that is
+ * its `status.cloudProfileSpec`. Until Gardener has filled that in, the result has the kind
+ * `NamespacedCloudProfile`. Any other value is returned as it is.
  *
  * @source Gardener, `GetCloudProfile`
  */

@@ -1,5 +1,6 @@
 /**
- * Whether a pool of this strategy is updated in place. An absent, rolling or unknown strategy is not.
+ * Whether a pool of this strategy is updated in place. An absent, rolling or unknown strategy is
+ * not.
  *
  * @source Gardener, `IsUpdateStrategyInPlace`
  */

@@ -23,8 +23,9 @@ const amountOf = (number: string, unit: string): bigint => {
 };
 
 /**
- * Reads a duration in Go's syntax: numbers with units `h m s ms us µs ns`, fractions allowed, an optional sign, or a bare `0`. The result
- * is in nanoseconds and may be negative; parts of a nanosecond are dropped. For timers, use `durationMilliseconds`.
+ * Reads a duration in Go's syntax: numbers with units `h m s ms us µs ns`, fractions allowed, an
+ * optional sign, or a bare `0`. The result is in nanoseconds and may be negative; parts of a
+ * nanosecond are dropped. For timers, use `durationMilliseconds`.
  *
  * ```ts
  * parseDuration('1m30.5s'); // { ok: true, value: 90500000000n }
@@ -47,7 +48,10 @@ export function parseDuration(text: string): Result<bigint> {
     : fail('DURATION_OUT_OF_RANGE', text, 'is longer than 2^63 nanoseconds (about 292 years)');
 }
 
-/** The milliseconds of the usual form, such as `20m`. Plans read many of those, and need no big integers for them. */
+/**
+ * The milliseconds of the usual form, such as `20m`. Plans read many of those, and need no big
+ * integers for them.
+ */
 export function simpleDuration(text: string): number | undefined {
   if (typeof text !== 'string' || !/^\d{1,5}[hms]$/.test(text)) return undefined;
   return (

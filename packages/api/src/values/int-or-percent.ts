@@ -11,8 +11,9 @@ export const isIntOrPercent = (value: unknown): value is IntOrString =>
   typeof value === 'string' ? isPercent(value) : Number.isSafeInteger(value);
 
 /**
- * Resolves an absolute number or a percentage of a total. Integers come back as they are, negative ones too; percentages above 100
- * give more than the total. Kubernetes rounds surges up and unavailable counts down.
+ * Resolves an absolute number or a percentage of a total. Integers come back as they are, negative
+ * ones too; percentages above 100 give more than the total. Kubernetes rounds surges up and
+ * unavailable counts down.
  *
  * ```ts
  * resolveIntOrPercent('25%', 10, 'down'); // { ok: true, value: 2 }

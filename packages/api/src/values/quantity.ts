@@ -34,9 +34,10 @@ const scale = (digits: bigint, power: number): bigint =>
   power >= -9 ? digits * 10n ** BigInt(power + 9) : divideUp(digits, 10n ** BigInt(-power - 9));
 
 /**
- * Reads a Kubernetes quantity: a decimal number with a suffix `n u m k M G T P E`, `Ki Mi Gi Ti Pi Ei`, or an exponent such as `e3`.
- * The amount is exact at any size, in a string of at most 1000 characters; beyond nine decimal places it is rounded away from zero. Unlike upstream, amounts above 2^63 - 1
- * are not capped.
+ * Reads a Kubernetes quantity: a decimal number with a suffix `n u m k M G T P E`,
+ * `Ki Mi Gi Ti Pi Ei`, or an exponent such as `e3`. The amount is exact at any size, in a string of
+ * at most 1000 characters; beyond nine decimal places it is rounded away from zero. Unlike
+ * upstream, amounts above 2^63 - 1 are not capped.
  *
  * ```ts
  * parseQuantity('1.5Gi'); // { ok: true, value: { nano: 1610612736000000000n, format: 'binary' } }
@@ -96,9 +97,10 @@ const timesDivisible = (value: bigint, factor: bigint, limit: number): number =>
 };
 
 /**
- * Prints a quantity in its canonical form: an integer with the largest suffix that needs no fraction. Binary amounts between -1024 and 1024
- * are printed without a binary suffix; a fraction of a binary unit is rounded away from zero, and prints without a suffix where none
- * divides it. For a string, use `canonicalQuantity`.
+ * Prints a quantity in its canonical form: an integer with the largest suffix that needs no
+ * fraction. Binary amounts between -1024 and 1024 are printed without a binary suffix; a fraction
+ * of a binary unit is rounded away from zero, and prints without a suffix where none divides it.
+ * For a string, use `canonicalQuantity`.
  */
 export function formatQuantity({ nano, format }: Quantity): string {
   if (nano === 0n) return '0';

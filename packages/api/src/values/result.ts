@@ -1,5 +1,6 @@
 /**
- * A value or an error. Invalid input is returned as an error and not thrown, since it usually comes from a manifest.
+ * A value or an error. Invalid input is returned as an error and not thrown, since it usually comes
+ * from a manifest.
  *
  * ```ts
  * const version = parseVersion('1.31.2');

@@ -1,12 +1,14 @@
-// Durations as people write and read them. Fields of Kubernetes and Gardener objects follow Go's rules, which are in duration.ts.
+// Durations as people write and read them. Fields of Kubernetes and Gardener objects follow Go's
+// rules, which are in duration.ts.
 import { durationMilliseconds, simpleDuration } from './duration.js';
 import { longestText } from './longest-text.js';
 
 const hoursIn: Readonly<Record<string, number>> = { d: 24, w: 168 };
 
 /**
- * Reads a duration from a flag, a policy or a configuration, in milliseconds. It takes Go's syntax, days of 24 hours, weeks, spaces, and
- * units as words. Undefined for anything else, including a negative duration and a number other than 0 without a unit.
+ * Reads a duration from a flag, a policy or a configuration, in milliseconds. It takes Go's syntax,
+ * days of 24 hours, weeks, spaces, and units as words. Undefined for anything else, including a
+ * negative duration and a number other than 0 without a unit.
  *
  * @example ['3d14h', '1h 30m', '10 min'].map(readDuration)
  */
@@ -29,7 +31,8 @@ export function readDuration(text: string): number | undefined {
 }
 
 /**
- * Prints milliseconds for people, rounded to two units: `45s`, `1m30s`, `2h`, `36h15m`, `3d14h`. `readDuration` reads the result.
+ * Prints milliseconds for people, rounded to two units: `45s`, `1m30s`, `2h`, `36h15m`, `3d14h`.
+ * `readDuration` reads the result.
  *
  * @example durationText(5_400_000) // '1h30m'
  */

@@ -6,8 +6,9 @@ import { cached, normalizeVersion, parseVersion, unparsable } from './version.js
 export type VersionOperator = '<' | '<=' | '>' | '>=' | '=';
 
 /**
- * The one way from a version as Gardener reads it to one that semver compares: without `v`, suffix and leading zeros, and with 0 for
- * missing parts. Gardener: `CompareVersions`, pkg/utils/version/version.go.
+ * The one way from a version as Gardener reads it to one that semver compares: without `v`, suffix
+ * and leading zeros, and with 0 for missing parts. Gardener: `CompareVersions`,
+ * pkg/utils/version/version.go.
  */
 const toSemVer = cached((text): Result<SemVer> => {
   const version = parseVersion(normalizeVersion(text));
@@ -16,7 +17,10 @@ const toSemVer = cached((text): Result<SemVer> => {
   return ok(new SemVer(`${major}.${minor}.${patch}`));
 });
 
-/** The right side of a comparison: with missing parts it stands for a whole range, not for one version. */
+/**
+ * The right side of a comparison: with missing parts it stands for a whole range, not for one
+ * version.
+ */
 interface Bound {
   /** Lowest version of the range. */
   readonly floor: SemVer;
@@ -58,7 +62,10 @@ const isInRange = (version: SemVer, { floor, given }: Bound): boolean =>
     (given < 2 || version.minor === floor.minor) &&
     (given < 3 || version.patch === floor.patch));
 
-/** A lone wildcard bounds `<=` at 0.0 and `>` at 0.0.0: an accident upstream, kept because answers must agree. */
+/**
+ * A lone wildcard bounds `<=` at 0.0 and `>` at 0.0.0: an accident upstream, kept because answers
+ * must agree.
+ */
 const precise = (bound: Bound, given: 2 | 3): Bound =>
   bound.given === 0 ? { ...bound, given } : bound;
 
@@ -73,10 +80,11 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
 };
 
 /**
- * Compares two versions as Gardener does: without suffixes, and with a **range on the right**. A right side of one or two parts (or with
- * wildcards `x`, `X`, `*`) covers every version with that prefix: `<=` and `=` accept all of them, `>` only higher ones. For `<` and `>=`
- * its missing parts are 0. The left side is a version (see `parseVersion`); its missing parts are always 0. Use it to decide as Gardener
- * would; to sort, use `orderVersions`.
+ * Compares two versions as Gardener does: without suffixes, and with a **range on the right**. A
+ * right side of one or two parts (or with wildcards `x`, `X`, `*`) covers every version with that
+ * prefix: `<=` and `=` accept all of them, `>` only higher ones. For `<` and `>=` its missing parts
+ * are 0. The left side is a version (see `parseVersion`); its missing parts are always 0. Use it to
+ * decide as Gardener would; to sort, use `orderVersions`.
  *
  * ```ts
  * comparisonResult('1592.1.9', '<=', '1592.1'); // { ok: true, value: true }
@@ -94,7 +102,8 @@ export function comparisonResult(a: string, operator: VersionOperator, b: string
 }
 
 /**
- * Whether an update skips a Kubernetes minor version. A pre-release two minors up and any new major version count as a skip.
+ * Whether an update skips a Kubernetes minor version. A pre-release two minors up and any new major
+ * version count as a skip.
  *
  * ```ts
  * minorSkipResult('1.31.4', '1.33.0'); // { ok: true, value: true }
@@ -111,8 +120,8 @@ export function minorSkipResult(from: string, to: string): Result<boolean> {
 }
 
 /**
- * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a suffix are equal. To decide as Gardener
- * would, use `comparisonResult`.
+ * A total order for sorting: by numbers alone, missing parts are 0, versions that differ only in a
+ * suffix are equal. To decide as Gardener would, use `comparisonResult`.
  *
  * ```ts
  * orderVersions('1592.1', '1592.1.3'); // { ok: true, value: -1 }

@@ -25,7 +25,10 @@ export const unparsable = (text: unknown, detail: string) =>
 
 const cacheSize = 4_096;
 
-/** Rules compare the same few versions thousands of times per request, so each is read once. @internal */
+/**
+ * Rules compare the same few versions thousands of times per request, so each is read
+ * once. @internal
+ */
 export function cached<T>(read: (text: string) => Result<T>): (text: string) => Result<T> {
   const results = new Map<string, Result<T>>();
   return (text) => {
@@ -58,12 +61,14 @@ const readVersion = cached((text): Result<Version> => {
 });
 
 /**
- * Reads a version loosely: an optional `v`, one to three numbers (leading zeros are fine), `-prerelease`, `+build`.
- * A Debian suffix (`~`) is not part of this grammar; {@link normalizeVersion} drops it. Numbers above 2^53 - 1 are refused,
- * and so are strings of more than 256 characters.
+ * Reads a version loosely: an optional `v`, one to three numbers (leading zeros are fine),
+ * `-prerelease`, `+build`. A Debian suffix (`~`) is not part of this grammar;
+ * {@link normalizeVersion} drops it. Numbers above 2^53 - 1 are refused, and so are strings of more
+ * than 256 characters.
  *
  * ```ts
- * parseVersion('v1.31'); // { ok: true, value: { major: 1, minor: 31, patch: 0, prerelease: '', build: '' } }
+ * parseVersion('v1.31');
+ * // { ok: true, value: { major: 1, minor: 31, patch: 0, prerelease: '', build: '' } }
  * ```
  * @source Masterminds/semver, `NewVersion`, which Gardener uses
  */
@@ -73,8 +78,8 @@ export function parseVersion(text: string): Result<Version> {
 }
 
 /**
- * The part of a version that comparisons look at: every letter `v` removed, then cut at the first `-`, `+` or `~`. To read a version, use
- * `parseVersion`.
+ * The part of a version that comparisons look at: every letter `v` removed, then cut at the first
+ * `-`, `+` or `~`. To read a version, use `parseVersion`.
  *
  * ```ts
  * normalizeVersion('v1592.1.0-dev~3'); // '1592.1.0'

@@ -6,8 +6,9 @@ import { shown } from './shown.js';
 import { disagreement, type Reading, type Vocabulary } from './vocabulary.js';
 
 /**
- * Whether changes are allowed although pools are still being updated in place. The shipped spelling counts only when the operation
- * is exactly `force-in-place-update`, the GEP-0031 spelling only when its value is `true`; another operation contradicts neither.
+ * Whether changes are allowed although pools are still being updated in place. The shipped spelling
+ * counts only when the operation is exactly `force-in-place-update`, the GEP-0031 spelling only
+ * when its value is `true`; another operation contradicts neither.
  *
  * @source V-SHOOT-18; GEP-0031 "ManualInPlaceUpdate strategy"
  */
@@ -29,7 +30,10 @@ export function forceReading(shoot: Input<Shoot>): Reading<boolean> {
   return { value: shipped || gep === 'true', conflicts };
 }
 
-/** Turns force on or off, in one spelling only. In the shipped one, turning it on replaces other operations; turning it off keeps them. */
+/**
+ * Turns force on or off, in one spelling only. In the shipped one, turning it on replaces other
+ * operations; turning it off keeps them.
+ */
 export function writeForce(
   shootInput: Input<Shoot>,
   forced: boolean,

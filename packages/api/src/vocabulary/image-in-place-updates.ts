@@ -8,7 +8,10 @@ import {
   type VocabularyConflict,
 } from './vocabulary.js';
 
-/** What GEP-0031 calls `inPlaceUpdateConfig`, and Gardener `inPlaceUpdates`. `inPlaceConfigOf` reads either from an image version. */
+/**
+ * What GEP-0031 calls `inPlaceUpdateConfig`, and Gardener `inPlaceUpdates`. `inPlaceConfigOf` reads
+ * either from an image version.
+ */
 export type InPlaceUpdateConfig = ImageInPlaceUpdates;
 
 /** The minimum under either of its two names, always returned as `minVersionForUpdate`. */
@@ -36,13 +39,15 @@ const minimaDisagree = (
 };
 
 /**
- * Whether, and from which version, an image version can be reached in place. Undefined if it has no in-place section, so in-place pools
- * cannot use it.
+ * Whether, and from which version, an image version can be reached in place. Undefined if it has no
+ * in-place section, so in-place pools cannot use it.
  *
  * ```ts
- * inPlaceConfigOf({ version: '1443.8.0', inPlaceUpdateConfig: { supported: true } }).value; // { supported: true }
+ * inPlaceConfigOf({ version: '1443.8.0', inPlaceUpdateConfig: { supported: true } }).value;
+ * // { supported: true }
  * ```
- * @source GEP-0031 "CloudProfile API"; a section is a whole, so a minimum that only one of the two sections names is a conflict
+ * @source GEP-0031 "CloudProfile API"; a section is a whole, so a minimum that only one of the two
+ *   sections names is a conflict
  */
 export function inPlaceConfigOf(
   imageVersion: Input<MachineImageVersion>,

@@ -29,14 +29,15 @@ const readGepFields = (
 };
 
 /**
- * The versions and credentials that a node must reach in place. Undefined if it isn't updated in place. A version that GEP-0031 fields
- * leave out reads as an empty string.
+ * The versions and credentials that a node must reach in place. Undefined if it isn't updated in
+ * place. A version that GEP-0031 fields leave out reads as an empty string.
  *
  * ```ts
  * inPlaceSpecOf({ spec: { osVersion: '1631.0', kubeletVersion: '1.30.4' } }).value;
  * // { operatingSystemVersion: '1631.0', kubelet: '1.30.4' }
  * ```
- * @source GEP-0031 "OperatingSystemConfig API"; shipped as `spec.inPlaceUpdates`. An absent GEP-0031 field is ignored
+ * @source GEP-0031 "OperatingSystemConfig API"; shipped as `spec.inPlaceUpdates`. An absent
+ *   GEP-0031 field is ignored
  */
 export function inPlaceSpecOf(
   configInput: Input<OperatingSystemConfig>,
@@ -87,8 +88,8 @@ const isList = (
 ): update is readonly OSUpdate[] => Array.isArray(update);
 
 /**
- * Returns the command that updates the operating system. If the GEP-0031 list has different entries, the first is used and a conflict
- * is reported.
+ * Returns the command that updates the operating system. If the GEP-0031 list has different
+ * entries, the first is used and a conflict is reported.
  */
 export function osUpdateOf(
   configInput: Input<OperatingSystemConfig>,

@@ -15,8 +15,8 @@ const shippedSpelling = {
 const gepSpelling = { Auto: 'auto', Manual: 'manual' } as const;
 
 /**
- * Returns whether the nodes of an in-place deployment are selected automatically or manually. Undefined if the field is absent or
- * unknown.
+ * Returns whether the nodes of an in-place deployment are selected automatically or manually.
+ * Undefined if the field is absent or unknown.
  *
  * @source GEP-0031 "MachineDeployment API" (`auto`, `manual`); shipped as `Auto`, `Manual`
  */

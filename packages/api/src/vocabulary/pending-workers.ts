@@ -25,7 +25,10 @@ const readShipped = (status: Input<ShootStatus> | undefined): PendingWorkers | u
   return { auto: names(pending.autoInPlaceUpdate), manual: names(pending.manualInPlaceUpdate) };
 };
 
-/** A name that belongs to no manual pool goes to `auto`: the list that the next successful operation clears. */
+/**
+ * A name that belongs to no manual pool goes to `auto`: the list that the next successful operation
+ * clears.
+ */
 const readGep = (shoot: Input<Shoot>): PendingWorkers | undefined => {
   const pending = shoot?.status?.pendingWorkersInPlaceUpdate ?? undefined;
   if (pending === undefined) return undefined;
@@ -44,8 +47,8 @@ const nameSet = ({ auto, manual }: PendingWorkers): string =>
   JSON.stringify([...new Set([...auto, ...manual])].sort());
 
 /**
- * The pools whose in-place update is running. Undefined if none is recorded. GEP-0031 keeps one list, which is split here by the strategy
- * that each pool has now.
+ * The pools whose in-place update is running. Undefined if none is recorded. GEP-0031 keeps one
+ * list, which is split here by the strategy that each pool has now.
  *
  * @source Gardener, `SetInPlaceUpdatePendingWorkers`
  */
@@ -70,8 +73,8 @@ const list = <Key extends string>(key: Key, value: readonly string[]) =>
   value.length > 0 ? { [key]: value } : {};
 
 /**
- * Sets a Shoot's pending pools, in one spelling only. Undefined, or two empty lists, removes the record: an empty one would still count as
- * an update in progress for some readers.
+ * Sets a Shoot's pending pools, in one spelling only. Undefined, or two empty lists, removes the
+ * record: an empty one would still count as an update in progress for some readers.
  *
  * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */

@@ -1,9 +1,14 @@
-/** Which field and label names to use: those in GEP-0031 (`gep`) or those in Gardener's releases (`shipped`). */
+/**
+ * Which field and label names to use: those in GEP-0031 (`gep`) or those in Gardener's releases
+ * (`shipped`).
+ */
 export type Vocabulary = 'gep' | 'shipped';
 
 /** Both spellings are used and disagree. */
 export interface VocabularyConflict {
-  /** The two fields that disagree, relative to the object that was read: GEP-0031 spelling first. */
+  /**
+   * The two fields that disagree, relative to the object that was read: GEP-0031 spelling first.
+   */
   readonly path: readonly [gep: string, shipped: string];
   /** Human-readable description. */
   readonly detail: string;

@@ -72,7 +72,9 @@ describeWithUpstream('every field of a CRD is known or let through', () => {
   });
 });
 
-/** Every field that our schema names, except inside metadata and conditions, which all kinds share. */
+/**
+ * Every field that our schema names, except inside metadata and conditions, which all kinds share.
+ */
 const ourFields = (
   root: Schema,
   schema: Schema,

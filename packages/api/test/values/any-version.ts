@@ -2,7 +2,10 @@ import fc from 'fast-check';
 
 const part = fc.nat({ max: 12 });
 
-/** Versions of one to three small numbers, so that ties and neighbours are common, some with a suffix. */
+/**
+ * Versions of one to three small numbers, so that ties and neighbours are common, some with a
+ * suffix.
+ */
 export const anyVersion = fc
   .tuple(
     fc.constantFrom('', 'v'),

@@ -11,7 +11,10 @@ import {
 const digits = (count: number) => '9'.repeat(count);
 const tenMegabytes = 10 * 1024 * 1024;
 
-/** Big integers take time in the square of their digits, and a pattern that repeats a group runs out of stack. */
+/**
+ * Big integers take time in the square of their digits, and a pattern that repeats a group runs out
+ * of stack.
+ */
 describe('a text longer than any that makes sense is refused, not computed', () => {
   it.each([
     ['a quantity of digits', () => parseQuantity(digits(tenMegabytes)), 'QUANTITY_OUT_OF_RANGE'],

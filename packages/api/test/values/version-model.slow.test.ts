@@ -2,7 +2,10 @@ import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { compareVersions, orderVersions, parseVersion, skipsMinor } from '../../src/index.js';
 
-/** A version with the numbers that it was made of. Small numbers make ties common, large ones overflow the cache. */
+/**
+ * A version with the numbers that it was made of. Small numbers make ties common, large ones
+ * overflow the cache.
+ */
 const version = fc
   .tuple(
     fc.array(

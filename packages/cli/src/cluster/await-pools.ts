@@ -1,4 +1,5 @@
-// `status --wait`. It lists the objects anew each time, because a watch that is silently broken could end it on an old state.
+// `status --wait`. It lists the objects anew each time, because a watch that is silently broken
+// could end it on an old state.
 import { listed, readDuration } from '@gardener-inplace/api/helpers';
 import { isKubeError, retryFor, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { PoolPolicy } from '@gardener-inplace/rollout';
@@ -23,8 +24,8 @@ interface End {
 }
 
 /**
- * Reads the pools until they are complete, one needs manual action, or `--timeout` has passed. Once it has read them, it waits out
- * outages.
+ * Reads the pools until they are complete, one needs manual action, or `--timeout` has passed. Once
+ * it has read them, it waits out outages.
  */
 export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): Promise<End> {
   const deadline = performance.now() + (timeLimitOf(call, 'timeout') ?? Infinity);
@@ -57,7 +58,8 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
       last = progress;
       const left = deadline - performance.now();
       if (left <= 0) return { loaded, problem: timedOut(progress, explain) };
-      // A large cluster is read less often, so that waiting occupies neither this computer nor the server.
+      // A large cluster is read less often, so that waiting occupies neither this computer nor the
+      // server.
       const pause = Math.min(
         Math.max(shortestPause, 10 * (performance.now() - started)),
         longestPause,

@@ -31,7 +31,10 @@ export interface Cluster {
   readonly now: () => string;
 }
 
-/** For work on nodes or machines. If it fails because the kubeconfig is that of a garden, the error says so. */
+/**
+ * For work on nodes or machines. If it fails because the kubeconfig is that of a garden, the error
+ * says so.
+ */
 export const withCluster: typeof withAnyCluster = (call, work, observe) =>
   withAnyCluster(
     call,
@@ -94,7 +97,10 @@ const mayComeFromGarden = (error: unknown): boolean =>
   (error instanceof Problem &&
     ['NODE_UNKNOWN', 'POOL_UNKNOWN', 'NO_MACHINES'].includes(error.code));
 
-/** A test cluster has the API group core.gardener.cloud too, but also nodes or machines. Every user of a garden may list CloudProfiles. */
+/**
+ * A test cluster has the API group core.gardener.cloud too, but also nodes or machines. Every user
+ * of a garden may list CloudProfiles.
+ */
 async function isGarden({ control, target, namespace, options }: Cluster): Promise<boolean> {
   const shows = async (client: KubeClient, resource: Resource): Promise<boolean> =>
     Boolean(
@@ -122,7 +128,8 @@ export async function refuseGarden(cluster: Cluster): Promise<void> {
 
 const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({
   userAgent: `kubectl-inplace/${version}`,
-  // Flux removes the fields of every manager whose name begins with "kubectl" (fluxcd/pkg, ssa/patch.go), and with them a pause.
+  // Flux removes the fields of every manager whose name begins with "kubectl" (fluxcd/pkg,
+  // ssa/patch.go), and with them a pause.
   fieldManager: 'gardener-inplace-plugin',
   onWarning: (text: string) => writeLine(stderr, `warning: ${text}`),
 });

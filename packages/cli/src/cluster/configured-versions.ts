@@ -15,8 +15,8 @@ import { Problem } from '../problem/problem.js';
 import type { Cluster } from './cluster.js';
 
 /**
- * The versions that each pool's agents are to install, by pool. Their Secret is read only until the first node is updated and shows them.
- * A pool is left out if its Secret cannot be read.
+ * The versions that each pool's agents are to install, by pool. Their Secret is read only until the
+ * first node is updated and shows them. A pool is left out if its Secret cannot be read.
  */
 export async function readConfiguredVersions(
   cluster: Cluster,
@@ -33,7 +33,10 @@ export async function readConfiguredVersions(
   return new Map((await Promise.all(entries)).flat());
 }
 
-/** What the pool's agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined if their Secret cannot be read. */
+/**
+ * What the pool's agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined if their
+ * Secret cannot be read.
+ */
 export async function describeTarget(
   cluster: Cluster,
   nodes: readonly Node[],
@@ -59,7 +62,8 @@ async function versionsOf(
       options,
     );
     const checksum = secret.metadata?.annotations?.[marks.secretChecksum];
-    // gardenlet may write the config after the template. Until then it is the one that waiting nodes have applied.
+    // gardenlet may write the config after the template. Until then it is the one that waiting
+    // nodes have applied.
     if (
       members.some(
         ({ phase, node }) =>

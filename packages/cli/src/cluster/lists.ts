@@ -25,7 +25,9 @@ export type Lister = <T extends KubeObject>(
   selection?: Selection,
 ) => Promise<readonly T[]>;
 
-/** Gives `read` a lister that asks the server, and shows on a terminal how far a long read has come. */
+/**
+ * Gives `read` a lister that asks the server, and shows on a terminal how far a long read has come.
+ */
 export const withLister = <Result>(
   { options }: Cluster,
   stderr: Output,

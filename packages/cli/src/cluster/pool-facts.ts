@@ -45,7 +45,10 @@ export async function readConductorLeases(
   return { leases: leases.filter((lease) => lease !== undefined), areLeasesHidden };
 }
 
-/** The Leases of pools under `runNodeRollout`. A user who may not list those of all namespaces may still see the one of `-n`. */
+/**
+ * The Leases of pools under `runNodeRollout`. A user who may not list those of all namespaces may
+ * still see the one of `-n`.
+ */
 export async function listPoolLeases(
   { target, namespace, options }: Cluster,
   list = async (client: KubeClient, resource: Resource, selection: ListOptions) =>
@@ -56,7 +59,10 @@ export async function listPoolLeases(
   return (await within()) ?? (namespace === undefined ? undefined : await within(namespace)) ?? [];
 }
 
-/** Adds what not every user may read: leaders, the maintenance window, the agents' configuration and the size of awaited workloads. */
+/**
+ * Adds what not every user may read: leaders, the maintenance window, the agents' configuration and
+ * the size of awaited workloads.
+ */
 export async function withFacts(
   cluster: Cluster,
   objects: ClusterObjects,

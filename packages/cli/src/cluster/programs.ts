@@ -13,9 +13,15 @@ type Lease = KubeObject & LeaseFacts;
 
 const [controllerLease, managerLease] = leaderLeases;
 
-/** A standby replica takes over within seconds of the end of a Lease, whether that has run out or was released. */
+/**
+ * A standby replica takes over within seconds of the end of a Lease, whether that has run out or
+ * was released.
+ */
 const takeOverSeconds = 15;
-/** Only our controller renews its Lease by the server's clock. The clock of another program may be behind. */
+/**
+ * Only our controller renews its Lease by the server's clock. The clock of another program may be
+ * behind.
+ */
 const clockSkewSeconds = 60;
 const defaultDurationSeconds = 15;
 
@@ -27,7 +33,10 @@ const getLease = (
 ): Promise<Lease | undefined> =>
   ifVisible(client.get<Lease>(resources.leases, { namespace, name }, options));
 
-/** The one that was renewed last, if all have lapsed. `cluster.now` is the server's time, whatever this computer's clock says. */
+/**
+ * The one that was renewed last, if all have lapsed. `cluster.now` is the server's time, whatever
+ * this computer's clock says.
+ */
 function lapsedOf(cluster: Cluster, leases: readonly Lease[]): LapsedLease | undefined {
   const renewedAt = ({ spec }: Lease): number => Date.parse(spec?.renewTime ?? '');
   const allowanceOf = (lease: Lease): number =>
@@ -64,7 +73,10 @@ export async function readLeaders(
   return leader === undefined || leader === 'nobody' ? others : { ...others, leader };
 }
 
-/** No InPlacePool says where its controller runs. A user who may not list all Leases may still get the one of `-n`. */
+/**
+ * No InPlacePool says where its controller runs. A user who may not list all Leases may still get
+ * the one of `-n`.
+ */
 export async function readControllerLease(
   cluster: Cluster,
   { deployments }: ClusterObjects,
@@ -89,7 +101,10 @@ export async function readControllerLease(
   return lapsedOf(cluster, ours);
 }
 
-/** `runNodeRollout` renews a Lease only while it calls `update`. That Lease has a note for each call whose result is on no node yet. */
+/**
+ * `runNodeRollout` renews a Lease only while it calls `update`. That Lease has a note for each call
+ * whose result is on no node yet.
+ */
 export async function readUpdatesLease(
   cluster: Cluster,
   { namespace, name, nodes }: LeasedSource,

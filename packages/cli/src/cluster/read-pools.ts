@@ -76,7 +76,8 @@ const alternatives: Readonly<Record<string, readonly string[]>> = {
 /**
  * What to tell a user who sees no machines.
  *
- * @param isShoot whether the cluster that was asked has Gardener's nodes. It answers 403 to most users for a kind that it does not have.
+ * @param isShoot whether the cluster that was asked has Gardener's nodes. It answers 403 to most
+ *   users for a kind that it does not have.
  */
 function withoutMachines(command: string, refusal: unknown, isShoot: boolean): unknown {
   const isForbidden = isKubeError(refusal) && refusal.code === 403;
@@ -102,7 +103,10 @@ function withoutMachines(command: string, refusal: unknown, isShoot: boolean): u
   });
 }
 
-/** The InPlacePools, and Gardener's pools: with their machines if the user can see any, otherwise from the nodes alone. */
+/**
+ * The InPlacePools, and Gardener's pools: with their machines if the user can see any, otherwise
+ * from the nodes alone.
+ */
 export const readVisiblePools = (
   cluster: Cluster,
   needed: NeededPods,
@@ -147,7 +151,10 @@ const listPoolObjects = ({ control, target, namespace }: Cluster, list: Lister) 
     listedOrHidden(list<InPlacePool>(target, resources.inPlacePools)),
   ]);
 
-/** Without `deployments`, only the nodes are required: the owner of a Shoot may lack the right to list pods or budgets. */
+/**
+ * Without `deployments`, only the nodes are required: the owner of a Shoot may lack the right to
+ * list pods or budgets.
+ */
 async function load(
   cluster: Cluster,
   list: Lister,
@@ -227,7 +234,10 @@ function namespacesToCheck({ pools }: LoadedPools, needed: NeededPods): readonly
     .flatMap((pool) => pool.policy(policy).workloadNamespaces ?? []);
 }
 
-/** The last nodes of a rollout are judged after they have lost their marks, so the records count too. */
+/**
+ * The last nodes of a rollout are judged after they have lost their marks, so the records count
+ * too.
+ */
 const isRolling = ({
   nodes,
   deployments,

@@ -10,6 +10,9 @@ export async function ifVisible<T>(answer: Promise<T>): Promise<T | undefined> {
   }
 }
 
-/** For a kind that it does not have, a cluster answers 404 to its administrators and 403 to other users. */
+/**
+ * For a kind that it does not have, a cluster answers 404 to its administrators and 403 to other
+ * users.
+ */
 export const isHidden = (error: unknown): boolean =>
   isKubeError(error) && (error.code === 403 || error.code === 404);

@@ -24,7 +24,8 @@ export interface PoolWatcher {
 }
 
 /**
- * Shows the pools now and after every change, until the call is interrupted. Broken watches are resumed.
+ * Shows the pools now and after every change, until the call is interrupted. Broken watches are
+ * resumed.
  *
  * @throws KubeError if the first lists fail.
  */

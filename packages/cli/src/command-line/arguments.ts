@@ -12,12 +12,14 @@ export interface Arguments {
 }
 
 /**
- * The last value of a repeated flag wins, as in kubectl, and scripts rely on that to override a default. With these flags, the user
- * expects both to apply, and would lose the first unnoticed.
+ * The last value of a repeated flag wins, as in kubectl, and scripts rely on that to override a
+ * default. With these flags, the user expects both to apply, and would lose the first unnoticed.
  */
 const singleFlags: readonly FlagName[] = ['window', 'pools', 'secrets'];
 
-/** An alias may put these before any command, so there a command that needs no cluster ignores them. */
+/**
+ * An alias may put these before any command, so there a command that needs no cluster ignores them.
+ */
 export const globalFlags: readonly FlagName[] = [
   'kubeconfig',
   'context',

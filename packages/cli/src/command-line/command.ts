@@ -32,7 +32,10 @@ export interface Call extends RunOptions {
   readonly flags: FlagValues;
 }
 
-/** Runs a command; resolves to its exit code, 0 when nothing is returned. Trouble is thrown as a `Problem`. */
+/**
+ * Runs a command; resolves to its exit code, 0 when nothing is returned. Trouble is thrown as a
+ * `Problem`.
+ */
 type Execute = (call: Call, commands: readonly Command[]) => Promise<number | void>;
 
 /** A row of the table of commands: what `--help` prints and how the command is found. */
@@ -40,7 +43,10 @@ export interface Command extends Switches {
   readonly name: string;
   /** Positional arguments as the usage line shows them; none when absent. */
   readonly positionals?: string;
-  /** Warns of further arguments instead of refusing them. For commands that have always accepted them. */
+  /**
+   * Warns of further arguments instead of refusing them. For commands that have always accepted
+   * them.
+   */
   readonly ignoresExtraArguments?: true;
   readonly summary: string;
   /** The title of its group. */

@@ -305,7 +305,10 @@ export type FlagValues = {
   readonly [Name in FlagName]?: ValueOf<(typeof flags)[Name]> | undefined;
 };
 
-/** A command that takes one of the flags above without a value. It then reads the flag as `'true'`, or as absent. */
+/**
+ * A command that takes one of the flags above without a value. It then reads the flag as `'true'`,
+ * or as absent.
+ */
 export interface Switches {
   readonly switches?: readonly FlagName[];
 }

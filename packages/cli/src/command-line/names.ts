@@ -1,8 +1,12 @@
-// The one place that reads a name as a command or kubectl prints it: `node/a`, `Node/a`, `inplacepool.inplace.gardener.cloud/os`.
+// The one place that reads a name as a command or kubectl prints it: `node/a`, `Node/a`,
+// `inplacepool.inplace.gardener.cloud/os`.
 import { Problem } from '../problem/problem.js';
 import type { Call, Command, Name } from './command.js';
 
-/** For each kind that is printed before a name, the placeholder of a usage line that it can stand for. */
+/**
+ * For each kind that is printed before a name, the placeholder of a usage line that it can stand
+ * for.
+ */
 const placeholders = {
   node: 'NODE',
   machine: 'NODE',
@@ -68,11 +72,11 @@ const needsLookUp = ({ kind }: Name): boolean =>
   kind === 'machine' || kind === 'machineset' || kind === 'machinedeployment';
 
 /**
- * The call with plain names as its positionals and its `--pool`. A Machine stands for its node, and a MachineSet or MachineDeployment for
- * its pool.
+ * The call with plain names as its positionals and its `--pool`. A Machine stands for its node, and
+ * a MachineSet or MachineDeployment for its pool.
  *
- * @throws Problem for a name of a kind that the command does not take, of a machine object that does not exist, or of several
- *   namespaces.
+ * @throws Problem for a name of a kind that the command does not take, of a machine object that
+ *   does not exist, or of several namespaces.
  */
 export async function withPlainNames(given: Call, command: Command): Promise<Call> {
   const positionals = given.positionals.map((word) => readName(word, command));

@@ -12,7 +12,10 @@ import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
 const usage = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace config-secret', detail, help });
 
-/** Prints the Secret of a node config, or all that is wrong with the config. It never contacts a cluster. */
+/**
+ * Prints the Secret of a node config, or all that is wrong with the config. It never contacts a
+ * cluster.
+ */
 export async function execute(call: Call): Promise<number> {
   const { output = 'yaml', pool } = call.flags;
   if (output !== 'yaml' && output !== 'json')
@@ -104,7 +107,10 @@ function secretOf(call: Call, file: FileObject): Secret {
   return secret;
 }
 
-/** Limits of the API server, in bytes: for the data of a Secret, and for annotations, where `kubectl apply` keeps a copy of the object. */
+/**
+ * Limits of the API server, in bytes: for the data of a Secret, and for annotations, where
+ * `kubectl apply` keeps a copy of the object.
+ */
 const [largestData, largestAnnotations] = [1024 * 1024, 256 * 1024];
 
 function checkSize(call: Call, file: FileObject, secret: Secret): void {

@@ -186,7 +186,10 @@ const indented = (lines: readonly string[]): readonly string[] => lines.map((lin
 
 const stopNote = (pool: ReportedPool): string => (isStopped(pool) ? ', stopped' : '');
 
-/** A paragraph for each reason of nodes with the same code. An unhealthy node can have the same reason as the nodes that wait for it. */
+/**
+ * A paragraph for each reason of nodes with the same code. An unhealthy node can have the same
+ * reason as the nodes that wait for it.
+ */
 function reasonLines(
   sameCode: readonly NodeReport[],
   advice: Advice,

@@ -64,7 +64,10 @@ export async function execute(call: Call): Promise<number> {
   });
 }
 
-/** A plain hold needs no more than the right to patch its nodes, so it must not fail because the pools cannot be read. */
+/**
+ * A plain hold needs no more than the right to patch its nodes, so it must not fail because the
+ * pools cannot be read.
+ */
 async function readPoolsIfPossible(cluster: Cluster): Promise<LoadedPools | undefined> {
   try {
     return await readVisiblePools(cluster, 'none');
@@ -148,7 +151,10 @@ function noteOn(state: DrainState, isDryRun: boolean): string {
   return 'is uncordoned once its controller has seen the hold; the next node is then drained, unless you pause the pool';
 }
 
-/** Needs neither the pool nor the controller. A node that a pool selects is retried instead, so that its update is finished. */
+/**
+ * Needs neither the pool nor the controller. A node that a pool selects is retried instead, so that
+ * its update is finished.
+ */
 async function releaseFailed(
   call: Call,
   cluster: Cluster,
@@ -220,7 +226,10 @@ function requestedHold(call: Call): Hold {
   };
 }
 
-/** A time without an offset is refused: a hold that ends hours earlier than intended would go unnoticed. */
+/**
+ * A time without an offset is refused: a hold that ends hours earlier than intended would go
+ * unnoticed.
+ */
 function endOf(text: string, now: number): string {
   const duration = readDuration(text);
   // `date` prints a space before the time with --rfc-3339, and an offset without a colon for %z.

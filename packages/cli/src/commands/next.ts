@@ -18,7 +18,10 @@ import { operationLines, scheduledOperations } from '../shoots/scheduled-operati
 import { assumedVersions, chooseShoot } from '../shoots/shoot-files.js';
 import { nowOf } from '../run-options.js';
 
-/** Which versions Gardener's maintenance will move Shoots to, and when. Exit code 1 if one of several cannot be read. */
+/**
+ * Which versions Gardener's maintenance will move Shoots to, and when. Exit code 1 if one of
+ * several cannot be read.
+ */
 export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const [given] = call.positionals;
@@ -63,7 +66,10 @@ export async function execute(call: Call): Promise<number> {
 interface Forecast {
   readonly shoot: Shoot;
   readonly versions: readonly MaintainedVersion[];
-  /** What becomes of the operations in the maintenance annotation, below a title. Empty if there are none. */
+  /**
+   * What becomes of the operations in the maintenance annotation, below a title. Empty if there are
+   * none.
+   */
   readonly operations: readonly string[];
 }
 
@@ -111,8 +117,9 @@ function describeOperations(
 }
 
 /**
- * Undefined if the Shoot gets no more maintenance. `nextMaintenance` names a window only with an update, so this passes a profile that
- * lacks the Shoot's version. An update is then due in the first window.
+ * Undefined if the Shoot gets no more maintenance. `nextMaintenance` names a window only with an
+ * update, so this passes a profile that lacks the Shoot's version. An update is then due in the
+ * first window.
  */
 function firstWindow(shoot: Shoot, now: string): MaintenanceUpdate['window'] | undefined {
   const cloudProfile = { spec: { kubernetes: { versions: [{ version: '0.0.0' }] } } };

@@ -30,7 +30,9 @@ const noImage = { name: '', version: '' };
 const usage = (flag: string, detail: string, help: string): Problem =>
   new Problem('USAGE', { where: `kubectl inplace path ${flag}`, detail, help });
 
-/** The shortest way from one pair of versions to another; exit code 1 where no allowed one exists. */
+/**
+ * The shortest way from one pair of versions to another; exit code 1 where no allowed one exists.
+ */
 export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const from =

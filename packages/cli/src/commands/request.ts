@@ -23,7 +23,10 @@ import { exitCodeFor } from '../steering/unchanged.js';
 /** The next value of a node's annotation: null removes it, and undefined leaves it. */
 type Decide = (node: Node) => string | null | undefined;
 
-/** Requests the update of nodes, or withdraws that. Everything is checked before the first node is touched. */
+/**
+ * Requests the update of nodes, or withdraws that. Everything is checked before the first node is
+ * touched.
+ */
 export async function execute(call: Call): Promise<number> {
   const dryRun = dryRunOf(call);
   const names = nodeNames(call);
@@ -148,7 +151,10 @@ function tellConsequences(call: Call, pool: InPlacePool, node: Node): void {
     );
 }
 
-/** The write is conditional, so a withdrawal cannot cross the end of the drain. Resolves to whether something was written. */
+/**
+ * The write is conditional, so a withdrawal cannot cross the end of the drain. Resolves to whether
+ * something was written.
+ */
 async function annotate(
   { target, options }: Cluster,
   first: Node,

@@ -48,7 +48,10 @@ export async function execute(call: Call): Promise<void> {
   });
 }
 
-/** Alerts and conditions advise a retry of every failed node, also of one that is gone or was relabelled. Its pool knows what helps. */
+/**
+ * Alerts and conditions advise a retry of every failed node, also of one that is gone or was
+ * relabelled. Its pool knows what helps.
+ */
 function refuseLeavers(call: Call, loaded: LoadedPools, names: readonly string[]): void {
   const members = new Set(membersOf(loaded).map(({ name }) => name));
   const node = names.find((name) => !members.has(name));
@@ -74,6 +77,8 @@ const timedOutNodes = (members: readonly PoolMember[], now: string): readonly st
     .filter(({ isTimedOut }) => isTimedOut)
     .map(({ node }) => node);
 
-/** A node is read again after a conflict. If it has moved on by then, its timeout no longer applies. */
+/**
+ * A node is read again after a conflict. If it has moved on by then, its timeout no longer applies.
+ */
 const stepOf = ({ name, phase, marks }: PoolMember): string =>
   [name, phase, marks.reasonSince, marks.readySince].join();

@@ -61,7 +61,8 @@ export const execute = (call: Call): Promise<number> =>
       probes.metrics?.observeRequest(facts);
     };
     const restart = {
-      // A person should see a wrong address or login at once. A Deployment may start while the API server is down.
+      // A person should see a wrong address or login at once. A Deployment may start while the API
+      // server is down.
       isPatient: () => dryRun === 'none' && (isReached || call.flags.follow === true),
       onFailure: warnOnce(call),
     };
@@ -198,8 +199,9 @@ function poolOf(call: Call): string {
 }
 
 /**
- * Nodes become candidates minutes after a Shoot is changed. Until `--wait` has passed, a pool without any is not yet finished, and one that
- * an earlier version has stopped may still get its fix.
+ * Nodes become candidates minutes after a Shoot is changed. Until `--wait` has passed, a pool
+ * without any is not yet finished, and one that an earlier version has stopped may still get its
+ * fix.
  */
 function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorPlan) => boolean {
   const duration = readDuration(wait);
@@ -221,7 +223,10 @@ function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorP
   };
 }
 
-/** Without this, someone who continues a rollout and leaves out the flags would skip its soak and its windows. */
+/**
+ * Without this, someone who continues a rollout and leaves out the flags would skip its soak and
+ * its windows.
+ */
 async function continuedPolicy(
   call: Call,
   cluster: Cluster,
@@ -284,7 +289,10 @@ async function ask(
   await confirm(call, `drain and update ${which} of pool ${pool}, ${maxUnavailable} at a time`);
 }
 
-/** @param hadWork false if the pool had no candidates, which may only be because they come minutes after a Shoot is changed */
+/**
+ * @param hadWork false if the pool had no candidates, which may only be because they come minutes
+ *   after a Shoot is changed
+ */
 function conclude({ stdout }: Call, pool: string, plan: ConductorPlan, hadWork: boolean): number {
   const held = plan.nodes.filter((node) => node.state === 'waiting').map(({ name }) => name);
   if (held.length === 0) {

@@ -38,7 +38,8 @@ export async function execute(call: Call): Promise<number> {
   return withCluster(call, async (cluster) => {
     let isChanged = false;
     let first: Step | undefined;
-    // A manual pool with machines may need two writes: one for its conductor, and one for its controller.
+    // A manual pool with machines may need two writes: one for its conductor, and one for its
+    // controller.
     for (let attempt = 1; ; attempt += 1) {
       const step = await decide(call, cluster, name, decision, isChanged);
       first ??= step;

@@ -19,7 +19,10 @@ const shownReasons = 10;
 
 const minutesText = (minutes: number): string => durationText(minutes * 60_000);
 
-/** Forecasts rollouts: which nodes go when, when the last is back, and which pods are affected. Writes nothing. */
+/**
+ * Forecasts rollouts: which nodes go when, when the last is back, and which pods are affected.
+ * Writes nothing.
+ */
 export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const assumptions = { now: nowOf(call), ...statedPace(call) };

@@ -86,7 +86,10 @@ function answerOf(
 
 const maxListedNodes = 100;
 
-/** People get a summary if a line per node would be too much. A script that reads the table once always gets every node. */
+/**
+ * People get a summary if a line per node would be too much. A script that reads the table once
+ * always gets every node.
+ */
 function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]): readonly Block[] {
   const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
   if (isLarge && (stdout.isTTY || flags.watch))

@@ -45,7 +45,8 @@ export async function execute(call: Call): Promise<number> {
         : checkObject(object.value, old, profiles, options);
     return { line: lineOf(noting, object, checked), notes };
   };
-  // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not stay in memory.
+  // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not
+  // stay in memory.
   const entries: (FileObject | Result)[] = [];
   const around: FileObject['value'][] = [];
   const podNamespaces = new Set<string>();
@@ -153,7 +154,10 @@ const limits = [
   ],
 ] as const;
 
-/** Gardener accepts these mistakes, so they are warnings here. Its OS extension adds the update command later. */
+/**
+ * Gardener accepts these mistakes, so they are warnings here. Its OS extension adds the update
+ * command later.
+ */
 function warnAboutNodeConfig(call: Call, object: FileObject): void {
   const { errors, warnings } = reviewConfigFile(object);
   warnAbout(call, object, [

@@ -15,7 +15,10 @@ const actionsOf = ({ checks = [], hooks = [] }: PoolPolicy) => [
 const titlesOf = (actions: readonly { readonly title: string }[]): string =>
   actions.map(({ title }) => title).join(', ');
 
-/** The right to edit the ConfigMap of a Deployment must not be the right to run code with its account. */
+/**
+ * The right to edit the ConfigMap of a Deployment must not be the right to run code with its
+ * account.
+ */
 export function refuseCommands(policy: PoolPolicy, where: string): void {
   const commands = actionsOf(policy).filter(({ command }) => command !== undefined);
   if (commands.length === 0) return;
@@ -47,7 +50,10 @@ export function warnOfUnknownCalls({ stderr }: Stderr, running: PoolPolicy): voi
   );
 }
 
-/** Names what the running rollout has and the new policy lacks, also if only one of its two times is gone. */
+/**
+ * Names what the running rollout has and the new policy lacks, also if only one of its two times is
+ * gone.
+ */
 export function warnOfDroppedCalls(
   { stderr }: Stderr,
   running: PoolPolicy,

@@ -27,7 +27,10 @@ const unusable = (detail: string): Problem =>
     help: 'use a free port such as 8081, or 0 for any',
   });
 
-/** Serves /healthz, /readyz and /metrics while `work` runs. An unreachable API server affects readiness only. */
+/**
+ * Serves /healthz, /readyz and /metrics while `work` runs. An unreachable API server affects
+ * readiness only.
+ */
 export async function withProbes<T>(call: Call, work: (probes: Probes) => Promise<T>): Promise<T> {
   const port = call.flags['probe-port'];
   if (port === undefined) return work({});
@@ -57,7 +60,10 @@ export async function withProbes<T>(call: Call, work: (probes: Probes) => Promis
 /** A server that has just restarted must not cause a warning about permissions. */
 const patienceMilliseconds = 10_000;
 
-/** The first write to the Lease comes with the first rollout, which may be weeks after the user has read the log of a new Deployment. */
+/**
+ * The first write to the Lease comes with the first rollout, which may be weeks after the user has
+ * read the log of a new Deployment.
+ */
 export async function warnOfMissingLease(
   call: Call,
   cluster: Cluster,
@@ -97,7 +103,10 @@ function eventLine({ type, reason, regarding, note }: Occurrence): string {
   return `${type === 'Warning' ? 'warning' : 'note'}: Event ${reason} on ${subject}: ${note}`;
 }
 
-/** Records and logs Events while `work` runs. Older manifests do not allow that, which only deserves a warning. */
+/**
+ * Records and logs Events while `work` runs. Older manifests do not allow that, which only deserves
+ * a warning.
+ */
 export async function withEvents<T>(
   call: Call,
   { target, options }: Cluster,

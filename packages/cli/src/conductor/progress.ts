@@ -62,7 +62,8 @@ const ordinaryWaits = ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODE
 /**
  * Why the rollout has stopped or waits.
  *
- * @param endsAtStop whether `roll` is going to end with an error, which has the evidence and the remedies
+ * @param endsAtStop whether `roll` is going to end with an error, which has the evidence and the
+ *   remedies
  */
 export function waitOf(
   plan: ConductorPlan,
@@ -87,7 +88,10 @@ export function waitOf(
   return `waiting: ${detailOf(blocker, advice)}`;
 }
 
-/** Every node waits a moment for its first answers, which is worth no line in a log. Only the cause tells that from a failure. */
+/**
+ * Every node waits a moment for its first answers, which is worth no line in a log. Only the cause
+ * tells that from a failure.
+ */
 export const awaitsAnswer = ({ code, cause }: Pick<Blocker, 'code' | 'cause'>): boolean =>
   code === 'CHECK_PENDING' || /(checks wait for hook [\w.-]+|\(no answer yet\))$/.test(cause);
 
@@ -100,7 +104,10 @@ export const skipOf = (
     ? undefined
     : blocker && detailOf(blocker, advice, [name]);
 
-/** The view for a terminal of this size. It lists only the nodes that need attention, failures first. */
+/**
+ * The view for a terminal of this size. It lists only the nodes that need attention, failures
+ * first.
+ */
 export function progressView(progress: Progress, height: number, width: number): string {
   const { pool, plan, advice } = progress;
   const zones = [...groupBy(plan.nodes, ({ zone }) => zone ?? '<none>')].map(

@@ -46,7 +46,10 @@ const maxLinesOfOneKind = 10;
 const linesOfOutput = 5;
 const forecastLifetimeMilliseconds = 60_000;
 
-/** Prints a line for each event of a rollout. On a terminal it also keeps a summary below them, redrawn in place. */
+/**
+ * Prints a line for each event of a rollout. On a terminal it also keeps a summary below them,
+ * redrawn in place.
+ */
 export class Reporter {
   private readonly view: LiveView;
   /** The last line printed about each subject, so that nothing is repeated. */
@@ -177,7 +180,9 @@ export class Reporter {
     );
   }
 
-  /** A failed node has a line of its own, and so has a stop for any other reason than a workload. */
+  /**
+   * A failed node has a line of its own, and so has a stop for any other reason than a workload.
+   */
   private logNeed({ state, poolStatus }: ConductorPlan, advice: Advice): void {
     const { needsPerson, counts } = poolStatus;
     const isSaid =
@@ -225,7 +230,9 @@ export class Reporter {
     }
   }
 
-  /** A forecast simulates the rest of the rollout, which is too much work for every change of a pod. */
+  /**
+   * A forecast simulates the rest of the rollout, which is too much work for every change of a pod.
+   */
   private forecastOf(
     plan: ConductorPlan,
     snapshot: ConductorSnapshot,

@@ -72,7 +72,10 @@ interface Restart {
   readonly onFailure: (error: unknown) => void;
 }
 
-/** Repeats a check while the API server restarts. A right that is really missing ends it within seconds. */
+/**
+ * Repeats a check while the API server restarts. A right that is really missing ends it within
+ * seconds.
+ */
 export async function outlastRestart<T>(
   check: () => Promise<T>,
   cluster: Cluster,
@@ -100,7 +103,10 @@ export async function outlastRestart<T>(
   }
 }
 
-/** Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove that a right is missing. */
+/**
+ * Throws the error that ended a conductor, with advice that is true. A 403 alone does not prove
+ * that a right is missing.
+ */
 export async function throwWithAdvice(
   call: Pick<Call, 'flags'>,
   error: unknown,
@@ -126,7 +132,8 @@ export async function throwWithAdvice(
 }
 
 /**
- * Says what to do instead, if the name is that of an InPlacePool or a pool under `runNodeRollout`, and of no pool that a conductor could roll.
+ * Says what to do instead, if the name is that of an InPlacePool or a pool under `runNodeRollout`,
+ * and of no pool that a conductor could roll.
  *
  * @throws Problem `NOT_MANUAL`
  */
@@ -173,8 +180,8 @@ export const rolledByOthers = (
   });
 
 /**
- * Refuses a pool whose MachineDeployments say that it is automatic. The owner of a Shoot sees none, and is not stopped. Resolves to
- * whether the pool's strategy was visible.
+ * Refuses a pool whose MachineDeployments say that it is automatic. The owner of a Shoot sees none,
+ * and is not stopped. Resolves to whether the pool's strategy was visible.
  *
  * @throws Problem `NOT_MANUAL`
  */
@@ -213,12 +220,18 @@ export async function requireManual(
   return isVisible;
 }
 
-/** A server that answers access reviews loads its roles within seconds. A refusal that lasts longer has another cause. */
+/**
+ * A server that answers access reviews loads its roles within seconds. A refusal that lasts longer
+ * has another cause.
+ */
 const attemptsDespiteRights = 6;
 /** After this the loop reports the failure, and asks again. */
 const reviewMilliseconds = 5000;
 
-/** Empty if the user may not list the kind, or the cluster lacks it. A restarting server answers 403 too, so an access review decides. */
+/**
+ * Empty if the user may not list the kind, or the cluster lacks it. A restarting server answers 403
+ * too, so an access review decides.
+ */
 async function listVisible<T extends KubeObject>(
   { control, options }: Cluster,
   resource: Resource,

@@ -8,7 +8,10 @@ import { clausesOf } from '../output/wrap.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
 import { Problem } from '../problem/problem.js';
 
-/** The plan's blocker may be about a node, although it is a failing workload that has stopped the rollout. */
+/**
+ * The plan's blocker may be about a node, although it is a failing workload that has stopped the
+ * rollout.
+ */
 export const findCauseOfStop = ({
   blocker,
   poolStatus: { needsPerson },
@@ -49,7 +52,9 @@ function listRemedies(blocker: Blocker, plan: ConductorPlan, advice: Advice): re
   ];
 }
 
-/** A fix goes to the node on which the workload has failed, so what blocks that node comes first. */
+/**
+ * A fix goes to the node on which the workload has failed, so what blocks that node comes first.
+ */
 function unblockFix(
   { action }: Blocker,
   { nodes }: ConductorPlan,

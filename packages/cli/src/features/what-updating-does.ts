@@ -4,7 +4,10 @@ import { print } from '../output/print.js';
 import { nodesAndPods } from '../pools/pool-objects.js';
 import { preflightBlocks } from './preflight-blocks.js';
 
-/** What another kubelet version on every node would do to pods; exit code 1 where it would strand some. */
+/**
+ * What another kubelet version on every node would do to pods; exit code 1 where it would strand
+ * some.
+ */
 export async function whatUpdatingDoes(call: Call, kubeletVersion: string): Promise<number> {
   const { nodes, pods } = await nodesAndPods(call, true);
   const { 'kubernetes-version': controlPlaneVersion } = call.flags;

@@ -9,7 +9,10 @@ import { nodesAndPods } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { type Group, newestKubelet } from './groups.js';
 
-/** The nodes that declare what all pods of a file need, and what the others lack; exit code 1 where there are none. */
+/**
+ * The nodes that declare what all pods of a file need, and what the others lack; exit code 1 where
+ * there are none.
+ */
 export async function whereItRuns(call: Call, file: string): Promise<number> {
   const pods = await readPods(call, file);
   const { nodes } = await nodesAndPods(call, false);

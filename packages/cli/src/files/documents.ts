@@ -28,7 +28,8 @@ export const documentsOf = (file: TextFile, options?: YamlOptions): readonly Fil
   fromJson(file) ?? fromYaml(file, options);
 
 /**
- * Reading YAML finds repeated keys. In JSON that takes another pass, which is not worth it for a dump of a cluster.
+ * Reading YAML finds repeated keys. In JSON that takes another pass, which is not worth it for a
+ * dump of a cluster.
  *
  * @throws Problem `NOT_YAML` with the place.
  */

@@ -1,6 +1,8 @@
 import { stepsOf } from './steps.js';
 
-/** Consecutive JSON values in a string, as `jq -c` or two answers of kubectl in one file make them. */
+/**
+ * Consecutive JSON values in a string, as `jq -c` or two answers of kubectl in one file make them.
+ */
 export interface JsonValue {
   readonly value: unknown;
   /** Offset of a field, or of the nearest one above it that is there. */
@@ -31,7 +33,10 @@ const afterString = (text: string, at: number): number => {
 const scalar = /[^\s,\]}]*/y;
 const [quote, openBrace, closeBrace, openBracket, closeBracket] = [0x22, 0x7b, 0x7d, 0x5b, 0x5d];
 
-/** Where the value that begins at an offset ends. Well-formed JSON is passed over; anything else ends somewhere, or after the text. */
+/**
+ * Where the value that begins at an offset ends. Well-formed JSON is passed over; anything else
+ * ends somewhere, or after the text.
+ */
 const afterValue = (text: string, start: number): number => {
   if (text[start] === '"') return afterString(text, start);
   if (text[start] !== '{' && text[start] !== '[')
@@ -61,7 +66,10 @@ interface Place {
   readonly value: number;
 }
 
-/** Members of a map, or items of a list, and where they begin. A value is passed over only when the next one is asked for. */
+/**
+ * Members of a map, or items of a list, and where they begin. A value is passed over only when the
+ * next one is asked for.
+ */
 function* placesIn(text: string, start: number): Generator<readonly [name: string, place: Place]> {
   const isMap = text[start] === '{';
   if (!isMap && text[start] !== '[') return;
@@ -78,7 +86,10 @@ function* placesIn(text: string, start: number): Generator<readonly [name: strin
   }
 }
 
-/** Finds fields in JSON that was parsed already. Each map and list is looked through once, and no further than somebody asks. */
+/**
+ * Finds fields in JSON that was parsed already. Each map and list is looked through once, and no
+ * further than somebody asks.
+ */
 function offsets(text: string, start: number): JsonValue['offset'] {
   const opened = new Map<
     number,
@@ -130,7 +141,10 @@ export function parseJson(text: string): readonly JsonValue[] {
   return values;
 }
 
-/** The first key that an object of well-formed JSON has twice, and its offset. `JSON.parse` keeps the last value without a word. */
+/**
+ * The first key that an object of well-formed JSON has twice, and its offset. `JSON.parse` keeps
+ * the last value without a word.
+ */
 export function repeatedKey(
   text: string,
 ): { readonly key: string; readonly at: number } | undefined {

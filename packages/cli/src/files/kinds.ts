@@ -25,7 +25,10 @@ const known = [
   resources.inPlacePools,
 ];
 
-/** Other projects have a Machine or a Node too. A group that resembles ours is a typo, which the structure check reports. */
+/**
+ * Other projects have a Machine or a Node too. A group that resembles ours is a typo, which the
+ * structure check reports.
+ */
 function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
   if (
     typeof apiVersion !== 'string' ||
@@ -40,7 +43,9 @@ function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
   );
 }
 
-/** Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped. */
+/**
+ * Equal but for letter case, blanks around it, and one letter added, dropped, replaced or swapped.
+ */
 function isNear(typed: string, name: string): boolean {
   const written = typed.normalize('NFKC').trim().toLowerCase();
   return (
@@ -112,7 +117,8 @@ export const structureProblem = ({ where }: FileObject, { field, detail }: Field
   });
 
 /**
- * An object whose fields have the types of its kind. Unknown fields pass, as a newer server may have written them.
+ * An object whose fields have the types of its kind. Unknown fields pass, as a newer server may
+ * have written them.
  *
  * @throws Problem `STRUCTURE`.
  */
@@ -122,7 +128,10 @@ export function typed<T>(object: FileObject, kind: CheckedKind): T {
   return object.value as T;
 }
 
-/** An unknown field may come from a newer Gardener, or be a misspelt expiry: it passes, but not in silence. */
+/**
+ * An unknown field may come from a newer Gardener, or be a misspelt expiry: it passes, but not in
+ * silence.
+ */
 export function typedWithWarning<T>(
   call: Pick<Call, 'stderr'>,
   object: FileObject,

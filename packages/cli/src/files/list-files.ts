@@ -30,8 +30,8 @@ export const isFolder = async (path: string): Promise<boolean> =>
   (await statOf(path))?.isDirectory() === true;
 
 /**
- * The files that the values of a flag stand for, each once. As in kubectl, a value is a file, a folder, `-` or several of these with
- * commas between them.
+ * The files that the values of a flag stand for, each once. As in kubectl, a value is a file, a
+ * folder, `-` or several of these with commas between them.
  *
  * @param skip Called if subfolders are left out.
  * @throws Problem `FILE_UNREADABLE`, or `NO_OBJECT` for a folder without YAML and JSON files.
@@ -64,7 +64,10 @@ async function pathsIn(value: string): Promise<readonly string[]> {
     : [value];
 }
 
-/** In the order of names. Like kubectl, it follows no link to a folder, so it cannot go round in circles. */
+/**
+ * In the order of names. Like kubectl, it follows no link to a folder, so it cannot go round in
+ * circles.
+ */
 async function filesIn(
   { flags, stderr }: Source,
   top: string,

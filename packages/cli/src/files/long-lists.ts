@@ -32,7 +32,10 @@ function search(pattern: RegExp, bytes: string, from: number): number {
 export const yamlEnd = (bytes: string, from: number): number =>
   search(/(?<![^\n])(?:(?:---|\.\.\.)\s|==== START logs for )/g, bytes, from);
 
-/** How the text of a List is cut into what comes before its items, each item, and what comes after them. */
+/**
+ * How the text of a List is cut into what comes before its items, each item, and what comes after
+ * them.
+ */
 interface Layout {
   readonly headLength: number;
   /** What makes a document of the head. */
@@ -73,8 +76,8 @@ function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
 }
 
 /**
- * An item ends before the next line that is not indented further than its dash. kubectl writes Unicode's separators of lines and
- * paragraphs, whose first byte is E2, before the indentation.
+ * An item ends before the next line that is not indented further than its dash. kubectl writes
+ * Unicode's separators of lines and paragraphs, whose first byte is E2, before the indentation.
  */
 function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const head = /^(["']?items["']?:(?:[ \t]*(?:#.*)?\r?\n)+)( *)-\s/m.exec(reader.bytes);
@@ -112,7 +115,10 @@ function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
   };
 }
 
-/** If a List begins at the reader's place: its items as they are read, and then the List without them. */
+/**
+ * If a List begins at the reader's place: its items as they are read, and then the List without
+ * them.
+ */
 export function itemsOfList(
   reader: FileReader,
   hasBrackets: boolean,
@@ -127,7 +133,8 @@ export function itemsOfList(
     const [first, second] = parse({ ...part, text: part.text + layout.closing });
     if (second === undefined) head = first?.value;
   } catch {
-    // These items belong to something else, or the document has a mistake, which is reported when it is parsed as a whole.
+    // These items belong to something else, or the document has a mistake, which is reported when
+    // it is parsed as a whole.
   }
   if (!isRecord(head) || !('items' in head) || ('kind' in head && !isListKind(head['kind'])))
     return undefined;
@@ -144,7 +151,8 @@ async function* readItems(
   reader.skip(layout.headLength);
   const typed = (list: Plain, items: readonly FileDocument[]): readonly FileDocument[] =>
     items.map((item) => ({ ...item, value: itemOf(list, item.value) }));
-  // In the order of the alphabet, `kind` comes after `items`. Items that don't state their own have to wait for it.
+  // In the order of the alphabet, `kind` comes after `items`. Items that don't state their own have
+  // to wait for it.
   let waiting: Shelf | undefined;
   for (let part = await layout.nextItem(); part !== undefined; part = await layout.nextItem()) {
     const items = waiting ? [] : typed(head, layout.parseItem(part));

@@ -1,7 +1,7 @@
 import { Problem } from '../problem/problem.js';
 
-// When the heap is full, V8 ends the process, and no error can be caught. So sizes are estimated beforehand. The heap's own figures
-// would count garbage too.
+// When the heap is full, V8 ends the process, and no error can be caught. So sizes are estimated
+// beforehand. The heap's own figures would count garbage too.
 
 export const mebibyte = 2 ** 20;
 
@@ -9,8 +9,9 @@ export const mebibyte = 2 ** 20;
 const reserved = 24 * mebibyte;
 
 /**
- * The old generation, where kept data ends up. V8 reports it only together with the young one, which has up to 48 MiB on Node 20 and 192
- * on Node 24. By default that is a small share, but it does not shrink with `--max-old-space-size`.
+ * The old generation, where kept data ends up. V8 reports it only together with the young one,
+ * which has up to 48 MiB on Node 20 and 192 on Node 24. By default that is a small share, but it
+ * does not shrink with `--max-old-space-size`.
  */
 function heapLimit(): number {
   const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
@@ -62,7 +63,8 @@ function sizeOf(value: unknown, depth = 0): number {
 /**
  * Adds up what a command keeps of its files.
  *
- * @returns A function that throws the Problem `TOO_LARGE` when a value, with the further bytes that it holds on to, is one too many.
+ * @returns A function that throws the Problem `TOO_LARGE` when a value, with the further bytes that
+ *   it holds on to, is one too many.
  */
 export function createMemoryGuard(): (
   where: () => string,

@@ -36,12 +36,14 @@ export interface Visitor {
 }
 
 /**
- * Reads the objects of YAML and JSON files one by one, so that a dump need not fit into memory. Empty documents are skipped, a List is
- * opened. An empty List is what kubectl saves if it finds nothing, whereas an empty file is what a failed export leaves.
+ * Reads the objects of YAML and JSON files one by one, so that a dump need not fit into memory.
+ * Empty documents are skipped, a List is opened. An empty List is what kubectl saves if it finds
+ * nothing, whereas an empty file is what a failed export leaves.
  *
  * @param paths Files, folders, and `-` for stdin.
  * @returns Why objects may be missing, such as "subfolders were skipped".
- * @throws Problem with the place: `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`, `NO_OBJECT`, `TOO_LARGE`.
+ * @throws Problem with the place: `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `NOT_AN_OBJECT`,
+ *   `NO_OBJECT`, `TOO_LARGE`.
  */
 export async function visitObjects(
   source: Source,
@@ -115,8 +117,8 @@ export const isShootOrProfile = ({ kind }: FileObject['value']): boolean =>
   kind === 'Shoot' || kind === 'CloudProfile' || kind === 'NamespacedCloudProfile';
 
 /**
- * The objects that a command looks for among others; one that is the same in two files counts once. The first of each other kind is
- * there too, so that an error can say what the files hold instead.
+ * The objects that a command looks for among others; one that is the same in two files counts once.
+ * The first of each other kind is there too, so that an error can say what the files hold instead.
  */
 export async function readFiles(
   source: Source,
@@ -163,8 +165,8 @@ export function onlyObject([object, second]: Objects): FileObject {
 }
 
 /**
- * The only object of a policy or a configuration. As the programs read it, a word such as `no` stays a string in a field that takes no
- * boolean.
+ * The only object of a policy or a configuration. As the programs read it, a word such as `no`
+ * stays a string in a field that takes no boolean.
  *
  * @param refusedIn The fields that are wrong in a value, such as `window[0].days`.
  */

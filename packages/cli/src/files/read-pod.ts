@@ -16,7 +16,10 @@ interface PodSpecField {
 /** Far more levels than any workload has, or the schema in its CustomResourceDefinition. */
 const maxDepth = 100;
 
-/** These kinds must have a template, so a missing one is an error. In other kinds, `spec.template` may be a template of anything. */
+/**
+ * These kinds must have a template, so a missing one is an error. In other kinds, `spec.template`
+ * may be a template of anything.
+ */
 const builtInWorkloads = new Set<unknown>([
   'Deployment',
   'StatefulSet',
@@ -62,7 +65,10 @@ function specAt(object: unknown, field: string): PodSpecField {
   return { field, spec };
 }
 
-/** Any object that lists containers is a pod spec. A `spec` or `podSpec` is one even if that list is malformed, so that it is reported. */
+/**
+ * Any object that lists containers is a pod spec. A `spec` or `podSpec` is one even if that list is
+ * malformed, so that it is reported.
+ */
 function isPodSpec(value: Readonly<Record<string, unknown>>, field: string): boolean {
   const { containers } = value;
   if (Array.isArray(containers) && containers.some(isRecord)) return true;

@@ -16,8 +16,8 @@ const keyOf = (flag: PolicyFlag): string =>
   flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase());
 
 /**
- * The policy from `--policy`, with flags such as `--soak` taking precedence. The file holds a policy or a whole configuration of the
- * controller.
+ * The policy from `--policy`, with flags such as `--soak` taking precedence. The file holds a
+ * policy or a whole configuration of the controller.
  *
  * @throws Problem `POLICY_INVALID` with all errors, ConfigError, or what reading throws.
  */
@@ -68,7 +68,8 @@ export function forGardener(policy: PoolPolicy): PoolPolicy {
 
 async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
   const files = await readTexts(call, path);
-  // An empty file is more likely the result of a failed command than a wish to drop all windows and canaries.
+  // An empty file is more likely the result of a failed command than a wish to drop all windows and
+  // canaries.
   if (
     files
       .flatMap((file) => documentsOf(file))
@@ -91,7 +92,8 @@ async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
     await import('@gardener-inplace/controller');
   if (!Object.keys(controllerConfigSchema.properties ?? {}).some((key) => key in value))
     return checked(value, where);
-  // The controller's own parser gives the verdict. Only the namespace is optional, because -n provides it.
+  // The controller's own parser gives the verdict. Only the namespace is optional, because -n
+  // provides it.
   const text =
     'namespace' in value
       ? (files[0]?.text ?? '')

@@ -36,8 +36,9 @@ const withPodTemplate = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet',
 const mostWarnings = 10;
 
 /**
- * What pools are made of, from files, for example from `kubectl get -o yaml`. Objects are trimmed as they are read, and those of other
- * kinds are left out. Of two copies of an object, the first counts.
+ * What pools are made of, from files, for example from `kubectl get -o yaml`. Objects are trimmed
+ * as they are read, and those of other kinds are left out. Of two copies of an object, the first
+ * counts.
  *
  * @throws Problem `STRUCTURE` for an object that is not what its kind says, or what reading throws.
  */

@@ -21,7 +21,10 @@ export type FindEnd = (bytes: string) => number;
 
 /** A file that is read from front to back. Only what has not been taken yet is in memory. */
 export class FileReader {
-  /** UTF-8, one character for each byte: that can be searched and cut anywhere, and logs between objects may be binary. */
+  /**
+   * UTF-8, one character for each byte: that can be searched and cut anywhere, and logs between
+   * objects may be binary.
+   */
   bytes = '';
   /** The line in which `bytes` begins. */
   line = 1;
@@ -155,7 +158,8 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
 }
 
 /**
- * The whole text of a file, of each YAML and JSON file of a folder, or of stdin where the path is `-`. This is for files of one object.
+ * The whole text of a file, of each YAML and JSON file of a folder, or of stdin where the path is
+ * `-`. This is for files of one object.
  *
  * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT`, `TOO_LARGE`.
  */

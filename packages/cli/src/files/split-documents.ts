@@ -6,7 +6,10 @@ import type { FileReader } from './read-text.js';
 /** A document of up to this many bytes is parsed at once. */
 const short = 128 * 1024;
 
-/** Empty lines, comments, the lines between two documents, and the byte order mark of a file that was appended. */
+/**
+ * Empty lines, comments, the lines between two documents, and the byte order mark of a file that
+ * was appended.
+ */
 const filler = /^(?:\xEF\xBB\xBF|(?:(?:---|\.\.\.)(?=\s))?[ \t]*(?:#[\t -~]*)?\r?\n){1,1000}/;
 
 /** `kubectl cluster-info dump` writes the logs of each container between the lists. */
@@ -14,8 +17,8 @@ const logStart = '==== START logs for ';
 const logEnd = '==== END logs for ';
 
 /**
- * The documents of a YAML or JSON file of any length, as they are read. Of a long List it yields each item, and then the List without
- * them.
+ * The documents of a YAML or JSON file of any length, as they are read. Of a long List it yields
+ * each item, and then the List without them.
  *
  * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT`, `NOT_YAML`, `TOO_LARGE`.
  */
@@ -42,7 +45,8 @@ async function nextDocuments(
       : undefined;
   if (items !== undefined) return items;
   if (!hasBrackets) return fromYaml(await reader.take(documentEnd));
-  // One JSON value may follow another. What only begins like JSON is YAML, and ends with its document.
+  // One JSON value may follow another. What only begins like JSON is YAML, and ends with its
+  // document.
   const end = await reader.seek(endOfValue);
   const values = end < 0 ? undefined : fromJson(reader.peek(end));
   if (values === undefined) return documentsOf(await reader.take(documentEnd));

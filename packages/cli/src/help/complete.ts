@@ -12,13 +12,19 @@ import type { RunOptions } from '../run-options.js';
 /** Lines of a word and an optional description after a tab, or the wish for file names. */
 type Choices = readonly string[] | 'files';
 
-/** A person waits at the prompt, so a slow cluster counts as one without names, unless `--request-timeout` is on the line. */
+/**
+ * A person waits at the prompt, so a slow cluster counts as one without names, unless
+ * `--request-timeout` is on the line.
+ */
 const lookupMilliseconds = 2_000;
 
 /** Names come from clusters and files, and a shell may put them on the line unquoted. */
 const isPlainChoice = (choice: string): boolean => /^[\w./@+,=-][\w./@+,=:-]*(\t.*)?$/.test(choice);
 
-/** What could replace the last word, in the form that kubectl asks for: a line each, then `:0` for file names or `:4` for none. */
+/**
+ * What could replace the last word, in the form that kubectl asks for: a line each, then `:0` for
+ * file names or `:4` for none.
+ */
 export async function completions(
   words: readonly string[],
   commands: readonly Command[],
@@ -120,7 +126,9 @@ async function argumentChoices(
   return (await lookUp(call, kinds)).filter((name) => !call.positionals.includes(name));
 }
 
-/** Prints nothing and fails with nothing: completion must not disturb the line that is being typed. */
+/**
+ * Prints nothing and fails with nothing: completion must not disturb the line that is being typed.
+ */
 async function lookUp(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
   const { namesOf } = await import('./names.js');
   const limits =

@@ -2,7 +2,8 @@ export const shells = ['bash', 'zsh', 'fish', 'kubectl'] as const;
 
 export type Shell = (typeof shells)[number];
 
-// Every script asks `kubectl-inplace __complete`, which prints a choice per line and then `:0` for file names, or `:4` for none.
+// Every script asks `kubectl-inplace __complete`, which prints a choice per line and then `:0` for
+// file names, or `:4` for none.
 
 const bash = `# eval "$(kubectl-inplace completion bash)"
 _kubectl_inplace() {
@@ -61,5 +62,8 @@ const kubectl = `#!/bin/sh
 exec kubectl-inplace __complete "$@"
 `;
 
-/** For a shell, the script that completes `kubectl-inplace`. For `kubectl`, the program by which kubectl completes `kubectl inplace`. */
+/**
+ * For a shell, the script that completes `kubectl-inplace`. For `kubectl`, the program by which
+ * kubectl completes `kubectl inplace`.
+ */
 export const completionScripts: Readonly<Record<Shell, string>> = { bash, zsh, fish, kubectl };

@@ -47,7 +47,9 @@ export function overview(commands: readonly Command[], output: Output): string {
   ]);
 }
 
-/** A line for each command, below the heading of its group. An empty line comes before each group. */
+/**
+ * A line for each command, below the heading of its group. An empty line comes before each group.
+ */
 export const groupedList = (
   commands: readonly Command[],
   heading: (title: string) => readonly string[],
@@ -66,7 +68,10 @@ export const summarySentence = ({ summary }: Command): string =>
 const paragraphs = ({ about = [] }: Command, width: number): readonly string[] =>
   about.flatMap((paragraph) => ['', ...wrapAfter('', paragraph, width, 0)]);
 
-/** A long example continues after a backslash, so that it can be pasted. The width leaves room for that, and for two indents. */
+/**
+ * A long example continues after a backslash, so that it can be pasted. The width leaves room for
+ * that, and for two indents.
+ */
 export const exampleLines = ({ example }: Command, width: number): readonly string[] =>
   example.split('\n').flatMap((line) => {
     const parts = filled(line.split(/ (?=-)/), width - 6);

@@ -23,7 +23,8 @@ import { readPoolObjects } from '../files/read-pool-objects.js';
 import { poolsIn } from '../pools/kinds/kinds.js';
 
 /**
- * The names that completion offers, from the files or the cluster that the flags name. It lists no pods.
+ * The names that completion offers, from the files or the cluster that the flags name. It lists no
+ * pods.
  *
  * @param kinds placeholders of a usage line, such as `NODE`
  */

@@ -9,7 +9,10 @@ const drainMarks = [
   marks.excludedByUs,
 ];
 
-/** The conductor's labels and annotations on a Node: the selection, its drain, the request to stage, and a canary's protection. */
+/**
+ * The conductor's labels and annotations on a Node: the selection, its drain, the request to stage,
+ * and a canary's protection.
+ */
 const ownMarks = {
   labels: [marks.selected, marks.excludeFromLoadBalancers],
   annotations: [
@@ -21,7 +24,10 @@ const ownMarks = {
   ],
 };
 
-/** The other fields that a patch of a Node can change. The server ignores `status` there, and `managedFields` changes with every write. */
+/**
+ * The other fields that a patch of a Node can change. The server ignores `status` there, and
+ * `managedFields` changes with every write.
+ */
 const foreignFields = ['metadata.finalizers', 'metadata.ownerReferences', 'metadata.generateName'];
 
 /** CEL that gives the optional value of a field. */
@@ -34,7 +40,10 @@ const refusing = (expression: string, message: string): object => ({
   reason: 'Forbidden',
 });
 
-/** CEL that holds if the entries of a map or the fields of an object are unchanged, apart from those for which `isOwn` holds. */
+/**
+ * CEL that holds if the entries of a map or the fields of an object are unchanged, apart from those
+ * for which `isOwn` holds.
+ */
 const unchangedExcept = (now: string, before: string, isOwn: string): string =>
   `[${now}, ${before}].all(side, side.orValue({}).all(key, ${isOwn} || ${now}[?key] == ${before}[?key]))`;
 
@@ -51,7 +60,10 @@ const onlyOwnKeys = (map: keyof typeof ownMarks): object =>
 const isUnchanged = (path: string): string =>
   `${fieldOf('object', path)} == ${fieldOf('oldObject', path)}`;
 
-/** The taint that closes a node names its owner. No other taint may change, and no other field of `spec` but the cordon. */
+/**
+ * The taint that closes a node names its owner. No other taint may change, and no other field of
+ * `spec` but the cordon.
+ */
 function onlyOwnTaint(owner: string): readonly object[] {
   const others = (object: 'object' | 'oldObject'): string =>
     `${taintsOf(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
@@ -84,7 +96,10 @@ const isCordoned = (object: 'object' | 'oldObject'): string =>
 const isReleased = (owner: string): string =>
   `${cordonOwnerOf('oldObject')} == "${owner}" && ${cordonOwnerOf('object')} == "" && (${isCordoned('oldObject')} || !${isCordoned('object')})`;
 
-/** A cordon comes and goes with its owner's name, so the conductor can neither lift nor adopt that of anyone else. */
+/**
+ * A cordon comes and goes with its owner's name, so the conductor can neither lift nor adopt that
+ * of anyone else.
+ */
 function onlyOwnCordon(owner: string): object {
   const isSame = `${isCordoned('object')} == ${isCordoned('oldObject')} && ${cordonOwnerOf('object')} == ${cordonOwnerOf('oldObject')}`;
   const isCandidate = `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.candidate}"].hasValue()`;
@@ -107,7 +122,10 @@ function hasOwnExclusion(object: 'object' | 'oldObject'): string {
   return `(${value} == "gardener-inplace" || (${value} == "true" && ${claimsExclusion(object)}))`;
 }
 
-/** The conductor sets the label only behind its own cordon, and cannot claim one that is there already. */
+/**
+ * The conductor sets the label only behind its own cordon, and cannot claim one that is there
+ * already.
+ */
 function onlyOwnExclusion(owner: string): object {
   const claimsNoMore = `(${claimsExclusion('oldObject')} || !${claimsExclusion('object')})`;
   const wasFree = `(!${exclusionOf('oldObject')}.hasValue() || ${hasOwnExclusion('oldObject')})`;
@@ -153,8 +171,9 @@ function onlyOwnPool(pool: string, owner: string): object {
 }
 
 /**
- * RBAC can only allow patching every field of every node. This policy (Kubernetes 1.30 or later) narrows that to the conductor's own
- * marks on the nodes of its pool. It has the name of the service account, and matches the requests of no other user.
+ * RBAC can only allow patching every field of every node. This policy (Kubernetes 1.30 or later)
+ * narrows that to the conductor's own marks on the nodes of its pool. It has the name of the
+ * service account, and matches the requests of no other user.
  */
 export function conductorAdmission(
   pool: string,

@@ -109,7 +109,8 @@ function poolManifests(
       rules: [...clusterRules, ...optionalRules, ...(policy.waitForPods ? workloadRules : [])],
       subject,
     }),
-    // Events about the rollout go to the namespace of its Lease, and those about nodes to `default`.
+    // Events about the rollout go to the namespace of its Lease, and those about nodes to
+    // `default`.
     ...accessManifests({
       program: name,
       namespace: lease.namespace,

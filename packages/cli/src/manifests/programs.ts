@@ -13,7 +13,8 @@ import { readTexts } from '../files/read-text.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 
-// Flags and files go to the generators unchecked: each generator validates its options and reports all problems at once.
+// Flags and files go to the generators unchecked: each generator validates its options and reports
+// all problems at once.
 
 export async function controller(call: Call): Promise<readonly Manifest[]> {
   const { controllerManifests } = await import('@gardener-inplace/controller');
@@ -52,7 +53,8 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
     call.flags['in-place-pools'] === true && tlsSecret === undefined ? 'self-signed' : undefined;
   const authority = caFile === undefined ? selfSigned : (await readTexts(call, caFile))[0]?.text;
   const generate: Generate = ({ kubernetesVersion, featureGates: gates = {}, ...others } = {}) => {
-    // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every new in-place pool.
+    // On by default, as in `kubectl inplace validate`. With the gate off, the webhook refuses every
+    // new in-place pool.
     const featureGates = isRecord(gates) ? { InPlaceNodeUpdates: true, ...gates } : gates;
     const forPools = poolKeys(call, {
       port: 9743,
@@ -126,13 +128,19 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
   return locatingProblems(call, undefined, () => agentManifests(options));
 }
 
-/** The pods may use their nodes' network, so each program gets ports of its own, away from those that are usually taken. */
+/**
+ * The pods may use their nodes' network, so each program gets ports of its own, away from those
+ * that are usually taken.
+ */
 const poolKeys = ({ flags }: Call, own: object): object | undefined =>
   flags['in-place-pools'] ? { inPlacePools: true, ...own } : undefined;
 
 type Generate = (config?: FileObject['value']) => ControllerManifests;
 
-/** Reads `--config` as the program itself does. A trial run of the generator tells which fields take no boolean. */
+/**
+ * Reads `--config` as the program itself does. A trial run of the generator tells which fields take
+ * no boolean.
+ */
 async function readConfig(
   call: Call,
   generate: (config?: FileObject['value']) => unknown,

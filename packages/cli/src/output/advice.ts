@@ -26,14 +26,20 @@ export interface Advice {
   isAmbiguous(name: string): boolean;
   /** Whether other pools select the node too. */
   isShared(node: string): boolean;
-  /** The command that calls off the node's drain. Undefined if it would be refused, or a hold has done so. */
+  /**
+   * The command that calls off the node's drain. Undefined if it would be refused, or a hold has
+   * done so.
+   */
   callOff(node: string): string | undefined;
   /** Whether `roll` can select the pool's nodes. */
   isRollable(): boolean;
   /** Replaces "no action needed" where that may not be true. */
   readonly wait?: string | undefined;
   readonly needsPerson?: boolean;
-  /** Set in an answer that ends with the way back if there is one, and so need not advise `explain` for it. */
+  /**
+   * Set in an answer that ends with the way back if there is one, and so need not advise `explain`
+   * for it.
+   */
   readonly wayBack?: 'below' | 'none';
   /** Where the pods of a controller that is not active belong. */
   readonly controllerNamespace?: string | undefined;
@@ -44,7 +50,10 @@ const poolFor = (name: string, advice: Advice): string | undefined =>
 const setAside = (name: string, as: 'gone' | 'repair' | 'accepted', advice: Advice): string =>
   advice.commands.setAside(name, as, poolFor(name, advice));
 
-/** By action. One that is about the whole pool gets no nodes. Undefined leaves the library's help as it is. */
+/**
+ * By action. One that is about the whole pool gets no nodes. Undefined leaves the library's help as
+ * it is.
+ */
 export const requests: Readonly<
   Record<BlockerAction['type'], (nodes: readonly string[], advice: Advice) => string | undefined>
 > = {
@@ -84,7 +93,10 @@ function requestOf(
   return request && (intro === undefined ? request : `${intro} ${request}`);
 }
 
-/** A blocker of the pool asks for a retry whatever has become of the failed nodes. Their own lines know whether one can help. */
+/**
+ * A blocker of the pool asks for a retry whatever has become of the failed nodes. Their own lines
+ * know whether one can help.
+ */
 function retryRequest(
   action: BlockerAction,
   named: readonly string[],
@@ -110,7 +122,10 @@ const undoHelp = (help: string, advice: Advice): string =>
     (_, name: string) => requests['undo-set-aside']([name], advice) ?? '',
   );
 
-/** Help that depends on this program, for blockers without an action, warnings and an agent's problems. */
+/**
+ * Help that depends on this program, for blockers without an action, warnings and an agent's
+ * problems.
+ */
 const helps = new Map<string, (help: string, advice: Advice) => string>([
   ['UNREADABLE', (help) => `${help} in -o yaml`],
   [
@@ -166,7 +181,10 @@ export function sentenceOf(
   return `${blocker.cause}; ${helpOf(blocker, advice, shownWith)}`;
 }
 
-/** A blocker's sentence for text output. Only its cause is shortened, so that an advised command stays whole. */
+/**
+ * A blocker's sentence for text output. Only its cause is shortened, so that an advised command
+ * stays whole.
+ */
 export const shortSentence = (
   sentence: string,
   blocker: Pick<Blocker, 'cause'> | undefined,
@@ -185,7 +203,10 @@ export function sentenceKeyOf({
   return JSON.stringify([cause, help, action?.type, subject]);
 }
 
-/** The blocker's `detail` for text output, which leaves out help that is the same for every blocker with its code. */
+/**
+ * The blocker's `detail` for text output, which leaves out help that is the same for every blocker
+ * with its code.
+ */
 export const detailOf = (
   blocker: Blocker,
   advice: Advice,
@@ -225,7 +246,9 @@ export const advisedReport = <
   })),
 });
 
-/** The forecast, with commands in its reasons. Nodes with the same reason keep the same sentence. */
+/**
+ * The forecast, with commands in its reasons. Nodes with the same reason keep the same sentence.
+ */
 export function advisedForecast(rollout: RolloutForecast, advice: Advice): RolloutForecast {
   const unselected = rollout.nodes
     .filter(({ blocker }) => blocker?.action?.type === 'select')

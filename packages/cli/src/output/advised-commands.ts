@@ -1,4 +1,5 @@
-// Every command that a message advises. Each repeats the flags that say which cluster or files are meant, so that it can be pasted.
+// Every command that a message advises. Each repeats the flags that say which cluster or files are
+// meant, so that it can be pasted.
 import { marks } from '@gardener-inplace/api';
 import type { Hold, SetAside } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
@@ -14,7 +15,10 @@ const quoted = (word: string): string =>
 const lineOf = (...words: Words): string => words.map(quoted).join(' ');
 const flag = (name: string, value: string | undefined): Words => (value ? [name, value] : []);
 
-/** After ten requests, kubectl sends only five a second. So short commands end several times sooner than one long one. */
+/**
+ * After ten requests, kubectl sends only five a second. So short commands end several times sooner
+ * than one long one.
+ */
 const namesPerCommand = 10;
 
 function inParts(names: Words): readonly Words[] {
@@ -31,7 +35,10 @@ function namespaceFlags({ flags }: Pick<Call, 'flags'>, ofPool: string | undefin
   return isOfContext ? [] : flag('-n', ofPool);
 }
 
-/** @param namespace of the pool that the advice is about, which is empty if it has none. Default: as in the call. */
+/**
+ * @param namespace of the pool that the advice is about, which is empty if it has none. Default: as
+ *   in the call.
+ */
 export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
   const {
     kubeconfig,
@@ -98,7 +105,8 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
     deselect: (nodes: Words) => kubectl('label', 'node', ...some(nodes), `${marks.selected}-`),
     describe: (nodes: Words) => kubectl('describe', 'node', ...some(nodes)),
     pods: (where: string) => kubectl('get', 'pods', '-n', where),
-    // The owner changes first. Otherwise a controller could remove the new cordon, or lose one that it sets right after the uncordon.
+    // The owner changes first. Otherwise a controller could remove the new cordon, or lose one that
+    // it sets right after the uncordon.
     cordon: (nodes: Words, owner: string) =>
       inParts(nodes).flatMap((part) => [
         kubectl('annotate', 'node', ...part, `${marks.cordonOwner}=${owner}`, '--overwrite'),

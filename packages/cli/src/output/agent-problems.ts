@@ -5,7 +5,10 @@ import { atMost, grouped } from './summarize.js';
 export const problemText = ({ code, place, detail, help }: AgentProblem): string =>
   `${place ? `${place}: ` : ''}${detail} (${code}); ${help}`;
 
-/** One line per problem, with the nodes that have it. A bad configuration causes the same problem on every node of a pool. */
+/**
+ * One line per problem, with the nodes that have it. A bad configuration causes the same problem on
+ * every node of a pool.
+ */
 export function agentWarnings(nodes: readonly NodeReport[], limit = Infinity): readonly string[] {
   const reported = nodes.flatMap(({ node, agentProblems = [] }) =>
     agentProblems.map((problem) => ({ node, text: problemText(problem) })),

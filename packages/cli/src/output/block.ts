@@ -18,7 +18,10 @@ export const section = (title: string, lines: readonly string[]): readonly Block
 
 export const isTable = (block: Block): block is Table => 'titles' in block;
 
-/** Only a time that is a word of its own, because one in quotes or in a path must stay as it was typed. */
+/**
+ * Only a time that is a word of its own, because one in quotes or in a path must stay as it was
+ * typed.
+ */
 const fractionOfTime =
   /(?<=(?:^|[ (])\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d)\.\d+(?=(?:Z|[+-]\d\d:\d\d)[.,;:)]*(?: |$))/g;
 

@@ -3,7 +3,10 @@ import type { Blocker } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { clausesOf, textWidth } from './wrap.js';
 
-/** One item for each remedy. Undefined if the help is short, or has only one remedy, and so reads well as a sentence. */
+/**
+ * One item for each remedy. Undefined if the help is short, or has only one remedy, and so reads
+ * well as a sentence.
+ */
 export function remedyList(help: string): readonly string[] | undefined {
   const remedies = clausesOf(help);
   const isLong = remedies.length > 1 && help.length > textWidth;
@@ -17,10 +20,14 @@ function withRemedies(line: string, help: string): readonly string[] {
   return list === undefined ? [`${line}; ${help}`] : [line, ...list.map((item) => `  ${item}`)];
 }
 
-/** It is easier to read a clause as short as "waiting for the node agent" again than to look for it. */
+/**
+ * It is easier to read a clause as short as "waiting for the node agent" again than to look for it.
+ */
 const longestRepeatedClause = 40;
 
-/** The pool's blocker may be the reason of one of its nodes, with "canary" or "on NODE," in front. */
+/**
+ * The pool's blocker may be the reason of one of its nodes, with "canary" or "on NODE," in front.
+ */
 const withoutPrefix = (text: string): string => text.replace(/^(?:canary|on \S+,) /, '');
 
 /** The causes that an answer has shown. */
@@ -79,7 +86,8 @@ export class ReasonWriter {
     const news = this.shown.findNews(blocker);
     const earlierTitle = this.shown.findTitle(blocker.cause);
     const help = sentence.slice(`${blocker.cause}; `.length);
-    // Advice such as "check its kubelet" means other nodes in each line, unless it has a command or follows from the same cause.
+    // Advice such as "check its kubelet" means other nodes in each line, unless it has a command or
+    // follows from the same cause.
     const hasSameSubject = help.includes('kubectl ') || earlierTitle !== undefined;
     const newHelp = hasSameSubject && this.helps.has(help) ? '' : help;
     this.shown.add(title, blocker.cause);

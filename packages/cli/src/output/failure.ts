@@ -1,5 +1,6 @@
-// Whether a confirmed failure has stopped a rollout, and what to call that failure in a few words. A blocker has no fields for some of
-// this, so it is read from the planner's sentences. test/conductor/failing-workload.slow.test.ts holds the two together.
+// Whether a confirmed failure has stopped a rollout, and what to call that failure in a few words.
+// A blocker has no fields for some of this, so it is read from the planner's sentences.
+// test/conductor/failing-workload.slow.test.ts holds the two together.
 import { type Blocker, blockerCodes, type PoolStatus } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { clausesOf } from './wrap.js';
@@ -8,9 +9,11 @@ const isAboutWorkload = (blocker: Blocker | undefined): boolean =>
   blocker?.action?.workload !== undefined;
 
 /**
- * The failure because of which no node starts, except to take a fix. It is confirmed some minutes before it needs manual action.
+ * The failure because of which no node starts, except to take a fix. It is confirmed some minutes
+ * before it needs manual action.
  *
- * @param reasonOf the reason of a node. It has the failure if the pool's blocker is about something else, such as a pause.
+ * @param reasonOf the reason of a node. It has the failure if the pool's blocker is about something
+ *   else, such as a pause.
  */
 export function findFailure(
   { nodes, blocker, needsPerson }: PoolStatus,
@@ -43,7 +46,8 @@ export function isBeingResolved(
 ): boolean {
   if (needsPerson !== undefined) return false;
   if (action?.workload !== undefined) {
-    // The planner advises to wait only if the pool has a new version, or the workload has begun to run.
+    // The planner advises to wait only if the pool has a new version, or the workload has begun to
+    // run.
     const isAdvisedToWait = action.intro?.startsWith('the other nodes wait until ') === true;
     return isAdvisedToWait && problemIn(cause, action.workload) === 'has failed';
   }

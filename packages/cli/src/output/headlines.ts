@@ -1,4 +1,5 @@
-// The first lines of `status`: the state and the cause of each pool that is not complete, in one sentence.
+// The first lines of `status`: the state and the cause of each pool that is not complete, in one
+// sentence.
 import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import {
@@ -37,7 +38,10 @@ export function headlineBlocks(pools: readonly ReportedPool[]): readonly Block[]
   return lines.length === 0 ? [] : [lines];
 }
 
-/** Whether the rollout cannot go on because of a confirmed failure, or of something else that needs manual action. */
+/**
+ * Whether the rollout cannot go on because of a confirmed failure, or of something else that needs
+ * manual action.
+ */
 export const isStopped = (pool: ReportedPool): boolean => describePool(pool).state === 'stopped';
 
 function describePool(pool: ReportedPool): Headline {
@@ -82,7 +86,10 @@ function describeFailure(pool: ReportedPool, failure: Blocker): Headline {
   };
 }
 
-/** The node that is to end the stop, if its drain is refused or it has a reason of its own not to start. */
+/**
+ * The node that is to end the stop, if its drain is refused or it has a reason of its own not to
+ * start.
+ */
 function findBlockedFix(pool: ReportedPool, failure: Blocker): NodeReport | undefined {
   const refused = pool.report.nodes.find((node) => isUnderWay(node) && isStuck(node));
   const unhealthy =
@@ -93,7 +100,9 @@ function findBlockedFix(pool: ReportedPool, failure: Blocker): NodeReport | unde
   return hasOwnReason ? unhealthy : refused;
 }
 
-/** The blocker of a pool only counts or names its failed updates. Their nodes say what went wrong. */
+/**
+ * The blocker of a pool only counts or names its failed updates. Their nodes say what went wrong.
+ */
 function describeNeed(
   { report }: ReportedPool,
   need: NonNullable<PoolStatus['needsPerson']>,
@@ -142,7 +151,10 @@ function describeMovingPool(pool: ReportedPool): Headline {
   return { state: 'updating', cause: progress(pool) };
 }
 
-/** A pod that fails on an updated node, and so keeps a PodDisruptionBudget from allowing the next drain. */
+/**
+ * A pod that fails on an updated node, and so keeps a PodDisruptionBudget from allowing the next
+ * drain.
+ */
 function findAwaitedPod(
   { report }: ReportedPool,
   underWay: readonly NodeReport[],
@@ -198,7 +210,9 @@ const phrases: Readonly<Record<string, string>> = {
   START: 'about to be marked for the update',
 };
 
-/** If nothing blocks the pool as a whole, its blocker is the reason of the first node that waits. */
+/**
+ * If nothing blocks the pool as a whole, its blocker is the reason of the first node that waits.
+ */
 function describeWait(pool: ReportedPool): string {
   const { report } = pool;
   // A pool whose strategy is unknown has no blocker while its nodes wait to be selected.

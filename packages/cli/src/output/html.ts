@@ -42,7 +42,10 @@ const tableHtml = (table: Table): string =>
 const row = (cells: readonly string[], open: string, close: string): string =>
   `<tr>${cells.map((cell) => `<${open}>${cellText(cell)}</${close}>`).join('')}</tr>`;
 
-/** An invisible word joiner keeps a cell from becoming a formula when the table is pasted into a spreadsheet. */
+/**
+ * An invisible word joiner keeps a cell from becoming a formula when the table is pasted into a
+ * spreadsheet.
+ */
 const cellText = (text: string): string =>
   (/^\s*[=+@-]./u.test(text) ? '&NoBreak;' : '') + escaped(text);
 

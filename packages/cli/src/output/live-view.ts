@@ -10,16 +10,23 @@ export interface LiveView {
   log(line: string, to?: Output): void;
 }
 
-/** Lines available to a view. The last line of the terminal holds the cursor. A terminal of unknown size reports 0. */
+/**
+ * Lines available to a view. The last line of the terminal holds the cursor. A terminal of unknown
+ * size reports 0.
+ */
 export const heightOf = ({ rows }: Output): number => Math.max(1, (rows || 24) - 1);
 
 const csi = '\u001B[';
 
-/** Every write leaves the terminal in its normal mode, so nothing has to be restored when the process is killed. */
+/**
+ * Every write leaves the terminal in its normal mode, so nothing has to be restored when the
+ * process is killed.
+ */
 export function createLiveView(output: Output): LiveView {
   let shown: readonly string[] = [];
   const erase = (): string => (shown.length === 0 ? '' : `${csi}${rowsOf(shown, output)}F${csi}J`);
-  // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know about. Only commands may be longer.
+  // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know
+  // about. Only commands may be longer.
   const draw = (lines: readonly string[]): string => {
     const drawn = lines.map((line) =>
       line.length > widthOf(output) ? `${csi}?7h${line}${csi}?7l` : line,
@@ -47,7 +54,10 @@ export function createLiveView(output: Output): LiveView {
 const rowsOf = (lines: readonly string[], output: Output): number =>
   lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / widthOf(output))), 0);
 
-/** The terminal wraps such a line, so that it is copied in one piece. Its rows can be counted only if it is ASCII. */
+/**
+ * The terminal wraps such a line, so that it is copied in one piece. Its rows can be counted only
+ * if it is ASCII.
+ */
 const hasCommand = (line: string): boolean => line.includes('kubectl ') && /^[ -~]*$/.test(line);
 
 /** The cursor cannot return to lines that have scrolled off the screen. */

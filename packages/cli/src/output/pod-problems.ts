@@ -1,4 +1,5 @@
-// What `explain` says about pods that crash or cannot start. Most of them do not stop the rollout, so `status` leaves them out.
+// What `explain` says about pods that crash or cannot start. Most of them do not stop the rollout,
+// so `status` leaves them out.
 import { blockerCodes, type NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import { sentenceOf } from './advice.js';
@@ -22,7 +23,10 @@ function namingFirstPod(report: NodeReport): NodeReport {
   return { ...report, detail, blocker: { ...blocker, cause, help, detail } };
 }
 
-/** The pods that the node's reason does not name, and what the pool does if it waits for one of the node's pods. */
+/**
+ * The pods that the node's reason does not name, and what the pool does if it waits for one of the
+ * node's pods.
+ */
 export function podProblemLines(
   { report, advice }: ReportedPool,
   { podProblems = [], blocker: own }: NodeReport,

@@ -58,7 +58,10 @@ export const reasonOf = ({ blocker, waitsFor }: NodeReport): string => blocker.s
 
 export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
 
-/** A wait ends by itself only while the pool's program runs, and may not in a pool that needs manual action. */
+/**
+ * A wait ends by itself only while the pool's program runs, and may not in a pool that needs manual
+ * action.
+ */
 function waitOf(
   { report, absence, doubt, unseenProgram }: PoolFigures,
   { commands, pool }: Advice,
@@ -79,7 +82,8 @@ export const adviceForNeed = (advice: Advice): Advice => ({
 });
 
 /**
- * Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the `shown` nodes says so by its failure.
+ * Why the pool needs manual action, and what to do. Empty if it needs none, or if one of the
+ * `shown` nodes says so by its failure.
  *
  * @param writer has written the other reasons of the same answer, which are not repeated
  * @param subject the words in front of "needs manual action"
@@ -113,7 +117,10 @@ export const needLinesWithName = (
 export const needsOf = (pools: readonly ReportedPool[]): readonly string[] =>
   pools.flatMap((pool) => needLinesWithName(pool));
 
-/** Why the pool is not complete, if none of its nodes waits for anything. It may have no nodes at all. */
+/**
+ * Why the pool is not complete, if none of its nodes waits for anything. It may have no nodes at
+ * all.
+ */
 export function waitLines({
   report: { poolStatus, nodes },
   advice,
@@ -182,7 +189,10 @@ export function limitLines(
 export const targetPhrases = (pool: ReportedPool | undefined): readonly string[] =>
   pool?.target ? [`target ${shorten(pool.target)}`] : [];
 
-/** The versions of a pool in one line. In Gardener's pools, the version of the operating system says which kernel runs. */
+/**
+ * The versions of a pool in one line. In Gardener's pools, the version of the operating system says
+ * which kernel runs.
+ */
 export function statusVersions(pool: ReportedPool): string {
   const kernels = pool.target === undefined ? undefined : kernelsText(pool.report.nodes);
   const versions = versionPhrases((part) => poolVersionText(pool, part));

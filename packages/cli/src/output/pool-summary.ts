@@ -9,7 +9,10 @@ import { stagingOfPool } from './staging.js';
 
 const mostOfOneKind = 2;
 
-/** A progress bar and the versions per pool, then the reasons of its nodes. Its length does not depend on the number of nodes. */
+/**
+ * A progress bar and the versions per pool, then the reasons of its nodes. Its length does not
+ * depend on the number of nodes.
+ */
 export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] {
   const titleOf = poolTitles(pools);
   const titleWidth = Math.max(...pools.map((pool) => titleOf(pool).length));

@@ -6,8 +6,8 @@ const quietMilliseconds = 1000;
 const redrawMilliseconds = 200;
 
 /**
- * Does a long read. On a terminal, the last line given to `report` is shown until the read ends. Reporting is cheap, and needs no turn
- * of the event loop, so a parser may do it for every item.
+ * Does a long read. On a terminal, the last line given to `report` is shown until the read ends.
+ * Reporting is cheap, and needs no turn of the event loop, so a parser may do it for every item.
  */
 export async function withProgress<T>(
   stderr: Output,

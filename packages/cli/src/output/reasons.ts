@@ -1,4 +1,5 @@
-// Why the nodes of a pool wait: each cause once with its nodes, and each piece of advice once, after its causes.
+// Why the nodes of a pool wait: each cause once with its nodes, and each piece of advice once,
+// after its causes.
 import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import type { Blocker, NodeReport } from '@gardener-inplace/rollout';
@@ -36,7 +37,8 @@ const isSaidByCode = ({ waitsFor, blocker }: NodeReport): boolean =>
 /**
  * What the pool needs, then its nodes by their code, the most urgent first.
  *
- * @param mostCauses for each code and at least 2, so that the length does not depend on the number of nodes
+ * @param mostCauses for each code and at least 2, so that the length does not depend on the number
+ *   of nodes
  */
 export function reasonLines(pool: ReportedPool, mostCauses: number): readonly string[] {
   const open = pool.report.nodes.filter((node) => !isSaidByCode(node));
@@ -48,7 +50,8 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
     const reasons = joinEqual(groups.slice(0, mostCauses).map((same) => reasonFor(same, pool)));
     return { heading: headingOf(nodes), reasons, left: groups.slice(mostCauses).flat().length };
   });
-  // Codes with the same single reason share it, as a lost node does with the nodes that wait for it.
+  // Codes with the same single reason share it, as a lost node does with the nodes that wait for
+  // it.
   const joined = grouped(sections, ({ heading, reasons: [first, second] }) =>
     second ? heading : `${first?.cause}; ${first?.help}`,
   );
@@ -67,7 +70,10 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
   ];
 }
 
-/** The largest group comes first. Causes that differ only in the name of their own node count as one, unless each has a command. */
+/**
+ * The largest group comes first. Causes that differ only in the name of their own node count as
+ * one, unless each has a command.
+ */
 function byCause(nodes: Nodes): readonly Nodes[] {
   function keyOf([node]: Nodes): string {
     const { action, cause, help } = node.blocker;
@@ -127,7 +133,8 @@ function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): rea
     const causes = same.map(
       ({ names, cause }) => `  ${reasons.length > 1 ? `${listed(names)}: ` : ''}${shorten(cause)}`,
     );
-    // A command names its subject. Advice such as "check its kubelet" means other nodes under each code.
+    // A command names its subject. Advice such as "check its kubelet" means other nodes under each
+    // code.
     if (help.includes('kubectl ') && earlier.some((reason) => reason.help === help)) return causes;
     const list = remedyList(help);
     if (list !== undefined) return [...causes, ...list.map((item) => `  ${item}`)];

@@ -1,7 +1,9 @@
 import type { Output } from '../run-options.js';
 import { joined, widthOf, wrapLines } from './wrap.js';
 
-/** C0 and C1 control characters, line separators, and bidirectional controls, which reorder text. */
+/**
+ * C0 and C1 control characters, line separators, and bidirectional controls, which reorder text.
+ */
 const unsafeCharacters = /[\p{Cc}\u061C\u200E\u200F\u2028-\u202E\u2066-\u2069]/gu;
 
 const codeOf = (character: string): number => character.codePointAt(0) ?? 0;
@@ -14,8 +16,9 @@ const visible = (character: string): string => {
 };
 
 /**
- * Makes untrusted text from a cluster or a file safe to print as one line: it cannot move the cursor, set a title or reorder text. Line
- * breaks and tabs become spaces, other control characters visible escapes.
+ * Makes untrusted text from a cluster or a file safe to print as one line: it cannot move the
+ * cursor, set a title or reorder text. Line breaks and tabs become spaces, other control characters
+ * visible escapes.
  *
  * @example
  * sanitize('a\u001B[2Jb\nc'); // 'a\\x1b[2Jb c'
@@ -26,8 +29,9 @@ export const sanitize = (text: string): string =>
 const longestSentence = 1000;
 
 /**
- * Cuts the middle out of a sentence that may quote an agent's message, which can have any length. The advice at its end stays. `sanitize`
- * does not do this, because lines that list nodes must be complete.
+ * Cuts the middle out of a sentence that may quote an agent's message, which can have any length.
+ * The advice at its end stays. `sanitize` does not do this, because lines that list nodes must be
+ * complete.
  */
 export function shorten(text: string): string {
   if (text.length <= longestSentence) return text;
@@ -35,7 +39,10 @@ export function shorten(text: string): string {
   return `${start} [${text.length - start.length - end.length} characters left out] ${end}`;
 }
 
-/** For quoted strings of JSON and YAML: the same value, written with escapes. Line breaks are layout there. */
+/**
+ * For quoted strings of JSON and YAML: the same value, written with escapes. Line breaks are layout
+ * there.
+ */
 export const escapedInQuotes = (text: string): string =>
   text.replaceAll(unsafeCharacters, (character) =>
     character === '\n' ? character : `\\u${codeOf(character).toString(16).padStart(4, '0')}`,

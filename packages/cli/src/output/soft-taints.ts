@@ -2,7 +2,9 @@ import type { NodeReport } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
 import { counted } from './summarize.js';
 
-/** A line about the nodes that have our taint, if there are any. `subject` replaces their number. */
+/**
+ * A line about the nodes that have our taint, if there are any. `subject` replaces their number.
+ */
 export function softTaintLines(nodes: readonly NodeReport[], subject?: string): readonly string[] {
   const owners = nodes.flatMap(({ taintedBy }) => taintedBy ?? []);
   if (owners.length === 0) return [];

@@ -27,7 +27,10 @@ const mostOfOneKind = 5;
 const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] =>
   blocks.filter((lines) => lines.length > 0);
 
-/** A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they stay on the screen below a long table. */
+/**
+ * A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they
+ * stay on the screen below a long table.
+ */
 export function statusBlocks(pools: Pools): readonly Block[] {
   if (pools.length === 0) return [];
   const titleOf = poolTitles(pools);

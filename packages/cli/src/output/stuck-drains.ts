@@ -1,4 +1,5 @@
-// How to get a node back whose drain does not move. Each command has a line of its own, like those of the way back.
+// How to get a node back whose drain does not move. Each command has a line of its own, like those
+// of the way back.
 import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 

@@ -17,6 +17,9 @@ export const atMost = (lines: readonly string[], most: number, indent = ''): rea
 export const moreLine = (count: number): string =>
   `and ${count} more; use -o wide to list them all`;
 
-/** @example withoutNodeName('the agent on gpu-1 is too old', 'gpu-1') // 'the agent on the node is too old' */
+/**
+ * @example
+ * withoutNodeName('the agent on gpu-1 is too old', 'gpu-1'); // 'the agent on the node is too old'
+ */
 export const withoutNodeName = (text: string, node: string): string =>
   text.replaceAll(/(?<=^|\b(?:on|of) )[^\s,;:]+/g, (word) => (word === node ? 'the node' : word));

@@ -50,7 +50,10 @@ function withoutName(version: string, earlier: string): string {
     : version;
 }
 
-/** What to show for a pool. Without a pending update, or if that need not change the version, it is what the nodes run. */
+/**
+ * What to show for a pool. Without a pending update, or if that need not change the version, it is
+ * what the nodes run.
+ */
 export function poolVersionText(
   { target, report: { versions, nodes } }: ReportedPool,
   part: Part,
@@ -69,7 +72,10 @@ export function kernelsText(nodes: readonly NodeReport[]): string | undefined {
   return running.length === 0 ? undefined : listText(running);
 }
 
-/** The update of an InPlacePool need not change any version, so one without a known target is left out. */
+/**
+ * The update of an InPlacePool need not change any version, so one without a known target is left
+ * out.
+ */
 export function knownChanges({ kubelet, os }: Versions): Versions {
   const known = (change: Versions[Part]): Versions[Part] =>
     change.to === undefined ? { from: [] } : change;

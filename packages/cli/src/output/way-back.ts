@@ -1,10 +1,14 @@
-// The way back for a failing application. Each command has a line of its own, which is never wrapped or shortened.
+// The way back for a failing application. Each command has a line of its own, which is never
+// wrapped or shortened.
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 import type { Commands } from './advised-commands.js';
 import { grouped } from './summarize.js';
 
-/** A file may hold any name. Quotes protect it from the shell, but kubectl would still take `--all` for a flag. */
+/**
+ * A file may hold any name. Quotes protect it from the shell, but kubectl would still take `--all`
+ * for a flag.
+ */
 const isName = (name: string): boolean => /^[a-z\d][a-z\d.-]{0,252}$/.test(name);
 
 type Lines = readonly string[];

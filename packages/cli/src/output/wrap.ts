@@ -1,10 +1,14 @@
-// How text for people fits a terminal. Everything that the plugin says to a person is wrapped here, and nothing that goes into a pipe.
+// How text for people fits a terminal. Everything that the plugin says to a person is wrapped here,
+// and nothing that goes into a pipe.
 import type { Output } from '../run-options.js';
 
 /** The columns that tables and help are laid out for. */
 export const textWidth = 100;
 
-/** The width at which sentences are wrapped. In a pipe they stay whole, so that grep finds them. A terminal of unknown size reports 0. */
+/**
+ * The width at which sentences are wrapped. In a pipe they stay whole, so that grep finds them. A
+ * terminal of unknown size reports 0.
+ */
 export const widthOf = ({ isTTY, columns }: Pick<Output, 'isTTY' | 'columns'>): number =>
   isTTY ? columns || 80 : Infinity;
 
@@ -30,7 +34,10 @@ const argument = /'[^']*'(?:\\''[^']*')*\S*|\S+/y;
 const programName = /^[("`]?(?:kubectl|journalctl|systemctl)$/;
 const endOfClause = /(?:[,;:)"`]|[^.]\.)$/;
 
-/** The words of a sentence. A command counts as one word, which lasts until the punctuation that ends its clause. */
+/**
+ * The words of a sentence. A command counts as one word, which lasts until the punctuation that
+ * ends its clause.
+ */
 function piecesOf(text: string): readonly string[] {
   const pieces: string[] = [];
   for (let start = 0; start <= text.length;) {
@@ -43,7 +50,10 @@ function piecesOf(text: string): readonly string[] {
   return pieces;
 }
 
-/** The parts of a sentence between its semicolons. A semicolon inside a command, such as in a quoted path, does not count. */
+/**
+ * The parts of a sentence between its semicolons. A semicolon inside a command, such as in a quoted
+ * path, does not count.
+ */
 export function clausesOf(text: string): readonly string[] {
   const clauses: string[] = [];
   let words: string[] = [];
@@ -71,8 +81,9 @@ function commandEnd(text: string, programEnd: number): number {
 }
 
 /**
- * Wraps a sentence that follows `head` on its line, and indents its further lines. A command is never broken: one that is too long is
- * left for the terminal to wrap, which copies it in one piece.
+ * Wraps a sentence that follows `head` on its line, and indents its further lines. A command is
+ * never broken: one that is too long is left for the terminal to wrap, which copies it in one
+ * piece.
  */
 export function wrapAfter(
   head: string,
@@ -85,7 +96,10 @@ export function wrapAfter(
   return lines.map((line, index) => ((index === 0 ? head : ' '.repeat(indent)) + line).trimEnd());
 }
 
-/** Wraps each line. Its further lines are indented more than the line itself, so that they cannot be taken for the next one. */
+/**
+ * Wraps each line. Its further lines are indented more than the line itself, so that they cannot be
+ * taken for the next one.
+ */
 export const wrapLines = (lines: readonly string[], width: number): readonly string[] =>
   lines.flatMap((line) => {
     const sentence = line.trimStart();
@@ -96,7 +110,10 @@ export const wrapLines = (lines: readonly string[], width: number): readonly str
 /** A column that is narrower than this is too hard to read. */
 const narrowestColumn = 30;
 
-/** Wraps the sentence at the end of a row within its column, or else below the row. The other columns are never wrapped. */
+/**
+ * Wraps the sentence at the end of a row within its column, or else below the row. The other
+ * columns are never wrapped.
+ */
 export function wrapRow(head: string, sentence: string, width: number): readonly string[] {
   if (head.length + sentence.length <= width || !sentence.includes(' ')) return [head + sentence];
   const widest = piecesOf(sentence).reduce(

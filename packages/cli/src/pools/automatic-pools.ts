@@ -1,11 +1,15 @@
-// What the commands say where Gardener may go on updating a pool, whatever the user has just asked for.
+// What the commands say where Gardener may go on updating a pool, whatever the user has just asked
+// for.
 import { listed } from '@gardener-inplace/api/helpers';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { writeLine } from '../output/sanitize.js';
 import type { Pool } from './pool.js';
 
-/** All that the owner of a Shoot can do. Gardener locks a pool during its update, so the change has to be forced. */
+/**
+ * All that the owner of a Shoot can do. Gardener locks a pool during its update, so the change has
+ * to be forced.
+ */
 export const stepsToStopAutomaticPool =
   'annotate the Shoot with gardener.cloud/operation=force-in-place-update, switch the pool to ManualInPlaceUpdate ' +
   'without maxUnavailable and maxSurge, and wait until Gardener has reconciled the Shoot';

@@ -13,7 +13,10 @@ import { writeLine } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
 import { nowOf } from '../run-options.js';
 
-/** The drain check for some nodes, with declared features judged as the cluster's scheduler judges them. */
+/**
+ * The drain check for some nodes, with declared features judged as the cluster's scheduler judges
+ * them.
+ */
 export function drainRisks(
   call: Pick<Call, 'flags' | 'stderr' | 'now'>,
   { nodes, pods = [], budgets = [], volumes = [] }: NodeObjects,

@@ -14,7 +14,10 @@ import type { Pool, PoolMember } from './pool.js';
 
 export const shootInfoName = { namespace: 'kube-system', name: 'shoot-info' } as const;
 
-/** The versions in the config of a pool's agents. That of the operating system comes without its name. */
+/**
+ * The versions in the config of a pool's agents. That of the operating system comes without its
+ * name.
+ */
 export type ConfiguredVersions = Readonly<Record<'kubelet' | 'os', string | undefined>>;
 
 /** A Lease that a running program would have renewed. */
@@ -50,7 +53,10 @@ export interface ClusterObjects extends PoolObjects {
   readonly configuredVersions?: ReadonlyMap<string, ConfiguredVersions>;
   /** Read only while a rollout is running. */
   readonly resourceSlices?: readonly object[] | undefined;
-  /** Set if not all pods were read: the entries of `workloadNamespaces` that are known to match no pod. */
+  /**
+   * Set if not all pods were read: the entries of `workloadNamespaces` that are known to match no
+   * pod.
+   */
   readonly emptyNamespaces?: readonly string[];
   /** The desired replicas of workloads that a rollout waits for, by UID. */
   readonly replicas?: Readonly<Record<string, number>>;
@@ -62,7 +68,10 @@ export type MachineObjects = Pick<PoolObjects, 'deployments' | 'machineSets' | '
 export type NeededPods = 'all' | 'none' | Question;
 
 interface Question extends Omit<PodQuestion, 'now'> {
-  /** The user's policy, for a command that shows the warnings of pools. Without it, `workloadNamespaces` is not checked. */
+  /**
+   * The user's policy, for a command that shows the warnings of pools. Without it,
+   * `workloadNamespaces` is not checked.
+   */
   readonly policy?: PoolPolicy;
 }
 
@@ -87,7 +96,10 @@ export function conductorPolicy(objects: ClusterObjects, pool: string): PoolPoli
   return stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined;
 }
 
-/** Whether a conductor has begun a rollout of the pool, and not ended it. The conductor may have been stopped since. */
+/**
+ * Whether a conductor has begun a rollout of the pool, and not ended it. The conductor may have
+ * been stopped since.
+ */
 export function isBeingRolled(objects: ClusterObjects, pool: string): boolean {
   const stored = readConductorRecord(conductorFacts(objects, pool).lease);
   return stored.ok && stored.value !== undefined && stored.value.endedAt === undefined;
@@ -105,7 +117,9 @@ export interface LoadedPools {
 export const ifGiven = (policy: PoolPolicy): PoolPolicy | undefined =>
   Object.keys(policy).length > 0 ? policy : undefined;
 
-/** False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster. */
+/**
+ * False for pods from manifests, which have no `spec.nodeName`, and for those of another cluster.
+ */
 export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
   const names = new Set(nodes.flatMap(({ metadata }) => metadata?.name ?? []));
   return pods.some(({ spec }) => names.has(spec?.nodeName ?? ''));
@@ -165,7 +179,10 @@ export function onlyPool<Named extends NamedPool>(
   });
 }
 
-/** For a command that takes a node or a pool: without the pools that only share the name of the one that is meant. */
+/**
+ * For a command that takes a node or a pool: without the pools that only share the name of the one
+ * that is meant.
+ */
 export function withoutNamesakes(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
   if (wanted === undefined || wanted.kind === 'node') return loaded;
   return {
@@ -185,7 +202,9 @@ export function knownPools(pools: readonly { readonly name: string }[]): string 
     : `available pools: ${listed(names, 20)}`;
 }
 
-/** The name of a node that exists is not a typing mistake, so no other machine is suggested for it. */
+/**
+ * The name of a node that exists is not a typing mistake, so no other machine is suggested for it.
+ */
 export function unknownNodeHelp(
   { pools, objects }: LoadedPools,
   name: string,
@@ -206,7 +225,8 @@ export function indexMembers(
   call: Pick<Call, 'flags'>,
   loaded: LoadedPools,
 ): (name: string) => PoolMember {
-  // Of several pools, the one that has work for the node answers, and a manual one before the others.
+  // Of several pools, the one that has work for the node answers, and a manual one before the
+  // others.
   const rankOf = ({ phase, isAuto }: PoolMember): number =>
     (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
   const byName = new Map(

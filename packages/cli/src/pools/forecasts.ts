@@ -35,7 +35,10 @@ const notes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => 
     `warning: pool ${pool}: the stored state of the rollout or the policy in the Lease of roll cannot be read`,
 };
 
-/** A forecast is passed around, so it says no more about checks and hooks than a rollout's record does. */
+/**
+ * A forecast is passed around, so it says no more about checks and hooks than a rollout's record
+ * does.
+ */
 function withNamesOnly(policy: SimulatedPool['policy']): SimulatedPool['policy'] {
   const [checks, hooks] = [policy.checks, policy.hooks].map((actions) =>
     actions?.map(({ name, when }) => ({ name, ...(when && { when }) })),

@@ -4,7 +4,10 @@ import { preflight } from '@gardener-inplace/declared-features';
 import { assignmentOf, poolView } from '@gardener-inplace/node-state/agent';
 import type { Commands } from '../output/advised-commands.js';
 
-/** Whether an agent that obeys InPlacePools has reported on the node. That shows even where the pools cannot be read. */
+/**
+ * Whether an agent that obeys InPlacePools has reported on the node. That shows even where the
+ * pools cannot be read.
+ */
 export const obeysInPlacePools = (node: Node): boolean =>
   poolView(node, '').keys.some((key) => key.startsWith(marks.hostReport)) &&
   node.metadata?.labels?.[marks.pool] === undefined;

@@ -1,4 +1,5 @@
-// `plan`, `pause` and `explain` print the names of Machines, MachineSets and MachineDeployments. Commands work on nodes and pools.
+// `plan`, `pause` and `explain` print the names of Machines, MachineSets and MachineDeployments.
+// Commands work on nodes and pools.
 import { type MachineDeployment, marks, type ObjectMeta } from '@gardener-inplace/api';
 import { listed, nameOf } from '@gardener-inplace/api/helpers';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
@@ -8,7 +9,10 @@ import { Problem } from '../problem/problem.js';
 import type { Input } from '../run-options.js';
 import type { MachineObjects } from './find-pool.js';
 
-/** Replaces such names with those of their node or pool. The call that it returns can read stdin again. */
+/**
+ * Replaces such names with those of their node or pool. The call that it returns can read stdin
+ * again.
+ */
 export async function lookUpMachines(
   given: Call,
   names: readonly Name[],

@@ -3,7 +3,10 @@ import type { Leader } from '@gardener-inplace/node-state';
 import { poolNameOf } from '@gardener-inplace/rollout/machines';
 import type { LoadedPools } from './find-pool.js';
 
-/** A pool with another strategy than `InPlaceUpdate`, which only machine-controller-manager looks after. */
+/**
+ * A pool with another strategy than `InPlaceUpdate`, which only machine-controller-manager looks
+ * after.
+ */
 export interface OtherPool {
   readonly namespace: string;
   readonly pool: string;

@@ -1,4 +1,5 @@
-// What advice has to know of a pool, from its objects and its report, or from the plan of a conductor.
+// What advice has to know of a pool, from its objects and its report, or from the plan of a
+// conductor.
 import { marks } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type ConductorPlan, holdOf } from '@gardener-inplace/rollout';

@@ -52,7 +52,10 @@ function tellMissing(
   else if (pools.length === 0) writeLine(stderr, noPools);
 }
 
-/** Whether the objects are those of a cluster with InPlacePools, whose users may never have heard of Gardener. */
+/**
+ * Whether the objects are those of a cluster with InPlacePools, whose users may never have heard of
+ * Gardener.
+ */
 const isPlain = ({ inPlacePools = [], deployments, nodes }: ClusterObjects): boolean =>
   deployments.length === 0 && (inPlacePools.length > 0 || nodes.some(obeysInPlacePools));
 

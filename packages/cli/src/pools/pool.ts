@@ -1,4 +1,5 @@
-// What the commands know of a pool. Each file in kinds/ implements it for one kind, and only the loading asks which.
+// What the commands know of a pool. Each file in kinds/ implements it for one kind, and only the
+// loading asks which.
 import type { Node, ObjectMeta, Result } from '@gardener-inplace/api';
 import type { Leader, NodeMarks, Phase } from '@gardener-inplace/node-state';
 import type {
@@ -16,7 +17,10 @@ import type {
 import type { Call, PoolKind } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 
-/** Where a policy is an argument, an empty one means that the user gave none. What a kind cannot do throws a `Problem` that says why. */
+/**
+ * Where a policy is an argument, an empty one means that the user gave none. What a kind cannot do
+ * throws a `Problem` that says why.
+ */
 export interface Pool {
   readonly name: string;
   /** Undefined if only the labels of its nodes show the pool. */
@@ -28,8 +32,9 @@ export interface Pool {
   /** Whether `roll` may keep a Lease for it. */
   readonly mayBeConducted: boolean;
   /**
-   * Whether Gardener's machine-controller-manager selects the nodes by itself, and so ignores holds and nodes that are set aside. The
-   * values with `if` name what the objects do not show. Undefined if it does not.
+   * Whether Gardener's machine-controller-manager selects the nodes by itself, and so ignores holds
+   * and nodes that are set aside. The values with `if` name what the objects do not show. Undefined
+   * if it does not.
    */
   readonly gardenerSelects?: 'yes' | 'if-automatic' | 'if-in-charge' | undefined;
   /** The user's policy, or else the pool's own. Empty if neither is known. */
@@ -59,9 +64,15 @@ export interface PoolMember {
   readonly isAuto: boolean | undefined;
   /** Undefined if only the phase shows it. */
   readonly isUpdated?: boolean;
-  /** Whether Gardener's components drain the node, or would despite a hold. Undefined if only its marks can show that. */
+  /**
+   * Whether Gardener's components drain the node, or would despite a hold. Undefined if only its
+   * marks can show that.
+   */
   readonly isDrainedByGardener?: boolean | undefined;
-  /** What a retry claims the node for. Undefined if Gardener's components drain it, which use no claims. */
+  /**
+   * What a retry claims the node for. Undefined if Gardener's components drain it, which use no
+   * claims.
+   */
   readonly target: string | undefined;
   /** The policy as it applies to the node's drain. Undefined if it is unknown how that ends. */
   drainPolicy(policy: PoolPolicy): PoolPolicy | undefined;
@@ -109,7 +120,10 @@ export interface PoolFigures {
   readonly absence?: Absence | undefined;
   /** The program that the rollout waits for, if nothing shows whether it runs. */
   readonly unseenProgram?: 'roll' | 'its program' | undefined;
-  /** The cells of `-o wide` that only some pools have, and the line of `explain` that goes with them. */
+  /**
+   * The cells of `-o wide` that only some pools have, and the line of `explain` that goes with
+   * them.
+   */
   readonly cells: Readonly<Partial<Record<'MACHINE' | 'AGENT', (node: NodeReport) => string>>>;
   nodeLine?(node: NodeReport): string;
 }
@@ -136,7 +150,10 @@ export interface PoolPlan {
   readonly leader?: Leader | undefined;
 }
 
-/** The objects that pause a pool, in the order of the writes: a Lease by an annotation, and the others by `spec.paused`. */
+/**
+ * The objects that pause a pool, in the order of the writes: a Lease by an annotation, and the
+ * others by `spec.paused`.
+ */
 export interface Pause extends Pick<Write, 'store' | 'resource'> {
   readonly objects: readonly { readonly metadata?: ObjectMeta; readonly spec?: object }[];
 }

@@ -6,7 +6,10 @@ import { createPodReader } from '@gardener-inplace/rollout/reading';
 
 const newest = registryFor('1.999.0');
 
-/** The scheduler's version is not known yet, so every feature counts. A pod that cannot be judged stays whole, to be reported. */
+/**
+ * The scheduler's version is not known yet, so every feature counts. A pod that cannot be judged
+ * stays whole, to be reported.
+ */
 function needsFeatures(pod: Pod): boolean {
   const required = requiredForScheduling(pod, '1.0.0', newest);
   return !required.ok || required.value.length > 0;
@@ -40,7 +43,10 @@ function slimSlice({ metadata, spec }: Slice): object {
   return withoutManagedFields({ metadata: metadata ?? {}, spec: { ...spec, devices } } as Node);
 }
 
-/** An object without the parts that no command reads. The items of a list from the server state no `kind`. */
+/**
+ * An object without the parts that no command reads. The items of a list from the server state no
+ * `kind`.
+ */
 export function slimmed<T extends object>(
   object: T,
   kind: unknown = (object as { readonly kind?: unknown }).kind,

@@ -1,4 +1,5 @@
-// The entries of `workloadNamespaces` that match no pod. A pool's own report cannot tell, because it has only some of the pods.
+// The entries of `workloadNamespaces` that match no pod. A pool's own report cannot tell, because
+// it has only some of the pods.
 import type { Pod } from '@gardener-inplace/api';
 import type { PoolPolicy, PoolWarning } from '@gardener-inplace/rollout';
 import { policyWarnings } from '@gardener-inplace/rollout/policy';

@@ -1,6 +1,9 @@
 import { Problem } from './problem.js';
 
-/** What an API server or the way to it answered; recognised by its shape, so that nothing is loaded for it. */
+/**
+ * What an API server or the way to it answered; recognised by its shape, so that nothing is loaded
+ * for it.
+ */
 interface Refusal {
   readonly name: 'KubeError';
   readonly code: number;

@@ -2,7 +2,10 @@ import { sanitize } from '../output/sanitize.js';
 import { joined, widthOf, wrapLines } from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
-/** Trouble that a person is to hear of. It is printed as three lines: what, where, what to do. A list of remedies may follow. */
+/**
+ * Trouble that a person is to hear of. It is printed as three lines: what, where, what to do. A
+ * list of remedies may follow.
+ */
 export class Problem extends Error {
   override readonly name = 'Problem';
 

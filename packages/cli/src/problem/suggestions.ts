@@ -3,7 +3,10 @@ import { editDistance } from '@gardener-inplace/api/helpers';
 const maxSuggestions = 3;
 const plain = (word: string): string => word.slice(0, 300).toLowerCase().replace(/^-+/, '');
 
-/** The known words that are closest to a typed one, or that begin with it. None if there are too many to be of use. */
+/**
+ * The known words that are closest to a typed one, or that begin with it. None if there are too
+ * many to be of use.
+ */
 function nearWords(typed: string, known: readonly string[]): readonly string[] {
   const word = plain(typed);
   const tolerance = word.length < 3 ? 0 : word.length < 6 ? 1 : 2;

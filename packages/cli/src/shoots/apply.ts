@@ -1,4 +1,5 @@
-// What `kubectl apply` makes of a stored Shoot and a manifest. kubectl: `Patcher.patchSimple`; apimachinery: `CreateThreeWayMergePatch`.
+// What `kubectl apply` makes of a stored Shoot and a manifest. kubectl: `Patcher.patchSimple`;
+// apimachinery: `CreateThreeWayMergePatch`.
 import { isDeepStrictEqual } from 'node:util';
 import { isRecord, type Shoot } from '@gardener-inplace/api';
 import { check } from '@gardener-inplace/api/check';
@@ -28,7 +29,10 @@ const mapSides = ({ stored, last, wanted }: Sides, pick: (side: unknown) => unkn
 
 type KeyOf = (item: unknown) => unknown;
 
-/** The lists with `patchStrategy: merge`, and what identifies an item. Every other list is replaced as a whole. */
+/**
+ * The lists with `patchStrategy: merge`, and what identifies an item. Every other list is replaced
+ * as a whole.
+ */
 const mergedLists: Readonly<Record<string, KeyOf>> = {
   '.metadata.finalizers': (item) => item,
   '.metadata.ownerReferences': (item) => memberOf(item, 'uid'),
@@ -58,7 +62,10 @@ function merge(sides: Sides, path: string, lists: typeof mergedLists): unknown {
   return Object.fromEntries(members.filter(([, value]) => value !== undefined));
 }
 
-/** The manifest's items in its order. An item that others added stays ahead of those that it was ahead of. */
+/**
+ * The manifest's items in its order. An item that others added stays ahead of those that it was
+ * ahead of.
+ */
 function mergeItems(
   sides: Sides,
   keyOf: KeyOf,
@@ -82,7 +89,10 @@ const withoutSchema = /\.((provider|infrastructure|controlPlane)Config|admission
 
 const isNested = (value: unknown): boolean => typeof value === 'object' && value !== null;
 
-/** Whether an object or a list differs inside a field without a schema. kubectl then sends a JSON merge patch, which replaces all lists. */
+/**
+ * Whether an object or a list differs inside a field without a schema. kubectl then sends a JSON
+ * merge patch, which replaces all lists.
+ */
 function needsMissingSchema(sides: Sides, path: string): boolean {
   const keyOf = own(mergedLists, path);
   if (keyOf !== undefined && Array.isArray(sides.wanted))
@@ -100,8 +110,9 @@ const lastAppliedText = (shoot: unknown): string =>
   stringAt(shoot, 'metadata', 'annotations', lastAppliedKey);
 
 /**
- * The Shoot that `kubectl apply` asks the server to store. It keeps what neither the manifest nor the last applied configuration names.
- * Undefined if the stored Shoot has no such configuration: nothing says then which settings came from the manifest.
+ * The Shoot that `kubectl apply` asks the server to store. It keeps what neither the manifest nor
+ * the last applied configuration names. Undefined if the stored Shoot has no such configuration:
+ * nothing says then which settings came from the manifest.
  */
 export function appliedTo(stored: Shoot, manifest: Shoot): Shoot | undefined {
   const last = parseJson(lastAppliedText(stored));
@@ -126,7 +137,10 @@ export function appliedTo(stored: Shoot, manifest: Shoot): Shoot | undefined {
   return merge(sides, '', needsMissingSchema(sides, '') ? {} : mergedLists) as Shoot;
 }
 
-/** A newer Gardener may have written fields, or a status, that would count as the manifest's mistakes. */
+/**
+ * A newer Gardener may have written fields, or a status, that would count as the manifest's
+ * mistakes.
+ */
 function knownPartOf({ status: _status, ...stored }: Shoot): Shoot {
   const copy = structuredClone(stored);
   for (const { problem, path } of check('Shoot', stored, 'error')) {

@@ -14,7 +14,10 @@ const hasWrongKind = (value: FileObject['value']): boolean =>
   (/shoot/i.test(stringAt(value, 'kind')) ||
     stringAt(value, 'apiVersion').startsWith('core.gardener'));
 
-/** Unless a Shoot is named, one with a missing or misspelt kind is an error: its change would pass unseen. */
+/**
+ * Unless a Shoot is named, one with a missing or misspelt kind is an error: its change would pass
+ * unseen.
+ */
 export async function readShootFiles(
   call: Call,
   paths: readonly string[],
@@ -38,7 +41,10 @@ export async function readShootFiles(
 export const isInNamespace = ({ flags }: Call, { value }: FileObject): boolean =>
   flags.namespace === undefined || ['', flags.namespace].includes(identityOf(value).namespace);
 
-/** Undefined if the call is about one Shoot. Two copies of a Shoot that differ are left for `forEachShoot` to refuse. */
+/**
+ * Undefined if the call is about one Shoot. Two copies of a Shoot that differ are left for
+ * `forEachShoot` to refuse.
+ */
 export function severalShoots(
   call: Call,
   objects: readonly FileObject[],
@@ -63,7 +69,10 @@ export interface ShootAnswer<T> {
   readonly error?: { readonly code: string } & Problem['facts'];
 }
 
-/** A mistake in one Shoot's file does not keep the others from their answers. Notes get the name of their Shoot. */
+/**
+ * A mistake in one Shoot's file does not keep the others from their answers. Notes get the name of
+ * their Shoot.
+ */
 export async function forEachShoot<T>(
   call: Call,
   shoots: readonly FileObject[],

@@ -19,7 +19,10 @@ export interface DryRun {
   readonly namespace: string;
   /** Undefined if the Shoot doesn't exist yet. */
   readonly old: Shoot | undefined;
-  /** As the server would store it, with the operations that it would consume. After a refusal, as it was sent. */
+  /**
+   * As the server would store it, with the operations that it would consume. After a refusal, as it
+   * was sent.
+   */
   readonly shoot: Shoot;
   readonly errors: readonly FieldError[];
   /** Read after a refusal, to complete the manifest in the server's place. */

@@ -13,7 +13,10 @@ export interface ShootChange extends ShootImpact {
   readonly pools: readonly PoolChange[];
 }
 
-/** The review's impact, with the features that each pool loses. `errors` is a server's verdict, in place of the review's. */
+/**
+ * The review's impact, with the features that each pool loses. `errors` is a server's verdict, in
+ * place of the review's.
+ */
 export function changeOf(review: ShootReview, errors?: readonly FieldError[]): ShootChange {
   const found = review.impact(errors);
   const pools = found.pools.map((pool): PoolChange => {

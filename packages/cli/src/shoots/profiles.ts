@@ -8,9 +8,15 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { findObject, type Identity, identityOf, keyOf, stringAt } from '../validation/identity.js';
 
-/** The CloudProfiles and NamespacedCloudProfiles in the files of a call. Each function throws a `Problem` that names what is missing. */
+/**
+ * The CloudProfiles and NamespacedCloudProfiles in the files of a call. Each function throws a
+ * `Problem` that names what is missing.
+ */
 export interface Profiles {
-  /** The profile that a Shoot names; undefined without `--cloudprofile`, unless it is beside the Shoot. */
+  /**
+   * The profile that a Shoot names; undefined without `--cloudprofile`, unless it is beside the
+   * Shoot.
+   */
   readonly ofShoot: (shoot: unknown) => CloudProfile | undefined;
   readonly parentOf: (namespaced: unknown) => CloudProfile | undefined;
   /** The profile of that name, or the only one. */

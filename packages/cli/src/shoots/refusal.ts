@@ -16,7 +16,10 @@ const errorAt = (field: string, detail: string): FieldError => ({
   params: {},
 });
 
-/** Admission plugins send no causes: their field errors are part of the message, as in `[spec.a: Forbidden: …, spec.b: …]`. */
+/**
+ * Admission plugins send no causes: their field errors are part of the message, as in
+ * `[spec.a: Forbidden: …, spec.b: …]`.
+ */
 function errorsIn(message: string): readonly FieldError[] {
   const [head = '', ...parts] = message.split(
     /(?:, )?\b((?:spec|metadata)\.[\w.[\]/-]{1,200}): (?=[A-Z])/,
@@ -29,7 +32,10 @@ function errorsIn(message: string): readonly FieldError[] {
   });
 }
 
-/** Why the server refused an object. Undefined if the failure says nothing about the object: a missing right, a proxy, an outage. */
+/**
+ * Why the server refused an object. Undefined if the failure says nothing about the object: a
+ * missing right, a proxy, an outage.
+ */
 export function refusalOf({
   code,
   message,

@@ -13,7 +13,8 @@ export const scheduledOperations = (shoot: Shoot): readonly string[] =>
   operationsIn(shoot.metadata?.annotations?.[operations.maintenanceAnnotation]);
 
 /**
- * One line for each scheduled operation with its effect on the nodes, followed by what keeps the operations from starting.
+ * One line for each scheduled operation with its effect on the nodes, followed by what keeps the
+ * operations from starting.
  *
  * @param updateErrors why the server refuses the version updates of the same window
  */
@@ -27,7 +28,8 @@ export function operationLines(
   if (shoot.metadata?.deletionTimestamp)
     return [...notStarted, 'The Shoot is being deleted, so it gets no maintenance.'];
 
-  // Judge the annotation as if it were added now, because the Shoot's state may have changed since the server accepted it.
+  // Judge the annotation as if it were added now, because the Shoot's state may have changed since
+  // the server accepted it.
   const old = withAnnotations(shoot, {});
   const scheduled = withAnnotations(shoot, { [operations.maintenanceAnnotation]: names.join(';') });
   const errors = validateShootUpdate(old, scheduled).filter((error) =>

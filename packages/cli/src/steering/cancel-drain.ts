@@ -79,8 +79,9 @@ export function requireCancelable(
 }
 
 /**
- * Writes the hold under the version of the node that was checked. The order to update has such a precondition too, so only one of the two
- * can land. Resolves to the state in which the hold has found the node.
+ * Writes the hold under the version of the node that was checked. The order to update has such a
+ * precondition too, so only one of the two can land. Resolves to the state in which the hold has
+ * found the node.
  *
  * @throws Problem if the order came first.
  */

@@ -13,7 +13,10 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import type { PoolMember } from '../pools/pool.js';
 
-/** `conducted`: `roll` drains the node, and stops for any hold. `ours`: it takes `--cancel-drain`. The others cannot be stopped. */
+/**
+ * `conducted`: `roll` drains the node, and stops for any hold. `ours`: it takes `--cancel-drain`.
+ * The others cannot be stopped.
+ */
 export type DrainState =
   | 'none'
   | 'conducted'
@@ -23,7 +26,10 @@ export type DrainState =
   | 'half-updated'
   | 'gardener';
 
-/** @param member the node in its pool. A program may embed the planner without showing the plugin a pool. */
+/**
+ * @param member the node in its pool. A program may embed the planner without showing the plugin a
+ *   pool.
+ */
 export function drainStateOf(
   given: Node,
   member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>,

@@ -7,12 +7,16 @@ import type { Call } from '../command-line/command.js';
 import { indexMembers, narrowPools } from '../pools/find-pool.js';
 import type { PoolMember } from '../pools/pool.js';
 
-/** How often a node is looked at again when something else changed it meanwhile; kubelets write every few seconds. */
+/**
+ * How often a node is looked at again when something else changed it meanwhile; kubelets write
+ * every few seconds.
+ */
 export const attempts = 5;
 
 /**
- * Writes what `decide` wants of one node, under the version it was decided on. When the node changed meanwhile everything is read
- * and decided anew; nothing is resent. Resolves to whether something was written.
+ * Writes what `decide` wants of one node, under the version it was decided on. When the node
+ * changed meanwhile everything is read and decided anew; nothing is resent. Resolves to whether
+ * something was written.
  *
  * @throws Problem from `decide`, KubeError from the server.
  */

@@ -5,7 +5,8 @@ import type { Cluster } from '../cluster/cluster.js';
 import type { Pause } from '../pools/pool.js';
 
 /**
- * Makes sure that the person may write all nodes that a command is about to, before it asks or begins.
+ * Makes sure that the person may write all nodes that a command is about to, before it asks or
+ * begins.
  *
  * @throws MissingAccessError naming verb and resource; KubeError where the server does not answer.
  */
@@ -25,7 +26,10 @@ export async function requireNodeRights(
   );
 }
 
-/** The same for the objects that pause pools. The right to patch one without a namespace is usually granted by name. */
+/**
+ * The same for the objects that pause pools. The right to patch one without a namespace is usually
+ * granted by name.
+ */
 export async function requirePauseRights(
   cluster: Cluster,
   pauses: readonly Pause[],

@@ -20,7 +20,10 @@ const bandNames = { window: 'Window', canary: 'Canary', soak: 'Soak', pause: 'Pa
 /** In a larger pool each zone starts collapsed to an overview. */
 const maxExpandedNodes = 100;
 
-/** The chart of one pool: time axis, bands, unavailable nodes against the limit, and the nodes by zone. */
+/**
+ * The chart of one pool: time axis, bands, unavailable nodes against the limit, and the nodes by
+ * zone.
+ */
 export function chartHtml(
   timeline: Timeline,
   scale: Scale,
@@ -44,7 +47,9 @@ export function chartHtml(
   );
 }
 
-/** Labels are cut at their start, which would leave only `compute.internal` of every node on AWS. */
+/**
+ * Labels are cut at their start, which would leave only `compute.internal` of every node on AWS.
+ */
 function sharedDomain(nodes: readonly TimelineNode[]): string {
   const [domain = ''] = /\.[a-z].*/.exec(nodes[0]?.name ?? '') ?? [];
   return nodes.every(({ name }) => name.endsWith(domain)) ? domain : '';

@@ -8,9 +8,14 @@ import { scaleOf } from './scale.js';
 import { style } from './style.js';
 
 /**
- * Draws rollouts as one HTML page that runs no script and loads nothing. Names and reasons are escaped.
+ * Draws rollouts as one HTML page that runs no script and loads nothing. Names and reasons are
+ * escaped.
  *
- * @example renderTimeline('Rollout so far', nodePools({ nodes }).map((pool) => rolloutHistory(pool, { now: new Date() })))
+ * @example
+ * renderTimeline(
+ *   'Rollout so far',
+ *   nodePools({ nodes }).map((pool) => rolloutHistory(pool, { now: new Date() })),
+ * );
  */
 export const renderTimeline = (title: string, timelines: readonly Timeline[]): string =>
   timelinePage(title, timelines, '');

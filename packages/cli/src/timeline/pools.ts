@@ -85,14 +85,19 @@ export function forecastPage(
 const withTarget = (pool: ReportedPool | undefined, note = ''): string =>
   [...targetPhrases(pool).map((phrase) => `The pool has the ${phrase}.`), note].join(' ');
 
-/** The kubeconfig's context, if a page is made from a cluster. With two kubeconfigs, the machines' namespace names the cluster. */
+/**
+ * The kubeconfig's context, if a page is made from a cluster. With two kubeconfigs, the machines'
+ * namespace names the cluster.
+ */
 export async function contextName(call: Call): Promise<string | undefined> {
   if (call.flags.output !== 'html' || call.flags.filename !== undefined) return undefined;
   const { kubeconfigContexts } = await import('../cluster/context-namespace.js');
   return (await kubeconfigContexts(call)).current;
 }
 
-/** Names the cluster by its Shoot, by the namespace of its machines, or by the kubeconfig's context. */
+/**
+ * Names the cluster by its Shoot, by the namespace of its machines, or by the kubeconfig's context.
+ */
 function pageTitle(
   title: string,
   { pools, objects: { shootInfo, deployments } }: LoadedPools,

@@ -44,7 +44,10 @@ interface Request {
 
 type Check = (request: Request) => readonly FieldError[] | undefined;
 
-/** Rules by kind; undefined where what they need is not given. Each kind's objects have its structure by then. */
+/**
+ * Rules by kind; undefined where what they need is not given. Each kind's objects have its
+ * structure by then.
+ */
 const rules: Partial<Readonly<Record<CheckedKind, Check>>> = {
   CloudProfile: ({ object, old, options }) =>
     validateCloudProfile(object as CloudProfile, { ...options, old: old as CloudProfile }),
@@ -76,7 +79,10 @@ const rules: Partial<Readonly<Record<CheckedKind, Check>>> = {
 export const hasRules = (kind: CheckedKind | undefined): boolean =>
   kind === 'Shoot' || kind === 'InPlacePool' || (kind !== undefined && kind in rules);
 
-/** Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are reported. */
+/**
+ * Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are
+ * reported.
+ */
 export function checkObject(
   object: Plain,
   old: Plain | undefined,

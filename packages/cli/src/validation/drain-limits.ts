@@ -1,4 +1,5 @@
-// When a drain deletes pods whose eviction is refused. machine-controller-manager: `drainNodeForInPlace`, machine_util.go.
+// When a drain deletes pods whose eviction is refused. machine-controller-manager:
+// `drainNodeForInPlace`, machine_util.go.
 import {
   durationMilliseconds,
   formatDuration,

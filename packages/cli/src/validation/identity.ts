@@ -28,7 +28,10 @@ export function keyOf(object: unknown): string {
   return [kind, namespace, name].join('/');
 }
 
-/** Manifests often leave the namespace to `kubectl -n`, so a missing one matches any, as long as only one object fits. */
+/**
+ * Manifests often leave the namespace to `kubectl -n`, so a missing one matches any, as long as
+ * only one object fits.
+ */
 export function findObject<T extends { readonly value: Readonly<Record<string, unknown>> }>(
   objects: readonly T[],
   { kind, namespace, name }: Identity,

@@ -10,7 +10,8 @@ import { findObject, identityOf, keyOf, nameOf } from './identity.js';
 /** The objects of `validate --old`. */
 export interface OldObjects {
   /**
-   * The old object of the same name. Its own mistakes only cause a warning: the new file may be what mends them.
+   * The old object of the same name. Its own mistakes only cause a warning: the new file may be
+   * what mends them.
    *
    * @throws Problem `SEVERAL_OBJECTS`
    */

@@ -1,4 +1,5 @@
-// Each case brings a situation about, takes a command from what the plugin prints, and runs it as it is.
+// Each case brings a situation about, takes a command from what the plugin prints, and runs it as
+// it is.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { marks, type Node, resources } from '@gardener-inplace/api';
@@ -150,7 +151,10 @@ type Case = readonly [
 /** These have way-back.slow.test.ts. */
 const ofWayBack = ['cordon', 'uncordon', 'deletePods'] as const;
 
-/** By command. The advice also ends with the `--kubeconfig` that was typed. A leading `!` stands for kubectl itself. */
+/**
+ * By command. The advice also ends with the `--kubeconfig` that was typed. A leading `!` stands for
+ * kubectl itself.
+ */
 const cases: Readonly<
   Record<Exclude<keyof Commands, (typeof ofWayBack)[number]>, readonly Case[]>
 > = {
@@ -289,7 +293,10 @@ afterEach(async () => {
   landscape = undefined;
 });
 
-/** A person at a terminal answers yes, and ends with Ctrl-C what would run on. Resolves to what went wrong. */
+/**
+ * A person at a terminal answers yes, and ends with Ctrl-C what would run on. Resolves to what went
+ * wrong.
+ */
 async function paste(words: readonly string[]): Promise<string> {
   const interrupt = new AbortController();
   const isEndless = words.includes('--watch') || words[0] === 'roll';

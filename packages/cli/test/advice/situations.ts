@@ -182,7 +182,10 @@ export const claimed = (node: Node, target: string): Node => ({
   spec: { unschedulable: true },
 });
 
-/** Our controller has claimed and cordoned the node, for the revision in its agent's report if it has one. */
+/**
+ * Our controller has claimed and cordoned the node, for the revision in its agent's report if it
+ * has one.
+ */
 export function draining(node: Node): Node {
   const revision = hostReportOf(node)?.revision;
   const claim = {

@@ -14,7 +14,10 @@ const cases = Array.from({ length: count }, (_, index) => {
 
 const planners = ['controller', 'InPlacePool', 'conductor'] as const;
 
-/** The planners share their core, so they take the seeds in turn. See docs/maintainers/testing.md for the ways to ask for more. */
+/**
+ * The planners share their core, so they take the seeds in turn. See docs/maintainers/testing.md
+ * for the ways to ask for more.
+ */
 const plannerOf = (seed: number) => planners[seed % planners.length];
 const isSampled =
   process.env['FULL_MATRIX'] !== '1' &&

@@ -17,7 +17,10 @@ export interface Endpoint {
   stop(): void;
 }
 
-/** The default timeout of a check. The controller's own runs in real time, so a request that hangs is broken off after this instead. */
+/**
+ * The default timeout of a check. The controller's own runs in real time, so a request that hangs
+ * is broken off after this instead.
+ */
 const hangMilliseconds = 10_000;
 
 export async function startEndpoint(

@@ -24,7 +24,10 @@ export function verdictOf(pool: InPlacePool | undefined): readonly [string, bool
   return [`${reason}; ${pool?.status?.failedNodes ?? 0} failed`, status === 'True'];
 }
 
-/** The simulated agents know no InPlacePool, so this answers `upToDate` for them. A host that is down says nothing. */
+/**
+ * The simulated agents know no InPlacePool, so this answers `upToDate` for them. A host that is
+ * down says nothing.
+ */
 export async function reportHost(
   client: KubeClient,
   node: Node,

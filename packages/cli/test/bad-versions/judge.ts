@@ -3,7 +3,10 @@ import type { HostFacts } from '@gardener-inplace/simulation';
 import type { RequestFacts, WriteRecord } from '@gardener-inplace/test-cluster';
 import { appOf, minute, newImage, soakMinutes, type Story } from './story.js';
 
-/** Judges a rollout by its writes and by what really happens on the hosts. It uses nothing of the planners, not even their constants. */
+/**
+ * Judges a rollout by its writes and by what really happens on the hosts. It uses nothing of the
+ * planners, not even their constants.
+ */
 export interface Judge {
   /** What happened, in order. */
   readonly log: readonly string[];
@@ -26,7 +29,10 @@ export interface Judge {
   hasStartedAfter(minutes: number): boolean;
   /** The node was removed on purpose or set aside, so the next one is a canary again. */
   excuse(node: string): void;
-  /** For how many minutes the node's host has been down or has shown the fault. Undefined if it is well. */
+  /**
+   * For how many minutes the node's host has been down or has shown the fault. Undefined if it is
+   * well.
+   */
   unhealthyFor(node: string): number | undefined;
   /** For how many minutes the node's host has run the new version. */
   updatedFor(node: string): number | undefined;
@@ -59,7 +65,10 @@ const isTaken = (node: NodeMarks | undefined): boolean =>
   node?.spec?.unschedulable === true ||
   node?.metadata?.labels?.['node.machine.sapcloud.io/selected-for-update'] !== undefined;
 
-/** `elapsed` returns the true milliseconds since the pool was changed. `weDrain` is false if the planner only selects nodes. */
+/**
+ * `elapsed` returns the true milliseconds since the pool was changed. `weDrain` is false if the
+ * planner only selects nodes.
+ */
 export function createJudge(
   { version, showsAfter, asksAt }: Story,
   weDrain: boolean,
@@ -78,9 +87,15 @@ export function createJudge(
   const landings = new Map<string, number>();
   /** Nodes that have registered again after their start. */
   const registered = new Set<string>();
-  /** Limit: the nodes that a deleted pool has updated count as old for the next one, so their faults can excuse those of others. */
+  /**
+   * Limit: the nodes that a deleted pool has updated count as old for the next one, so their faults
+   * can excuse those of others.
+   */
   let isForgotten = false;
-  /** Limit: mere unreadiness counts against the number of ready pods, which is noted only when a node with one of them is started. */
+  /**
+   * Limit: mere unreadiness counts against the number of ready pods, which is noted only when a
+   * node with one of them is started.
+   */
   let countedAt = version.isMerelyUnready ? Infinity : 0;
   let [lastStart, hasFlag] = [-Infinity, false];
   let violation: string | undefined;
@@ -114,13 +129,17 @@ export function createJudge(
   };
   const counted = (nodes: Iterable<string>): readonly string[] =>
     [...nodes].filter((node) => !excused.has(node));
-  /** Limit: nothing can be known of an application's fault until one of its pods has landed on an updated node. */
+  /**
+   * Limit: nothing can be known of an application's fault until one of its pods has landed on an
+   * updated node.
+   */
   const hasApplicationFailed = (minutes = 0): boolean =>
     counted(landings.keys()).some((node) => faultyFrom(node) + minutes * minute < elapsed());
 
   /**
-   * Limits: a planner that only selects cannot keep a drained node from its update, so it loses a second one. And only the first drain
-   * after the soak is a trial. If that moves no pod of the application to the canary, nodes that are under way by then go on.
+   * Limits: a planner that only selects cannot keep a drained node from its update, so it loses a
+   * second one. And only the first drain after the soak is a trial. If that moves no pod of the
+   * application to the canary, nodes that are under way by then go on.
    */
   let isTried = false;
   const seeInstall = (node: string): void => {
@@ -173,7 +192,8 @@ export function createJudge(
         note(`Node ${name} ${after ? 'registers' : 'is deleted'}`);
       if (before === undefined && started.includes(name)) {
         registered.add(name);
-        // Limit: only its Node shows that a host was updated in an earlier round, or with other commands.
+        // Limit: only its Node shows that a host was updated in an earlier round, or with other
+        // commands.
         if (hasFlag || (version.needsLoad && asksAt.length > 0)) excused.add(name);
       }
       taken[isTaken(after) ? 'add' : 'delete'](name);
@@ -221,8 +241,10 @@ export function createJudge(
         fail(`${kept} was drained and not given back`);
     },
     seeEdit: (kind, hasNode) => {
-      // Limit: other commands are another version, with a canary of its own. Only a node that has the version, and the Node that it had, or none, holds it back.
-      // Limit: baselines and soaks are deleted with their pool. Only a node that has not come back from its update holds the new one back.
+      // Limit: other commands are another version, with a canary of its own. Only a node that has
+      // the version, and the Node that it had, or none, holds it back. Limit: baselines and soaks
+      // are deleted with their pool. Only a node that has not come back from its update holds the
+      // new one back.
       const holdsBack = (node: string): boolean =>
         kind === 'add a flag'
           ? !registered.has(node) && installed.has(node)

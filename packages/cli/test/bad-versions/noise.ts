@@ -1,4 +1,5 @@
-// Trouble in the cluster that has nothing to do with the version. It must neither stop a good version nor excuse a bad one.
+// Trouble in the cluster that has nothing to do with the version. It must neither stop a good
+// version nor excuse a bad one.
 import { type Pod, resources } from '@gardener-inplace/api';
 import type { Clock, KubeClient } from '@gardener-inplace/kube-runtime';
 import type { HostFacts } from '@gardener-inplace/simulation';
@@ -8,7 +9,9 @@ import { appOf, minute, type Noise } from './story.js';
 type Behavior = NonNullable<HostFacts['podBehavior']>;
 
 export interface Noises {
-  /** Creates the workloads that are there before the pool is changed. Returns whether there are any. */
+  /**
+   * Creates the workloads that are there before the pool is changed. Returns whether there are any.
+   */
   prepare(): boolean;
   /** Called when the pool is changed. */
   start(): void;
@@ -135,7 +138,8 @@ export function createNoise(
         clock.startTimer(noise.at * minute, () => {
           if (noise.kind === 'failing CronJob') runJob(1, noise.everyMinutes);
           else if (noise.kind === 'wrong tag in a DaemonSet') tagDaemonSet(wrongImage);
-          // The simulation has no ReplicaSets. This stands for the new one, whose first pod holds up the Deployment's rollout.
+          // The simulation has no ReplicaSets. This stands for the new one, whose first pod holds
+          // up the Deployment's rollout.
           else store.put(resources.deployments, workload('web-next', 1, wrongImage));
         });
       }

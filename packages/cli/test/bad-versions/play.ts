@@ -103,7 +103,8 @@ async function scaleDown(run: Run, node: string | undefined): Promise<boolean> {
 async function disturb(run: Run, disturbance: Disturbance): Promise<boolean> {
   const { pool, judge, troubles } = run;
   const last = judge.started.at(-1) ?? '';
-  // Nothing deletes a node in the instant in which it turns unhealthy, and no planner could tell that from a scale-down.
+  // Nothing deletes a node in the instant in which it turns unhealthy, and no planner could tell
+  // that from a scale-down.
   const isUnhealthy = (judge.unhealthyFor(last) ?? 0) >= 1;
   const machine = machineOf(pool, last);
   switch (disturbance.kind) {
@@ -196,8 +197,9 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
 }
 
 /**
- * Limit: a DaemonSet that fails on updated nodes is excused only by a node without the update. If the last of those was started before
- * the tag went wrong, the rollout rightly waits until the tag is corrected.
+ * Limit: a DaemonSet that fails on updated nodes is excused only by a node without the update. If
+ * the last of those was started before the tag went wrong, the rollout rightly waits until the tag
+ * is corrected.
  */
 function correctBlamedTag({ pool, judge }: Run, { noise }: Story): void {
   const wrong = noise.find(({ kind }) => kind === 'wrong tag in a DaemonSet');
@@ -207,7 +209,10 @@ function correctBlamedTag({ pool, judge }: Run, { noise }: Story): void {
   if (pool.noise.correctTag()) judge.note('the tag of the DaemonSet is corrected');
 }
 
-/** What an operator does. Without Machines, a planner cannot vouch for a new Node that has the name of an updated one. */
+/**
+ * What an operator does. Without Machines, a planner cannot vouch for a new Node that has the name
+ * of an updated one.
+ */
 async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promise<void> {
   for (const node of pool.names) {
     const isUnproven =
@@ -300,7 +305,8 @@ export async function play(
   };
 
   try {
-    // In a manual pool the controller stands in for machine-controller-manager, and has no troubles.
+    // In a manual pool the controller stands in for machine-controller-manager, and has no
+    // troubles.
     const first =
       planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
     let troubles = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);

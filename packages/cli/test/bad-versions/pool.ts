@@ -37,7 +37,10 @@ export interface Pool {
   list<T>(resource: ResourceType): readonly T[];
   readonly noise: Noises;
   isServing(): boolean;
-  /** Asks for the story's version. From now on, new machines boot it too. Only an InPlacePool stores the policy. */
+  /**
+   * Asks for the story's version. From now on, new machines boot it too. Only an InPlacePool stores
+   * the policy.
+   */
   change(policy: PoolPolicy): Promise<void>;
   /** Lets the hosts answer the InPlacePool as it is now. */
   reportHosts(): Promise<void>;
@@ -104,7 +107,10 @@ function withWatchdog(
   return { ...host, reboot };
 }
 
-/** `onHost` gets the facts of a node's host whenever they change. A host without a running kubelet counts as down. */
+/**
+ * `onHost` gets the facts of a node's host whenever they change. A host without a running kubelet
+ * counts as down.
+ */
 export async function startPool(
   story: Story,
   planner: Planner,

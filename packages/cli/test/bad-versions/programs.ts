@@ -37,7 +37,9 @@ export interface Troubles {
   setClock(minutesAhead: number): void;
 }
 
-/** Keeps a program running on a machine with its own clock and its own connection to the API server. */
+/**
+ * Keeps a program running on a machine with its own clock and its own connection to the API server.
+ */
 export function supervise(pool: Pool, program: Program, firstMinutesAhead: number): Troubles {
   const { clock } = pool.time;
   let minutesAhead = firstMinutesAhead;
@@ -61,7 +63,8 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
         read(() => client.get<T>(...call)),
       list: <T extends KubeObject>(...call: Parameters<KubeClient['list']>) =>
         read(() => client.list<T>(...call)),
-      // Informers back off in real time, so a watch that broke would stay broken for an arbitrary stretch of virtual time.
+      // Informers back off in real time, so a watch that broke would stay broken for an arbitrary
+      // stretch of virtual time.
       async *watch<T extends KubeObject>(...call: Parameters<KubeClient['watch']>) {
         for await (const event of client.watch<T>(...call)) {
           while (clock.monotonic() < silentUntil && !own.signal.aborted)
@@ -139,7 +142,10 @@ export const readLease = (client: KubeClient): Promise<KubeObject | undefined> =
     throw error;
   });
 
-/** The loop that `planConductor` asks of its callers, like that of `roll --follow`: pods come from a cache unless a plan relies on them. */
+/**
+ * The loop that `planConductor` asks of its callers, like that of `roll --follow`: pods come from a
+ * cache unless a plan relies on them.
+ */
 export const conductor =
   (
     policy: PoolPolicy,
@@ -164,7 +170,8 @@ export const conductor =
     const watching = Promise.all(
       [nodes, pods].map((informer) => informer.start(AbortSignal.any([signal, exiting.signal]))),
     );
-    // A first list that an outage has hit is retried in real time, while virtual time runs on. So the program exits instead.
+    // A first list that an outage has hit is retried in real time, while virtual time runs on. So
+    // the program exits instead.
     if (
       !(await Promise.race([
         Promise.all([nodes.synced, pods.synced]),

@@ -17,11 +17,17 @@ export interface Version {
   readonly needsLoad?: true;
   /** Those pods run, and fail only their readiness probe. */
   readonly isMerelyUnready?: true;
-  /** The policy has a check and hooks. This is what the check does, so many minutes after a host has booted the version. */
+  /**
+   * The policy has a check and hooks. This is what the check does, so many minutes after a host has
+   * booted the version.
+   */
   readonly check?: (minutes: number, showsAfter: number) => 'passes' | 'fails' | 'hangs';
 }
 
-/** What every host has before its update. The taint and the true condition were there before, and must not count. */
+/**
+ * What every host has before its update. The taint and the true condition were there before, and
+ * must not count.
+ */
 export const oldFacts = {
   osImage: 'Garden Linux 1443.8.0',
   kubeletVersion: '1.36.2',
@@ -84,7 +90,10 @@ export const versions: readonly Version[] = [
   { ...bad('crashes an application', application('crash-looping')), needsLoad: true },
 ];
 
-/** What goes wrong in the cluster whatever the version. `at` is in minutes from the change of the pool. */
+/**
+ * What goes wrong in the cluster whatever the version. `at` is in minutes from the change of the
+ * pool.
+ */
 export type Noise =
   | { readonly kind: 'old crash'; readonly replicas: number }
   | { readonly kind: 'restarting DaemonSet' }
@@ -104,11 +113,17 @@ export type Edit =
       readonly minutes: number;
     };
 
-/** The last four apply to the node that was started last, and do nothing unless it is in the state that they name. */
+/**
+ * The last four apply to the node that was started last, and do nothing unless it is in the state
+ * that they name.
+ */
 export type Disturbance =
   /** The program dies after so many further writes, and is started again `minutes` later. */
   | { readonly kind: 'kill'; readonly afterWrites: number; readonly minutes: number }
-  /** The program's requests fail for `minutes`. Its watches are silent for that long, and `watchLag` minutes more. */
+  /**
+   * The program's requests fail for `minutes`. Its watches are silent for that long, and `watchLag`
+   * minutes more.
+   */
   | { readonly kind: 'outage'; readonly minutes: number; readonly watchLag: number }
   | { readonly kind: 'set the clock'; readonly minutesAhead: number }
   /** Its kubelet registers it again at once. */
@@ -124,7 +139,10 @@ export interface Story {
   readonly maxUnavailable: number;
   readonly waitForPods: boolean;
   readonly rebootMinutes: number;
-  /** The Node stays Ready throughout a reboot. Only these stories have Leases, because renewals take most of a story's time. */
+  /**
+   * The Node stays Ready throughout a reboot. Only these stories have Leases, because renewals take
+   * most of a story's time.
+   */
   readonly isQuick: boolean;
   /** Of the Deployment `web`. */
   readonly replicas: number;
@@ -138,7 +156,10 @@ export interface Story {
   /** In order; `at` is in minutes from the change of the pool. */
   readonly disturbances: readonly (Disturbance & { readonly at: number })[];
   readonly noise: readonly Noise[];
-  /** For an InPlacePool: the minute from which each host says that it is outdated. Empty if all do so at once. */
+  /**
+   * For an InPlacePool: the minute from which each host says that it is outdated. Empty if all do
+   * so at once.
+   */
   readonly asksAt: readonly number[];
   readonly edit: Edit | undefined;
 }
@@ -165,7 +186,10 @@ function diceFrom(seed: number) {
 /** Chosen so that the seeds of the default run have every kind of story, which a test checks. */
 const salt = 52059;
 
-/** What surrounds the rollout. `shows` is the minute at which the first node shows what the version does. */
+/**
+ * What surrounds the rollout. `shows` is the minute at which the first node shows what the version
+ * does.
+ */
 function surroundingsOf(
   seed: number,
   nodes: number,
@@ -210,7 +234,8 @@ export function storyOf(seed: number): Story {
       ? between(1, soakMinutes - 1)
       : 0;
   const shows = rebootMinutes + showsAfter;
-  // Most of the trouble is aimed at the moments that matter: the reboot, the fault, and the end of the soak.
+  // Most of the trouble is aimed at the moments that matter: the reboot, the fault, and the end of
+  // the soak.
   const moment = (): number =>
     Math.max(
       0,
@@ -245,7 +270,8 @@ export function storyOf(seed: number): Story {
   const drawn = Array.from({ length: between(1, 4) }, () =>
     draws[oneOf(0, 0, 1, 1, 2, 3, 4, 4, version.isBad ? 1 : 5, 6)]!(),
   );
-  // The hardest case is a planner that saw the canary healthy, and next looks when its clock says that the soak is over.
+  // The hardest case is a planner that saw the canary healthy, and next looks when its clock says
+  // that the soak is over.
   const at = shows - 0.5;
   const blindSpot = oneOf<Story['disturbances']>(
     [],

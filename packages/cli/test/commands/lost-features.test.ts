@@ -74,7 +74,8 @@ describe('impact names the declared features that a pool loses, and whether runn
       { ...alpha, gates: { NodeDeclaredFeatures: true } },
       { [restart]: true },
     ],
-    // These two also change the pool's hash, but not the reserved resources on the nodes. So the agent does not wait for the drain.
+    // These two also change the pool's hash, but not the reserved resources on the nodes. So the
+    // agent does not wait for the drain.
     [
       "new settings of the pool replace the Shoot's",
       { gates: { [hostNetwork]: true } },

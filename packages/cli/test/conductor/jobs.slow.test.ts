@@ -30,7 +30,9 @@ beforeEach(async () => {
 });
 afterEach(() => shoot.stop());
 
-/** Sends the signal to the built program once it has closed the node. Resolves with its exit code. */
+/**
+ * Sends the signal to the built program once it has closed the node. Resolves with its exit code.
+ */
 async function stopped(signal: NodeJS.Signals): Promise<unknown> {
   const child = spawn(process.execPath, [
     program,

@@ -32,7 +32,10 @@ afterEach(async () => {
   await shoot.stop();
 });
 
-/** The test cluster has no access reviews, so a server in front of it answers them as the Deployment's roles would. */
+/**
+ * The test cluster has no access reviews, so a server in front of it answers them as the
+ * Deployment's roles would.
+ */
 async function forbidCreatingLeases(): Promise<void> {
   shoot.cluster.faults.add({
     match: { resource: 'leases', verb: 'create' },

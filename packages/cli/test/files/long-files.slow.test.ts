@@ -6,7 +6,8 @@ import { readObjects, visitObjects } from '../../src/files/read-objects.js';
 import { yamlOf } from '../../src/output/data.js';
 import { runCommand } from '../run-command.js';
 
-// Long enough to be read item by item. The note holds what a careless cut would take for the end of an item.
+// Long enough to be read item by item. The note holds what a careless cut would take for the end of
+// an item.
 const note = `Ä "]}, {\\\n- a\n---\nitems:\n${'x'.repeat(2000)}\n`;
 const bare = Array.from({ length: 200 }, (_, index) => ({
   metadata: { name: `pod-${index}`, annotations: { note } },

@@ -18,7 +18,10 @@ export interface PoolFixture {
   readonly nodes: readonly Node[];
 }
 
-/** A pool whose deployment asks for the class `metal-v2` while its machines were made for `metal-v1`. */
+/**
+ * A pool whose deployment asks for the class `metal-v2` while its machines were made for
+ * `metal-v1`.
+ */
 export function poolFixture(
   pool: string,
   orchestrationType: 'Auto' | 'Manual',

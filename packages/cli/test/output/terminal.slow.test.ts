@@ -1,4 +1,5 @@
-// Every command runs once into a pipe and once for each terminal, and must say the same in all of them.
+// Every command runs once into a pipe and once for each terminal, and must say the same in all of
+// them.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { marks } from '@gardener-inplace/api';
@@ -21,7 +22,9 @@ const profile = '--cloudprofile cloudprofile.yaml';
 
 type Case = readonly [typed: string, situation?: given.Situation];
 
-/** Each says something that is too long for the narrowest terminal. Questions are answered with no. */
+/**
+ * Each says something that is too long for the narrowest terminal. Questions are answered with no.
+ */
 const forPeople: readonly Case[] = [
   [`validate -f shoot-skipping.yaml --old shoot.yaml ${profile}`],
   ['validate -f shoot.yaml'],

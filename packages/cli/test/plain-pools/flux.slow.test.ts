@@ -24,12 +24,16 @@ const fieldsOf = ({ metadata, spec }: InPlacePool): ReadonlyMap<string, unknown>
 const removalOf = (path: string): unknown =>
   path.split(' ').reduceRight((value: unknown, key) => ({ [key]: value }), null);
 
-/** kustomize-controller's list. `matchFieldManager` in fluxcd/pkg, ssa/patch.go, compares only the start of a name. */
+/**
+ * kustomize-controller's list. `matchFieldManager` in fluxcd/pkg, ssa/patch.go, compares only the
+ * start of a name.
+ */
 const takenOver = ['kubectl', 'before-first-apply', 'kustomize-controller'];
 
 /**
- * Starts a cluster whose pool comes from Git, and returns Flux's next run. That takes over the fields of some managers, and then applies
- * the manifest by force, which removes those of them that the manifest lacks.
+ * Starts a cluster whose pool comes from Git, and returns Flux's next run. That takes over the
+ * fields of some managers, and then applies the manifest by force, which removes those of them that
+ * the manifest lacks.
  */
 async function underFlux(inGit: InPlacePool): Promise<() => void> {
   landscape = await startPlainCluster([
@@ -39,7 +43,8 @@ async function underFlux(inGit: InPlacePool): Promise<() => void> {
   ]);
   const { cluster } = landscape;
   const stored = () => cluster.store.get(resources.inPlacePools, name) as unknown as InPlacePool;
-  // The test cluster keeps no managedFields. A write owns what it changes, and by default goes by the start of its user agent.
+  // The test cluster keeps no managedFields. A write owns what it changes, and by default goes by
+  // the start of its user agent.
   const managers = new Map<string, string>();
   cluster.onWrite(({ resource, before, after, userAgent, fieldManager = userAgent }) => {
     if (resource.kind !== 'InPlacePool') return;

@@ -1,4 +1,5 @@
-// Cluster API evicts pods until the node is empty. A pod that tolerates the cordon can come back each time, unless Cluster API skips it.
+// Cluster API evicts pods until the node is empty. A pod that tolerates the cordon can come back
+// each time, unless Cluster API skips it.
 import { rootCertificates } from 'node:tls';
 import type { Pod } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';

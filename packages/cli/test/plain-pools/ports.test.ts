@@ -1,4 +1,5 @@
-// People write firewall rules from the manual, and the API server reports nothing if it cannot reach a webhook that fails open.
+// People write firewall rules from the manual, and the API server reports nothing if it cannot
+// reach a webhook that fails open.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
@@ -8,7 +9,10 @@ import { runCommand } from '../run-command.js';
 const root = join(import.meta.dirname, '../../../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
 
-/** Reads the template's text, because CI has no Helm. `npm run e2e -- chart` compares the rendered chart with the plugin's manifests. */
+/**
+ * Reads the template's text, because CI has no Helm. `npm run e2e -- chart` compares the rendered
+ * chart with the plugin's manifests.
+ */
 function chartPort(template: string, key: string): number {
   const port = new RegExp(`"${key}" (\\d+)`).exec(
     read(`charts/gardener-inplace/templates/${template}.yaml`),
@@ -61,7 +65,8 @@ const otherNumbers: Readonly<Record<string, readonly string[]>> = {
   'CONTRIBUTING.md': ['9229'], // the debugger
   'docs/libraries/webhook.md': ['9443'], // the reader's own webhook
   'docs/reference/chart-values.md': ['65532'], // a user ID
-  'docs/reference/configuration.md': ['65535', '10248'], // the highest port, and the kubelet's health endpoint
+  // the highest port, and the kubelet's health endpoint
+  'docs/reference/configuration.md': ['65535', '10248'],
 };
 
 function pagesIn(folder: string): readonly string[] {
@@ -79,7 +84,10 @@ const paragraphsIn = (page: string): readonly string[] =>
     .split('\n\n')
     .map((paragraph) => paragraph.replaceAll(/\s+/g, ' '));
 
-/** Numbers of four or five digits in a paragraph about ports, and anywhere those that look like ours or follow a host name. */
+/**
+ * Numbers of four or five digits in a paragraph about ports, and anywhere those that look like ours
+ * or follow a host name.
+ */
 function portsIn(paragraph: string): readonly string[] {
   const numbers = paragraph.match(/(?<![\w.,-])\d{4,5}(?![\w-]|[.,]\d)/g) ?? [];
   if (/\b(ports?|probePort|containerPort|targetPort)\b/i.test(paragraph)) return numbers;

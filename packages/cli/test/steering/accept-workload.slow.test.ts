@@ -1,4 +1,5 @@
-// A verdict outlives its workload and its node, so the record is all that `explain` and `set-aside` have to go by.
+// A verdict outlives its workload and its node, so the record is all that `explain` and `set-aside`
+// have to go by.
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';

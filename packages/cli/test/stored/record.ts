@@ -5,8 +5,11 @@ import { marks, resources } from '@gardener-inplace/api';
 import { candidate, interruptAt, startShootCluster } from '../conductor/shoot-cluster.js';
 import { crashing, webPod } from './pods.js';
 
-// Records the clusters that the tests beside it finish. Run it in packages/cli of a built checkout of the release:
-//   tsup test/stored/record.ts --no-config --format esm --external @gardener-inplace/test-cluster -d .tsbuild/record && node .tsbuild/record/record.js DIRECTORY
+// Records the clusters that the tests beside it finish. Run it in packages/cli of a built checkout
+// of the release:
+//   tsup test/stored/record.ts --no-config --format esm \
+//     --external @gardener-inplace/test-cluster -d .tsbuild/record
+//   node .tsbuild/record/record.js DIRECTORY
 const directory = process.argv[2];
 if (directory === undefined) throw new Error('usage: record.js DIRECTORY');
 await mkdir(directory, { recursive: true });
@@ -48,7 +51,8 @@ await shoot.run('roll gpu --yes', {
 await save('failed');
 await shoot.stop();
 
-// The user cancels the drain of a, and the conductor is killed before it has seen that. Ctrl-C would uncordon the node.
+// The user cancels the drain of a, and the conductor is killed before it has seen that. Ctrl-C
+// would uncordon the node.
 shoot = await startShootCluster(['a', 'b']);
 shoot.cluster.store.put(resources.pods, webPod('web-a', 'a', '11:00'));
 const evicting = new Promise<void>((resolve) => {

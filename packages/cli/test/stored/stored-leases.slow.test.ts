@@ -50,7 +50,8 @@ function expectWholeRecord(): void {
   });
 }
 
-// No call repeats the flags: canary, soak and limit come from the Lease. f2acea1 stores these three as 91cee8a does.
+// No call repeats the flags: canary, soak and limit come from the Lease. f2acea1 stores these three
+// as 91cee8a does.
 describe.each(['1330c7a', '417bbd0', '0d44562', '91cee8a'])(
   'a rollout that the conductor of %s left half way',
   (release) => {

@@ -3,15 +3,19 @@
 /** Invisible, and ends a mention or a link before it begins. */
 const zeroWidthSpace = '\u200B';
 
-/** An `@` within a word, as in `os@sha256:…`, mentions no single user. But Discord finds `@everyone` even there. */
+/**
+ * An `@` within a word, as in `os@sha256:…`, mentions no single user. But Discord finds `@everyone`
+ * even there.
+ */
 const mention = /(?<![a-z\d])@|@(?=all|channel|everyone|here)/gi;
 
 /** Markdown turns `&#64;` into `@`, and `[label](url)` hides an address. */
 const markdown = /&(?=#?\w+;)|\](?=[(:])/g;
 
 /**
- * The text without mentions and labeled links. Slack, Google Chat and Teams write those in angle brackets. We do not know which chat is
- * behind an address, and not all of them decode `&lt;`, so the brackets are replaced with similar characters.
+ * The text without mentions and labeled links. Slack, Google Chat and Teams write those in angle
+ * brackets. We do not know which chat is behind an address, and not all of them decode `&lt;`, so
+ * the brackets are replaced with similar characters.
  */
 export const chatText = (text: string): string =>
   text

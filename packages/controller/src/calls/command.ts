@@ -15,11 +15,17 @@ const lastOutputMilliseconds = 200;
 
 const hasGroups = process.platform !== 'win32';
 
-/** The commands that are running. They have sessions of their own, so nothing else would end them when this process exits. */
+/**
+ * The commands that are running. They have sessions of their own, so nothing else would end them
+ * when this process exits.
+ */
 const running = new Set<ChildProcess>();
 const killAll = (): void => running.forEach(killGroup);
 
-/** Runs a program without a shell and without input. Its process group is killed when it ends or the signal aborts. */
+/**
+ * Runs a program without a shell and without input. Its process group is killed when it ends or the
+ * signal aborts.
+ */
 export async function runCommand(command: Command, signal: AbortSignal): Promise<void> {
   signal.throwIfAborted();
   const child = start(command);

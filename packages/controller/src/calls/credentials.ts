@@ -77,7 +77,10 @@ async function readDirectory(directory: string, signal: AbortSignal): Promise<Va
   }
 }
 
-/** Half a credential fails the call: without it, a server might answer for an anonymous user, who sees no alerts. */
+/**
+ * Half a credential fails the call: without it, a server might answer for an anonymous user, who
+ * sees no alerts.
+ */
 function credentialsOf(values: Values, source: string): Credentials {
   const found = (what: string): CallFailure => new CallFailure(`found ${what} in its ${source}`);
   const present = keys.filter((key) => values[key] !== undefined);

@@ -18,7 +18,10 @@ export interface Caller {
 }
 
 export interface CallResult extends Omit<CallAnswer, 'at'> {
-  /** The end of what a failed command has printed. It may hold secrets, so it is neither stored nor logged. */
+  /**
+   * The end of what a failed command has printed. It may hold secrets, so it is neither stored nor
+   * logged.
+   */
   readonly output?: string;
   /** Set if the server wants fewer requests: how long it asks to wait, or 0 if it does not say. */
   readonly retryAfterMilliseconds?: number;

@@ -1,4 +1,5 @@
-// Hooks that nothing waits for. They live only in this process, so a crash loses those that were not sent yet.
+// Hooks that nothing waits for. They live only in this process, so a crash loses those that were
+// not sent yet.
 import { type Clock, sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { CallResult } from './make-call.js';
 
@@ -6,7 +7,10 @@ import type { CallResult } from './make-call.js';
 const spacingMilliseconds = 1000;
 /** The pause before each further try of a message that has failed. */
 const pausesAfterFailure = [5000, 15_000, 45_000];
-/** The same for a chat that wants fewer requests. They grow even if it names a time, because others may write to it too. */
+/**
+ * The same for a chat that wants fewer requests. They grow even if it names a time, because others
+ * may write to it too.
+ */
 const pausesAfterThrottling = [1000, 2000, 4000, 8000, 16_000, 32_000, 60_000, 60_000, 60_000];
 const longestRetryAfterMilliseconds = 5 * 60_000;
 /** Per chat: both messages of each node in the largest cluster that Kubernetes supports. */
@@ -14,7 +18,10 @@ const mostWaiting = 10_000;
 
 /** How long a program that ends waits for its last messages. */
 const graceMilliseconds = 10_000;
-/** A program that is not interrupted goes on waiting while messages arrive, and for a while if a chat has asked it to. */
+/**
+ * A program that is not interrupted goes on waiting while messages arrive, and for a while if a
+ * chat has asked it to.
+ */
 const longestEndMinutes = 5;
 const throttledEndMilliseconds = 70_000;
 
@@ -52,7 +59,8 @@ const counted = (count: number): string =>
   count === 1 ? '1 notification' : `${count} notifications`;
 
 /**
- * Sends the messages of each chat one after the other, in their order. A chat that is slow or down delays no other.
+ * Sends the messages of each chat one after the other, in their order. A chat that is slow or down
+ * delays no other.
  *
  * @param realClock counts once the program ends, because the loop's clock may stand still then
  */
@@ -65,7 +73,10 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
   let pending = 0;
   let lostAtEnd = 0;
 
-  /** A program that ends skips the pause after a failure. One that has only seconds left keeps to the rate only if the chat insists. */
+  /**
+   * A program that ends skips the pause after a failure. One that has only seconds left keeps to
+   * the rate only if the chat insists.
+   */
   async function awaitTurn({ readyAt, hasLimit }: Chat, pause: number): Promise<void> {
     const wait = Math.max(pause, readyAt - clock.monotonic());
     if (wait <= 0) return;
@@ -161,7 +172,10 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
       chat.sending ??= sendAll(chat);
     },
 
-    /** Resolves when every message is delivered or given up. A message that fails from now on is not tried again. */
+    /**
+     * Resolves when every message is delivered or given up. A message that fails from now on is not
+     * tried again.
+     */
     stop: (): Promise<void> => (stopped ??= stop()),
   };
 }

@@ -6,7 +6,10 @@ import { policySchema } from '@gardener-inplace/rollout/policy';
 
 type Actions = Pick<PoolPolicy, 'checks' | 'hooks'>;
 
-/** A program that runs unattended runs no commands: the right to edit its configuration must not be the right to run code as it. */
+/**
+ * A program that runs unattended runs no commands: the right to edit its configuration must not be
+ * the right to run code as it.
+ */
 export const commandProblems = (
   policy: Actions,
 ): readonly { readonly field: string; readonly detail: string; readonly help: string }[] =>
@@ -36,7 +39,8 @@ interface KeySchema {
 }
 
 /**
- * `planPool` ignores unknown keys, so a typo would drop a window or a check without notice. Keys that resemble none of ours are accepted.
+ * `planPool` ignores unknown keys, so a typo would drop a window or a check without notice. Keys
+ * that resemble none of ours are accepted.
  *
  * @throws TypeError if a key of the policy, or of one of its checks or hooks, is a near miss.
  */
@@ -53,9 +57,12 @@ export function refuseTypos(caller: string, policy: Actions): void {
 }
 
 /**
- * Permissions to read exactly the Secrets that the checks and hooks of a policy name, by namespace of the cluster with the nodes.
+ * Permissions to read exactly the Secrets that the checks and hooks of a policy name, by namespace
+ * of the cluster with the nodes.
  *
- * @example callSecretAccess({ hooks: [{ name: 'chat', secret: 'ops/chat' }] }); // may get Secret chat in the namespace ops
+ * @example
+ * callSecretAccess({ hooks: [{ name: 'chat', secret: 'ops/chat' }] });
+ * // may get Secret chat in the namespace ops
  */
 export function callSecretAccess({ checks = [], hooks = [] }: PoolPolicy = {}): readonly {
   readonly namespace: string;

@@ -4,7 +4,10 @@ import { type Caller, makeCall } from './make-call.js';
 import { createNotifier, type Ending } from './notifications.js';
 import { type Answers, type CallRunner, createCallRunner, type RunnerOptions } from './runner.js';
 
-/** The checks and hooks of all pools of a loop. The methods are those of `CallRunner`, by the pool's key in the work queue. */
+/**
+ * The checks and hooks of all pools of a loop. The methods are those of `CallRunner`, by the pool's
+ * key in the work queue.
+ */
 export interface PoolCalls {
   answers(pool: string): Answers;
   follow(pool: string, calls: readonly Call[], seen: Answers): void;
@@ -33,7 +36,10 @@ const messages = {
   hook: ['Hook failed', 'Hook called'],
 } as const;
 
-/** Hooks of any name and pool share a chat if they have the same address, or take it from the same place. */
+/**
+ * Hooks of any name and pool share a chat if they have the same address, or take it from the same
+ * place.
+ */
 const destinationOf = ({ action: { url, secret, secretDirectory, command } }: Call): string =>
   JSON.stringify(url ?? [secret, secretDirectory, command]);
 

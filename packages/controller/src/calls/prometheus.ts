@@ -2,7 +2,10 @@ import { isRecord } from '@gardener-inplace/api';
 import { listed, parseJson } from '@gardener-inplace/api/helpers';
 import { CallFailure } from './failure.js';
 
-/** The address of an instant query. The base keeps its path and parameters, which select a tenant behind some gateways. */
+/**
+ * The address of an instant query. The base keeps its path and parameters, which select a tenant
+ * behind some gateways.
+ */
 export function queryAddress(base: URL, query: string): URL {
   const url = new URL(base);
   url.pathname = `${url.pathname.replace(/(\/api\/v1\/query)?\/*$/, '')}/api/v1/query`;
@@ -10,7 +13,10 @@ export function queryAddress(base: URL, query: string): URL {
   return url;
 }
 
-/** Passes only a complete result without series. https://prometheus.io/docs/prometheus/latest/querying/api/#instant-queries */
+/**
+ * Passes only a complete result without series.
+ * https://prometheus.io/docs/prometheus/latest/querying/api/#instant-queries
+ */
 export function requireNoSeries(body: Buffer): void {
   const answer = parseJson(body.toString());
   const { status, data, warnings, isPartial } = isRecord(answer) ? answer : {};
@@ -25,8 +31,9 @@ export function requireNoSeries(body: Buffer): void {
   )
     throw new CallFailure('did not answer like Prometheus');
   if (result.length > 0) throw new CallFailure(describeSeries(result));
-  // Prometheus and Thanos warn of a store that did not answer; VictoriaMetrics sets `isPartial`. That store may have the series.
-  // Thanos also puts PromQL's hints there, which Prometheus lists as `infos`: https://github.com/thanos-io/thanos/issues/7229
+  // Prometheus and Thanos warn of a store that did not answer; VictoriaMetrics sets `isPartial`.
+  // That store may have the series. Thanos also puts PromQL's hints there, which Prometheus lists
+  // as `infos`: https://github.com/thanos-io/thanos/issues/7229
   const hasWarnings = [warnings || []]
     .flat()
     .some((each) => typeof each !== 'string' || !each.startsWith('PromQL info: '));
@@ -38,7 +45,10 @@ export function requireNoSeries(body: Buffer): void {
 const longestDetail = 100;
 const longestName = 50;
 
-/** Names as many alerts as fit, in an order that does not depend on the server's. The values of other labels may be secret. */
+/**
+ * Names as many alerts as fit, in an order that does not depend on the server's. The values of
+ * other labels may be secret.
+ */
 function describeSeries(series: readonly unknown[]): string {
   const count = `returned ${series.length} series`;
   const names = [...new Set(series.flatMap(alertNameOf))].sort();
@@ -48,7 +58,10 @@ function describeSeries(series: readonly unknown[]): string {
   return [3, 2].map(naming).find(({ length }) => length <= longestDetail) ?? naming(1);
 }
 
-/** A name may be any string, and ends up in terminals and chats, which act on control characters, markup and mentions. */
+/**
+ * A name may be any string, and ends up in terminals and chats, which act on control characters,
+ * markup and mentions.
+ */
 function alertNameOf(series: unknown): readonly string[] {
   const name =
     isRecord(series) && isRecord(series['metric']) ? series['metric']['alertname'] : undefined;

@@ -35,7 +35,10 @@ export function parseAddress(text: string | undefined): URL {
   return url;
 }
 
-/** Sends one request on a connection of its own. It follows no redirect and unpacks nothing. Only the signal limits its time. */
+/**
+ * Sends one request on a connection of its own. It follows no redirect and unpacks nothing. Only
+ * the signal limits its time.
+ */
 export async function send(request: Request, signal: AbortSignal): Promise<Response> {
   if (
     request.authorization !== undefined &&
@@ -60,7 +63,10 @@ export async function send(request: Request, signal: AbortSignal): Promise<Respo
   }
 }
 
-/** `Retry-After` has seconds or a date. A date is compared with the server's own, because its clock may differ from ours. */
+/**
+ * `Retry-After` has seconds or a date. A date is compared with the server's own, because its clock
+ * may differ from ours.
+ */
 function retryAfterOf(
   status: number,
   { 'retry-after': text = '', date }: http.IncomingHttpHeaders,

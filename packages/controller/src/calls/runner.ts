@@ -6,11 +6,17 @@ import { requestKeyOf } from './variables.js';
 
 export type Answers = Readonly<Record<string, CallAnswer>>;
 
-/** Makes the calls that the plans of one pool ask for, in the background. All that it remembers is safe to lose. */
+/**
+ * Makes the calls that the plans of one pool ask for, in the background. All that it remembers is
+ * safe to lose.
+ */
 export interface CallRunner {
   /** The latest answers by the id of their call, for the next plan. */
   answers(): Answers;
-  /** Call it once a plan's record is stored, with the plan's calls and the answers that it was given. */
+  /**
+   * Call it once a plan's record is stored, with the plan's calls and the answers that it was
+   * given.
+   */
   follow(calls: readonly Call[], seen: Answers): void;
   /** Aborts all calls for good. Resolves when they have ended. */
   stop(): Promise<void>;
@@ -36,7 +42,10 @@ export interface RunnerOptions {
 interface Entry {
   call: Call;
   answer?: CallAnswer;
-  /** When to make the call next, by the monotonic clock. Infinity while it is being made, and after a hook has succeeded. */
+  /**
+   * When to make the call next, by the monotonic clock. Infinity while it is being made, and after
+   * a hook has succeeded.
+   */
   dueAt: number;
   failures: number;
 }
@@ -62,7 +71,10 @@ export function createCallRunner({
 }: RunnerOptions): CallRunner {
   let entries = new Map<string, Entry>();
   const jobs = new Set<Job>();
-  /** Checks that wait for their turn, by request. A check never joins a running request, which may show an earlier state. */
+  /**
+   * Checks that wait for their turn, by request. A check never joins a running request, which may
+   * show an earlier state.
+   */
   const queued = new Map<string, readonly [Entry, ...Entry[]]>();
   let timer: Timer | undefined;
   let isStopped = false;
@@ -128,7 +140,8 @@ export function createCallRunner({
     for (const entry of entries.values()) {
       const { call, answer: last, dueAt } = entry;
       if (dueAt > now) next = Math.min(next, dueAt);
-      // A repeat would replace an answer that no record knows yet, and a failure might go unnoticed.
+      // A repeat would replace an answer that no record knows yet, and a failure might go
+      // unnoticed.
       else if (last !== undefined && seen[call.id] !== last) continue;
       else if (call.kind === 'check') {
         entry.dueAt = Infinity;

@@ -143,7 +143,10 @@ export function bodyOf(call: PoolCall): object {
   );
 }
 
-/** Equal for checks that send the same request. An address in a Secret may name the node, and a command always learns it. */
+/**
+ * Equal for checks that send the same request. An address in a Secret may name the node, and a
+ * command always learns it.
+ */
 export function requestKeyOf({
   action: { url, query, headers, secret, secretDirectory },
   id,

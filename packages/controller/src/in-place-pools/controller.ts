@@ -5,7 +5,10 @@ import { createLoop } from '../loop/loop.js';
 import type { ControllerOptions } from '../machines/controller.js';
 import { createInPlacePoolDriver } from './driver.js';
 
-/** The cluster whose InPlacePools `runInPlacePools` rolls out. The inherited options are those of `runPoolController`. */
+/**
+ * The cluster whose InPlacePools `runInPlacePools` rolls out. The inherited options are those of
+ * `runPoolController`.
+ */
 export interface InPlacePoolOptions extends Pick<
   ControllerOptions,
   'log' | 'clock' | 'recorder' | 'metrics' | 'onWatching'
@@ -20,8 +23,8 @@ export interface InPlacePoolOptions extends Pick<
 const settleMilliseconds = 100;
 
 /**
- * Rolls out every InPlacePool of a cluster until the signal aborts. It needs none of Gardener's resources. Resolves when all work has
- * stopped. A new process continues where this one left off.
+ * Rolls out every InPlacePool of a cluster until the signal aborts. It needs none of Gardener's
+ * resources. Resolves when all work has stopped. A new process continues where this one left off.
  *
  * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
  * @example await runInPlacePools({ client, namespace: 'inplace-system', log }, signal);

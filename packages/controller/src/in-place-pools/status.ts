@@ -11,7 +11,10 @@ import type { Step } from '../loop/driver.js';
 import { reasonOf } from '../loop/events.js';
 import type { Interruption } from '../loop/failing-reads.js';
 
-/** Counts and messages change with every step of every node, so they wait for a write that is due anyway, or this long. */
+/**
+ * Counts and messages change with every step of every node, so they wait for a write that is due
+ * anyway, or this long.
+ */
 const paceMilliseconds = 15_000;
 /** After this long, the cache is trusted again even if it has not shown a write. */
 const behindMilliseconds = 10_000;
@@ -30,7 +33,10 @@ const urgentPart = (status: InPlacePoolStatus | undefined): string =>
     ),
   ]);
 
-/** The stored status with the cause in its conditions. Only a plan may change the record and the counts. */
+/**
+ * The stored status with the cause in its conditions. Only a plan may change the record and the
+ * counts.
+ */
 export function interruptedStatus(
   pool: InPlacePool,
   { blocker, needsPerson }: Interruption,

@@ -15,7 +15,8 @@ const isNeedy = (required: Requirement): boolean => required.ok && required.valu
 /**
  * Keeps what plans read.
  *
- * @param schedulerVersion if given, a pod that needs declared features keeps what they are inferred from.
+ * @param schedulerVersion if given, a pod that needs declared features keeps what they are inferred
+ *   from.
  */
 export const createPlanPodReader = (schedulerVersion: string | undefined): PodReader =>
   createPodReader({
@@ -24,8 +25,8 @@ export const createPlanPodReader = (schedulerVersion: string | undefined): PodRe
   });
 
 /**
- * Also keeps what `checkDrain` reads, except to look for room. The scheduler's version may change, so every known feature counts, and
- * none as retired.
+ * Also keeps what `checkDrain` reads, except to look for room. The scheduler's version may change,
+ * so every known feature counts, and none as retired.
  */
 export function createDrainCheckPodReader(): PodReader {
   const newest = registryFor('1.999.0');
@@ -43,7 +44,10 @@ export const hasPodChanged = (before: CheckedObject<Pod>, after: CheckedObject<P
 const contentOf = ({ value, metadata }: CheckedObject<Pod>): string =>
   JSON.stringify({ ...value, metadata: { ...metadata, resourceVersion: '' } });
 
-/** Drops the list of images, which is most of a node. The rest stays, because a custom `order` of the policy may read it. */
+/**
+ * Drops the list of images, which is most of a node. The rest stays, because a custom `order` of
+ * the policy may read it.
+ */
 export function readNode(node: Node): CheckedObject<Node> {
   const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & {
     readonly images?: unknown;

@@ -18,7 +18,9 @@ import { hasPodChanged, type PodReader, readNode } from './cached-objects.js';
 import type { LoopDriver } from './driver.js';
 import { createOptionalCaches, type OptionalOptions } from './optional-caches.js';
 
-/** What every driver reads, checked once on arrival. Nothing is decided before all of it has synced. */
+/**
+ * What every driver reads, checked once on arrival. Nothing is decided before all of it has synced.
+ */
 export interface ClusterCaches extends ReturnType<typeof createOptionalCaches> {
   readonly nodes: Informer<CheckedObject<Node>>;
   readonly pods: Informer<CheckedObject<Pod>>;
@@ -52,7 +54,10 @@ export function isTaken(node: CheckedObject<Node>): boolean {
 
 export const nodeNameOf = ({ value }: CheckedObject<Pod>): string => value?.spec?.nodeName ?? '';
 
-/** Creates the caches; `start` fills them. An informer has one type for what arrives and what it stores: `transform` gets the raw object. */
+/**
+ * Creates the caches; `start` fills them. An informer has one type for what arrives and what it
+ * stores: `transform` gets the raw object.
+ */
 export function createClusterCaches(
   target: KubeClient,
   { readPod, clock, onFailure, onRefused }: CacheOptions,
@@ -98,7 +103,10 @@ export const valuesOf = <T>(objects: readonly CheckedObject<T>[]): readonly T[] 
 /** Queues a pool, at once or after some milliseconds. */
 export type Enqueue = (pool: string, milliseconds?: number) => void;
 
-/** Pods and budgets change all the time. Planning after each change would keep the watches of a large cluster from being read. */
+/**
+ * Pods and budgets change all the time. Planning after each change would keep the watches of a
+ * large cluster from being read.
+ */
 const gatherMilliseconds = 500;
 
 interface Following<T> {
@@ -156,12 +164,16 @@ export function followCluster(
   });
 }
 
-/** A watch that has not failed for this long is open. The first bookmark would show that only after a minute. */
+/**
+ * A watch that has not failed for this long is open. The first bookmark would show that only after
+ * a minute.
+ */
 const settledMilliseconds = 2000;
 
 /**
- * Returns a function that gives the informer's last failure while its watch cannot be reopened. One broken watch is routine. Call the
- * function after each failure too, so that it can tell when the next attempt has begun.
+ * Returns a function that gives the informer's last failure while its watch cannot be reopened. One
+ * broken watch is routine. Call the function after each failure too, so that it can tell when the
+ * next attempt has begun.
  */
 export function createWatchCheck(informer: Pick<Informer<KubeObject>, 'health'>): () => unknown {
   let last = { failures: 0, watches: 0, since: Infinity };

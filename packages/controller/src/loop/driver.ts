@@ -14,17 +14,25 @@ import type { Interruption } from './failing-reads.js';
 import type { LiveRead } from './live-nodes.js';
 import type { Refusal } from './perform.js';
 
-/** What one kind of pool adds to the loop: which objects belong to a pool, and how it is planned. */
+/**
+ * What one kind of pool adds to the loop: which objects belong to a pool, and how it is planned.
+ */
 export interface LoopDriver {
   /** The pools that a change of a node may affect. */
   poolsOfNode(node: CheckedObject<Node>): readonly string[];
-  /** The pools that a change of a pod may affect. It is called for every pod in the cluster, so it must be cheap. */
+  /**
+   * The pools that a change of a pod may affect. It is called for every pod in the cluster, so it
+   * must be cheap.
+   */
   poolsOfPod(pod: CheckedObject<Pod>): readonly string[];
   /** The pools that a change of a disruption budget may affect. */
   poolsOfBudget(budget: CheckedObject<PodDisruptionBudget>): readonly string[];
   /** Plans a pool. A rejection is retried with a backoff. */
   plan(pool: string, pass: Pass): Promise<Plan>;
-  /** For a pool that cannot be planned: the object that gets its Events, and the writes that say so. Undefined if the pool is gone. */
+  /**
+   * For a pool that cannot be planned: the object that gets its Events, and the writes that say so.
+   * Undefined if the pool is gone.
+   */
   interrupted(
     pool: string,
     why: Interruption,
@@ -33,7 +41,10 @@ export interface LoopDriver {
   describeTarget?(pool: string): Promise<string | undefined>;
   /** Called after each step that was sent, unless the driver does without it. */
   onStep?(step: Step, refusal: Refusal | undefined): void;
-  /** Called when a plan could not be made or applied, or a list or watch has failed. The loop retries either. */
+  /**
+   * Called when a plan could not be made or applied, or a list or watch has failed. The loop
+   * retries either.
+   */
   onFailure?(error: unknown, source: 'reconcile' | 'first-list' | 'watch'): void;
 }
 
@@ -64,15 +75,24 @@ export type Work = { readonly nodes: readonly string[]; readonly isRunning: bool
 export interface Plan {
   /** The nodes that the plan trusts, and how to plan again with what the server says about them. */
   readonly reliesOn?: { readonly nodes: readonly string[]; replan(live: LiveRead): Promise<Plan> };
-  /** A plan that finds work is dropped if it was made without the Leases. Default: the same as in the last plan. */
+  /**
+   * A plan that finds work is dropped if it was made without the Leases. Default: the same as in
+   * the last plan.
+   */
   readonly work?: Work;
   /** For Events and metrics. Default: they stay as they are. */
   readonly view?: (() => PoolView) | 'gone' | undefined;
-  /** The checks and hooks that are due. It is asked only once the record is stored. Undefined leaves the running ones alone. */
+  /**
+   * The checks and hooks that are due. It is asked only once the record is stored. Undefined leaves
+   * the running ones alone.
+   */
   calls?(): readonly Call[] | undefined;
   /** Called once, and only on the plan that is applied. */
   begin(): readonly Step[];
-  /** Called after the steps. Returns the milliseconds after which to plan again, which a backoff replaces if a step was refused. */
+  /**
+   * Called after the steps. Returns the milliseconds after which to plan again, which a backoff
+   * replaces if a step was refused.
+   */
   end(outcome: Outcome): Promise<number | undefined> | number | undefined;
 }
 
@@ -81,9 +101,14 @@ export interface PoolView {
   readonly status: PoolStatus;
   /** The object that gets the Events of the pool. */
   readonly regarding: KubeObject | undefined;
-  /** What the owner of the pool should know about its settings. Each is reported when it appears. */
+  /**
+   * What the owner of the pool should know about its settings. Each is reported when it appears.
+   */
   readonly warnings?: readonly string[];
-  /** What the stored objects show to be reported already, so that a restart repeats few Events. `cause` is a condition's reason. */
+  /**
+   * What the stored objects show to be reported already, so that a restart repeats few Events.
+   * `cause` is a condition's reason.
+   */
   readonly stored: () => {
     readonly isRunning?: boolean | undefined;
     readonly away?: readonly string[] | undefined;

@@ -1,5 +1,6 @@
-// The Events of every kind of pool: those of decisions, and those that follow from two successive statuses. Events expire and may be lost,
-// so each is also logged, and `explain` does not depend on them.
+// The Events of every kind of pool: those of decisions, and those that follow from two successive
+// statuses. Events expire and may be lost, so each is also logged, and `explain` does not depend on
+// them.
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import type { EventRecorder, KubeObject, Logger } from '@gardener-inplace/kube-runtime';
 import type {
@@ -63,7 +64,10 @@ const headlines = {
   completed: 'Rollout completed',
 } as const;
 
-/** A command may print a token, and Events are read and exported more widely than Nodes. Both modes of the agent quote it like this. */
+/**
+ * A command may print a token, and Events are read and exported more widely than Nodes. Both modes
+ * of the agent quote it like this.
+ */
 const withoutOutput = (note: string, node: string | undefined): string =>
   note.replace(/, output: .*/s, () => `; "${commandFor(node)}" shows its output`);
 
@@ -74,7 +78,9 @@ const commandFor = (node: string | undefined): string =>
 /** Decisions that are logged at level debug. */
 const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
 
-/** A rollout ends without its held nodes, but not with a pause or while a person selects the nodes. */
+/**
+ * A rollout ends without its held nodes, but not with a pause or while a person selects the nodes.
+ */
 export const isOver = ({ state, blocker }: PoolStatus): boolean =>
   state === 'done' ||
   (state === 'held' && blocker?.code !== 'PAUSED' && blocker?.code !== 'MANUAL');
@@ -90,7 +96,10 @@ const namesOf = ({ nodes }: PoolStatus, ...states: readonly string[]): readonly 
 const hasCandidates = ({ nodes }: PoolStatus): boolean =>
   nodes.some(({ phase }) => phase !== 'Idle');
 
-/** An end that happened before this process began is reported by the write that replaces the record, and so only once. */
+/**
+ * An end that happened before this process began is reported by the write that replaces the record,
+ * and so only once.
+ */
 function reportedEarlier({ status, stored }: PoolView, steps: readonly Step[]): Reported {
   const { isRunning = hasCandidates(status), away, cause, areFailuresKnown } = stored();
   const failed = areFailuresKnown ? namesOf(status, 'failed') : [];
@@ -140,7 +149,10 @@ export function createPoolEvents(
   let isInterrupted = false;
   let warned: readonly string[] = [];
 
-  /** Records the Event of an occasion. Returns the level and the fields of its line in the log, or undefined if there is no Event. */
+  /**
+   * Records the Event of an occasion. Returns the level and the fields of its line in the log, or
+   * undefined if there is no Event.
+   */
   function send(occasion: Occasion, { regarding, action, ...occurrence }: Occurrence) {
     const wording = wordings[occasion];
     if (wording === undefined) return undefined;
@@ -196,7 +208,8 @@ export function createPoolEvents(
   function eventOf({ kind, subject, why: note, regarding }: Step): ReturnType<typeof send> {
     if (!subject.startsWith('Node/')) return send(kind, { regarding: regarding?.(), note });
     const node = subject.slice('Node/'.length);
-    // A canary is released a second time after its soak. Without a Machine, a move only notes the node's target.
+    // A canary is released a second time after its soak. Without a Machine, a move only notes the
+    // node's target.
     const isBack =
       kind === 'release' &&
       lastStatus?.nodes.some(({ name, phase }) => name === node && phase === 'Idle');

@@ -15,11 +15,15 @@ export interface EvictionMemory {
 const slowRetrySeconds = 30;
 const acceptedRetrySeconds = 5;
 const forgottenAfterMilliseconds = 60 * 60 * 1000;
-/** A drain retries within seconds. After this long it has ended, and the next one counts its own attempts. */
+/**
+ * A drain retries within seconds. After this long it has ended, and the next one counts its own
+ * attempts.
+ */
 const drainOverAfterMilliseconds = 5 * 60 * 1000;
 
 /**
- * Creates the memory that paces evictions. Pass it to `sendWrites`, and put its `answers()` in the next snapshot as `evictions`.
+ * Creates the memory that paces evictions. Pass it to `sendWrites`, and put its `answers()` in the
+ * next snapshot as `evictions`.
  *
  * @param clock default: the system clock.
  */
@@ -87,7 +91,8 @@ export function answerOf(result: EvictionOutcome): Answer {
     case 'replaced':
       if (message !== '')
         return { outcome: 'error', detail: notPassedOn, seconds: acceptedRetrySeconds };
-      // A stale cache still shows the pod. Without an answer, the eviction would be repeated without a pause.
+      // A stale cache still shows the pod. Without an answer, the eviction would be repeated
+      // without a pause.
       return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };
     case 'accepted':
       return { outcome: 'accepted', detail: 'eviction accepted', seconds: acceptedRetrySeconds };

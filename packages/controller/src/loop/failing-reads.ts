@@ -1,4 +1,5 @@
-// A pool whose reads keep failing gets no plan, and so no status. Without a report from here, it would go on showing its last one.
+// A pool whose reads keep failing gets no plan, and so no status. Without a report from here, it
+// would go on showing its last one.
 import { type Clock, isKubeError } from '@gardener-inplace/kube-runtime';
 import { type Blocker, blockerCodes } from '@gardener-inplace/rollout';
 import { createOutage, outageMilliseconds } from './outage.js';

@@ -8,13 +8,16 @@ import type { Refusal } from './perform.js';
 const toleratedRefusals = 2;
 const shortestMilliseconds = 15_000;
 /**
- * A slot whose write was denied is freed by the node's next change, and a kubelet reports at least every five minutes. The range of the
- * alerts on failing requests has to be longer than this.
+ * A slot whose write was denied is freed by the node's next change, and a kubelet reports at least
+ * every five minutes. The range of the alerts on failing requests has to be longer than this.
  */
 const longestMilliseconds = 10 * 60_000;
 /** A restarting API server refuses writes too, but not for this long. */
 const lastingMilliseconds = 90_000;
-/** These are mostly answers to every request. A rollout continues soon after such an outage, so their pause does not grow. */
+/**
+ * These are mostly answers to every request. A rollout continues soon after such an outage, so
+ * their pause does not grow.
+ */
 const outageCodes: ReadonlySet<number | undefined> = new Set([0, 401, 429, 502, 503, 504]);
 
 interface Fault {
@@ -34,7 +37,10 @@ interface Fault {
 export const nodeOf = ({ resource, verb, object }: Write): string | undefined =>
   resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
 
-/** For one pool. Its state is safe to lose. `onLasting` is called once, when the refusals have lasted. */
+/**
+ * For one pool. Its state is safe to lose. `onLasting` is called once, when the refusals have
+ * lasted.
+ */
 export function createFaultyNodes(
   clock: Pick<Clock, 'monotonic'>,
   onLasting: (node: string, cause: string) => void,

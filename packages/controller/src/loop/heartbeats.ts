@@ -1,4 +1,5 @@
-// The Leases of the kubelets. They are listed while a pool has work: a watch of 5,000 would deliver 500 events a second.
+// The Leases of the kubelets. They are listed while a pool has work: a watch of 5,000 would deliver
+// 500 events a second.
 import { marks, resources } from '@gardener-inplace/api';
 import {
   type Clock,
@@ -12,7 +13,10 @@ import { type ClusterCaches, isTaken } from './cluster-caches.js';
 import type { Work } from './driver.js';
 import { isRefusal, type OnRefused } from './optional-caches.js';
 
-/** A restarting API server refuses requests too, but not for this long. The right is then tried again at the same interval. */
+/**
+ * A restarting API server refuses requests too, but not for this long. The right is then tried
+ * again at the same interval.
+ */
 const refusalMilliseconds = 60_000;
 
 type Lease = Parameters<typeof observeLeases>[0][number] & KubeObject;
@@ -78,7 +82,10 @@ export function createHeartbeatReader(
       cached(work).some(
         (node) => node.metadata.labels?.[marks.candidate] !== undefined || isTaken(node),
       ),
-    /** Milliseconds after which to plan again, if the pool may be waiting for a renewal. No watch reports one. */
+    /**
+     * Milliseconds after which to plan again, if the pool may be waiting for a renewal. No watch
+     * reports one.
+     */
     requeueAfter(work: Work): number | undefined {
       const isAnySilent = Object.values(heartbeats ?? {}).some(({ isSilent }) => isSilent);
       const isAsking = ({ metadata }: KubeObject): boolean =>

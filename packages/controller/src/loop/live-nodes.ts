@@ -10,7 +10,10 @@ import {
 } from '@gardener-inplace/kube-runtime';
 import type { PodReader } from './cached-objects.js';
 
-/** Replaces some nodes, or their pods, with what the server has now. A watch can be silent for minutes without failing. */
+/**
+ * Replaces some nodes, or their pods, with what the server has now. A watch can be silent for
+ * minutes without failing.
+ */
 export interface LiveRead {
   nodes(cached: readonly Node[]): Promise<readonly Node[]>;
   /** `otherPods` is a second list of cached pods, which may hold outdated copies too. */

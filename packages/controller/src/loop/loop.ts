@@ -46,7 +46,10 @@ export interface LoopOptions {
   readonly recorder?: EventRecorder | undefined;
   /** Maximum number of pools reconciled at the same time. Default: 1. */
   readonly concurrency?: number | undefined;
-  /** How long to collect changes before planning. Default: only those of budgets, and of pods on schedulable nodes, are collected. */
+  /**
+   * How long to collect changes before planning. Default: only those of budgets, and of pods on
+   * schedulable nodes, are collected.
+   */
   readonly settleMilliseconds?: number | undefined;
   /** How long to wait for the caches. Default: that of `runController`. */
   readonly syncTimeoutMilliseconds?: number | undefined;
@@ -59,7 +62,9 @@ export interface LoopOptions {
       })
     | undefined;
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
-  /** Whether the last status says why the run has ended. It then stays in the metrics. Default: no. */
+  /**
+   * Whether the last status says why the run has ended. It then stays in the metrics. Default: no.
+   */
   readonly isStatusFinal?: (() => boolean) | undefined;
   /** Called once when the caches start, with a check for a readiness probe. */
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
@@ -69,13 +74,22 @@ export interface LoopOptions {
 export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
   readonly caches: ClusterCaches;
   readonly enqueue: Enqueue;
-  /** Whether the pool was enqueued since the last call. If not, it is reconciled only because its plan asked for that. */
+  /**
+   * Whether the pool was enqueued since the last call. If not, it is reconciled only because its
+   * plan asked for that.
+   */
   readonly takeChange: (pool: string) => boolean;
   /** Pass it to the informers of `addCache`. */
   readonly onWatchFailure: (error: unknown) => void;
-  /** Adds a cache of the driver's own, before `run`. The loop starts it, waits for it, and tracks writes to this resource in it. */
+  /**
+   * Adds a cache of the driver's own, before `run`. The loop starts it, waits for it, and tracks
+   * writes to this resource in it.
+   */
   addCache<T extends KubeObject>(name: string, plural: string, cache: Informer<T>): Informer<T>;
-  /** Resolves when all work has stopped. `signal` lets running reconciles finish; `cancelled` aborts them. Both abort calls. */
+  /**
+   * Resolves when all work has stopped. `signal` lets running reconciles finish; `cancelled` aborts
+   * them. Both abort calls.
+   */
   run(driver: LoopDriver, signal: AbortSignal, cancelled?: AbortSignal): Promise<void>;
 }
 
@@ -109,7 +123,8 @@ export function createLoop(options: LoopOptions): Loop {
   let running: LoopDriver | undefined;
 
   function onWatchFailure(error: unknown): void {
-    // Broken watches are routine and are resumed. A failure before the first list blocks all work, so it deserves a warning.
+    // Broken watches are routine and are resumed. A failure before the first list blocks all work,
+    // so it deserves a warning.
     const isFilled = Object.values(informers).every((informer) => informer.hasSynced());
     if (isFilled)
       log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn'](

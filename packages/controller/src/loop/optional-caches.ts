@@ -46,7 +46,10 @@ export type OnRefused = (what: string, loss: string, error: unknown) => void;
 export type OptionalCache<T extends KubeObject> = Informer<T> & { isReadable(): boolean };
 
 export interface OptionalOptions {
-  /** Resolves once the server has answered another list. One that has just started refuses everything until it has loaded its roles. */
+  /**
+   * Resolves once the server has answered another list. One that has just started refuses
+   * everything until it has loaded its roles.
+   */
   readonly serving: Promise<boolean>;
   readonly clock: Clock;
   readonly onFailure: (error: unknown) => void;
@@ -99,7 +102,9 @@ const absentMilliseconds = 5 * 60_000;
 export const isRefusal = (error: unknown): error is KubeError =>
   isKubeError(error) && (error.code === 403 || error.code === 404);
 
-/** A server that allows the review has loaded its roles, so another refusal has a cause that lasts. */
+/**
+ * A server that allows the review has loaded its roles, so another refusal has a cause that lasts.
+ */
 async function mayList(
   target: KubeClient,
   resource: Resource,
@@ -124,8 +129,9 @@ async function mayList(
 }
 
 /**
- * Older installations lack the right to read these resources, and older clusters lack ResourceSlices. So a refused cache counts as synced
- * and healthy. It keeps trying, and fills once it can. A restarting server refuses too, so a refusal counts only once it is confirmed.
+ * Older installations lack the right to read these resources, and older clusters lack
+ * ResourceSlices. So a refused cache counts as synced and healthy. It keeps trying, and fills once
+ * it can. A restarting server refuses too, so a refusal counts only once it is confirmed.
  */
 function createOptionalCache<T extends KubeObject>(
   target: KubeClient,
@@ -196,7 +202,10 @@ function createOptionalCache<T extends KubeObject>(
   };
 }
 
-/** Undefined if they cannot be read: an empty list would mean that the nodes have lost their devices. */
+/**
+ * Undefined if they cannot be read: an empty list would mean that the nodes have lost their
+ * devices.
+ */
 export const slicesOn = (
   slices: OptionalCache<CachedSlice>,
   nodeNames: Iterable<string>,

@@ -10,12 +10,16 @@ import {
 /** Enough for a restart of the control plane, or for renewing a kubeconfig. */
 export const outageMilliseconds = 10 * 60_000;
 
-/** Longer than any backoff. Failures that are further apart are separate outages, as during a slow first list. */
+/**
+ * Longer than any backoff. Failures that are further apart are separate outages, as during a slow
+ * first list.
+ */
 const separateMilliseconds = 2 * 60_000;
 
 /**
- * Whether a request may succeed later. A starting API server answers 403 until it has loaded the roles, a proxy in front of it may answer
- * 404, and credentials are renewed. Only a request that is invalid in itself stays so, and a client that is closed.
+ * Whether a request may succeed later. A starting API server answers 403 until it has loaded the
+ * roles, a proxy in front of it may answer 404, and credentials are renewed. Only a request that is
+ * invalid in itself stays so, and a client that is closed.
  */
 export const mayPass = (error: unknown): error is KubeError =>
   isKubeError(error) &&
@@ -42,7 +46,10 @@ export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
   };
 }
 
-/** Whether every first list has ended or has lately got a page further. Failures in between are then no outage. */
+/**
+ * Whether every first list has ended or has lately got a page further. Failures in between are then
+ * no outage.
+ */
 export const isListing = (informers: readonly Pick<Informer<KubeObject>, 'health'>[]): boolean =>
   informers
     .map((informer) => informer.health())

@@ -7,22 +7,30 @@ import {
 
 /** What one pool's reconciles wrote, and whether the caches show it yet. */
 export interface PoolWrites {
-  /** Performs a write that carries the version which the cache shows now, and remembers its answer. */
+  /**
+   * Performs a write that carries the version which the cache shows now, and remembers its answer.
+   */
   remember<T extends KubeObject>(
     plural: string,
     key: string,
     write: () => Promise<T>,
   ): Promise<void>;
-  /** Performs a deletion, and remembers it until the cache shows that the object goes or is gone. */
+  /**
+   * Performs a deletion, and remembers it until the cache shows that the object goes or is gone.
+   */
   forget(plural: string, key: string, uid: string, write: () => Promise<void>): Promise<void>;
-  /** Whether a cache has yet to see one of our writes. If so, the reconcile waits for that event. */
+  /**
+   * Whether a cache has yet to see one of our writes. If so, the reconcile waits for that event.
+   */
   isBehind(): boolean;
 }
 
 /** After this long, a cache is trusted again even if it has not shown the write. */
 const timeoutMilliseconds = 10_000;
 
-/** One `PoolWrites` per pool over the same caches, which are given by the plural of their resource. */
+/**
+ * One `PoolWrites` per pool over the same caches, which are given by the plural of their resource.
+ */
 export function createPoolWrites(
   tables: Readonly<Record<string, Informer<KubeObject>>>,
   clock: Clock,

@@ -13,14 +13,19 @@ import type { EvictionMemory } from './eviction-memory.js';
 import { find } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
 
-/** The outcome of one write. A refusal ends only its own decision; the pool is then planned again. */
+/**
+ * The outcome of one write. A refusal ends only its own decision; the pool is then planned again.
+ */
 type Performed = { readonly done: true } | Omit<Refusal, 'write'>;
 
 export interface Refusal {
   readonly done: false;
   readonly write: Write;
   readonly why: string;
-  /** The object has changed or is gone, which is routine. Otherwise the server failed or denied the request. */
+  /**
+   * The object has changed or is gone, which is routine. Otherwise the server failed or denied the
+   * request.
+   */
   readonly isOvertaken: boolean;
   /** The server's Retry-After, if any. */
   readonly retryAfterSeconds?: number | undefined;
@@ -52,7 +57,10 @@ export async function performWrites(
   return undefined;
 }
 
-/** Performs one write with its precondition. API errors are returned as refusals, unless the signal has aborted. */
+/**
+ * Performs one write with its precondition. API errors are returned as refusals, unless the signal
+ * has aborted.
+ */
 async function perform(
   write: Write,
   performer: Performer,

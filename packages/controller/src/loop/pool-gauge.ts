@@ -5,7 +5,10 @@ type Labels = Readonly<Record<string, string>>;
 /** The value of one series, and its labels other than `pool`. */
 export type Sample = readonly [value: number, labels: Labels];
 
-/** A gauge whose series are set for a whole pool at once, so that none outlasts the status that it came from. */
+/**
+ * A gauge whose series are set for a whole pool at once, so that none outlasts the status that it
+ * came from.
+ */
 export function createPoolGauge(
   metrics: Metrics,
   name: string,

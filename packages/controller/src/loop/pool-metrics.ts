@@ -9,9 +9,15 @@ export interface PoolMetrics {
   countDecision(decision: DecisionKind): void;
   countCall(pool: string, call: Call, isOk: boolean): void;
   setStatus(pool: string, status: PoolStatus): void;
-  /** For a pool that has no status. Once it needs a person, only the numbers of nodes by phase stay as they were last seen. */
+  /**
+   * For a pool that has no status. Once it needs a person, only the numbers of nodes by phase stay
+   * as they were last seen.
+   */
   setInterrupted(pool: string, why: Interruption): void;
-  /** For a pool that is gone, or that another replica reports. It counts as done for a while, and then its gauges are removed. */
+  /**
+   * For a pool that is gone, or that another replica reports. It counts as done for a while, and
+   * then its gauges are removed.
+   */
   remove(pool: string): void;
   removeAll(): void;
 }
@@ -27,7 +33,10 @@ const poolStates: readonly PoolStatus['state'][] = [
 ];
 const nodeStates: readonly NodeStatus['state'][] = ['waiting', 'updating', 'failed', 'done'];
 
-/** Alerts keep the last value of a pool that nothing reports. So Prometheus has to see once that a pool's trouble is over. */
+/**
+ * Alerts keep the last value of a pool that nothing reports. So Prometheus has to see once that a
+ * pool's trouble is over.
+ */
 const lingerMilliseconds = 3 * 60_000;
 const noNodes: PoolStatus = {
   state: 'done',

@@ -60,7 +60,10 @@ export const refusalBackoff = (
     ...refusals.map(({ retryAfterSeconds = 0 }) => retryAfterSeconds * 1000),
   );
 
-/** The writes up to the record, and those to each node after it. The claims of different nodes depend on the record alone. */
+/**
+ * The writes up to the record, and those to each node after it. The claims of different nodes
+ * depend on the record alone.
+ */
 function partsOf({
   isRecord,
   kind,
@@ -77,8 +80,8 @@ function partsOf({
 }
 
 /**
- * Returns the function that plans one pool and applies the plan. It runs again on the next event or after the returned delay. What it
- * remembers is safe to lose.
+ * Returns the function that plans one pool and applies the plan. It runs again on the next event or
+ * after the returned delay. What it remembers is safe to lose.
  */
 export function createReconciler(
   pool: string,
@@ -181,7 +184,8 @@ export function createReconciler(
     const isClosingDue = clock.monotonic() - lastClosing >= closingMilliseconds;
     if (unstored.size === 0) onStored();
     for (const step of steps) {
-      // A plan writes to a skipped node only to free its slot. That is expected to fail, and must not slow the pool down.
+      // A plan writes to a skipped node only to free its slot. That is expected to fail, and must
+      // not slow the pool down.
       const isClosing = step.writes.every((write) => skipped.includes(nodeOf(write) ?? ''));
       if (isClosing && !isClosingDue) continue;
       if (isClosing) lastClosing = clock.monotonic();
@@ -223,7 +227,8 @@ export function createReconciler(
       work = around.heartbeats.areNeeded(plan.work) ? plan.work : undefined;
     if (wasIdle && work !== undefined) return { againAfterMilliseconds: 0 };
     const [steps, skipped] = [plan.begin(), Object.keys(facts().unwritable)];
-    // Such a plan expects its write to succeed, so its status would make alerts and Events come and go.
+    // Such a plan expects its write to succeed, so its status would make alerts and Events come and
+    // go.
     const isRetry = steps.some(({ writes }) => writes.some(faulty.isRetry));
     const view = plan.view !== 'gone' && !isRetry && around.isWatched ? plan.view?.() : undefined;
     if (view !== undefined) metrics?.setStatus(pool, view.status);

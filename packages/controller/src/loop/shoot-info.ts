@@ -24,7 +24,10 @@ export const readShootInfo = async (
 ): Promise<ShootInfo> =>
   (await find<ConfigMap>(target, resources.configMaps, reference, signal))?.data;
 
-/** The same for many pools: cached, and undefined while it cannot be read, which keeps their windows closed. */
+/**
+ * The same for many pools: cached, and undefined while it cannot be read, which keeps their windows
+ * closed.
+ */
 export type ShootInfoReader = (signal: AbortSignal) => Promise<ShootInfo>;
 
 const freshMilliseconds = 30_000;

@@ -1,4 +1,5 @@
-// The pods, budgets and volumes that the drains of some nodes depend on. The cost follows those nodes, not the cluster.
+// The pods, budgets and volumes that the drains of some nodes depend on. The cost follows those
+// nodes, not the cluster.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import type { KubeObject } from '@gardener-inplace/kube-runtime';
@@ -32,7 +33,10 @@ export function workloadsAround(
   return { ...objects, resourceSlices: slicesOn(caches.slices, nodeNames), workloads };
 }
 
-/** The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods takes a scan. */
+/**
+ * The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods
+ * takes a scan.
+ */
 export function objectsOf(
   caches: ClusterCaches,
   nodeNames: ReadonlySet<string>,
@@ -76,7 +80,10 @@ export function unplacedPods(
   );
 }
 
-/** The entries of `workloadNamespaces` that match no pod. A plan cannot tell, because it gets only the pods around its pool. */
+/**
+ * The entries of `workloadNamespaces` that match no pod. A plan cannot tell, because it gets only
+ * the pods around its pool.
+ */
 export function namespaceWarnings(
   { pods }: ClusterCaches,
   { workloadNamespaces = [] }: PoolPolicy,

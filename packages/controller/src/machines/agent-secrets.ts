@@ -18,13 +18,17 @@ import {
 import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
 import { decodeNode } from '@gardener-inplace/node-state';
 
-/** Reads the checksum and the versions of a pool's configuration from its agents' Secret. The Secret's data is not kept. */
+/**
+ * Reads the checksum and the versions of a pool's configuration from its agents' Secret. The
+ * Secret's data is not kept.
+ */
 export interface AgentSecrets {
   /** Undefined if the Secret cannot be read or has no checksum. */
   checksumOf(secret: ObjectReference, signal: AbortSignal): Promise<string | undefined>;
   /**
-   * What the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined while the Secret may still be that of the former
-   * template, because a node that waits for its update has applied it. It rejects if the Secret cannot be read.
+   * What the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined while the
+   * Secret may still be that of the former template, because a node that waits for its update has
+   * applied it. It rejects if the Secret cannot be read.
    */
   versionsOf(secret: ObjectReference, nodes: readonly Node[]): Promise<string | undefined>;
 }
@@ -39,7 +43,10 @@ interface Reading {
   readonly keepMilliseconds: number;
 }
 
-/** gardenlet may write the configuration after the template. The planner waits as long before it takes an unchanged one for the new one. */
+/**
+ * gardenlet may write the configuration after the template. The planner waits as long before it
+ * takes an unchanged one for the new one.
+ */
 const unchangedMilliseconds = 10 * 60_000;
 
 function versionsIn({ data }: Secret): string | undefined {

@@ -27,20 +27,29 @@ export interface ControllerOptions {
   readonly target?: KubeClient | undefined;
   /** Namespace of the machines. */
   readonly namespace: string;
-  /** One policy for all pools, or a function that returns the policy for `namespace/pool`. A pool stops while its policy is refused. */
+  /**
+   * One policy for all pools, or a function that returns the policy for `namespace/pool`. A pool
+   * stops while its policy is refused.
+   */
   readonly policy?: PoolPolicy | ((pool: string) => PoolPolicy) | undefined;
   /** Receives decisions and errors. */
   readonly log: Logger;
   /**
-   * Skips a node if one of its pods needs features that no other node declares. The version is the scheduler's. Default: off, so such a pod
-   * stays pending until its node is back.
+   * Skips a node if one of its pods needs features that no other node declares. The version is the
+   * scheduler's. Default: off, so such a pod stays pending until its node is back.
    */
   readonly holdStrandedPods?: { readonly kubernetesVersion: string } | undefined;
   /** Maximum number of pools reconciled at the same time. Default: 4. */
   readonly concurrency?: number | undefined;
-  /** Pass a `createServerClock()` so that a wrong clock cannot shorten a soak, or a manual clock in tests. Default: the system clock. */
+  /**
+   * Pass a `createServerClock()` so that a wrong clock cannot shorten a soak, or a manual clock in
+   * tests. Default: the system clock.
+   */
   readonly clock?: Clock | undefined;
-  /** Milliseconds between reads of machine-controller-manager's Leases, which it renews every 2 s. Default: 4,000. */
+  /**
+   * Milliseconds between reads of machine-controller-manager's Leases, which it renews every 2 s.
+   * Default: 4,000.
+   */
   readonly rivalCheckMilliseconds?: number | undefined;
   /** Called for every decision that was applied. */
   readonly onDecision?: ((pool: string, decision: Decision) => void) | undefined;
@@ -48,7 +57,10 @@ export interface ControllerOptions {
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /** Records Kubernetes Events. Default: none are recorded. */
   readonly recorder?: EventRecorder | undefined;
-  /** Registry for the metrics of the queue, the caches and the decisions. Default: none are collected. */
+  /**
+   * Registry for the metrics of the queue, the caches and the decisions. Default: none are
+   * collected.
+   */
   readonly metrics?: Metrics | undefined;
   /** Called once when the caches start, with a check for a readiness probe. */
   readonly onWatching?: ((check: () => string | undefined) => void) | undefined;
@@ -67,13 +79,15 @@ export class RivalControllerError extends Error {
 }
 
 /**
- * Rolls out pools with the strategy `InPlaceUpdate` until the signal aborts. Resolves when all work has stopped. A new process continues
- * where this one left off.
+ * Rolls out pools with the strategy `InPlaceUpdate` until the signal aborts. Resolves when all work
+ * has stopped. A new process continues where this one left off.
  *
  * @param cancelled abort it when leadership is lost, to cancel running reconciles at once.
- * @throws RivalControllerError if machine-controller-manager is running in the namespace; KubeError if its Leases cannot be read at
- * startup, in 15 attempts; TypeError if a key of the policy is misspelt, or a check or hook is a command.
- * @example await runPoolController({ control: client, namespace: 'shoot--dev--demo', log }, signal);
+ * @throws RivalControllerError if machine-controller-manager is running in the namespace; KubeError
+ *   if its Leases cannot be read at startup, in 15 attempts; TypeError if a key of the policy is
+ *   misspelt, or a check or hook is a command.
+ * @example
+ * await runPoolController({ control: client, namespace: 'shoot--dev--demo', log }, signal);
  */
 export async function runPoolController(
   options: ControllerOptions,
@@ -151,7 +165,10 @@ async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Pr
 /** With the default interval, enough for a restart of the API server. */
 const readsAtStart = 15;
 
-/** Runs before any write. A Lease that changes between two reads has a live holder. A Lease that stays unreadable prevents the start. */
+/**
+ * Runs before any write. A Lease that changes between two reads has a live holder. A Lease that
+ * stays unreadable prevents the start.
+ */
 async function refuseRivals(
   guard: RivalGuard,
   { namespace, log, rivalCheckMilliseconds = 4000, clock = systemClock }: ControllerOptions,
@@ -185,7 +202,10 @@ async function refuseRivals(
   }
 }
 
-/** If a rival starts later, stops the controller and resolves with the rival's Lease. Resolves with undefined at shutdown. */
+/**
+ * If a rival starts later, stops the controller and resolves with the rival's Lease. Resolves with
+ * undefined at shutdown.
+ */
 async function watchForRivals(
   guard: RivalGuard,
   { rivalCheckMilliseconds = 4000, log, clock = systemClock }: ControllerOptions,

@@ -134,7 +134,8 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
         live.nodes([...own, ...others]),
         live.pods(snapshot.pods, snapshot.otherPods),
       ]);
-      // Among the pool's nodes, one of another pool would be taken for a node that has left, and lose its claim.
+      // Among the pool's nodes, one of another pool would be taken for a node that has left, and
+      // lose its claim.
       const names = new Set(own.map(nameOf));
       const [nodes, otherNodes] = [
         all.filter((node) => names.has(nameOf(node))),
@@ -194,7 +195,10 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   const objectsOf = (key: string) =>
     snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
 
-  /** Only the agents' Secret names the versions. A check that asked about any other name would match nothing, and pass. */
+  /**
+   * Only the agents' Secret names the versions. A check that asked about any other name would match
+   * nothing, and pass.
+   */
   async function describeTarget(key: string): Promise<string | undefined> {
     const objects = objectsOf(key);
     const secret = objects && agentSecretOf(objects);
@@ -214,7 +218,8 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     },
     poolsOfNode: ({ metadata }) => poolsOfNode(caches, metadata.name ?? ''),
     poolsOfPod: (pod) => poolsOfNode(caches, nodeNameOf(pod)),
-    // Finding the pools of a budget's pods would mean matching every pod of its namespace on every change.
+    // Finding the pools of a budget's pods would mean matching every pod of its namespace on every
+    // change.
     poolsOfBudget: () => [...active],
   };
 }
@@ -257,7 +262,10 @@ const viewOf = (
   }),
 });
 
-/** Without its policy, not even a running update can be judged. The pool shows as stopped, and its reconcile fails. */
+/**
+ * Without its policy, not even a running update can be judged. The pool shows as stopped, and its
+ * reconcile fails.
+ */
 function withoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
   const [cause, help] = [
     error instanceof Error ? error.message : String(error),

@@ -15,19 +15,30 @@ interface Lease extends KubeObject {
   };
 }
 
-/** Leases of machine-controller-manager. Two controllers of the same deployments would undo each other's work. */
+/**
+ * Leases of machine-controller-manager. Two controllers of the same deployments would undo each
+ * other's work.
+ */
 export const rivalLeases = ['machine-controller-manager'] as const;
 
-/** The provider's machine controller may run beside us. If it does, it drains the nodes that users select. */
+/**
+ * The provider's machine controller may run beside us. If it does, it drains the nodes that users
+ * select.
+ */
 export const machineControllerLease = 'machine-controller';
 
 /** Treats a Lease as live if it changes between two reads, so clock skew does not matter. */
 export interface RivalGuard {
   /** The rival's Lease that changed since the last read, if any. */
   look(signal: AbortSignal): Promise<string | undefined>;
-  /** Whether the last read found a rival's Lease with a holder. Otherwise no second read is needed. */
+  /**
+   * Whether the last read found a rival's Lease with a holder. Otherwise no second read is needed.
+   */
   hasSeenAny(): boolean;
-  /** Whether the provider's machine controller runs. A lease with a holder counts until it has not been renewed for its duration. */
+  /**
+   * Whether the provider's machine controller runs. A lease with a holder counts until it has not
+   * been renewed for its duration.
+   */
   isMachineControllerRunning(): boolean;
 }
 

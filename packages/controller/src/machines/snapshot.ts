@@ -33,7 +33,9 @@ export interface SnapshotFacts {
 
 export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
 
-/** One pool as the caches show it; undefined if the controller manages no deployment of that pool. */
+/**
+ * One pool as the caches show it; undefined if the controller manages no deployment of that pool.
+ */
 export function snapshotOf(
   caches: Caches,
   key: string,
@@ -113,7 +115,9 @@ export function snapshotOf(
   };
 }
 
-/** A deleted set whose deployment is gone. Its finalizer would keep it and its machines for ever. */
+/**
+ * A deleted set whose deployment is gone. Its finalizer would keep it and its machines for ever.
+ */
 export const isOrphanedSet = (caches: Caches, { metadata }: KubeObject): boolean =>
   metadata?.deletionTimestamp !== undefined &&
   !metadata.ownerReferences?.some(
@@ -135,7 +139,10 @@ function adoptableBy(
   };
 }
 
-/** Other pods of the same, of evicted or of failed workloads. A scan, because an index would cost memory under every policy. */
+/**
+ * Other pods of the same, of evicted or of failed workloads. A scan, because an index would cost
+ * memory under every policy.
+ */
 function siblingsOf(
   caches: Caches,
   pods: readonly CheckedObject<Pod>[],

@@ -12,8 +12,9 @@ interface Reporters {
 }
 
 /**
- * Returns the function that reports a pool's deployments with another strategy than `InPlaceUpdate`: machine-controller-manager is
- * stopped, so nothing looks after them. That function returns the milliseconds after which to call it again, if any.
+ * Returns the function that reports a pool's deployments with another strategy than
+ * `InPlaceUpdate`: machine-controller-manager is stopped, so nothing looks after them. That
+ * function returns the milliseconds after which to call it again, if any.
  */
 export function createUnmanagedReporter(
   caches: Caches,

@@ -25,9 +25,15 @@ import { poolInstallation } from './in-place-pools.js';
 
 /** Options of `controllerManifests`. */
 export interface ControllerManifestOptions {
-  /** An image with `gardener-inplace-controller` on its path, such as one built from this project's Dockerfile. */
+  /**
+   * An image with `gardener-inplace-controller` on its path, such as one built from this project's
+   * Dockerfile.
+   */
   readonly image: string;
-  /** The controller's configuration. It runs in `config.namespace`, with two replicas and leader election. */
+  /**
+   * The controller's configuration. It runs in `config.namespace`, with two replicas and leader
+   * election.
+   */
   readonly config: Omit<
     ControllerConfig,
     'kubeconfig' | 'targetKubeconfig' | 'leaderElection' | 'policy'
@@ -36,15 +42,26 @@ export interface ControllerManifestOptions {
     readonly policy?: Omit<NonNullable<ControllerConfig['policy']>, 'window'> &
       Pick<PoolPolicy, 'window'>;
   };
-  /** If the nodes are in another cluster: the controller's user there, and the Secret whose key `kubeconfig` logs in as that user. */
+  /**
+   * If the nodes are in another cluster: the controller's user there, and the Secret whose key
+   * `kubeconfig` logs in as that user.
+   */
   readonly target?: { readonly user: string; readonly secret: string };
-  /** Pools that run Gardener's own node agent. The controller may read their agents' Secrets to confirm an update. Default: none. */
+  /**
+   * Pools that run Gardener's own node agent. The controller may read their agents' Secrets to
+   * confirm an update. Default: none.
+   */
   readonly pools?: readonly string[];
   /** Run one pod, in the network of its node. Default: false. */
   readonly hostNetwork?: boolean;
-  /** `https://HOST:PORT` at which the pods reach the API server. Default: the Service `kubernetes`. */
+  /**
+   * `https://HOST:PORT` at which the pods reach the API server. Default: the Service `kubernetes`.
+   */
   readonly apiServer?: string;
-  /** Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512. Default: 512. */
+  /**
+   * Memory of each container in MiB, at least 128. The heap gets 75% of it, or 60% below 512.
+   * Default: 512.
+   */
   readonly memoryMebibytes?: number;
 }
 
@@ -60,7 +77,8 @@ const program = 'gardener-inplace-controller';
 const targetFolder = '/etc/gardener-inplace-target';
 
 const { string, label, name, fixedPort, object } = configTypes;
-// The pod uses its service account and what `target` mounts. Without leader election both replicas would act.
+// The pod uses its service account and what `target` mounts. Without leader election both replicas
+// would act.
 const {
   kubeconfig: _kubeconfig,
   targetKubeconfig: _target,
@@ -105,10 +123,15 @@ const format = defineConfig<ControllerManifestOptions>(
 );
 
 /**
- * The objects that run the controller in a cluster: two restricted replicas, and an account with only the rights that they use.
+ * The objects that run the controller in a cluster: two restricted replicas, and an account with
+ * only the rights that they use.
  *
  * @throws ConfigError with every invalid option.
- * @example controllerManifests({ image: 'registry.example/gardener-inplace:1', config: { namespace: 'shoot--dev--demo' } }).control;
+ * @example
+ * controllerManifests({
+ *   image: 'registry.example/gardener-inplace:1',
+ *   config: { namespace: 'shoot--dev--demo' },
+ * }).control;
  */
 export function controllerManifests(options: ControllerManifestOptions): ControllerManifests {
   const {

@@ -2,7 +2,10 @@ import { inPlacePoolDefinition } from '@gardener-inplace/api';
 import { accessManifests, type Manifest } from '@gardener-inplace/kube-runtime';
 import * as access from '../access.js';
 
-/** The CRD, and the rights of a controller for InPlacePools. Any pool may ask for `waitForPods` or name a Secret of the namespace. */
+/**
+ * The CRD, and the rights of a controller for InPlacePools. Any pool may ask for `waitForPods` or
+ * name a Secret of the namespace.
+ */
 export function poolInstallation(program: string, namespace: string): readonly Manifest[] {
   const common = {
     program,

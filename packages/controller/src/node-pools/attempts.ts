@@ -41,7 +41,10 @@ export async function isStillDrained(
   return podsToDrain(items, decodeNode(node).marks.claim?.since, podSelector).length === 0;
 }
 
-/** Ends the attempt without a result. That uses up the ready mark, so the planner drains the node again. */
+/**
+ * Ends the attempt without a result. That uses up the ready mark, so the planner drains the node
+ * again.
+ */
 export function drainAgainPatch(node: Node, attempt: Attempt, now: number): object {
   const afterClaim = Date.parse(orderFor(node, now).attempt.started) + 1;
   return attemptPatch(node, { ...attempt, ended: new Date(afterClaim).toISOString() });

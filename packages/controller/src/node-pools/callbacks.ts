@@ -1,4 +1,5 @@
-// An error of a callback outside the loop would end the process, and its running updates with it. It ends the rollout instead.
+// An error of a callback outside the loop would end the process, and its running updates with it.
+// It ends the rollout instead.
 
 type Callback<A extends unknown[]> = ((...args: A) => unknown) | undefined;
 

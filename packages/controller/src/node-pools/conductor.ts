@@ -40,15 +40,30 @@ export interface ConductorOptions {
   readonly pool: string;
   /** The limit and the rollout policy. Default: one node at a time. */
   readonly policy?: PoolPolicy | undefined;
-  /** Whether checks and hooks may be commands. They run as this process, so set it only if you trust the policy. Default: false. */
+  /**
+   * Whether checks and hooks may be commands. They run as this process, so set it only if you trust
+   * the policy. Default: false.
+   */
   readonly allowCommands?: boolean | undefined;
-  /** Returns what the nodes are updated to, which a conductor cannot see. It is asked before each hook. Default: hooks get no target. */
+  /**
+   * Returns what the nodes are updated to, which a conductor cannot see. It is asked before each
+   * hook. Default: hooks get no target.
+   */
   readonly describeTarget?: (() => Promise<string | undefined>) | undefined;
-  /** Whether to end with this plan, once its drains are over. Default: never, so the pool is rolled whenever it has candidates. */
+  /**
+   * Whether to end with this plan, once its drains are over. Default: never, so the pool is rolled
+   * whenever it has candidates.
+   */
   readonly isFinal?: ((plan: ConductorPlan) => boolean) | undefined;
-  /** Applies one plan without storing, calling or retrying anything. `server` sends the writes as dry runs. Default: off. */
+  /**
+   * Applies one plan without storing, calling or retrying anything. `server` sends the writes as
+   * dry runs. Default: off.
+   */
   readonly dryRun?: 'client' | 'server' | undefined;
-  /** Pass a `createServerClock()` so that a wrong clock cannot shorten a soak. Default: the system clock. */
+  /**
+   * Pass a `createServerClock()` so that a wrong clock cannot shorten a soak. Default: the system
+   * clock.
+   */
   readonly clock?: Clock | undefined;
   /** Records Kubernetes Events on the nodes and on the pool's Lease. Default: none are recorded. */
   readonly recorder?: EventRecorder | undefined;
@@ -59,8 +74,9 @@ export interface ConductorOptions {
     | ((checks: { readonly live: Check; readonly ready: Check }) => void)
     | undefined;
   /**
-   * Awaited before the first write, for example to ask for confirmation. A KubeError is retried; any other rejection ends the conductor.
-   * `objectsOf` returns what `checkDrain` needs for some nodes, except to look for room.
+   * Awaited before the first write, for example to ask for confirmation. A KubeError is retried;
+   * any other rejection ends the conductor. `objectsOf` returns what `checkDrain` needs for some
+   * nodes, except to look for room.
    */
   readonly onStart?:
     | ((
@@ -72,29 +88,50 @@ export interface ConductorOptions {
   readonly onPlan?:
     | ((plan: ConductorPlan, objectsOf: (nodes: readonly string[]) => NodeObjects) => void)
     | undefined;
-  /** Called after each write that the server accepted. Evictions are left out, here and in the plans of the other callbacks. */
+  /**
+   * Called after each write that the server accepted. Evictions are left out, here and in the plans
+   * of the other callbacks.
+   */
   readonly onWrite?: ((write: ConductorWrite) => void) | undefined;
-  /** Called when a plan has been applied completely. The snapshot holds only the objects that concern the pool. */
+  /**
+   * Called when a plan has been applied completely. The snapshot holds only the objects that
+   * concern the pool.
+   */
   readonly onApplied?: ((plan: ConductorPlan, snapshot: ConductorSnapshot) => void) | undefined;
   /**
-   * Called after each hook, and when a check fails, fails differently or passes again. `output` is the end of what a failed command has
-   * printed, and may hold secrets.
+   * Called after each hook, and when a check fails, fails differently or passes again. `output` is
+   * the end of what a failed command has printed, and may hold secrets.
    */
   readonly onAnswer?:
     | ((call: Call, answer: CallAnswer, output: string | undefined) => void)
     | undefined;
-  /** Called with a sentence about trouble that the conductor waits out or works around. The same one may come many times. */
+  /**
+   * Called with a sentence about trouble that the conductor waits out or works around. The same one
+   * may come many times.
+   */
   readonly onWarning?: ((text: string) => void) | undefined;
 }
 
 /**
- * Drains and selects the nodes of a manual pool, a few at a time, as `kubectl inplace roll` does. Without the right to evict pods it only
- * selects them. It needs no Machine objects. Resolves with the first final plan, or with undefined once the signal aborts. A write that is
- * on its way is not aborted. However it ends, it first gives back the nodes that it has closed or cordoned and not yet selected.
+ * Drains and selects the nodes of a manual pool, a few at a time, as `kubectl inplace roll` does.
+ * Without the right to evict pods it only selects them. It needs no Machine objects. Resolves with
+ * the first final plan, or with undefined once the signal aborts. A write that is on its way is not
+ * aborted. However it ends, it first gives back the nodes that it has closed or cordoned and not
+ * yet selected.
  *
- * @throws KubeError if requests have failed for ten minutes or one is invalid; StartError `LEASE_MISSING` if the pool's Lease does not
- * exist and may not be created; TypeError if an option is invalid.
- * @example await runConductor({ target: client, pool: 'gpu', policy: { maxUnavailable: 2 }, isFinal: ({ state }) => state === 'done' }, signal);
+ * @throws KubeError if requests have failed for ten minutes or one is invalid; StartError
+ *   `LEASE_MISSING` if the pool's Lease does not exist and may not be created; TypeError if an
+ *   option is invalid.
+ * @example
+ * await runConductor(
+ *   {
+ *     target: client,
+ *     pool: 'gpu',
+ *     policy: { maxUnavailable: 2 },
+ *     isFinal: ({ state }) => state === 'done',
+ *   },
+ *   signal,
+ * );
  */
 export async function runConductor(
   options: ConductorOptions,

@@ -21,11 +21,20 @@ export type NodePoolPlan = Pick<ConductorPlan, 'poolStatus' | 'reliesOn' | 'call
 
 /** What a conductor and `runNodeRollout` do differently. */
 export interface NodePoolKind<P extends NodePoolPlan, S> extends NodePoolSource {
-  /** Called up to three times in a pass: with cached objects, with live nodes, and with the live pods of `reliesOn`. */
+  /**
+   * Called up to three times in a pass: with cached objects, with live nodes, and with the live
+   * pods of `reliesOn`.
+   */
   plan(objects: NodePoolObjects, facts: PassFacts): Promise<Planned<P, S>>;
-  /** What the plan depends on beside the objects. It is read with every poll, and a change causes a new plan. */
+  /**
+   * What the plan depends on beside the objects. It is read with every poll, and a change causes a
+   * new plan.
+   */
   settings?(): unknown;
-  /** Returns steps, if only an empty list, while another replica is in charge. They are sent instead of a plan. */
+  /**
+   * Returns steps, if only an empty list, while another replica is in charge. They are sent instead
+   * of a plan.
+   */
   standBy?(lease: NodePoolObjects['lease']): readonly Step[] | undefined;
 }
 
@@ -66,7 +75,10 @@ interface Hooks<P, S> extends Required<Pick<LoopDriver, 'onStep' | 'onFailure'>>
 const pollMilliseconds = 10_000;
 /** A plan is made at least this often, even if nothing has changed. */
 const resyncMilliseconds = 30_000;
-/** Longer without a pass, the conductor may have missed a canary's death. The wall clock also runs while a laptop sleeps. */
+/**
+ * Longer without a pass, the conductor may have missed a canary's death. The wall clock also runs
+ * while a laptop sleeps.
+ */
 const gapMilliseconds = 45_000;
 
 export function createNodePoolDriver<P extends NodePoolPlan, S>(
@@ -109,7 +121,8 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
       return nothingToDo(nextPoll(same.until));
     current = undefined;
     const cached = reader.cached(polled);
-    // The time is taken before the pods are read, so that they prove a soak up to then even if the process is suspended.
+    // The time is taken before the pods are read, so that they prove a soak up to then even if the
+    // process is suspended.
     const given = {
       ...facts(),
       replicas,
@@ -143,7 +156,8 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
         const isStored = applied.some(({ isRecord }) => isRecord);
         if (isLive && isFinal(plan) && (isStored || (await isLeaseUnchanged())))
           hooks.onFinal(plan);
-        // A refused eviction changes no object, but the next plan has to see it. A hook is called only once it is due in the stored record.
+        // A refused eviction changes no object, but the next plan has to see it. A hook is called
+        // only once it is due in the stored record.
         if (
           applied.some(({ isRequired }) => !isRequired) ||
           (isStored && kind.policy.hooks?.length)
@@ -156,7 +170,10 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
         return nextPoll(current.until);
       },
     });
-    /** A plan that writes no record has no precondition. Another conductor may have started a node, and lost it, between the two reads. */
+    /**
+     * A plan that writes no record has no precondition. Another conductor may have started a node,
+     * and lost it, between the two reads.
+     */
     const isLeaseUnchanged = async (): Promise<boolean> =>
       (await find(target, resources.leases, lease, signal))?.metadata?.resourceVersion ===
       leaseVersion;

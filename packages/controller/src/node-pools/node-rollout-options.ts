@@ -16,9 +16,11 @@ import { isLabel } from './reader.js';
 type GateFacts = Parameters<Gate>[1];
 
 /**
- * The nodes that `runNodeRollout` updates, what to, and where it keeps its record. The inherited options are those of a conductor.
+ * The nodes that `runNodeRollout` updates, what to, and where it keeps its record. The inherited
+ * options are those of a conductor.
  *
- * `N` is your type for a Node, such as `V1Node`. A node has all of its fields, but its times are RFC 3339 strings, not Dates.
+ * `N` is your type for a Node, such as `V1Node`. A node has all of its fields, but its times are
+ * RFC 3339 strings, not Dates.
  */
 export interface NodeRolloutOptions<N = unknown> extends Pick<
   ConductorOptions,
@@ -26,19 +28,26 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
 > {
   /** API server that holds Nodes and Pods. */
   readonly client: KubeClient;
-  /** A node with all of these labels belongs to the pool. At least one is required. Pools must not overlap. */
+  /**
+   * A node with all of these labels belongs to the pool. At least one is required. Pools must not
+   * overlap.
+   */
   readonly labels: Readonly<Record<string, string>>;
-  /** The Lease that holds the record, one per pool. It is created if it is missing. Its name is the pool's name in metrics and Events. */
+  /**
+   * The Lease that holds the record, one per pool. It is created if it is missing. Its name is the
+   * pool's name in metrics and Events.
+   */
   readonly lease: { readonly namespace: string; readonly name: string };
   /**
-   * What the nodes are to run, such as a version. A function is asked at least every 10 seconds. If replicas disagree, the target that was
-   * set last wins, and the other replicas stand by.
+   * What the nodes are to run, such as a version. A function is asked at least every 10 seconds. If
+   * replicas disagree, the target that was set last wins, and the other replicas stand by.
    */
   readonly target: string | (() => string);
   /**
-   * Updates one drained node. It has succeeded if it resolves, and failed if it throws. It is called once per attempt, and again only after
-   * a stop, a crash, a lost connection or a retry, and a new drain. `signal` aborts at the policy's `updateTimeout` and when the rollout's
-   * own signal does, and for no other reason. Default: agents update the nodes.
+   * Updates one drained node. It has succeeded if it resolves, and failed if it throws. It is
+   * called once per attempt, and again only after a stop, a crash, a lost connection or a retry,
+   * and a new drain. `signal` aborts at the policy's `updateTimeout` and when the rollout's own
+   * signal does, and for no other reason. Default: agents update the nodes.
    */
   readonly update?:
     | ((
@@ -48,25 +57,46 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
       ) => unknown)
     | undefined;
   /**
-   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with `kubectl inplace select` or the label
-   * `node.machine.sapcloud.io/selected-for-update`. A function is asked as often as `target`. Default: `AutoInPlaceUpdate`.
+   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with
+   * `kubectl inplace select` or the label `node.machine.sapcloud.io/selected-for-update`. A
+   * function is asked as often as `target`. Default: `AutoInPlaceUpdate`.
    */
   readonly updateStrategy?:
     | NodesOptions['updateStrategy']
     | (() => NonNullable<NodesOptions['updateStrategy']>);
-  /** The limit and the rollout policy, such as `{ maxUnavailable: 2, window: 'Mon-Thu 22:00-04:00' }`. Default: one node at a time. */
+  /**
+   * The limit and the rollout policy, such as `{ maxUnavailable: 2, window: 'Mon-Thu 22:00-04:00'
+   * }`. Default: one node at a time.
+   */
   readonly policy?: PoolPolicy | undefined;
-  /** Your own reasons to keep a node from starting. They are asked at least every 30 seconds. Default: none. */
+  /**
+   * Your own reasons to keep a node from starting. They are asked at least every 30 seconds.
+   * Default: none.
+   */
   readonly gates?: readonly ((node: Node & N, facts: GateFacts) => ReturnType<Gate>)[] | undefined;
-  /** Whether a node runs the target, for example by its kubelet version. Default: whether a rollout has updated it to the target. */
+  /**
+   * Whether a node runs the target, for example by its kubelet version. Default: whether a rollout
+   * has updated it to the target.
+   */
   readonly isUpdated?: ((node: Node & N, target: string) => boolean) | undefined;
-  /** Returns the nodes that the rollout goes on without, by name. It is asked as often as `target`. Default: none. */
+  /**
+   * Returns the nodes that the rollout goes on without, by name. It is asked as often as `target`.
+   * Default: none.
+   */
   readonly setAside?: (() => NodesSnapshot['setAside']) | undefined;
-  /** Whether to end with this plan. Default: never, so new targets and new nodes are rolled out too. */
+  /**
+   * Whether to end with this plan. Default: never, so new targets and new nodes are rolled out too.
+   */
   readonly isFinal?: ((plan: NodesPlan) => boolean) | undefined;
-  /** Called when the record of a plan is stored and its decisions have been sent, with the snapshot that holds its target. */
+  /**
+   * Called when the record of a plan is stored and its decisions have been sent, with the snapshot
+   * that holds its target.
+   */
   readonly onApplied?: ((plan: NodesPlan, snapshot: NodesSnapshot) => void) | undefined;
-  /** Called when an update or a request fails, the pool is empty, or it needs a person. Default: they are written to standard error. */
+  /**
+   * Called when an update or a request fails, the pool is empty, or it needs a person. Default:
+   * they are written to standard error.
+   */
   readonly onWarning?: ((text: string) => void) | undefined;
 }
 
@@ -131,8 +161,9 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
 }
 
 /**
- * Reports options that are meant to restrict the rollout but would have no effect. Other unknown options are allowed, because callers
- * spread their own settings into the object. A policy key is allowed too if `policy` has the same value for it.
+ * Reports options that are meant to restrict the rollout but would have no effect. Other unknown
+ * options are allowed, because callers spread their own settings into the object. A policy key is
+ * allowed too if `policy` has the same value for it.
  */
 function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   const policy = isRecord(options['policy']) ? options['policy'] : {};

@@ -30,21 +30,34 @@ import { describeError, warnOnStandardError } from './warnings.js';
 
 /** Lease annotation, set by `runNodeRollout`. The stored state of the rollout. */
 const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
-/** Lease annotation, set by `runNodeRollout`. While a rollout runs, the nodes that are not back in service. */
+/**
+ * Lease annotation, set by `runNodeRollout`. While a rollout runs, the nodes that are not back in
+ * service.
+ */
 const updatingAnnotation = 'inplace.gardener.cloud/nodes-updating';
 const resignMilliseconds = 5000;
 
 /**
- * Updates a pool of nodes that have no Machine, with `planNodes`: it drains them, calls `update` or waits for their agents, and
- * returns them to service. Several replicas may run at once. Resolves with the first final plan, or with undefined once the signal aborts.
- * Before it resolves or rejects, it waits for the calls of `update` that are running.
+ * Updates a pool of nodes that have no Machine, with `planNodes`: it drains them, calls `update` or
+ * waits for their agents, and returns them to service. Several replicas may run at once. Resolves
+ * with the first final plan, or with undefined once the signal aborts. Before it resolves or
+ * rejects, it waits for the calls of `update` that are running.
  *
- * Nodes with the label `worker.gardener.cloud/pool` are left out, because Gardener updates them. The rollout is not complete while `labels`
- * matches one.
+ * Nodes with the label `worker.gardener.cloud/pool` are left out, because Gardener updates them.
+ * The rollout is not complete while `labels` matches one.
  *
- * @param signal stops the rollout, and aborts the running calls of `update`. Default: it runs until `isFinal` ends it.
- * @throws the errors of `runConductor`; TypeError if an option is misspelt, misplaced or invalid, or the target or the answer of a gate is.
- * @example await runNodeRollout({ client, labels: { pool: 'metal' }, lease: { namespace: 'ops', name: 'metal' }, target: 'v2', update });
+ * @param signal stops the rollout, and aborts the running calls of `update`. Default: it runs until
+ *   `isFinal` ends it.
+ * @throws the errors of `runConductor`; TypeError if an option is misspelt, misplaced or invalid,
+ *   or the target or the answer of a gate is.
+ * @example
+ * await runNodeRollout({
+ *   client,
+ *   labels: { pool: 'metal' },
+ *   lease: { namespace: 'ops', name: 'metal' },
+ *   target: 'v2',
+ *   update,
+ * });
  */
 export function runNodeRollout<N = unknown>(
   options: NodeRolloutOptions<N>,
@@ -230,7 +243,8 @@ function labelledPool(
         matched.filter(isGardeners),
       );
       const plan = options.update === undefined ? explained : forOwnUpdates(explained);
-      // Null removes the annotation in a patch, but would be stored as an empty string in a new Lease.
+      // Null removes the annotation in a patch, but would be stored as an empty string in a new
+      // Lease.
       const updating = isOver(plan.poolStatus) ? lease && null : awayAfter(plan).join();
       const annotations = {
         ...(plan.record !== stored.record && {
@@ -279,7 +293,10 @@ function strategyOf({ updateStrategy }: NodeRolloutOptions): NodesOptions['updat
 
 type Refusals = Map<string, NonNullable<ReturnType<Gate>>>;
 
-/** The Lease repeats the answers of the caller's gates, for `kubectl inplace`. What is not a function is left for `planNodes` to refuse. */
+/**
+ * The Lease repeats the answers of the caller's gates, for `kubectl inplace`. What is not a
+ * function is left for `planNodes` to refuse.
+ */
 function noting(gate: Gate, refusals: Refusals): Gate {
   if (typeof gate !== 'function') return gate;
   return (node, facts) => {
@@ -319,9 +336,9 @@ function leaseStep(
 }
 
 /**
- * The planner times an update from its ready mark, which another clock may have written, and which may be older than the call after an
- * outage or a crash. So the process that calls `update` keeps its deadline instead. It also records every attempt, so that a bare success
- * label ends no update.
+ * The planner times an update from its ready mark, which another clock may have written, and which
+ * may be older than the call after an outage or a crash. So the process that calls `update` keeps
+ * its deadline instead. It also records every attempt, so that a bare success label ends no update.
  */
 const forOwnUpdates = (plan: NodesPlan): NodesPlan => ({
   ...plan,
@@ -351,7 +368,9 @@ function withHelpForLabels(plan: NodesPlan, labels: NodeRolloutOptions['labels']
   };
 }
 
-/** machine-controller-manager acts on the same marks, so it would update such a node a second time. */
+/**
+ * machine-controller-manager acts on the same marks, so it would update such a node a second time.
+ */
 const isGardeners = ({ metadata }: Node): boolean => metadata?.labels?.[marks.pool] !== undefined;
 
 /** Once the other nodes are done, names those that were left out. */
@@ -361,7 +380,10 @@ function withGardenersNodes(plan: NodesPlan, nodes: readonly Node[]): NodesPlan 
   return stoppedBy(plan, cause, 'choose labels that match only nodes without a Machine');
 }
 
-/** What a replica on standby reports once the one in charge is gone. It writes nothing, and calls no check or hook. */
+/**
+ * What a replica on standby reports once the one in charge is gone. It writes nothing, and calls no
+ * check or hook.
+ */
 function asAbandoned(
   plan: NodesPlan,
   { target, record = plan.record }: NodesSnapshot,
@@ -386,7 +408,10 @@ function stoppedBy(plan: NodesPlan, cause: string, help: string): NodesPlan {
   };
 }
 
-/** The nodes that are not back once the plan is applied. At most as many as a pool has slots, so that they fit beside the record. */
+/**
+ * The nodes that are not back once the plan is applied. At most as many as a pool has slots, so
+ * that they fit beside the record.
+ */
 const awayAfter = ({ decisions, poolStatus }: NodesPlan): readonly string[] =>
   [
     ...new Set([

@@ -37,23 +37,35 @@ export interface NodePoolSource {
   readonly labels: Readonly<Record<string, string>>;
   readonly lease: { readonly namespace: string; readonly name: string };
   readonly policy: PoolPolicy;
-  /** Whether to read a node that has just left the pool, to tell it from one that is gone. That takes the right to get nodes. */
+  /**
+   * Whether to read a node that has just left the pool, to tell it from one that is gone. That
+   * takes the right to get nodes.
+   */
   readonly followsLeavers?: boolean;
   readonly storedIn: (lease: KubeObject | undefined) => StoredRollout;
 }
 
-/** What is read from the server each time, because the right to watch it cannot be taken for granted. */
+/**
+ * What is read from the server each time, because the right to watch it cannot be taken for
+ * granted.
+ */
 interface Polled {
   readonly lease: KubeObject | undefined;
   readonly shootInfo: ShootInfo;
 }
 
-/** The pool's nodes, those of other pools that are being updated or share the control plane, and what their drains depend on. */
+/**
+ * The pool's nodes, those of other pools that are being updated or share the control plane, and
+ * what their drains depend on.
+ */
 export type NodePoolObjects = Required<NodeObjects> &
   Pick<NodesSnapshot, 'resourceSlices'> &
   Polled;
 
-/** Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the cluster. */
+/**
+ * Reads such a pool, and knows which changes can affect it. The cost follows the pool, not the
+ * cluster.
+ */
 export interface NodePoolReader extends Pick<
   LoopDriver,
   'poolsOfNode' | 'poolsOfPod' | 'poolsOfBudget'
@@ -62,7 +74,10 @@ export interface NodePoolReader extends Pick<
   poll(signal: AbortSignal): Promise<Polled>;
   /** Adds the rest from the caches. */
   cached(polled: Polled): NodePoolObjects;
-  /** The same with nodes from the server, which are at least as new as the Lease. A plan needs them before it writes. */
+  /**
+   * The same with nodes from the server, which are at least as new as the Lease. A plan needs them
+   * before it writes.
+   */
   withLiveNodes(cached: NodePoolObjects, signal: AbortSignal): Promise<NodePoolObjects>;
   /** The cached nodes outside the pool. */
   otherNodes(this: void): readonly Node[];
@@ -125,7 +140,8 @@ export function createNodePoolReader(
     },
     async withLiveNodes(cached, signal) {
       const members = await list(labels.map((label) => label.join('=')).join(), signal);
-      // Other pools matter only because their drains use the same disruption budgets, and for their control plane nodes.
+      // Other pools matter only because their drains use the same disruption budgets, and for their
+      // control plane nodes.
       const selected = cached.budgets.length === 0 ? [] : await list(marks.selected, signal);
       const roles = members.some(isControlPlaneNode) ? controlPlaneLabels : [];
       const controlPlane = (await Promise.all(roles.map((label) => list(label, signal)))).flat();
@@ -160,14 +176,18 @@ export function createNodePoolReader(
   };
 }
 
-/** What `checkDrain` needs for these nodes: all nodes, and the other pods of their workloads and jobs. */
+/**
+ * What `checkDrain` needs for these nodes: all nodes, and the other pods of their workloads and
+ * jobs.
+ */
 export function drainCheckObjects(
   caches: ClusterCaches,
   nodeNames: readonly string[],
 ): Required<NodeObjects> {
   const own = nodeNames.flatMap((name) => podsOn(caches, name));
   const families = new Set(own.map(familyOf));
-  // A job may span several controllers. The cache keeps `containers` for the pods of jobs, and for few others.
+  // A job may span several controllers. The cache keeps `containers` for the pods of jobs, and for
+  // few others.
   const mayBeJob = ({ value }: CheckedObject<Pod>): boolean =>
     value?.spec?.containers !== undefined;
   const withJobs = new Set(own.filter(mayBeJob).map(namespaceOf));

@@ -1,28 +1,37 @@
-// While their Deployment rolls, replicas disagree about the target. The target that was set last wins: each replica writes its own to the
-// Lease once, and stands by if another replica replaces it. From time to time it then writes a question to the Lease, which the replica in
-// charge removes. If the question stays for too long, that replica is taken to be gone.
-// Waiting never brings a replaced target back. Only a process that is started anew does, and only if no other replica answers it.
+// While their Deployment rolls, replicas disagree about the target. The target that was set last
+// wins: each replica writes its own to the Lease once, and stands by if another replica replaces
+// it. From time to time it then writes a question to the Lease, which the replica in charge
+// removes. If the question stays for too long, that replica is taken to be gone. Waiting never
+// brings a replaced target back. Only a process that is started anew does, and only if no other
+// replica answers it.
 import type { Clock, KubeObject } from '@gardener-inplace/kube-runtime';
 import { measureSilence } from './silence.js';
 
-/** Lease annotation, set by `runNodeRollout`. The target that the stored state of the rollout belongs to. */
+/**
+ * Lease annotation, set by `runNodeRollout`. The target that the stored state of the rollout
+ * belongs to.
+ */
 export const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
 /**
- * Lease annotation, set by `runNodeRollout`. A standby replica with another target asks whether the active replica still runs. The value
- * is the standby's target.
+ * Lease annotation, set by `runNodeRollout`. A standby replica with another target asks whether the
+ * active replica still runs. The value is the standby's target.
  */
 export const rivalAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
 /**
- * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica answered. It shows that a replaced
- * replica exists. The active replica removes the annotation when it stops.
+ * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica
+ * answered. It shows that a replaced replica exists. The active replica removes the annotation when
+ * it stops.
  */
 const answeredAnnotation = 'inplace.gardener.cloud/nodes-answered-target';
 /**
- * Lease annotation, set by `runNodeRollout`. The last 20 targets that were replaced, separated by spaces. A process that starts with one of
- * them first asks whether the active replica still runs.
+ * Lease annotation, set by `runNodeRollout`. The last 20 targets that were replaced, separated by
+ * spaces. A process that starts with one of them first asks whether the active replica still runs.
  */
 const replacedAnnotation = 'inplace.gardener.cloud/nodes-replaced-targets';
-/** Lease annotation, set by `runNodeRollout`. The target of an active replica that has stopped. Any other active replica removes it. */
+/**
+ * Lease annotation, set by `runNodeRollout`. The target of an active replica that has stopped. Any
+ * other active replica removes it.
+ */
 const stoppedAnnotation = 'inplace.gardener.cloud/nodes-stopped-target';
 
 type Changes = Readonly<Record<string, string | null>>;
@@ -30,7 +39,10 @@ type Changes = Readonly<Record<string, string | null>>;
 const mostReplaced = 20;
 /** The replica in charge reads the Lease every 10 seconds. */
 const answerMilliseconds = 60_000;
-/** After a replica has stopped, only another with the same target could answer. This is one more read of the Lease. */
+/**
+ * After a replica has stopped, only another with the same target could answer. This is one more
+ * read of the Lease.
+ */
 const afterStopMilliseconds = 9000;
 const shortestPauseMilliseconds = 15_000;
 const longestPauseMilliseconds = 4 * 60_000;
@@ -61,13 +73,18 @@ function readLease(lease: KubeObject | undefined) {
 
 type Found = ReturnType<typeof readLease>;
 
-/** @param timeoutMilliseconds for how long a replica that has not said that it stopped may be silent */
+/**
+ * @param timeoutMilliseconds for how long a replica that has not said that it stopped may be silent
+ */
 export function createRivalTargets(
   clock: Pick<Clock, 'monotonic'>,
   timeoutMilliseconds: number,
   onWarning: (text: string) => void,
 ) {
-  /** This replica's target, once it has had its turn: the Lease has held it, or the replica in charge has answered it. */
+  /**
+   * This replica's target, once it has had its turn: the Lease has held it, or the replica in
+   * charge has answered it.
+   */
   let stated: string | undefined;
   let standby: Standby | undefined;
   let isInCharge = true;
@@ -96,7 +113,10 @@ export function createRivalTargets(
     return isNewTarget || stored === stated;
   }
 
-  /** One that has answered, and has not said that it stopped, may only be cut off. Its nodes must not be updated twice for that. */
+  /**
+   * One that has answered, and has not said that it stopped, may only be cut off. Its nodes must
+   * not be updated twice for that.
+   */
   function patienceWith({ stored, answered, stopped }: Found, own: string): number {
     if (stated !== own && stored === stopped) return afterStopMilliseconds;
     return Math.max(answerMilliseconds, answered === undefined ? 0 : timeoutMilliseconds);

@@ -48,10 +48,16 @@ const settleMilliseconds = 250;
 const stuckMilliseconds = 10 * 60_000;
 /** A server that answers reads has loaded its roles, or is about to. */
 const neverAllowedMilliseconds = 10_000;
-/** A conductor that loses a race for the Lease has little left to write, so it does not lose this many in a row. */
+/**
+ * A conductor that loses a race for the Lease has little left to write, so it does not lose this
+ * many in a row.
+ */
 const toleratedConflicts = 5;
 
-/** Runs the loop for one pool until a plan is final, the signal aborts, or an outage has lasted too long. */
+/**
+ * Runs the loop for one pool until a plan is final, the signal aborts, or an outage has lasted too
+ * long.
+ */
 export async function runNodePool<P extends NodePoolPlan, S>(
   kind: NodePoolKind<P, S>,
   options: NodePoolOptions<P, S>,
@@ -208,7 +214,8 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     },
   });
 
-  // The first lists of a large cluster may take longer than any limit, so the time counts from the first pass.
+  // The first lists of a large cluster may take longer than any limit, so the time counts from the
+  // first pass.
   const isStuck = (): boolean =>
     lastPass !== undefined && clock.monotonic() - lastPass > stuckMilliseconds;
   options.onWatching?.({
@@ -230,7 +237,10 @@ export async function runNodePool<P extends NodePoolPlan, S>(
 /** An access review is sent with `create`, but it is a question and stores nothing. */
 const isReview = ({ group }: Resource): boolean => group === 'authorization.k8s.io';
 
-/** A write that is aborted on its way might be applied without being reported. Evictions are not reported, and may hang. */
+/**
+ * A write that is aborted on its way might be applied without being reported. Evictions are not
+ * reported, and may hang.
+ */
 function withCompleteWrites(client: KubeClient, mode: 'client' | 'server' | undefined): KubeClient {
   const dryRun = mode === 'server';
   const skipped = mode === 'client' ? Promise.resolve({} as never) : undefined;

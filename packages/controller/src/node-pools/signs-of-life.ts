@@ -1,5 +1,5 @@
-// A Node shows that an update has begun, but not whether its process still runs, and the Node may be deleted meanwhile. So that process
-// keeps a note in a Lease, under the node's name.
+// A Node shows that an update has begun, but not whether its process still runs, and the Node may
+// be deleted meanwhile. So that process keeps a note in a Lease, under the node's name.
 import { createHash } from 'node:crypto';
 import { isRecord, resources } from '@gardener-inplace/api';
 import {
@@ -41,7 +41,10 @@ type Note = {
 interface Finding {
   /** No other call is at work on the node. */
   readonly isFree: boolean;
-  /** The other call's process has missed several renewals. It counts as dead once it has been silent for this many milliseconds. */
+  /**
+   * The other call's process has missed several renewals. It counts as dead once it has been silent
+   * for this many milliseconds.
+   */
   readonly silenceLimit: number | undefined;
   readonly carried: Carried | undefined;
   /** The note is about the attempt that the Node shows. */
@@ -56,7 +59,10 @@ const requestMilliseconds = 8000;
 /** Several renewals fit into this, however short the timeout of an update is. */
 const shortestSilenceMilliseconds = 20_000;
 
-/** Lease annotation, set by `runNodeRollout`. Followed by a hash of a node's name. Tells other replicas about that node's update. */
+/**
+ * Lease annotation, set by `runNodeRollout`. Followed by a hash of a node's name. Tells other
+ * replicas about that node's update.
+ */
 const keyPrefix = 'inplace.gardener.cloud/update-';
 
 const keyOf = (node: string): string =>
@@ -107,7 +113,10 @@ export function createSignsOfLife(
     lastWrite = clock.monotonic();
   }
 
-  /** A 404 may come from a proxy, so it never passes for an empty Lease. If the Lease is really gone, `prove` creates it again. */
+  /**
+   * A 404 may come from a proxy, so it never passes for an empty Lease. If the Lease is really
+   * gone, `prove` creates it again.
+   */
   async function read(signal: AbortSignal): Promise<KubeObject> {
     try {
       return await client.get(resources.leases, lease, { signal });
@@ -118,7 +127,10 @@ export function createSignsOfLife(
   }
 
   return {
-    /** Rejects until one write has succeeded. A process that cannot renew its notes must begin nothing: others would repeat it. */
+    /**
+     * Rejects until one write has succeeded. A process that cannot renew its notes must begin
+     * nothing: others would repeat it.
+     */
     prove: (): Promise<void> => (lastWrite === -Infinity ? write([]) : Promise.resolve()),
     note(node: string, note: Note): void {
       notes.set(node, note);
@@ -152,9 +164,11 @@ export function createSignsOfLife(
     },
 
     /**
-     * Returns a function that reads the node's note. It takes the start of the Node's last attempt, and whether that shows as running.
+     * Returns a function that reads the node's note. It takes the start of the Node's last attempt,
+     * and whether that shows as running.
      *
-     * A silent process may have lost its connection and still be updating. It aborts its call at the timeout, so we wait at least as long.
+     * A silent process may have lost its connection and still be updating. It aborts its call at
+     * the timeout, so we wait at least as long.
      */
     watch(node: string, timeoutMilliseconds: number, signal: AbortSignal) {
       const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
@@ -162,7 +176,8 @@ export function createSignsOfLife(
       let silence = 0;
       return async (last: string | undefined, isUpdating: boolean): Promise<Finding> => {
         const started = isUpdating ? last : undefined;
-        // A server may answer reads and refuse writes, so silence counts only while this process can write.
+        // A server may answer reads and refuse writes, so silence counts only while this process
+        // can write.
         if (
           silence >= 2 * renewalMilliseconds &&
           clock.monotonic() - lastWrite >= renewalMilliseconds

@@ -23,19 +23,27 @@ import { find } from '../loop/live-nodes.js';
 import type { Refusal } from '../loop/perform.js';
 import { sendWrites } from '../send-writes.js';
 
-/** Looks after the marks that a conductor sets ahead of a selection: taint, request to stage and cordon. Its state is safe to lose. */
+/**
+ * Looks after the marks that a conductor sets ahead of a selection: taint, request to stage and
+ * cordon. Its state is safe to lose.
+ */
 export interface UnusedMarks {
   /** Call it with each plan. */
   note(snapshot: ConductorSnapshot, plan: ConductorPlan): void;
   /** The conductor has begun to write. Before that, it leaves the nodes as it found them. */
   begin(): void;
-  /** Whether the server denies setting such a mark, as an admission policy of an earlier release does. */
+  /**
+   * Whether the server denies setting such a mark, as an admission policy of an earlier release
+   * does.
+   */
   isDenied(write: ConductorWrite, refusal: Refusal): boolean;
   /** Whether writes with this purpose were just denied. */
   wasDenied(purpose: string): boolean;
   /** Whether the conductor may cordon nodes and evict pods. */
   mayDrain(evictions: Readonly<Record<string, EvictionAnswer>>): Promise<boolean>;
-  /** Takes the marks back, because nothing else would before the next run. A failure is a warning. */
+  /**
+   * Takes the marks back, because nothing else would before the next run. A failure is a warning.
+   */
   withdraw(): Promise<void>;
 }
 
@@ -120,7 +128,8 @@ export function createUnusedMarks({
     },
     begin: () => void (hasBegun = true),
     isDenied({ purpose, object }, { error }) {
-      // A drain cannot do without its marks: it would evict pods from a node that is still in its load balancers.
+      // A drain cannot do without its marks: it would evict pods from a node that is still in its
+      // load balancers.
       const isUnknownMark =
         error !== undefined && /the conductor may (change only the|exclude)/.test(error.message);
       if (purpose === 'note' && isUnknownMark && !hasWarnedOfNote) {
@@ -132,7 +141,8 @@ export function createUnusedMarks({
       const [what, help] = own(optional, purpose)?.(object.name) ?? [];
       if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code))
         return false;
-      // One node that refuses writes must not make the conductor hand over the others with their pods.
+      // One node that refuses writes must not make the conductor hand over the others with their
+      // pods.
       if (purpose === 'cordon' && !error.message.includes('the conductor may')) return false;
       if (!deniedAt.has(purpose))
         onWarning?.(`may not ${what} (${error.message}); apply the manifests again to ${help}`);
@@ -141,11 +151,13 @@ export function createUnusedMarks({
     },
     wasDenied,
     async mayDrain(evictions) {
-      // Only the server's word on the right counts. Failed evictions prove nothing, and a selection ends in force.
+      // Only the server's word on the right counts. Failed evictions prove nothing, and a selection
+      // ends in force.
       const isForbidden = Object.values(evictions).some(({ outcome }) => outcome === 'forbidden');
       if ((isForbidden || !review.mayEvict) && clock.monotonic() - review.at >= retryMilliseconds) {
-        // Without an answer the conductor tries, because a drain can be called off and a selection cannot.
-        // A server that has just restarted denies everything for a moment, so a right that was there has to be denied twice.
+        // Without an answer the conductor tries, because a drain can be called off and a selection
+        // cannot. A server that has just restarted denies everything for a moment, so a right that
+        // was there has to be denied twice.
         const missing = await missingAccess(target, [evictionRule], {
           clock,
           patienceMilliseconds: review.mayEvict ? 1 : 0,

@@ -1,5 +1,6 @@
-// Plays the agent for the option `update` of `runNodeRollout`. Whatever it decides on is read from the server, never from a cache.
-// A second call can ruin a machine and waiting cannot, so a call is repeated only after its process has stopped or fallen silent.
+// Plays the agent for the option `update` of `runNodeRollout`. Whatever it decides on is read from
+// the server, never from a cache. A second call can ruin a machine and waiting cannot, so a call is
+// repeated only after its process has stopped or fallen silent.
 import { formatDuration, type Node, resources } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { type Clock, isKubeError, type KubeClient, sleep } from '@gardener-inplace/kube-runtime';
@@ -29,7 +30,9 @@ interface UpdateOptions {
 interface Run extends Order {
   readonly node: Node;
   readonly target: string;
-  /** The outcome of an earlier call that could not be recorded. It takes the place of a new call. */
+  /**
+   * The outcome of an earlier call that could not be recorded. It takes the place of a new call.
+   */
   readonly known: Carried | undefined;
   /** How many processes have died in this update. */
   readonly deaths: number;
@@ -40,7 +43,10 @@ const pollMilliseconds = 2000;
 const reminderMilliseconds = 60_000;
 /** Once the program is stopping, a result is tried for about ten seconds. */
 const lastRounds = 10;
-/** For how long the outcome of an update that deleted its Node is kept for the Node that registers next. */
+/**
+ * For how long the outcome of an update that deleted its Node is kept for the Node that registers
+ * next.
+ */
 const carriedMilliseconds = 30 * 60_000;
 /** An update that kills its process must not be repeated for ever. */
 const mostDeaths = 3;
@@ -101,7 +107,10 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     }
   }
 
-  /** Waits until no other call is at work on the node. Of several replicas, the one whose patch is stored makes the attempt. */
+  /**
+   * Waits until no other call is at work on the node. Of several replicas, the one whose patch is
+   * stored makes the attempt.
+   */
   async function begin(name: string): Promise<Run | undefined> {
     const look = life.watch(name, timeoutMilliseconds, stop);
     const timeOfFailures = measureSilence(clock, timeoutMilliseconds);
@@ -117,7 +126,8 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       const own = sent !== undefined && orderView(node, sent).isRecorded ? sent : undefined;
       isStored ||= own !== undefined;
       if (!isDue(node)) return undefined;
-      // Others count their wait from the note, and may have taken the node over before it was written.
+      // Others count their wait from the note, and may have taken the node over before it was
+      // written.
       if (own === undefined && (isAnnounced || isStandingBy())) return undefined;
       const { phase } = decodeNode(node);
       try {
@@ -186,7 +196,10 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     return undefined;
   }
 
-  /** The last look before a call. A node that has pods again, or is ready for a replaced target, goes back to its drain. */
+  /**
+   * The last look before a call. A node that has pods again, or is ready for a replaced target,
+   * goes back to its drain.
+   */
   async function ifStillDue(run: Run): Promise<Run | undefined> {
     if (run.known !== undefined) return run;
     if (
@@ -208,7 +221,10 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     for (const { body } of next.ok ? next.patches : []) await patch(nameOf(node), body);
   }
 
-  /** Whether the Node has registered in place of one that an update deleted. The server's time holds if this clock is ahead. */
+  /**
+   * Whether the Node has registered in place of one that an update deleted. The server's time holds
+   * if this clock is ahead.
+   */
   function isSuccessor(node: Node, { host, uid, until }: Carried): boolean {
     const registered = Date.parse(node.metadata?.creationTimestamp ?? '');
     const isNew = uid !== undefined && uid !== node.metadata?.uid;
@@ -233,7 +249,10 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     return true;
   }
 
-  /** Resolves to the message of the failure, if there is one, or to `stopped` if the rollout's signal has interrupted the call. */
+  /**
+   * Resolves to the message of the failure, if there is one, or to `stopped` if the rollout's
+   * signal has interrupted the call.
+   */
   async function call(run: Run): Promise<{ readonly failure?: string | undefined } | 'stopped'> {
     if (stop.aborted) return 'stopped';
     const name = nameOf(run.node);

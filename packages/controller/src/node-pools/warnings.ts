@@ -3,7 +3,10 @@ import type { Clock } from '@gardener-inplace/kube-runtime';
 
 const repeatMilliseconds = 5 * 60_000;
 
-/** Writes to standard error. Plans and retries repeat their warnings, so the same one is written only every five minutes. */
+/**
+ * Writes to standard error. Plans and retries repeat their warnings, so the same one is written
+ * only every five minutes.
+ */
 export function warnOnStandardError(
   pool: string,
   clock: Pick<Clock, 'monotonic'>,
@@ -23,10 +26,16 @@ const mostCauses = 8;
 const longestObject = 500;
 const secretKey = /pass|secret|token|key|auth|cookie|credential/i;
 
-/** The message of a thrown value, followed by those of its causes: `fetch failed: connect ECONNREFUSED 127.0.0.1:443`. */
+/**
+ * The message of a thrown value, followed by those of its causes: `fetch failed: connect
+ * ECONNREFUSED 127.0.0.1:443`.
+ */
 export const describeError = (thrown: unknown): string => joined(chainOf(thrown).map(messageOf));
 
-/** For a Node, which many may read. A cause may quote a command line, so only its code is kept: `fetch failed: ECONNREFUSED`. */
+/**
+ * For a Node, which many may read. A cause may quote a command line, so only its code is kept:
+ * `fetch failed: ECONNREFUSED`.
+ */
 export const summarizeError = (thrown: unknown): string =>
   joined([messageOf(thrown), ...chainOf(thrown).map(codeOf)]);
 

@@ -18,7 +18,10 @@ const ask = async (call: PoolCall, url = endpoint.url): Promise<string> =>
 const noSeries = (more = {}): string =>
   JSON.stringify({ status: 'success', data: { resultType: 'vector', result: [] }, ...more });
 
-/** https://developers.google.com/workspace/chat/quickstart/webhooks: the body is a Message, and an unknown field is an error. */
+/**
+ * https://developers.google.com/workspace/chat/quickstart/webhooks: the body is a Message, and an
+ * unknown field is an error.
+ */
 const googleChat: Respond = (response, { body }) =>
   response
     .writeHead(
@@ -30,7 +33,10 @@ const googleChat: Respond = (response, { body }) =>
     )
     .end('{}');
 
-/** https://learn.microsoft.com/connectors/teams/#microsoft-teams-webhook: a message with Adaptive Cards. */
+/**
+ * https://learn.microsoft.com/connectors/teams/#microsoft-teams-webhook: a message with Adaptive
+ * Cards.
+ */
 const teams: Respond = (response, { body }) => {
   const { type, attachments = [] } = JSON.parse(body) as {
     type?: string;

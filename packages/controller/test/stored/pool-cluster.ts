@@ -120,7 +120,10 @@ export async function goOnFrom(state: StoredState) {
   };
   const isComplete = (): boolean => findCondition(pool(), 'Complete')?.status === 'True';
 
-  /** Plays everybody else for so long, or until the pool is complete. In a manual pool it selects one node at a time. */
+  /**
+   * Plays everybody else for so long, or until the pool is complete. In a manual pool it selects
+   * one node at a time.
+   */
   async function pass(milliseconds: number): Promise<void> {
     for (const end = time.clock.now() + milliseconds; time.clock.now() < end && !isComplete();) {
       for (const { metadata } of cluster.store.list(resources.pods))
@@ -179,7 +182,10 @@ export async function goOnFrom(state: StoredState) {
   return { seen, nodes, pool, now, send, accept, setTarget, releaseHold, putPod, pass, finish };
 }
 
-/** The last state for each combination of phases, in which the record is furthest ahead of the nodes. */
+/**
+ * The last state for each combination of phases, in which the record is furthest ahead of the
+ * nodes.
+ */
 export const landmarks = (release: string, course: string) =>
   [
     ...new Map(

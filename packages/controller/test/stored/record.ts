@@ -24,7 +24,10 @@ const objectsOf = (cluster: TestCluster): Objects => {
   );
 };
 
-/** Two states are the same when a controller that starts there could not tell them apart but by times, versions and names. */
+/**
+ * Two states are the same when a controller that starts there could not tell them apart but by
+ * times, versions and names.
+ */
 function signatureOf(objects: Objects): string {
   const told = Object.values(objects).flatMap(
     ({ kind, metadata, spec, status }): readonly unknown[] => {
@@ -50,7 +53,9 @@ function signatureOf(objects: Objects): string {
   return JSON.stringify(told).replaceAll(/\d{4}-\d\d-\d\dT[\d:.]+Z/g, 'time');
 }
 
-/** Plays a scenario; the answer holds the first state whole and of every other one what it changes. */
+/**
+ * Plays a scenario; the answer holds the first state whole and of every other one what it changes.
+ */
 async function record(
   scenario: Scenario,
   keep: (yaml: string) => Promise<void>,
@@ -100,9 +105,11 @@ async function record(
   return lines;
 }
 
-// Records the states that the tests beside it finish. It is run on the release that is to be recorded, from packages/controller in a
-// checkout of it, built, that this folder was copied into:
-//   tsup test/stored/record.ts --no-config --format esm --external yaml -d .tsbuild/record && node .tsbuild/record/record.js DIRECTORY
+// Records the states that the tests beside it finish. It is run on the release that is to be
+// recorded, from packages/controller in a checkout of it, built, that this folder was copied into:
+//   tsup test/stored/record.ts --no-config --format esm \
+//     --external yaml -d .tsbuild/record
+//   node .tsbuild/record/record.js DIRECTORY
 // The directory is named after the release, and gets the scenarios that name it.
 const directory = process.argv[2];
 if (directory === undefined) throw new Error('usage: record.js DIRECTORY');

@@ -41,7 +41,10 @@ const snapshotOf = ({ objects }: StoredState): PoolSnapshot => {
   };
 };
 
-/** Goes on from a stored state with the decider alone: a rollout takes milliseconds. Machines, agents and a person do their part. */
+/**
+ * Goes on from a stored state with the decider alone: a rollout takes milliseconds. Machines,
+ * agents and a person do their part.
+ */
 export function rehearseFrom(state: StoredState, scenario: Scenario): Ending {
   const world = rehearse(snapshotOf(state));
   const updatedTwice: string[] = [];

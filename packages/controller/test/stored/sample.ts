@@ -1,10 +1,12 @@
-// Stored states that follow each other differ by a write or two. FULL_MATRIX=1 tries them all; see docs/maintainers/testing.md.
+// Stored states that follow each other differ by a write or two. FULL_MATRIX=1 tries them all; see
+// docs/maintainers/testing.md.
 
 const isFullMatrix = process.env['FULL_MATRIX'] === '1';
 
 /**
  * Every third state.
- * @param turn shifts the choice, so that three releases with the same course try all of its states between them
+ * @param turn shifts the choice, so that three releases with the same course try all of its states
+ *   between them
  */
 export const sampleOf = <State>(states: readonly State[], turn: number): readonly State[] =>
   states.filter((_, index) => isFullMatrix || (index + turn) % 3 === 0);

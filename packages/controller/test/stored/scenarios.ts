@@ -17,7 +17,10 @@ export interface Scenario {
   readonly deployments: readonly MachineDeployment[];
   /** Whether the first update of the first node fails. */
   readonly failsOnce?: boolean;
-  /** Whether another template is asked for while the first node is drained, and again while it is updated. */
+  /**
+   * Whether another template is asked for while the first node is drained, and again while it is
+   * updated.
+   */
   readonly changesItsMind?: boolean;
 }
 
@@ -86,7 +89,9 @@ const courses: readonly Omit<Scenario, 'policy' | 'release'>[] = [
 const isToldByMachines = ({ name }: { readonly name: string }): boolean =>
   name === 'surge' || name === 'zones';
 
-/** Every course of a rollout, in the vocabulary of Gardener's components and in that of GEP-0031. */
+/**
+ * Every course of a rollout, in the vocabulary of Gardener's components and in that of GEP-0031.
+ */
 const firstScenarios: readonly Scenario[] = courses.flatMap((course) =>
   (isToldByMachines(course) ? (['shipped'] as const) : (['shipped', 'gep'] as const)).map(
     (vocabulary) => ({
@@ -186,7 +191,9 @@ const isRolledOut = (fleet: Fleet): boolean =>
 const isManual = ({ deployments }: Scenario): boolean =>
   deployments.some(({ spec }) => spec.strategy?.inPlaceUpdate?.orchestrationType === 'Manual');
 
-/** Whether only a person can bring the node forward: by selecting it, or by taking its failure away. */
+/**
+ * Whether only a person can bring the node forward: by selecting it, or by taking its failure away.
+ */
 export const isWaitingForPerson = (node: Node, scenario: Scenario): boolean =>
   hasFailed(node) ||
   (isManual(scenario) && marks.candidate in labelsOf(node) && !(marks.selected in labelsOf(node)));

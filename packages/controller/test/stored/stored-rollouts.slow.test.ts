@@ -43,7 +43,10 @@ const ending = ({ machines, machineSets, nodes }: Pool) => ({
   marked: nodes.filter((node) => !isClean(node)).map(({ metadata }) => metadata),
 });
 
-/** Every machine has its class and runs its system, one set a deployment is left, and no node bears a mark or a cordon. */
+/**
+ * Every machine has its class and runs its system, one set a deployment is left, and no node bears
+ * a mark or a cordon.
+ */
 function goodEnding({ deployments }: Pool): ReturnType<typeof ending> {
   const classes = wantedClasses(deployments);
   return {
@@ -81,7 +84,10 @@ describe('a rollout that an earlier release left half way', () => {
   });
 });
 
-/** The first state in which a node is in each phase: one start of the whole controller for every state would take minutes. */
+/**
+ * The first state in which a node is in each phase: one start of the whole controller for every
+ * state would take minutes.
+ */
 function landmarks(release: string) {
   const seen = new Set<string>();
   const ofRelease = scenarios.filter((scenario) => scenario.release === release);

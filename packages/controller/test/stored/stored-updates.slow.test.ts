@@ -23,7 +23,10 @@ const hasReachedTarget = ({ metadata }: Node): boolean =>
 let stop: () => Promise<void>;
 afterEach(() => stop());
 
-/** Today's `runNodeRollout` on a stored cluster. Its `update` succeeds at once, and evicted pods end at once. */
+/**
+ * Today's `runNodeRollout` on a stored cluster. Its `update` succeeds at once, and evicted pods end
+ * at once.
+ */
 async function goOnFrom(state: StoredState) {
   const time = createVirtualTime({ now: Date.parse(state.now) });
   const now = (): Date => new Date(time.clock.now());

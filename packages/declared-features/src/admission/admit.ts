@@ -11,16 +11,22 @@ import { allowed, forbidden, type AdmissionVerdict } from './verdict.js';
 import type { AdmissionRequest, AdmissionState } from './request.js';
 
 /**
- * Decides a request as the `NodeDeclaredFeatureValidator` admission plugin does. Rejects updates of bound pods that need a feature
- * their node lacks and, from 1.37 on, ResourceSlices with node-allocatable resources that the node does not support. Pod creation is
- * not checked. A failed node lookup or a malformed object is rejected.
+ * Decides a request as the `NodeDeclaredFeatureValidator` admission plugin does. Rejects updates of
+ * bound pods that need a feature their node lacks and, from 1.37 on, ResourceSlices with
+ * node-allocatable resources that the node does not support. Pod creation is not checked. A failed
+ * node lookup or a malformed object is rejected.
  *
  * For an AdmissionReview, use `declaredFeaturesHandler` of `@gardener-inplace/admission-handlers`.
  *
- * It checks updates of `pods`, `pods/resize` and, from 1.38 on, `pods/dynamic`, and only if they change `metadata.generation`.
+ * It checks updates of `pods`, `pods/resize` and, from 1.38 on, `pods/dynamic`, and only if they
+ * change `metadata.generation`.
  *
  * ```ts
- * const verdict = admit({ operation: 'UPDATE', resource: 'pods', subresource: 'resize', object, oldObject }, { nodes }, { version: '1.36.2' });
+ * const verdict = admit(
+ *   { operation: 'UPDATE', resource: 'pods', subresource: 'resize', object, oldObject },
+ *   { nodes },
+ *   { version: '1.36.2' },
+ * );
  * ```
  * @source KEP-5328; kube-apiserver, `NodeDeclaredFeatureValidator`
  */

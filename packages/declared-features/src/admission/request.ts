@@ -24,6 +24,9 @@ export interface ClusterNodes<N = Node> {
 export interface AdmissionState<N = Node> {
   /** Finds a node by name. */
   readonly nodes: ClusterNodes<N>;
-  /** Whether the node cache has synced. Upstream waits up to ten seconds for that; here the caller does the waiting. Default: synced. */
+  /**
+   * Whether the node cache has synced. Upstream waits up to ten seconds for that; here the caller
+   * does the waiting. Default: synced.
+   */
   readonly isReady?: boolean;
 }

@@ -47,8 +47,8 @@ const isNonEmpty = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 
 /**
- * Devices that hand out a node's own resources may only be offered where every node in question declares that it can. Nodes that join
- * or lose the feature later are not looked at again.
+ * Devices that hand out a node's own resources may only be offered where every node in question
+ * declares that it can. Nodes that join or lose the feature later are not looked at again.
  *
  * @internal
  */

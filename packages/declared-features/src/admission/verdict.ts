@@ -35,7 +35,9 @@ export const forbidden = (resource: string, name: unknown, message: string): Adm
   message: `${resource} "${textOf(name)}" is forbidden: ${message}`,
 });
 
-/** What an object of a request says it is; objects of a known resource may leave it out. @internal */
+/**
+ * What an object of a request says it is; objects of a known resource may leave it out. @internal
+ */
 export const kindOf = (object: unknown, usual: string): string => {
   if (typeof object !== 'object' || object === null) return 'null';
   return 'kind' in object && object.kind !== undefined

@@ -34,8 +34,8 @@ const areClaimsEqual = (a: Claims, b: Claims): boolean => {
 };
 
 /**
- * Semantic comparison: requests, limits and claims ask for the same. Absent and empty are one, but a missing name differs from an
- * amount of zero.
+ * Semantic comparison: requests, limits and claims ask for the same. Absent and empty are one, but
+ * a missing name differs from an amount of zero.
  */
 export const areResourcesEqual = (a: Resources, b: Resources): boolean =>
   areMapsEqual(a?.requests, b?.requests, areAmountsEqual) &&
@@ -45,8 +45,9 @@ export const areResourcesEqual = (a: Resources, b: Resources): boolean =>
 const isAbsentInBothOrNeither = (a: unknown, b: unknown): boolean => isRecord(a) === isRecord(b);
 
 /**
- * Structural comparison: the same objects in memory. Another spelling of an amount differs, and so does an absent map from an empty one.
- * Objects read back from an API server are spelled in one way, so this bites only on what a client just sent.
+ * Structural comparison: the same objects in memory. Another spelling of an amount differs, and so
+ * does an absent map from an empty one. Objects read back from an API server are spelled in one
+ * way, so this bites only on what a client just sent.
  */
 export const areResourcesIdentical = (a: Resources, b: Resources): boolean =>
   isAbsentInBothOrNeither(a?.requests, b?.requests) &&

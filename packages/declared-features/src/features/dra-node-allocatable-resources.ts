@@ -6,7 +6,8 @@ import { gated } from './gated.js';
 export const nodeAllocatableGate = 'DRANodeAllocatableResources';
 
 /**
- * Devices that hand out the node's own CPU or memory. No pod ever needs it: admission checks the ResourceSlices that offer such devices.
+ * Devices that hand out the node's own CPU or memory. No pod ever needs it: admission checks the
+ * ResourceSlices that offer such devices.
  *
  * @source KEP-5517
  * @since Kubernetes 1.37, renamed in 1.38
@@ -14,8 +15,9 @@ export const nodeAllocatableGate = 'DRANodeAllocatableResources';
 export const draNodeAllocatableResources: Feature = gated(nodeAllocatableGate);
 
 /**
- * The same devices, with another field in the pod's status. A kubelet of 1.37 does not read that field, so the old name is no substitute.
- * This is the only feature that a pod needs because of its status, which the scheduler writes once it has chosen the devices.
+ * The same devices, with another field in the pod's status. A kubelet of 1.37 does not read that
+ * field, so the old name is no substitute. This is the only feature that a pod needs because of its
+ * status, which the scheduler writes once it has chosen the devices.
  *
  * @source KEP-5517
  * @since Kubernetes 1.38

@@ -14,7 +14,8 @@ const haveSameNames = (a: Members, b: Members): boolean => {
 };
 
 /**
- * Adding, removing or reordering the containers of a running pod. Init containers and ephemeral containers don't count.
+ * Adding, removing or reordering the containers of a running pod. Init containers and ephemeral
+ * containers don't count.
  *
  * @source KEP-5972
  * @since Kubernetes 1.38

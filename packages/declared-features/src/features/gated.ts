@@ -1,6 +1,9 @@
 import type { Feature } from '../feature.js';
 
-/** A feature that a node declares when its gates (by default, the one of the same name) are on and the runtime has every flag listed. */
+/**
+ * A feature that a node declares when its gates (by default, the one of the same name) are on and
+ * the runtime has every flag listed.
+ */
 export const gated = (
   name: string,
   runtimeFlags: readonly string[] = [],

@@ -6,10 +6,12 @@ const name = 'GuaranteedQoSPodCPUResize';
 const gate = 'InPlacePodVerticalScalingExclusiveCPUs';
 
 /**
- * Resizing the CPU of a Guaranteed pod. Only 1.35 has it: a node with CPU manager policy `none` could always do this, so nodes that
- * declare nothing were refused without reason. The rule "a feature's gate must decide" comes from this one.
+ * Resizing the CPU of a Guaranteed pod. Only 1.35 has it: a node with CPU manager policy `none`
+ * could always do this, so nodes that declare nothing were refused without reason. The rule "a
+ * feature's gate must decide" comes from this one.
  *
- * Containers are paired by position; one that is gone counts as asking for no CPU (upstream reads past the end).
+ * Containers are paired by position; one that is gone counts as asking for no CPU (upstream reads
+ * past the end).
  *
  * @source kubernetes issue 135329
  * @since Kubernetes 1.35, removed in 1.36

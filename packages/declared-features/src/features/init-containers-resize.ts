@@ -4,10 +4,12 @@ import { entriesOf } from './entries.js';
 import { gated } from './gated.js';
 
 /**
- * Resizing a plain init container while it runs. Sidecars (`restartPolicy: Always`, judged on the old pod) have their own, older feature.
+ * Resizing a plain init container while it runs. Sidecars (`restartPolicy: Always`, judged on the
+ * old pod) have their own, older feature.
  *
- * Containers are paired by position, so reordering counts as a change. Upstream reads past the end when the new pod has fewer init
- * containers; here a plain init container that is gone counts as changed.
+ * Containers are paired by position, so reordering counts as a change. Upstream reads past the end
+ * when the new pod has fewer init containers; here a plain init container that is gone counts as
+ * changed.
  *
  * @source KEP-1287
  * @since Kubernetes 1.36

@@ -1,4 +1,5 @@
-// Settings that isolate a pod from its node. A kubelet or runtime without the feature would ignore them silently.
+// Settings that isolate a pod from its node. A kubelet or runtime without the feature would ignore
+// them silently.
 import type { Container, PodSpec } from '@gardener-inplace/api';
 import type { Feature } from '../feature.js';
 import { entriesOf, hasContainer } from './entries.js';
@@ -16,7 +17,8 @@ const pullsSeccompProfile = (owner: Container | PodSpec | null | undefined): boo
   owner?.securityContext?.seccompProfile?.type === 'OCI';
 
 /**
- * A container chooses its cgroup namespace. `false` is a choice too. Ephemeral containers can't choose and are not looked at.
+ * A container chooses its cgroup namespace. `false` is a choice too. Ephemeral containers can't
+ * choose and are not looked at.
  *
  * @since Kubernetes 1.38
  */

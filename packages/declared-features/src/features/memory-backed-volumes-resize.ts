@@ -6,7 +6,8 @@ import { gated } from './gated.js';
 const declaration = gated('InPlacePodVerticalScalingMemoryBackedVolumes');
 
 /**
- * Resizing an `emptyDir` that lives in memory, which includes adding or removing its size limit. Volumes are paired by name.
+ * Resizing an `emptyDir` that lives in memory, which includes adding or removing its size limit.
+ * Volumes are paired by name.
  *
  * @source KEP-1287
  * @since Kubernetes 1.38
@@ -32,10 +33,12 @@ export const memoryBackedVolumesResize: Feature = {
 };
 
 /**
- * The same feature as 1.37 infers it: only a change from one limit to another counts. Volumes are paired by position and must keep their
- * name; a pod whose number of volumes changes is not a resize.
+ * The same feature as 1.37 infers it: only a change from one limit to another counts. Volumes are
+ * paired by position and must keep their name; a pod whose number of volumes changes is not a
+ * resize.
  *
- * Upstream crashes when the old volume was no `emptyDir` at all; here that pair is skipped like any other without two size limits.
+ * Upstream crashes when the old volume was no `emptyDir` at all; here that pair is skipped like any
+ * other without two size limits.
  *
  * @source KEP-1287
  * @since Kubernetes 1.37

@@ -1,4 +1,5 @@
-// The fields of a pod that features read and that a client may not know yet. A pod that has lost one would fit every node.
+// The fields of a pod that features read and that a client may not know yet. A pod that has lost
+// one would fit every node.
 import type { Input, Pod } from '@gardener-inplace/api';
 import { warnOfDroppedFields } from '@gardener-inplace/api/helpers';
 import type { Registry } from '../registry/registry.js';
@@ -11,7 +12,10 @@ const inContainers = (lists: readonly string[], ...path: Path): readonly Path[] 
 const declared = ['containers', 'initContainers'];
 const all = [...declared, 'ephemeralContainers'];
 
-/** By feature. The other fields that features read are older than declared features themselves, and every supported client has them. */
+/**
+ * By feature. The other fields that features read are older than declared features themselves, and
+ * every supported client has them.
+ */
 const newerFields: ReadonlyMap<string, readonly Path[]> = new Map([
   ['CgroupNamespacesSupport', inContainers(declared, 'hostCgroupNamespace')],
   ['CgroupOptions', inContainers(all, 'securityContext', 'cgroupOptions', 'mountMode')],

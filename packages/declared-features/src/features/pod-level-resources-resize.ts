@@ -29,7 +29,8 @@ export const podLevelResourcesResize: Feature = {
 };
 
 /**
- * The same feature as 1.35 infers it: another spelling of the same amount (`1` and `1000m`) counts as a change.
+ * The same feature as 1.35 infers it: another spelling of the same amount (`1` and `1000m`) counts
+ * as a change.
  *
  * @since Kubernetes 1.35
  */

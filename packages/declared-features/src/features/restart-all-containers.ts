@@ -7,8 +7,8 @@ const restartsAllContainers = (container: Container | null | undefined): boolean
   entriesOf(container?.restartPolicyRules).some((rule) => rule?.action === 'RestartAllContainers');
 
 /**
- * A container's exit may restart the whole pod in place. A kubelet without the feature would ignore the rule silently.
- * Ephemeral containers can't carry such rules and are not looked at.
+ * A container's exit may restart the whole pod in place. A kubelet without the feature would ignore
+ * the rule silently. Ephemeral containers can't carry such rules and are not looked at.
  *
  * @source KEP-5532
  * @since Kubernetes 1.35

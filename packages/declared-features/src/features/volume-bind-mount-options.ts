@@ -7,8 +7,8 @@ const mountsWithOptions = (container: Container | null | undefined): boolean =>
   entriesOf(container?.volumeMounts).some((mount) => entriesOf(mount?.bindMountOptions).length > 0);
 
 /**
- * Bind mounts with options such as `noexec`; which options is ignored here. Ephemeral containers count, though before 1.38
- * adding one later asks for nothing.
+ * Bind mounts with options such as `noexec`; which options is ignored here. Ephemeral containers
+ * count, though before 1.38 adding one later asks for nothing.
  *
  * @since Kubernetes 1.37
  */

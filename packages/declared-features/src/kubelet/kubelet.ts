@@ -18,7 +18,10 @@ export type PodAdmission =
       readonly reason: 'PodFeatureUnsupported';
       /** Text of the Warning event. */
       readonly message: string;
-      /** What the pod's status becomes. It is final: the pod isn't tried again when the feature comes back. */
+      /**
+       * What the pod's status becomes. It is final: the pod isn't tried again when the feature
+       * comes back.
+       */
       readonly status: {
         readonly phase: 'Failed';
         readonly reason: string;
@@ -32,11 +35,12 @@ const unavailable = (names: readonly string[]): string =>
   `Pod requires node features that are not available: ${names.join(', ')}`;
 
 /**
- * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods after a restart. For the API server's
- * decision, use `admit`.
+ * Decides whether the kubelet admits a pod. The kubelet checks every new pod, and all existing pods
+ * after a restart. For the API server's decision, use `admit`.
  *
  * ```ts
- * admitPod(pod, { version: '1.36.2', declaredFeatures: [] }); // { admit: false, reason: 'PodFeatureUnsupported', … }
+ * admitPod(pod, { version: '1.36.2', declaredFeatures: [] });
+ * // { admit: false, reason: 'PodFeatureUnsupported', … }
  * ```
  * @source KEP-5328 "Kubelet admission"
  */
@@ -74,15 +78,18 @@ export interface PodUpdate {
     | undefined;
   /** The pod is always synced. */
   readonly isDispatched: true;
-  /** From 1.38 on: why the kubelet refuses to allocate the change. The pod keeps running as it was. */
+  /**
+   * From 1.38 on: why the kubelet refuses to allocate the change. The pod keeps running as it was.
+   */
   readonly infeasible?: string;
 }
 
 /**
- * Checks an update of a running pod as the kubelet does. Without an old pod the check is skipped, even for 1.35, which lacks that
- * guard. Up to 1.37 a missing feature only causes a warning. From 1.38 on, that holds for fields that take effect at once, such as
- * ephemeral containers; other changes are `infeasible`. The old pod is assumed to be what the kubelet has allocated.
- * For the API server's decision, use `admit`.
+ * Checks an update of a running pod as the kubelet does. Without an old pod the check is skipped,
+ * even for 1.35, which lacks that guard. Up to 1.37 a missing feature only causes a warning. From
+ * 1.38 on, that holds for fields that take effect at once, such as ephemeral containers; other
+ * changes are `infeasible`. The old pod is assumed to be what the kubelet has allocated. For the
+ * API server's decision, use `admit`.
  *
  * @source KEP-5328 "Kubelet admission"
  */
@@ -115,7 +122,10 @@ export function updatePod(
   };
 }
 
-/** The fields that need no allocation. Images are left out: no built-in feature reads them. Kubelet, `copyPassthroughFields`. */
+/**
+ * The fields that need no allocation. Images are left out: no built-in feature reads them. Kubelet,
+ * `copyPassthroughFields`.
+ */
 const immediateFields = [
   'activeDeadlineSeconds',
   'ephemeralContainers',

@@ -1,13 +1,15 @@
 import { settle, type Component } from '../component.js';
 
 /**
- * Returns the Node's list after a kubelet status sync, which overwrites it with the discovered features. If the gate is off, or the
- * discovered list is undefined or null, the stored list is kept. To match upstream, pass `undefined` when `discover` returns an empty
- * list.
+ * Returns the Node's list after a kubelet status sync, which overwrites it with the discovered
+ * features. If the gate is off, or the discovered list is undefined or null, the stored list is
+ * kept. To match upstream, pass `undefined` when `discover` returns an empty list.
  *
  * ```ts
  * const found = discover(configuration);
- * reportedFeatures(found.length > 0 ? found : undefined, node.status?.declaredFeatures, { version: '1.36.2' });
+ * reportedFeatures(found.length > 0 ? found : undefined, node.status?.declaredFeatures, {
+ *   version: '1.36.2',
+ * });
  * reportedFeatures(undefined, ['A'], { version: '1.36.2' }); // ['A']: stale, and never removed
  * ```
  * @source KEP-5328 "Discovery"
@@ -23,8 +25,8 @@ export function reportedFeatures(
 }
 
 /**
- * Whether a Node lists features that its kubelet's current version and configuration would not declare. Such a list attracts pods that the
- * kubelet refuses, or runs with the feature missing.
+ * Whether a Node lists features that its kubelet's current version and configuration would not
+ * declare. Such a list attracts pods that the kubelet refuses, or runs with the feature missing.
  *
  * @param discovered what the kubelet would declare (`discover`)
  */

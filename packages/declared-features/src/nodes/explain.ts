@@ -11,7 +11,10 @@ export interface Shortfall<N> extends Iterable<N> {
 export interface Explanation<N> {
   readonly total: number;
   readonly feasible: number;
-  /** Groups of nodes that lack features, sorted by fewest missing features, then most nodes, then name. */
+  /**
+   * Groups of nodes that lack features, sorted by fewest missing features, then most nodes, then
+   * name.
+   */
   readonly shortfalls: readonly Shortfall<N>[];
   /** The number of nodes that lack each required feature, if any do. */
   readonly lacking: Readonly<Record<string, number>>;

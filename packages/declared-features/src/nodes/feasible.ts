@@ -49,7 +49,10 @@ export interface GroupFinder<N> {
 
 const maximumRemembered = 256;
 
-/** Pods ask for the same few things again and again, and groups seldom come or go, so answers are kept until they do. @internal */
+/**
+ * Pods ask for the same few things again and again, and groups seldom come or go, so answers are
+ * kept until they do. @internal
+ */
 export const createGroupFinder = <N>(groups: ReadonlyMap<string, Group<N>>): GroupFinder<N> => {
   const answers = new Map<string, readonly Group<N>[]>();
   return {

@@ -1,6 +1,6 @@
 /**
- * Nodes that declare exactly the same features. Removal leaves an empty slot until the array is compacted, so adding and removing take
- * constant time and preserve the order.
+ * Nodes that declare exactly the same features. Removal leaves an empty slot until the array is
+ * compacted, so adding and removing take constant time and preserve the order.
  *
  * @internal
  */

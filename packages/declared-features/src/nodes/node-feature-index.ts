@@ -7,11 +7,12 @@ import { createGroupFinder, feasibleNodes, type FeasibleNodes } from './feasible
 import { createGroup, nodesOf, put, take, type Group, type Place } from './group.js';
 
 /**
- * Nodes grouped by their declared features, so that a query costs one check per distinct list instead of one per node. Results are in
- * insertion order, first by list and then by node.
+ * Nodes grouped by their declared features, so that a query costs one check per distinct list
+ * instead of one per node. Results are in insertion order, first by list and then by node.
  *
- * The index may change while you iterate over a result. Nodes whose features stay the same appear exactly once; others may or may not
- * appear. A result only covers the lists that existed at the time of the query. To rename a node, remove the old name.
+ * The index may change while you iterate over a result. Nodes whose features stay the same appear
+ * exactly once; others may or may not appear. A result only covers the lists that existed at the
+ * time of the query. To rename a node, remove the old name.
  */
 export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   /** How many nodes there are. */
@@ -28,7 +29,10 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
   get(name: string): N | undefined;
   /** All nodes in the index. */
   values(): Iterable<N>;
-  /** The nodes that declare everything required. Takes one step per signature, however many nodes there are. */
+  /**
+   * The nodes that declare everything required. Takes one step per signature, however many nodes
+   * there are.
+   */
   feasible(required: readonly string[]): FeasibleNodes<N>;
   /** Groups the nodes that do not match by the features they lack, closest match first. */
   explain(required: readonly string[]): Explanation<N>;
@@ -36,7 +40,10 @@ export interface NodeFeatureIndex<N extends Input<Node> = Node> {
 
 /** Which feature names an index takes into account. */
 export interface NodeFeatureIndexOptions {
-  /** Names outside this registry are ignored, as in a scheduler, so nodes that differ only in such names share a group. */
+  /**
+   * Names outside this registry are ignored, as in a scheduler, so nodes that differ only in such
+   * names share a group.
+   */
   readonly registry?: Registry;
 }
 
@@ -45,7 +52,8 @@ export interface NodeFeatureIndexOptions {
  *
  * ```ts
  * const index = createNodeFeatureIndex(nodes);
- * for (const node of index.feasible(['RestartAllContainersOnContainerExits'])) console.log(node.metadata?.name);
+ * for (const node of index.feasible(['RestartAllContainersOnContainerExits']))
+ *   console.log(node.metadata?.name);
  * console.log(index.explain(['RestartAllContainersOnContainerExits']).message);
  * ```
  */

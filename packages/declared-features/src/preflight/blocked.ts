@@ -8,7 +8,10 @@ export interface BlockedNode {
   readonly node: string;
   /** Features for which no other node would be left, or that a pod tied to the node would miss. */
   readonly features: readonly string[];
-  /** Pods on this node that could not run elsewhere. Empty if only pods from other nodes depend on it. */
+  /**
+   * Pods on this node that could not run elsewhere. Empty if only pods from other nodes depend on
+   * it.
+   */
   readonly pods: readonly PodReference[];
 }
 

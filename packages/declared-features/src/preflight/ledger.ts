@@ -14,7 +14,10 @@ export interface Move {
   readonly count: number;
 }
 
-/** What has been updated so far, and what that leaves for each class. Moves can be taken back, so a search needs no copies. @internal */
+/**
+ * What has been updated so far, and what that leaves for each class. Moves can be taken back, so a
+ * search needs no copies. @internal
+ */
 export interface Ledger {
   readonly moves: readonly Move[];
   /** How many nodes have been updated. */
@@ -28,7 +31,9 @@ export interface Ledger {
   /** How many nodes of a kind may be updated one after the other. */
   allowance(kind: number): number;
   take(kind: number, count: number): void;
-  /** Updates everything of these kinds that may be updated, again and again until nothing more can. */
+  /**
+   * Updates everything of these kinds that may be updated, again and again until nothing more can.
+   */
   takeAll(kinds: readonly number[]): void;
   /** Undoes all moves after the given number. */
   undo(length: number): void;

@@ -18,13 +18,16 @@ export interface Order {
   readonly blocked: readonly { readonly node: string; readonly classes: readonly number[] }[];
 }
 
-/** Enough for any mixture seen in practice, and less than a second; beyond it the best order found so far is used. */
+/**
+ * Enough for any mixture seen in practice, and less than a second; beyond it the best order found
+ * so far is used.
+ */
 const maximumLooks = 20_000_000;
 
 /**
- * An order of updates after each of which every displaced class still has a node. Nodes with the same effect are exchangeable, so the
- * search runs over kinds: those that take nothing away go as soon as they can, those that give nothing go last, and only kinds that do
- * both are tried in turn.
+ * An order of updates after each of which every displaced class still has a node. Nodes with the
+ * same effect are exchangeable, so the search runs over kinds: those that take nothing away go as
+ * soon as they can, those that give nothing go last, and only kinds that do both are tried in turn.
  *
  * @param coverage for each class, how many nodes accept it initially
  * @internal
@@ -46,7 +49,10 @@ export const orderOfUpdates = (steps: readonly Step[], coverage: readonly number
   };
 };
 
-/** Numbers lists so that equal ones get the same number. Most equal ones are the same list, which is cheaper to see. */
+/**
+ * Numbers lists so that equal ones get the same number. Most equal ones are the same list, which is
+ * cheaper to see.
+ */
 const createNumbering = (): ((list: readonly number[]) => number) => {
   const byList = new Map<readonly number[], number>();
   const byContent = new Map<string, number>();
@@ -87,7 +93,10 @@ const kindsOf = (steps: readonly Step[]): readonly Kind[] => {
 const isFree = ({ loses }: Kind): boolean => loses.length === 0;
 const isExchange = ({ loses, gains }: Kind): boolean => loses.length > 0 && gains.length > 0;
 
-/** The moves after which the most nodes are done, with every exchange among them if there is such an order. Leaves the ledger anywhere. */
+/**
+ * The moves after which the most nodes are done, with every exchange among them if there is such an
+ * order. Leaves the ledger anywhere.
+ */
 const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
   const positions = [...kinds.keys()];
   const free = positions.filter((position) => isFree(kinds[position]!));
@@ -117,7 +126,10 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
   return isComplete() ? [...ledger.moves] : best.moves;
 };
 
-/** Tries the larger step first, which usually finishes at once. Restore the ledger before asking for the next one. */
+/**
+ * Tries the larger step first, which usually finishes at once. Restore the ledger before asking for
+ * the next one.
+ */
 function* choicesOf(
   exchanges: readonly number[],
   ledger: Ledger,

@@ -16,9 +16,15 @@ export interface NodeChange {
   readonly kubeletVersion?: string;
   /** Kubelet gates that are set afterwards; `NodeDeclaredFeatures` may be among them. */
   readonly featureGates?: Readonly<Record<string, boolean>>;
-  /** Runtime flags afterwards. A flag that is neither given nor proven by a feature the node declares counts as false. */
+  /**
+   * Runtime flags afterwards. A flag that is neither given nor proven by a feature the node
+   * declares counts as false.
+   */
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
-  /** The declared features after the change, if you know them. Default: derived from the other fields. */
+  /**
+   * The declared features after the change, if you know them. Default: derived from the other
+   * fields.
+   */
   readonly declaredFeatures?: readonly string[];
 }
 
@@ -35,7 +41,10 @@ export interface Outlook {
   readonly version: string | undefined;
   /** In byte order. */
   readonly declared: ReadonlySet<string>;
-  /** Whether the kubelet compares pods with its list when it admits them. One that doesn't runs them with the feature missing. */
+  /**
+   * Whether the kubelet compares pods with its list when it admits them. One that doesn't runs them
+   * with the feature missing.
+   */
   readonly isChecking: boolean;
 }
 
@@ -56,8 +65,9 @@ export const outlookBefore = ({ version, list }: Sighting): Outlook => {
 };
 
 /**
- * Predicts what a node will declare. Without an explicit list, assumes that the kubelet keeps its configuration. Within a minor, only
- * changed settings and retired features differ. Across minors, gates that were evidently set by hand stay set.
+ * Predicts what a node will declare. Without an explicit list, assumes that the kubelet keeps its
+ * configuration. Within a minor, only changed settings and retired features differ. Across minors,
+ * gates that were evidently set by hand stay set.
  *
  * @internal
  */
@@ -124,7 +134,10 @@ const isTouched = (
     Object.hasOwn(runtimeFeatures, flag),
   );
 
-/** Gates that were set by hand and flags the runtime must have, as far as the node's list proves them. An empty one proves nothing. */
+/**
+ * Gates that were set by hand and flags the runtime must have, as far as the node's list proves
+ * them. An empty one proves nothing.
+ */
 const proof = (
   before: Outlook,
   registry: Registry,

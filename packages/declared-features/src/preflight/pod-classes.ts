@@ -7,12 +7,15 @@ import { readVersion } from '../version.js';
 import type { Outlook } from './outlook.js';
 
 /**
- * Pods that need the same features from every viewpoint, with one list of names per viewpoint. Thousands of pods fall into few classes.
- * Equal lists of a class are one object.
+ * Pods that need the same features from every viewpoint, with one list of names per viewpoint.
+ * Thousands of pods fall into few classes. Equal lists of a class are one object.
  */
 export type PodClass = readonly (readonly string[])[];
 
-/** Versions that know the same features, and have dropped the same, ask for the same: they share one viewpoint, numbered from 0. */
+/**
+ * Versions that know the same features, and have dropped the same, ask for the same: they share one
+ * viewpoint, numbered from 0.
+ */
 export interface PodClassifier {
   /** Undefined for a pod that needs nothing; an error where a predicate failed. */
   classOf(pod: Input<Pod>): Result<PodClass | undefined>;
@@ -75,7 +78,10 @@ export interface Host {
   readonly viewpoint: number;
 }
 
-/** What a pod lacks when its node's kubelet decides: nothing where the kubelet doesn't look. @internal */
+/**
+ * What a pod lacks when its node's kubelet decides: nothing where the kubelet doesn't
+ * look. @internal
+ */
 export const missingForKubelet = (pod: PodClass, { outlook, viewpoint }: Host): readonly string[] =>
   outlook.isChecking ? (pod[viewpoint] ?? []).filter((name) => !outlook.declared.has(name)) : [];
 

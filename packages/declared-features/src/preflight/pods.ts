@@ -20,7 +20,10 @@ export const isTerminal = (pod: Input<Pod>): boolean => {
   return phase === 'Succeeded' || phase === 'Failed';
 };
 
-/** A pod that no other node would take over: of a DaemonSet, or read by the kubelet from a file. @internal */
+/**
+ * A pod that no other node would take over: of a DaemonSet, or read by the kubelet from a
+ * file. @internal
+ */
 export const isTied = (pod: Input<Pod>): boolean =>
   readable(() => {
     const owners: unknown = pod.metadata?.ownerReferences;

@@ -20,7 +20,10 @@ export interface PreflightInput<N = Node, P = Pod> {
   readonly pods: Iterable<P>;
   /** One or more changes. If several apply to a node, the last one wins. */
   readonly change: NodeChange | readonly NodeChange[];
-  /** Determines what the scheduler requires. Default: the newest kubelet version among the nodes and changes. */
+  /**
+   * Determines what the scheduler requires. Default: the newest kubelet version among the nodes and
+   * changes.
+   */
   readonly controlPlaneVersion?: string;
   /** Features of your own, used for every version instead of the built-in ones. */
   readonly registry?: Registry;
@@ -28,7 +31,10 @@ export interface PreflightInput<N = Node, P = Pod> {
 
 /** A pod that has nowhere to run after a change, with the reason. */
 export interface StrandedPod extends AffectedPod {
-  /** `no-node`: no node can run it after the change. `tied`: it cannot leave its node (DaemonSet or static pod). */
+  /**
+   * `no-node`: no node can run it after the change. `tied`: it cannot leave its node (DaemonSet or
+   * static pod).
+   */
   readonly reason: 'no-node' | 'tied';
 }
 
@@ -40,9 +46,15 @@ export interface Preflight {
     readonly gained: readonly string[];
     readonly lost: readonly string[];
   }[];
-  /** Pods that the kubelet would refuse if it restarted with them on the node: they end as Failed (`PodFeatureUnsupported`) permanently. */
+  /**
+   * Pods that the kubelet would refuse if it restarted with them on the node: they end as Failed
+   * (`PodFeatureUnsupported`) permanently.
+   */
   readonly refused: readonly AffectedPod[];
-  /** Pods that would keep running without a feature they need, because their kubelet does not check or does not know it. */
+  /**
+   * Pods that would keep running without a feature they need, because their kubelet does not check
+   * or does not know it.
+   */
   readonly ignored: readonly AffectedPod[];
   /** Pods that no node can run once all changes are made. */
   readonly stranded: readonly StrandedPod[];
@@ -55,13 +67,18 @@ export interface Preflight {
 }
 
 /**
- * Predicts how a change to node features affects running pods: which ones the kubelet would reject after a restart, which could not be
- * rescheduled, and in which order to update the nodes to avoid that.
+ * Predicts how a change to node features affects running pods: which ones the kubelet would reject
+ * after a restart, which could not be rescheduled, and in which order to update the nodes to avoid
+ * that.
  *
  * Considers only features and cordons, not capacity or taints.
  *
  * ```ts
- * const { refused, order, blocked } = preflight({ nodes, pods, change: { kubeletVersion: '1.35.4' } });
+ * const { refused, order, blocked } = preflight({
+ *   nodes,
+ *   pods,
+ *   change: { kubeletVersion: '1.35.4' },
+ * });
  * ```
  * @source KEP-5328 "Kubelet admission"
  */

@@ -19,7 +19,8 @@ const pack = (lists: readonly (readonly number[])[]): Lists => {
 };
 
 /**
- * Matching every node against every requirement is the hot path, so names are mapped to numbers in flat arrays.
+ * Matching every node against every requirement is the hot path, so names are mapped to numbers in
+ * flat arrays.
  *
  * @internal
  */

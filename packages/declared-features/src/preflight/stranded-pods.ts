@@ -4,7 +4,10 @@ import { createNodeFeatureIndex } from '../nodes/node-feature-index.js';
 import { nameOf, onlyOf, readable } from '../reading.js';
 import { referenceTo } from './pods.js';
 
-/** The nodes that `strandedPods` considers draining, and the cluster that would have to take their pods. */
+/**
+ * The nodes that `strandedPods` considers draining, and the cluster that would have to take their
+ * pods.
+ */
 export interface StrandedPodsInput<N = Node, P = Pod> {
   /** Nodes that might be drained. */
   readonly nodes: readonly N[];
@@ -31,8 +34,8 @@ const isElsewhere = (name: string, nodes: Iterable<Input<Node>>): boolean => {
 };
 
 /**
- * Finds the nodes that run a pod whose required features no other node declares. Call it before cordoning. To try a change of the nodes'
- * features, use `preflight`.
+ * Finds the nodes that run a pod whose required features no other node declares. Call it before
+ * cordoning. To try a change of the nodes' features, use `preflight`.
  *
  * @returns the reason for each such node, by node name.
  */

@@ -8,7 +8,8 @@ const defaults = byRelease<Gates>({}, (minor) =>
 );
 
 /**
- * A release's defaults for the kubelet gates of declared features. Gates that are not listed are off. Spread your own settings over them.
+ * A release's defaults for the kubelet gates of declared features. Gates that are not listed are
+ * off. Spread your own settings over them.
  *
  * ```ts
  * discover({ featureGates: { ...defaultGates('1.36'), UserNamespacesHostNetworkSupport: true } });
@@ -18,8 +19,8 @@ export const defaultGates = (release: Release | Minor): Gates =>
   defaults[Object.hasOwn(defaults, release) ? release : releaseOf(release)];
 
 /**
- * Whether declared features are enabled. They don't exist before 1.35. The gate is off by default in 1.35 and on in 1.36. From 1.37 it is
- * locked on, and a setting is silently ignored.
+ * Whether declared features are enabled. They don't exist before 1.35. The gate is off by default
+ * in 1.35 and on in 1.36. From 1.37 it is locked on, and a setting is silently ignored.
  *
  * @source KEP-5328 graduation
  */

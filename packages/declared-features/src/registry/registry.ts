@@ -2,7 +2,10 @@ import { byBytes } from '../byte-order.js';
 import type { Feature } from '../feature.js';
 import { isLater, readVersion, type ComponentVersion } from '../version.js';
 
-/** The features that a component knows, sorted by the bytes of their names. All returned lists use this order. */
+/**
+ * The features that a component knows, sorted by the bytes of their names. All returned lists use
+ * this order.
+ */
 export interface Registry {
   /** Sorted by name. */
   readonly features: readonly Feature[];
@@ -13,7 +16,8 @@ export interface Registry {
 }
 
 /**
- * Creates a registry of built-in or custom features. If two have the same name, the later one wins, so you can replace a built-in one.
+ * Creates a registry of built-in or custom features. If two have the same name, the later one wins,
+ * so you can replace a built-in one.
  *
  * ```ts
  * const registry = createRegistry([...forVersion('1.36').features, gpuSharing]);
@@ -32,8 +36,8 @@ export function createRegistry<P = unknown>(features: Iterable<Feature<P>>): Reg
 }
 
 /**
- * Whether a feature no longer matters at a version: it is later than the feature's `maxVersion`. A patch release is later than a bound
- * that ends in `.0`.
+ * Whether a feature no longer matters at a version: it is later than the feature's `maxVersion`. A
+ * patch release is later than a bound that ends in `.0`.
  *
  * @internal
  */

@@ -32,10 +32,16 @@ import { type ComponentVersion, readVersion } from '../version.js';
 import { type Minor, minors, type NewestMinor } from './minors.generated.js';
 import { createRegistry, type Registry } from './registry.js';
 
-/** A Kubernetes minor with declared features. `none` is every release before 1.35. `latest` is the newest known one and all later ones. */
+/**
+ * A Kubernetes minor with declared features. `none` is every release before 1.35. `latest` is the
+ * newest known one and all later ones.
+ */
 export type Release = 'none' | Exclude<Minor, NewestMinor> | 'latest';
 
-/** Each feature as it behaves in the newest minor that has it. `npm run upkeep -- kubernetes` records which minors those are. */
+/**
+ * Each feature as it behaves in the newest minor that has it. `npm run upkeep -- kubernetes`
+ * records which minors those are.
+ */
 const implementations: readonly Feature[] = [
   cgroupNamespaces,
   cgroupOptions,
@@ -103,19 +109,20 @@ export function byRelease<T>(
 const registries = byRelease(createRegistry([]), registryOf);
 
 /**
- * The features of a Kubernetes minor. Any other string is parsed as a version, as in `releaseOf`. For a component's version, use
- * `registryFor`.
+ * The features of a Kubernetes minor. Any other string is parsed as a version, as in `releaseOf`.
+ * For a component's version, use `registryFor`.
  *
  * ```ts
- * forVersion('1.35').names; // ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', …]
+ * forVersion('1.35').names;
+ * // ['GuaranteedQoSPodCPUResize', 'InPlacePodLevelResourcesVerticalScaling', …]
  * ```
  */
 export const forVersion = (minor: Release | Minor): Registry =>
   registries[Object.hasOwn(registries, minor) ? minor : releaseOf(minor)];
 
 /**
- * The release that a version belongs to. Returns `latest` for the newest known minor, a newer version, a development build
- * (`0.0.0-…`), and an invalid or missing version.
+ * The release that a version belongs to. Returns `latest` for the newest known minor, a newer
+ * version, a development build (`0.0.0-…`), and an invalid or missing version.
  */
 export function releaseOf(version: string | null | undefined): Release {
   const read = typeof version === 'string' ? readVersion(version) : undefined;

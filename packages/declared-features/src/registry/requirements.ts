@@ -3,11 +3,15 @@ import type { FeatureRequirements } from '../feature.js';
 import type { Registry } from './registry.js';
 
 /**
- * Returns the feature gates and runtime flags that a node needs to declare a feature. Error `FEATURE_UNKNOWN` if it is not registered.
+ * Returns the feature gates and runtime flags that a node needs to declare a feature. Error
+ * `FEATURE_UNKNOWN` if it is not registered.
  *
  * ```ts
  * requirementsOf(forVersion('1.37'), 'VolumeBindMountOptions');
- * // { ok: true, value: { featureGates: ['VolumeBindMountOptions'], runtimeFeatures: { mountOptions: true } } }
+ * // {
+ * //   ok: true,
+ * //   value: { featureGates: ['VolumeBindMountOptions'], runtimeFeatures: { mountOptions: true } }
+ * // }
  * ```
  * @since Kubernetes 1.36
  */

@@ -4,8 +4,8 @@ import { isPastMaxVersion, type Registry } from './registry.js';
 import { registryFor } from './releases.js';
 
 /**
- * Lists the features that a component of this version assumes on every node, so they are no longer declared or required. Empty for an
- * invalid version. No built-in feature is retired yet.
+ * Lists the features that a component of this version assumes on every node, so they are no longer
+ * declared or required. Empty for an invalid version. No built-in feature is retired yet.
  *
  * @source KEP-5328 "Post-GA clean-up"
  */
@@ -20,8 +20,8 @@ export function retiredFeatures(
 }
 
 /**
- * Lists the declared names that a component of this version ignores: retired, removed or unknown ones. They are harmless, but indicate
- * version skew or a stale list.
+ * Lists the declared names that a component of this version ignores: retired, removed or unknown
+ * ones. They are harmless, but indicate version skew or a stale list.
  *
  * ```ts
  * leftovers(['GuaranteedQoSPodCPUResize'], '1.36.0'); // ['GuaranteedQoSPodCPUResize']
@@ -39,8 +39,9 @@ export function leftovers(
 }
 
 /**
- * Returns the `maxVersion` for a feature whose gate is locked on since the given minor. That is the last minor in which a supported
- * kubelet, up to three minors older, may still have the gate off. Undefined for a string that is not a version.
+ * Returns the `maxVersion` for a feature whose gate is locked on since the given minor. That is the
+ * last minor in which a supported kubelet, up to three minors older, may still have the gate off.
+ * Undefined for a string that is not a version.
  *
  * ```ts
  * recommendedMaxVersion('1.38'); // '1.40'

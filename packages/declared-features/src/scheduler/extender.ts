@@ -45,8 +45,8 @@ interface InputLookup {
 }
 
 /**
- * Implements the filter verb of a scheduler extender, for a kube-scheduler without the plugin. Decides as the plugin does, and names
- * the missing features. Not used for preemption.
+ * Implements the filter verb of a scheduler extender, for a kube-scheduler without the plugin.
+ * Decides as the plugin does, and names the missing features. Not used for preemption.
  *
  * ```ts
  * const answer = extenderFilter(JSON.parse(body), { version: '1.36.2' });

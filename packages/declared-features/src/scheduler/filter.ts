@@ -27,11 +27,13 @@ export const nodeView = (node: Input<Node>, scheduler: Scheduler): readonly stri
 };
 
 /**
- * Checks whether a node declares the features that a pod needs. The reason matches kube-scheduler's, which names no features since 1.36;
- * `missing` lists them. Outside a scheduler, use `matchNode`.
+ * Checks whether a node declares the features that a pod needs. The reason matches
+ * kube-scheduler's, which names no features since 1.36; `missing` lists them. Outside a scheduler,
+ * use `matchNode`.
  *
  * ```ts
- * filter(['A'], node, { version: '1.36.2' }); // { status: 'UnschedulableAndUnresolvable', reasons: […], missing: ['A'] }
+ * filter(['A'], node, { version: '1.36.2' });
+ * // { status: 'UnschedulableAndUnresolvable', reasons: […], missing: ['A'] }
  * ```
  * @param required what `preFilter` found; undefined if it never ran
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
@@ -56,8 +58,9 @@ export function filter(
 }
 
 /**
- * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is required. If inference fails, it calls
- * `console.warn` and returns none. For repeated queries, use `createNodeFeatureIndex`.
+ * Returns the nodes that pass PreFilter and Filter: all if the plugin is off or nothing is
+ * required. If inference fails, it calls `console.warn` and returns none. For repeated queries, use
+ * `createNodeFeatureIndex`.
  *
  * ```ts
  * feasibleNodes(pod, nodes, { version: '1.36.2' }).map((node) => node.metadata?.name);

@@ -16,10 +16,12 @@ export const preFilterStateKey = 'PreFilterNodeDeclaredFeatures';
 /**
  * Computes, once per pod, the features that its node must declare. Never narrows the list of nodes.
  *
- * Only in 1.37 does the plugin skip a pod whose resize is deferred. From 1.38 on, kube-scheduler does not call it for such a pod.
+ * Only in 1.37 does the plugin skip a pod whose resize is deferred. From 1.38 on, kube-scheduler
+ * does not call it for such a pod.
  *
  * ```ts
- * preFilter(pod, { version: '1.36.2' }); // { status: 'Success', required: ['RestartAllContainersOnContainerExits'] }
+ * preFilter(pod, { version: '1.36.2' });
+ * // { status: 'Success', required: ['RestartAllContainersOnContainerExits'] }
  * ```
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */

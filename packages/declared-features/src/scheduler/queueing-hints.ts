@@ -4,7 +4,10 @@ import { featuresOrWarn, readable, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
 
-/** Whether to retry a rejected pod after an event. If that cannot be determined, `error` is set and the pod is queued. */
+/**
+ * Whether to retry a rejected pod after an event. If that cannot be determined, `error` is set and
+ * the pod is queued.
+ */
 export interface QueueingHint {
   readonly hint: 'Queue' | 'QueueSkip';
   readonly error?: string;
@@ -36,7 +39,10 @@ const haveSameList = (
   );
 };
 
-/** Returns the scheduler's action type for a node update, or undefined if the declared features didn't change or the gate is off. */
+/**
+ * Returns the scheduler's action type for a node update, or undefined if the declared features
+ * didn't change or the gate is off.
+ */
 export const classifyNodeUpdate = (
   oldNode: Input<Node>,
   newNode: Input<Node>,
@@ -47,8 +53,8 @@ export const classifyNodeUpdate = (
     : undefined;
 
 /**
- * The queueing hint for an added or changed node. As upstream, any new node or changed feature list queues the pod. `isHelpful` is more
- * precise.
+ * The queueing hint for an added or changed node. As upstream, any new node or changed feature list
+ * queues the pod. `isHelpful` is more precise.
  *
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */
@@ -57,7 +63,10 @@ export const nodeQueueingHint = (
   newNode: Input<Node>,
 ): QueueingHint => (oldNode && haveSameList(oldNode, newNode) ? queueSkip : queue);
 
-/** Whether an event made a node feasible for the pod. Use it instead of the queueing hint to avoid needless retries. */
+/**
+ * Whether an event made a node feasible for the pod. Use it instead of the queueing hint to avoid
+ * needless retries.
+ */
 export const isHelpful = (
   required: readonly string[],
   oldNode: Input<Node> | null | undefined,
@@ -69,7 +78,8 @@ export const isHelpful = (
 const uidOf = (pod: Input<Pod>): unknown => readable(() => pod.metadata?.uid);
 
 /**
- * The queueing hint for a changed pod: queues it if its requirements changed. Up to 1.36, updates of other pods arrive too and are skipped.
+ * The queueing hint for a changed pod: queues it if its requirements changed. Up to 1.36, updates
+ * of other pods arrive too and are skipped.
  *
  * @source kube-scheduler, plugin `NodeDeclaredFeatures`
  */

@@ -16,7 +16,10 @@ export const settleScheduler = (scheduler: Scheduler): Settled => {
   return { ...settled, isOn: settled.isOn && scheduler.isInProfile !== false };
 };
 
-/** What the plugin infers. It does not pass the pod's status, which a built-in feature reads from 1.38 on. @internal */
+/**
+ * What the plugin infers. It does not pass the pod's status, which a built-in feature reads from
+ * 1.38 on. @internal
+ */
 export const requiredByPlugin = (
   pod: Input<Pod>,
   { version, release, registry }: Settled,

@@ -4,8 +4,9 @@ import { isSince } from '../registry/releases.js';
 import { requiredByPlugin, settleScheduler, type Scheduler } from './scheduler.js';
 
 /**
- * Returns the plugin's part of a pod's signature. Pods with the same signature fit the same nodes and can be scheduled in one batch. Since
- * 1.36 it has one digit per registered feature; in 1.35 it is the sorted names.
+ * Returns the plugin's part of a pod's signature. Pods with the same signature fit the same nodes
+ * and can be scheduled in one batch. Since 1.36 it has one digit per registered feature; in 1.35 it
+ * is the sorted names.
  *
  * It works even if the plugin is off, but needs a version.
  *

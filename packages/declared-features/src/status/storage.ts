@@ -3,11 +3,13 @@ import { settle, type Component } from '../component.js';
 type List = readonly string[] | null | undefined;
 
 /**
- * Returns the list that an API server stores. Creation drops it if the gate is off, a plain update never changes it, and a status
- * update stores it regardless of the gate. An empty list is dropped, and servers before 1.35 have no such field.
+ * Returns the list that an API server stores. Creation drops it if the gate is off, a plain update
+ * never changes it, and a status update stores it regardless of the gate. An empty list is dropped,
+ * and servers before 1.35 have no such field.
  *
  * ```ts
- * storedFeatures('create', { new: ['A'] }, { version: '1.35.2' }); // undefined: the gate is off by default
+ * storedFeatures('create', { new: ['A'] }, { version: '1.35.2' });
+ * // undefined: the gate is off by default
  * ```
  * @source KEP-5328, `Node.status.declaredFeatures`
  */

@@ -16,18 +16,20 @@ const maximumBytes = 253;
 const featureName = /^[A-Z][a-zA-Z0-9]*(?:\/[a-zA-Z][a-zA-Z0-9]*)*$/;
 
 /**
- * Whether a string may be the name of a declared feature: segments of ASCII letters and digits separated by `/`, none empty, none beginning
- * with a digit, the first with a capital; at most 253 bytes. It need not be registered anywhere.
+ * Whether a string may be the name of a declared feature: segments of ASCII letters and digits
+ * separated by `/`, none empty, none beginning with a digit, the first with a capital; at most 253
+ * bytes. It need not be registered anywhere.
  */
 export const isFeatureName = (name: unknown): name is string =>
   typeof name === 'string' && name.length <= maximumBytes && featureName.test(name);
 
 /**
- * Validates `status.declaredFeatures` as the API server does: names must be well-formed, sorted and unique. Duplicates that are not
- * adjacent are reported as unsorted. A missing list is valid.
+ * Validates `status.declaredFeatures` as the API server does: names must be well-formed, sorted and
+ * unique. Duplicates that are not adjacent are reported as unsorted. A missing list is valid.
  *
  * ```ts
- * validateDeclaredFeatures(['B', 'A']); // [{ type: 'Invalid', field: 'status.declaredFeatures[1]', … }]
+ * validateDeclaredFeatures(['B', 'A']);
+ * // [{ type: 'Invalid', field: 'status.declaredFeatures[1]', … }]
  * ```
  * @source KEP-5328, `Node.status.declaredFeatures`
  */

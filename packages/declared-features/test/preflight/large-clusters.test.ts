@@ -69,7 +69,8 @@ describe('work of preflight in a large cluster', () => {
       spec: { nodeName: `n${position}` },
     }));
     const nodes = needy.map((_, position) => node(`n${position}`, subset(position), '1.37.0'));
-    // Each node takes the list of its neighbour; who moves is taken in by the one node that has everything, before and after.
+    // Each node takes the list of its neighbour; who moves is taken in by the one node that has
+    // everything, before and after.
     const rotated = nodes.map(({ metadata }, position) => ({
       nodes: [metadata?.name ?? ''],
       declaredFeatures: position === 255 ? names : subset((position + 1) % 255),

@@ -25,7 +25,10 @@ type Cluster = readonly {
   readonly hosts: readonly string[];
 }[];
 
-/** Whether updating a node leaves every pod that must go, or that may have come, a node: told from the words of the rule alone. */
+/**
+ * Whether updating a node leaves every pod that must go, or that may have come, a node: told from
+ * the words of the rule alone.
+ */
 const isSafe = (nodes: Cluster, done: ReadonlySet<number>, next: number): boolean => {
   const displaced = features.filter((name) =>
     nodes.some(({ after, hosts }) => hosts.includes(name) && !after.includes(name)),

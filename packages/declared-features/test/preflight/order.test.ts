@@ -32,7 +32,8 @@ describe('the order of updates', () => {
   });
 
   it('a node that gives and takes goes when its turn opens the way for others', () => {
-    // B has nobody else: first `swaps` must gain it, and it may only lose A while `sink` still has A.
+    // B has nobody else: first `swaps` must gain it, and it may only lose A while `sink` still has
+    // A.
     const answer = preflight({
       nodes: [node('sink', ['A']), node('swaps', ['A']), node('last', ['B']), node('home', [])],
       pods: [needs('A', 'sink'), needs('B', 'last')],

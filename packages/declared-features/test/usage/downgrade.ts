@@ -1,7 +1,10 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { preflight } from '@gardener-inplace/declared-features';
 
-/** Before kubelets go back to 1.35 with declared features switched on there: who would be hurt, and which node goes first? */
+/**
+ * Before kubelets go back to 1.35 with declared features switched on there: who would be hurt, and
+ * which node goes first?
+ */
 export function beforeDowngrade(nodes: readonly Node[], pods: readonly Pod[]): string[] {
   const change = { kubeletVersion: '1.35.6', featureGates: { NodeDeclaredFeatures: true } };
   const { refused, stranded, order, blocked } = preflight({

@@ -16,6 +16,9 @@ export const fastScratch: Feature = {
 
 export const registry: Registry = createRegistry([...forVersion('1.36').features, fastScratch]);
 
-/** What the nodes of a template will declare once they exist: without it an autoscaler can't scale up from zero. */
+/**
+ * What the nodes of a template will declare once they exist: without it an autoscaler can't scale
+ * up from zero.
+ */
 export const declaredByTemplate = (): readonly string[] =>
   discover({ kubeletVersion: '1.36.2', featureGates: { FastScratch: true } }, registry);

@@ -12,7 +12,9 @@ export interface AccessRule {
   /** Plurals; a subresource as `pods/eviction`. */
   readonly resources: readonly string[];
   readonly verbs: readonly string[];
-  /** Limits the rule to these objects, in which case it cannot grant `create`. Default: all objects. */
+  /**
+   * Limits the rule to these objects, in which case it cannot grant `create`. Default: all objects.
+   */
   readonly resourceNames?: readonly string[] | undefined;
 }
 
@@ -29,8 +31,9 @@ export interface AccessQuestion extends CallOptions {
   /** Namespace to check. Default: all namespaces. */
   readonly namespace?: string | undefined;
   /**
-   * How long to repeat reviews that fail, as they do while an API server restarts. If it is set, access counts as missing only when the
-   * server says so twice, two seconds apart. Default: 0, a single attempt.
+   * How long to repeat reviews that fail, as they do while an API server restarts. If it is set,
+   * access counts as missing only when the server says so twice, two seconds apart. Default: 0, a
+   * single attempt.
    */
   readonly patienceMilliseconds?: number | undefined;
   /** Called when a review has failed and will be repeated. */
@@ -39,7 +42,10 @@ export interface AccessQuestion extends CallOptions {
   readonly clock?: Clock | undefined;
 }
 
-/** A starting API server loads its roles and bindings one kind after the other, and answers reviews in between. */
+/**
+ * A starting API server loads its roles and bindings one kind after the other, and answers reviews
+ * in between.
+ */
 const confirmMilliseconds = 2000;
 
 const reviews: Resource = {
@@ -61,11 +67,16 @@ interface Review extends KubeObject {
 }
 
 /**
- * Returns the smallest rules that would grant the access that the client's user lacks. Sends one SelfSubjectAccessReview per verb, resource
- * and name. A server without that API is assumed to allow everything. To stop a program that lacks any, use `requireAccess`.
+ * Returns the smallest rules that would grant the access that the client's user lacks. Sends one
+ * SelfSubjectAccessReview per verb, resource and name. A server without that API is assumed to
+ * allow everything. To stop a program that lacks any, use `requireAccess`.
  *
- * @throws KubeError if a review fails or has no verdict; TypeError if a rule lacks `apiGroups`, `resources` or `verbs`.
- * @example await missingAccess(client, [{ apiGroups: [''], resources: ['nodes', 'nodes/status'], verbs: ['patch'] }]);
+ * @throws KubeError if a review fails or has no verdict; TypeError if a rule lacks `apiGroups`,
+ *   `resources` or `verbs`.
+ * @example
+ * await missingAccess(client, [
+ *   { apiGroups: [''], resources: ['nodes', 'nodes/status'], verbs: ['patch'] },
+ * ]);
  */
 export async function missingAccess(
   client: Pick<KubeClient, 'create'>,
@@ -252,8 +263,10 @@ export class MissingAccessError extends Error {
 /**
  * Checks that the client's user has the access that the rules describe. Call it before work starts.
  *
- * @throws MissingAccessError with each missing permission and the rule that grants it; KubeError if a review fails.
- * @example await requireAccess(client, [{ apiGroups: [''], resources: ['nodes'], verbs: ['patch'] }]);
+ * @throws MissingAccessError with each missing permission and the rule that grants it; KubeError if
+ *   a review fails.
+ * @example
+ * await requireAccess(client, [{ apiGroups: [''], resources: ['nodes'], verbs: ['patch'] }]);
  */
 export async function requireAccess(
   client: Pick<KubeClient, 'create'>,

@@ -9,7 +9,9 @@ export interface WireAnswer extends AsyncIterable<Buffer> {
   readonly headers: IncomingHttpHeaders;
 }
 
-/** Decompresses as the reader asks for more, so every bound on a size counts the decompressed bytes. */
+/**
+ * Decompresses as the reader asks for more, so every bound on a size counts the decompressed bytes.
+ */
 export const decompressed = (response: IncomingMessage): WireAnswer => {
   const { statusCode, headers } = response;
   if (headers['content-encoding']?.toLowerCase() !== 'gzip') return response;
@@ -37,7 +39,10 @@ export interface Answer {
   readonly text: string;
 }
 
-/** Reads an answer to its end. One that is larger than the bound is refused: a list that large must be paged. */
+/**
+ * Reads an answer to its end. One that is larger than the bound is refused: a list that large must
+ * be paged.
+ */
 export const readAnswer = async (response: WireAnswer, maximumBytes: number): Promise<Answer> => {
   const chunks: Buffer[] = [];
   let size = 0;

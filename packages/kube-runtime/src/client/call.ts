@@ -26,7 +26,10 @@ export interface CallerOptions {
   readonly userAgent: string;
   /** An answer larger than this is refused. Default 256 MiB. */
   readonly maximumResponseBytes?: number | undefined;
-  /** A warning that the server attached to an answer: a deprecation, an unknown field. Each text once. */
+  /**
+   * A warning that the server attached to an answer: a deprecation, an unknown field. Each text
+   * once.
+   */
   readonly onWarning?: ((text: string) => void) | undefined;
   readonly onRequest?: ((facts: RequestFacts) => void) | undefined;
   readonly clock: Clock;
@@ -112,7 +115,10 @@ const once = (callback: ((text: string) => void) | undefined): ((text: string) =
   };
 };
 
-/** Sends calls to one API server, one way for all verbs: limit, credentials, User-Agent, warnings, retries, errors. */
+/**
+ * Sends calls to one API server, one way for all verbs: limit, credentials, User-Agent, warnings,
+ * retries, errors.
+ */
 export const createCaller = (transport: Transport, options: CallerOptions): Caller => {
   const { clock, onRequest, maximumResponseBytes = defaultMaximumBytes } = options;
   const warn = once(options.onWarning);
@@ -143,7 +149,10 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
 
   const closing = new AbortController();
 
-  /** A proxy that was set for other traffic is easily overlooked, so timeouts and TLS errors name it. */
+  /**
+   * A proxy that was set for other traffic is easily overlooked, so timeouts and TLS errors name
+   * it.
+   */
   const fail: Caller['fail'] = (failure, what, limit) => {
     const way =
       transport.proxy === undefined || failure instanceof ProxyError

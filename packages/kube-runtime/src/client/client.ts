@@ -16,9 +16,10 @@ import { patchBody, patchTypes, wholeObject } from './written.js';
 /** How `createKubeClient` finds its server and credentials, and the limits of its requests. */
 export interface KubeClientOptions {
   /**
-   * A kubeconfig's content, its path, or a `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x. Several paths, separated by the system's
-   * path delimiter, are merged as in kubectl. Default, unless `server` is set: KUBECONFIG or else `~/.kube/config`, then the pod's service
-   * account. Files are read again when they change, for new credentials of the same context and server.
+   * A kubeconfig's content, its path, or a `KubeConfig` of `@kubernetes/client-node` 1.x or 2.x.
+   * Several paths, separated by the system's path delimiter, are merged as in kubectl. Default,
+   * unless `server` is set: KUBECONFIG or else `~/.kube/config`, then the pod's service account.
+   * Files are read again when they change, for new credentials of the same context and server.
    */
   readonly kubeconfig?: KubeconfigSource | KubeConfigShape | undefined;
   /** The kubeconfig context to use. Default: the current one. */
@@ -26,11 +27,15 @@ export interface KubeClientOptions {
   /** Address and credentials of the server, instead of a kubeconfig. */
   readonly server?: ServerOptions | undefined;
   /**
-   * Environment variables: `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` as in kubectl, and `KUBECONFIG` and `HOME` (those of the process if
-   * both are missing). Login plugins get them on top of the process's own. Default: `process.env`.
+   * Environment variables: `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` as in kubectl, and
+   * `KUBECONFIG` and `HOME` (those of the process if both are missing). Login plugins get them on
+   * top of the process's own. Default: `process.env`.
    */
   readonly env?: Readonly<Record<string, string | undefined>> | undefined;
-  /** Sends the requests through another HTTP client. It replaces `kubeconfig`, `context`, `server`, `env` and `maximumRequestsInFlight`. */
+  /**
+   * Sends the requests through another HTTP client. It replaces `kubeconfig`, `context`, `server`,
+   * `env` and `maximumRequestsInFlight`.
+   */
   readonly fetch?: KubeFetch | undefined;
   /** Name and version of the program, as in `node-agent/1.2.3`; the platform is added. */
   readonly userAgent: string;
@@ -68,12 +73,16 @@ const defaultWatchSeconds = 600;
 const watchGraceMilliseconds = 15_000;
 
 /**
- * Opens a client for one API server. Connections are made on first use and kept alive. Within its time limit, a request is repeated up
- * to ten times after a 429 or 5xx with `Retry-After`, and a read also after a lost connection. An eviction is never repeated.
+ * Opens a client for one API server. Connections are made on first use and kept alive. Within its
+ * time limit, a request is repeated up to ten times after a 429 or 5xx with `Retry-After`, and a
+ * read also after a lost connection. An eviction is never repeated.
  *
  * @throws KubeError of reason `ClientConfiguration` when the configuration cannot be used.
  * @example
- * const client = await createKubeClient({ userAgent: 'node-labeller/1.0.0', fieldManager: 'node-labeller' });
+ * const client = await createKubeClient({
+ *   userAgent: 'node-labeller/1.0.0',
+ *   fieldManager: 'node-labeller',
+ * });
  * const node = await client.get(nodes, { name: 'worker-1' });
  * await client.close();
  */
@@ -263,7 +272,8 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
         method: 'POST',
         path,
         body: { apiVersion: 'policy/v1', kind: 'Eviction', metadata, deleteOptions },
-        // A budget refuses with 429 too, and by the time it allows the eviction, the node may be on hold.
+        // A budget refuses with 429 too, and by the time it allows the eviction, the node may be on
+        // hold.
         retry: false,
       });
     },

@@ -1,11 +1,13 @@
-/** Details of a failed request. For client-side and network failures, `reason` starts with `Client`. */
+/**
+ * Details of a failed request. For client-side and network failures, `reason` starts with `Client`.
+ */
 export interface KubeErrorFacts {
   /** HTTP status; 0 when no answer came. */
   readonly code: number;
   /**
-   * `NotFound`, `Conflict`, `TooManyRequests`, `Invalid`, `Expired`, …; without a usable answer `ClientTimeout`, `ClientNetwork`,
-   * `ClientAborted`, `ClientClosed`, `ClientResponse` (no JSON, or too large), `ClientRequest` (cannot be sent), `ClientCredentials` or
-   * `ClientConfiguration`.
+   * `NotFound`, `Conflict`, `TooManyRequests`, `Invalid`, `Expired`, …; without a usable answer
+   * `ClientTimeout`, `ClientNetwork`, `ClientAborted`, `ClientClosed`, `ClientResponse` (no JSON,
+   * or too large), `ClientRequest` (cannot be sent), `ClientCredentials` or `ClientConfiguration`.
    */
   readonly reason: string;
   readonly message: string;
@@ -16,11 +18,17 @@ export interface KubeErrorFacts {
   }[];
   /** From the Retry-After header or the status details, at most 300. */
   readonly retryAfterSeconds: number | undefined;
-  /** Of a list whose continue token has expired: a token that reads the remaining objects in their current state. */
+  /**
+   * Of a list whose continue token has expired: a token that reads the remaining objects in their
+   * current state.
+   */
   readonly continue?: string | undefined;
 }
 
-/** The error that a `KubeClient` rejects with. Its message never contains headers, tokens or whole bodies. */
+/**
+ * The error that a `KubeClient` rejects with. Its message never contains headers, tokens or whole
+ * bodies.
+ */
 export class KubeError extends Error implements KubeErrorFacts {
   override readonly name = 'KubeError';
   readonly code: number;

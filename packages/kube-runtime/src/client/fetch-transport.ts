@@ -3,11 +3,13 @@ import { KubeError } from './error.js';
 import { closed, type Transport, untilAborted } from './transport.js';
 
 /**
- * Sends one request to an API server, adding its address and the credentials. `path` starts with `/` and includes the query. It must
- * resolve for every HTTP status, as `fetch` does, and must not repeat a request. Watches need the `body` as a stream.
- * Compression is left to it: `fetch` asks for gzip and decompresses by itself.
+ * Sends one request to an API server, adding its address and the credentials. `path` starts with
+ * `/` and includes the query. It must resolve for every HTTP status, as `fetch` does, and must not
+ * repeat a request. Watches need the `body` as a stream. Compression is left to it: `fetch` asks
+ * for gzip and decompresses by itself.
  *
- * @example const send: KubeFetch = (path, request) => fetch(`http://127.0.0.1:8001${path}`, request);
+ * @example
+ * const send: KubeFetch = (path, request) => fetch(`http://127.0.0.1:8001${path}`, request);
  */
 export type KubeFetch = (
   path: string,

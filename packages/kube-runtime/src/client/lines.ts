@@ -1,7 +1,10 @@
 import { StringDecoder } from 'node:string_decoder';
 import { KubeError } from './error.js';
 
-/** Splits a stream into its complete lines. A last line without an end was cut off and is dropped: the next watch brings it again. */
+/**
+ * Splits a stream into its complete lines. A last line without an end was cut off and is dropped:
+ * the next watch brings it again.
+ */
 export async function* lines(
   stream: AsyncIterable<Buffer>,
   maximumLength: number,

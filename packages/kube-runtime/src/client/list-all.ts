@@ -8,19 +8,25 @@ export const isExpired = (error: unknown): boolean =>
 
 /** Which objects `listAll` returns, and the size of its pages. */
 export interface ListAllOptions<T> extends Omit<ListOptions, 'continue'> {
-  /** Applied to the objects of each page as it arrives, so that dropped fields never accumulate in memory. */
+  /**
+   * Applied to the objects of each page as it arrives, so that dropped fields never accumulate in
+   * memory.
+   */
   readonly transform?: ((object: T) => T) | undefined;
 }
 
 const anyVersion = { resourceVersion: undefined, resourceVersionMatch: undefined };
 
 /**
- * Lists all objects in pages of `limit` (default: 500). `resourceVersion` and its match apply to the first page only.
+ * Lists all objects in pages of `limit` (default: 500). `resourceVersion` and its match apply to
+ * the first page only.
  *
- * A list that outlasts its continue token (about five minutes) goes on with the token that the server offers. Later pages are then newer
- * than the returned `resourceVersion`, and none is older. If the server offers no token, one unpaged list replaces the pages read so far.
+ * A list that outlasts its continue token (about five minutes) goes on with the token that the
+ * server offers. Later pages are then newer than the returned `resourceVersion`, and none is older.
+ * If the server offers no token, one unpaged list replaces the pages read so far.
  *
- * @throws KubeError if a request fails, or with the reason `ClientResponse` if the server repeats a continue token.
+ * @throws KubeError if a request fails, or with the reason `ClientResponse` if the server repeats a
+ *   continue token.
  * @example
  * const { items } = await listAll(client, pods, { fieldSelector: 'spec.nodeName=worker-1' });
  */
@@ -50,7 +56,10 @@ export const listAll = async <T extends KubeObject>(
   }
 };
 
-/** The pages of one list. An expired token is replaced by the one that the server offers (apiserver, storage/etcd3/errors.go). */
+/**
+ * The pages of one list. An expired token is replaced by the one that the server offers (apiserver,
+ * storage/etcd3/errors.go).
+ */
 export async function* pagesOf<T extends KubeObject>(
   read: (request: ListOptions) => Promise<ListResult<T>>,
   { plural }: Resource,

@@ -18,8 +18,9 @@ const own = (object: Json, key: string): unknown =>
   Object.hasOwn(object, key) ? object[key] : undefined;
 
 /**
- * Returns the smallest JSON merge patch (RFC 7386) that turns one object into the other; undefined when there is nothing to change. A field
- * that is absent or undefined in `after` is removed. Lists are replaced as a whole. To send it as well, use `patchIfChanged`.
+ * Returns the smallest JSON merge patch (RFC 7386) that turns one object into the other; undefined
+ * when there is nothing to change. A field that is absent or undefined in `after` is removed. Lists
+ * are replaced as a whole. To send it as well, use `patchIfChanged`.
  *
  * @example
  * mergePatchOf({ labels: { a: '1', b: '2' } }, { labels: { a: '1' } }); // { labels: { b: null } }
@@ -40,13 +41,17 @@ const difference = (before: Json, after: Json): Json =>
   );
 
 /**
- * Patches the fields that differ, with the resourceVersion as a precondition. Sends nothing if nothing differs. On a stale version it
- * rejects with a `KubeError` of reason `Conflict`; read the object and decide again.
+ * Patches the fields that differ, with the resourceVersion as a precondition. Sends nothing if
+ * nothing differs. On a stale version it rejects with a `KubeError` of reason `Conflict`; read the
+ * object and decide again.
  *
  * @param before The object as read.
  * @param after The same object as it should be.
  * @example
- * await patchIfChanged(client, nodes, node, { ...node, spec: { ...node.spec, unschedulable: true } });
+ * await patchIfChanged(client, nodes, node, {
+ *   ...node,
+ *   spec: { ...node.spec, unschedulable: true },
+ * });
  */
 export const patchIfChanged = async <T extends KubeObject>(
   client: Pick<KubeClient, 'patch'>,

@@ -7,7 +7,10 @@ const refuse = (message: string): never => {
   throw new KubeError({ code: 0, reason: 'ClientRequest', message });
 };
 
-/** One path segment. An empty name would address the whole collection, `.` and `..` another object altogether, and none one called `undefined`. */
+/**
+ * One path segment. An empty name would address the whole collection, `.` and `..` another object
+ * altogether, and none one called `undefined`.
+ */
 const segment = (text: string, what: string): string =>
   typeof text !== 'string' || text === '' || text === '.' || text === '..'
     ? refuse(`${JSON.stringify(text)} is not a valid ${what}`)

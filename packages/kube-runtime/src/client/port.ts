@@ -61,7 +61,10 @@ export interface WriteOptions extends CallOptions {
   readonly fieldManager?: string | undefined;
   /** The server checks the request but stores nothing. Default: false. */
   readonly dryRun?: boolean | undefined;
-  /** How the server treats unknown fields. Use `Strict` for hand-written objects. Default: the server's, `Warn`. */
+  /**
+   * How the server treats unknown fields. Use `Strict` for hand-written objects. Default: the
+   * server's, `Warn`.
+   */
   readonly fieldValidation?: 'Ignore' | 'Warn' | 'Strict' | undefined;
 }
 
@@ -79,11 +82,13 @@ export interface ListOptions extends CallOptions {
   readonly continue?: string | undefined;
   /** The version to list at; see `resourceVersionMatch`. Default: the most recent. */
   readonly resourceVersion?: string | undefined;
-  /** How `resourceVersion` is matched. Default: exactly if there is a `limit`, otherwise not older. */
+  /**
+   * How `resourceVersion` is matched. Default: exactly if there is a `limit`, otherwise not older.
+   */
   readonly resourceVersionMatch?: 'Exact' | 'NotOlderThan' | undefined;
   /**
-   * Asks only for the `metadata` of each object, which then has the kind `PartialObjectMetadata`. A server that cannot do that sends whole
-   * objects. Default: false.
+   * Asks only for the `metadata` of each object, which then has the kind `PartialObjectMetadata`. A
+   * server that cannot do that sends whole objects. Default: false.
    */
   readonly metadataOnly?: boolean | undefined;
 }
@@ -105,15 +110,21 @@ export interface WatchOptions extends CallOptions {
   readonly labelSelector?: string | undefined;
   /** Field selector, such as `spec.nodeName=worker-1`. Default: none. */
   readonly fieldSelector?: string | undefined;
-  /** Reports the changes after this version. Default: start with an `ADDED` event for every existing object. */
+  /**
+   * Reports the changes after this version. Default: start with an `ADDED` event for every existing
+   * object.
+   */
   readonly resourceVersion?: string | undefined;
   /** The server ends the watch after this many seconds. Default: 600. */
   readonly timeoutSeconds?: number | undefined;
-  /** Rejects with `ClientTimeout` if nothing arrives for this long, not even a bookmark. Default: no limit. */
+  /**
+   * Rejects with `ClientTimeout` if nothing arrives for this long, not even a bookmark. Default: no
+   * limit.
+   */
   readonly idleMilliseconds?: number | undefined;
   /**
-   * Whether the client repeats a start that is throttled or loses its connection. A cache sets it to false, to learn at once that it is
-   * falling behind. Default: true.
+   * Whether the client repeats a start that is throttled or loses its connection. A cache sets it
+   * to false, to learn at once that it is falling behind. Default: true.
    */
   readonly retry?: boolean | undefined;
 }
@@ -124,12 +135,14 @@ export type WatchEvent<T> =
   | { readonly type: 'BOOKMARK'; readonly resourceVersion: string | undefined };
 
 /**
- * A patch and its type. For a precondition, put `metadata.resourceVersion` (and `metadata.uid`) in the body of a merge or strategic patch.
- * If it is stale, the call rejects with a `KubeError` of reason `Conflict`.
+ * A patch and its type. For a precondition, put `metadata.resourceVersion` (and `metadata.uid`) in
+ * the body of a merge or strategic patch. If it is stale, the call rejects with a `KubeError` of
+ * reason `Conflict`.
  *
- * `apply` is server-side apply, and creates the object if it is missing. The body contains every field that the `fieldManager` wants to
- * own; omitting a field that was applied earlier releases it. Changing a field that another manager owns fails with a `Conflict` whose
- * causes name the field and its owner, unless `force` is set.
+ * `apply` is server-side apply, and creates the object if it is missing. The body contains every
+ * field that the `fieldManager` wants to own; omitting a field that was applied earlier releases
+ * it. Changing a field that another manager owns fails with a `Conflict` whose causes name the
+ * field and its owner, unless `force` is set.
  */
 export type Patch =
   | { readonly type: 'merge'; readonly body: object }
@@ -137,18 +150,30 @@ export type Patch =
   | { readonly type: 'json'; readonly body: readonly object[] }
   | { readonly type: 'apply'; readonly body: object; readonly force?: boolean | undefined };
 
-/** A subresource that can be written. `approval` is for CertificateSigningRequests, and `resize` is for running pods. */
+/**
+ * A subresource that can be written. `approval` is for CertificateSigningRequests, and `resize` is
+ * for running pods.
+ */
 export type Subresource = 'status' | 'approval' | 'resize';
 
 /** The preconditions of a deletion, its grace period and what happens to dependents. */
 export interface DeleteOptions extends WriteOptions {
-  /** Deletes the object only if it has this UID or resourceVersion; otherwise rejects with the reason `Conflict`. */
+  /**
+   * Deletes the object only if it has this UID or resourceVersion; otherwise rejects with the
+   * reason `Conflict`.
+   */
   readonly preconditions?:
     | { readonly uid?: string | undefined; readonly resourceVersion?: string | undefined }
     | undefined;
-  /** Time that a pod gets to terminate; 0 deletes it immediately. Default: the pod's own grace period. */
+  /**
+   * Time that a pod gets to terminate; 0 deletes it immediately. Default: the pod's own grace
+   * period.
+   */
   readonly gracePeriodSeconds?: number | undefined;
-  /** Whether dependents are deleted after the object, before it, or not at all. Default: the server's choice for the resource. */
+  /**
+   * Whether dependents are deleted after the object, before it, or not at all. Default: the
+   * server's choice for the resource.
+   */
   readonly propagationPolicy?: 'Background' | 'Foreground' | 'Orphan' | undefined;
 }
 
@@ -163,8 +188,9 @@ export interface EvictOptions extends CallOptions {
 }
 
 /**
- * A Kubernetes client that works with plain JSON. Methods reject only with a `KubeError`. Objects are returned as the server sent them,
- * with `apiVersion` and `kind` filled in on list items and watch events.
+ * A Kubernetes client that works with plain JSON. Methods reject only with a `KubeError`. Objects
+ * are returned as the server sent them, with `apiVersion` and `kind` filled in on list items and
+ * watch events.
  */
 export interface KubeClient {
   /** Reads one object from the server. Rejects with the reason `NotFound` if there is none. */
@@ -180,15 +206,22 @@ export interface KubeClient {
     resource: Resource,
     options?: WatchOptions,
   ): AsyncIterable<WatchEvent<T>>;
-  /** Resolves with the stored object. Rejects with the reason `AlreadyExists` if the name is taken. */
+  /**
+   * Resolves with the stored object. Rejects with the reason `AlreadyExists` if the name is taken.
+   */
   create<T extends KubeObject>(resource: Resource, object: T, options?: WriteOptions): Promise<T>;
-  /** Replaces the whole object: only for objects read as raw JSON an instant ago, with their resourceVersion. */
+  /**
+   * Replaces the whole object: only for objects read as raw JSON an instant ago, with their
+   * resourceVersion.
+   */
   replace<T extends KubeObject>(
     resource: Resource,
     object: T,
     options?: WriteOptions & { readonly subresource?: Subresource | undefined },
   ): Promise<T>;
-  /** Resolves with the stored object. A `metadata.resourceVersion` in the patch is its precondition. */
+  /**
+   * Resolves with the stored object. A `metadata.resourceVersion` in the patch is its precondition.
+   */
   patch<T extends KubeObject>(
     resource: Resource,
     reference: ObjectReference,
@@ -201,6 +234,9 @@ export interface KubeClient {
   evict(reference: ObjectReference, options?: EvictOptions): Promise<void>;
   /** Assigns a pod that has no node yet to one, as a scheduler does. */
   bind(reference: ObjectReference, nodeName: string, options?: WriteOptions): Promise<void>;
-  /** The unchecked answer of `/version`. Other implementations may lack it, so use `readServerVersion`. */
+  /**
+   * The unchecked answer of `/version`. Other implementations may lack it, so use
+   * `readServerVersion`.
+   */
   version?(options?: CallOptions): Promise<{ readonly gitVersion?: unknown }>;
 }

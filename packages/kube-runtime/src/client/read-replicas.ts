@@ -6,7 +6,8 @@ interface Workload extends KubeObject {
 }
 
 /**
- * The desired replicas of workloads, by UID. It is 0 for one that was deleted or replaced. Those that may not be read are left out.
+ * The desired replicas of workloads, by UID. It is 0 for one that was deleted or replaced. Those
+ * that may not be read are left out.
  *
  * @throws KubeError if a request fails for another reason.
  */

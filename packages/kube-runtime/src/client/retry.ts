@@ -11,7 +11,10 @@ export type Attempt<T> =
   | { readonly value: T }
   | { readonly failure: unknown; readonly waitSeconds: number | undefined };
 
-/** An overloaded or starting server says when to come back. Without `Retry-After`, the failure is the caller's to judge. */
+/**
+ * An overloaded or starting server says when to come back. Without `Retry-After`, the failure is
+ * the caller's to judge.
+ */
 export const waitAfterAnswer = (
   code: number,
   retryAfterSeconds: number | undefined,
@@ -22,8 +25,8 @@ export const waitAfterFailure = (method: string, failure: unknown): number | und
   method === 'GET' && isConnectionLost(failure) ? 1 : undefined;
 
 /**
- * Repeats a request as client-go does (rest/with_retry.go). A wait that would outlast the call's limit is not begun, so the caller gets
- * the server's answer and not a timeout.
+ * Repeats a request as client-go does (rest/with_retry.go). A wait that would outlast the call's
+ * limit is not begun, so the caller gets the server's answer and not a timeout.
  */
 export const withRetries = async <T>(
   attempt: () => Promise<Attempt<T>>,

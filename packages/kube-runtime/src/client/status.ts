@@ -2,7 +2,10 @@ import type { IncomingHttpHeaders } from 'node:http';
 import type { TimeLimit } from '../clock/time-limit.js';
 import { isKubeError, KubeError, type KubeErrorFacts } from './error.js';
 
-/** The reason for each HTTP status, used if the response is not a Status (a proxy's page, an empty body). */
+/**
+ * The reason for each HTTP status, used if the response is not a Status (a proxy's page, an empty
+ * body).
+ */
 const reasons: Readonly<Record<number, string>> = {
   400: 'BadRequest',
   401: 'Unauthorized',

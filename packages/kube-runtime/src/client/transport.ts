@@ -16,7 +16,9 @@ export interface WireRequest {
   readonly signal: AbortSignal;
   /** Stops the request's clock while a person logs in; see `TimeLimit`. */
   readonly hold: () => () => void;
-  /** Watches live long and have a pool of their own, so they never take a place from other calls. */
+  /**
+   * Watches live long and have a pool of their own, so they never take a place from other calls.
+   */
   readonly isWatch?: boolean;
 }
 
@@ -31,7 +33,10 @@ export interface Transport {
   close(): void;
 }
 
-/** Below the keep-alive time of API servers and of Node's own servers (whose announced time the agent honours). */
+/**
+ * Below the keep-alive time of API servers and of Node's own servers (whose announced time the
+ * agent honours).
+ */
 const idleMilliseconds = 60_000;
 
 export const closed = (): KubeError =>
@@ -99,7 +104,8 @@ export const createTransport = (
     resolve: (response: IncomingMessage) => void,
     reject: (failure: Error) => void,
   ): http.ClientRequest => {
-    // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and leaves running ones alone.
+    // TLS facts are part of the agent's pool name: a rotated certificate opens new connections and
+    // leaves running ones alone.
     const request = (isSecure ? https : http).request({
       // As in Go, an intermediate authority is trusted without its root.
       ...(isSecure && {
@@ -125,7 +131,8 @@ export const createTransport = (
       resolve(response);
     });
     request.on('error', (failure) => {
-      // A server may close an idle connection just as a request leaves. Reading again is harmless, writing again might not be.
+      // A server may close an idle connection just as a request leaves. Reading again is harmless,
+      // writing again might not be.
       if (
         wire.method !== 'GET' ||
         isAnswered ||
@@ -134,10 +141,12 @@ export const createTransport = (
       )
         return reject(failure);
       isAnswered = true;
-      // Not `resolve(attempt())`: if the request was cancelled, nothing would handle that promise's rejection.
+      // Not `resolve(attempt())`: if the request was cancelled, nothing would handle that promise's
+      // rejection.
       attempt(wire, credentials).then(resolve, reject);
     });
-    // A server that switches protocols unasked has its socket destroyed without an error and without a response.
+    // A server that switches protocols unasked has its socket destroyed without an error and
+    // without a response.
     request.once(
       'close',
       () => isAnswered || reject(new Error('the connection was closed without a response')),
@@ -147,7 +156,9 @@ export const createTransport = (
   };
 
   let waiting = 0;
-  /** A plugin that hangs must outlive neither the call's limit nor the last one that waits for it. */
+  /**
+   * A plugin that hangs must outlive neither the call's limit nor the last one that waits for it.
+   */
   const credentialsFor = async (
     { signal, hold }: WireRequest,
     request: { readonly rejected: boolean },
@@ -189,7 +200,10 @@ export const createTransport = (
 const oneByOne = (bundle: string | Buffer | undefined): string[] | undefined =>
   bundle ? [bundle].flat().flatMap((pem) => String(pem).split(/(?=-----BEGIN )/)) : undefined;
 
-/** Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of a header as one byte. */
+/**
+ * Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of
+ * a header as one byte.
+ */
 const headersOf = ({ headers }: Credentials): Record<string, string[]> =>
   Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [
@@ -205,8 +219,8 @@ export const untilAborted = <T>(work: Promise<T>, signal: AbortSignal): Promise<
   });
 
 /**
- * Starts requests in order, so many at a time. An agent's `maxSockets` would not count connections that a proxy is still opening, and
- * would forget the waiting requests if those fail.
+ * Starts requests in order, so many at a time. An agent's `maxSockets` would not count connections
+ * that a proxy is still opening, and would forget the waiting requests if those fail.
  */
 const createTurns = (size: number) => {
   const [waiting, started] = [new Set<() => void>(), new Set<() => void>()];

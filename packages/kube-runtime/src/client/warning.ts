@@ -1,7 +1,10 @@
 import { Buffer, isUtf8 } from 'node:buffer';
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** `299 - "text" "date"`, with quotes and backslashes escaped; several warnings share one header, separated by commas. */
+/**
+ * `299 - "text" "date"`, with quotes and backslashes escaped; several warnings share one header,
+ * separated by commas.
+ */
 const warning = /\d{3}\s+\S+\s+"((?:[^"\\]|\\.)*)"/g;
 
 /** The strings of an answer's Warning headers. */

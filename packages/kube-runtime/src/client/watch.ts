@@ -21,7 +21,8 @@ export function withKind<T extends KubeObject>(resource: Resource, object: T): T
   if (typeof object.kind === 'string' && typeof object.apiVersion === 'string') return object;
   const apiVersion =
     resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
-  // Entries of lists carry neither. Put first they take half the memory of fields that are added to a copy.
+  // Entries of lists carry neither. Put first they take half the memory of fields that are added to
+  // a copy.
   if (!('kind' in object) && !('apiVersion' in object))
     return { apiVersion, kind: resource.kind, ...object };
   return {

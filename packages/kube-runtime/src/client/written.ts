@@ -6,7 +6,10 @@ import { withKind } from './watch.js';
 const unsendable = (message: string): KubeError =>
   new KubeError({ code: 0, reason: 'ClientRequest', message });
 
-/** Prepares a whole object for sending. The server requires apiVersion and kind, which the resource provides. */
+/**
+ * Prepares a whole object for sending. The server requires apiVersion and kind, which the resource
+ * provides.
+ */
 export const wholeObject = (resource: Resource, object: unknown): KubeObject => {
   if (isRecord(object)) return withKind(resource, object);
   throw unsendable(`the ${resource.kind} to write must be an object`);

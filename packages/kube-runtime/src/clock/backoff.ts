@@ -18,7 +18,10 @@ export interface BackoffOptions {
 
 /** Delays that grow with each failure. */
 export interface Backoff {
-  /** How long to wait after one more failure: uniform between zero and the current ceiling (full jitter), so that many clients spread out. */
+  /**
+   * How long to wait after one more failure: uniform between zero and the current ceiling (full
+   * jitter), so that many clients spread out.
+   */
   next(): number;
   reset(): void;
 }

@@ -22,8 +22,8 @@ const settle = async (): Promise<void> => {
 };
 
 /**
- * Creates a clock that only moves when `advance` is called. With a real or simulated API server, use `createVirtualTime` of
- * `@gardener-inplace/simulation`.
+ * Creates a clock that only moves when `advance` is called. With a real or simulated API server,
+ * use `createVirtualTime` of `@gardener-inplace/simulation`.
  *
  * @example
  * const clock = createManualClock({ now: Date.parse('2026-01-01T00:00:00Z') });

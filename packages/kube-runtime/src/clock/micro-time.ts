@@ -1,5 +1,6 @@
 /**
- * Formats a time as RFC 3339 with six fractional digits, as Leases and Events require. Servers reject the three digits of `toISOString`.
+ * Formats a time as RFC 3339 with six fractional digits, as Leases and Events require. Servers
+ * reject the three digits of `toISOString`.
  */
 export const microTime = (milliseconds: number): string => {
   const whole = Math.floor(milliseconds);

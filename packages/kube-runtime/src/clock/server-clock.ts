@@ -12,12 +12,16 @@ const resolutionMilliseconds = 2000;
 const toleranceMilliseconds = 1000;
 
 /**
- * A clock for times that other computers read, such as the start of a soak. It is the local clock while that agrees with the `Date`
- * header of the API server's last answer to within a few seconds, and follows the server otherwise.
+ * A clock for times that other computers read, such as the start of a soak. It is the local clock
+ * while that agrees with the `Date` header of the API server's last answer to within a few seconds,
+ * and follows the server otherwise.
  *
  * @example
  * const clock = createServerClock();
- * const client = await createKubeClient({ userAgent: 'my-controller/1.0.0', onRequest: clock.observe });
+ * const client = await createKubeClient({
+ *   userAgent: 'my-controller/1.0.0',
+ *   onRequest: clock.observe,
+ * });
  */
 export function createServerClock(local: Clock = systemClock): ServerClock {
   /** The server's time minus the monotonic time lies between these two. */

@@ -1,7 +1,10 @@
 import type { Clock } from './clock.js';
 import { onAbort } from './on-abort.js';
 
-/** A signal of one call's own: aborts when time runs out or when the caller's signal does, and says which. */
+/**
+ * A signal of one call's own: aborts when time runs out or when the caller's signal does, and says
+ * which.
+ */
 export interface TimeLimit {
   readonly signal: AbortSignal;
   /** Why the signal aborted. */
@@ -17,7 +20,8 @@ export interface TimeLimit {
 }
 
 /**
- * Starts a limit. `AbortSignal.any` is avoided on purpose: on Node 20 a long-lived source keeps every derived signal alive.
+ * Starts a limit. `AbortSignal.any` is avoided on purpose: on Node 20 a long-lived source keeps
+ * every derived signal alive.
  */
 export const startTimeLimit = (
   clock: Clock,

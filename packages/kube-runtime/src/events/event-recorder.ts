@@ -27,7 +27,8 @@ export interface EventRecorderOptions {
   /** Unique per process. Default: host name and process id. */
   readonly reportingInstance?: string | undefined;
   /**
-   * Called when an event is dropped: 1,000 are already queued (`full`), its object has too many (`spam`), or sending failed (`refused`).
+   * Called when an event is dropped: 1,000 are already queued (`full`), its object has too many
+   * (`spam`), or sending failed (`refused`).
    */
   readonly onDropped?: ((reason: 'full' | 'spam' | 'refused', error?: unknown) => void) | undefined;
   /** Source of time and timers. Default: `systemClock`. */
@@ -38,11 +39,16 @@ export interface EventRecorderOptions {
 
 /** Sends Events in the background. */
 export interface EventRecorder {
-  /** Queues an event and returns immediately. Never throws. Repeats become a series on one Event. */
+  /**
+   * Queues an event and returns immediately. Never throws. Repeats become a series on one Event.
+   */
   record(occurrence: Occurrence): void;
   /** Resolves when everything recorded so far was sent or given up. */
   flush(): Promise<void>;
-  /** Writes the final counts of open series, sends the queued events and stops. If the signal aborts, the rest are dropped. */
+  /**
+   * Writes the final counts of open series, sends the queued events and stops. If the signal
+   * aborts, the rest are dropped.
+   */
   stop(signal?: AbortSignal): Promise<void>;
 }
 
@@ -63,12 +69,22 @@ const refreshMilliseconds = 30 * 60 * 1000;
 const quietMilliseconds = 6 * 60 * 1000;
 
 /**
- * Creates a recorder of events.k8s.io/v1 Events. Events expire and can be lost, so programs must not depend on them.
+ * Creates a recorder of events.k8s.io/v1 Events. Events expire and can be lost, so programs must
+ * not depend on them.
  *
  * @throws ConfigError if `client` or `reportingController` is missing.
  * @example
- * const recorder = createEventRecorder({ client, reportingController: 'example.org/node-labeller' });
- * recorder.record({ regarding: node, type: 'Warning', reason: 'BudgetBlocked', action: 'Evicting', note: 'budget cart allows no eviction' });
+ * const recorder = createEventRecorder({
+ *   client,
+ *   reportingController: 'example.org/node-labeller',
+ * });
+ * recorder.record({
+ *   regarding: node,
+ *   type: 'Warning',
+ *   reason: 'BudgetBlocked',
+ *   action: 'Evicting',
+ *   note: 'budget cart allows no eviction',
+ * });
  */
 export const createEventRecorder = (options: EventRecorderOptions): EventRecorder => {
   demandOptions('createEventRecorder', options, {

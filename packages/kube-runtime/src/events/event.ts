@@ -73,7 +73,10 @@ export const eventReference = (object: KubeObject | EventReference): EventRefere
   };
 };
 
-/** The Event object for one occurrence. It lies in its object's namespace, or in `default` for objects without one. */
+/**
+ * The Event object for one occurrence. It lies in its object's namespace, or in `default` for
+ * objects without one.
+ */
 export const eventOf = (
   occurrence: Occurrence,
   reporter: { readonly controller: string; readonly instance: string },

@@ -1,7 +1,10 @@
 import { isKubeError, type KubeError } from '../client/error.js';
 import type { EvictOptions, KubeClient } from '../client/port.js';
 
-/** The pod to evict. With its uid the eviction never hits a pod that was recreated under the same name. */
+/**
+ * The pod to evict. With its uid the eviction never hits a pod that was recreated under the same
+ * name.
+ */
 export interface PodToEvict {
   /** Namespace of the pod. */
   readonly namespace: string;
@@ -16,12 +19,15 @@ export type EvictionOutcome =
   /** Accepted. The pod may still be terminating. */
   | {
       /**
-       * After `accepted`, the pod may still be terminating. `gone` and `replaced` mean that it has left; `blocked`, that a disruption budget
-       * forbids the eviction for now.
+       * After `accepted`, the pod may still be terminating. `gone` and `replaced` mean that it has
+       * left; `blocked`, that a disruption budget forbids the eviction for now.
        */
       readonly outcome: 'accepted';
     }
-  /** No such pod any more. A 404 that names no object has a `message`: it may come from a proxy that does not pass evictions on. */
+  /**
+   * No such pod any more. A 404 that names no object has a `message`: it may come from a proxy that
+   * does not pass evictions on.
+   */
   | { readonly outcome: 'gone'; readonly message?: string }
   /** Another pod has the name now; this one is gone. */
   | { readonly outcome: 'replaced' }
@@ -37,7 +43,10 @@ export type EvictionOutcome =
     }
   /** The server is throttling requests, or a webhook has refused with 429. */
   | { readonly outcome: 'throttled'; readonly retryAfterSeconds: number; readonly message?: string }
-  /** More than one budget covers the pod: the server evicts none of those, until somebody changes the budgets. */
+  /**
+   * More than one budget covers the pod: the server evicts none of those, until somebody changes
+   * the budgets.
+   */
   | { readonly outcome: 'severalBudgets'; readonly message: string }
   /** The namespace is being deleted, and the pod with it. */
   | { readonly outcome: 'namespaceTerminating'; readonly retryAfterSeconds: number }
@@ -54,7 +63,10 @@ export type EvictionOutcome =
 
 const customaryRetrySeconds = 5;
 
-/** A budget may refuse with 403 too: too many of its evictions are unconfirmed (`checkAndDecrement`, eviction.go). */
+/**
+ * A budget may refuse with 403 too: too many of its evictions are unconfirmed (`checkAndDecrement`,
+ * eviction.go).
+ */
 const budgetRefused = /^poddisruptionbudgets?\.policy "([^"]+)" is forbidden/;
 
 const budgetIn = (error: KubeError): string | undefined =>
@@ -96,8 +108,8 @@ export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
 };
 
 /**
- * Requests one eviction and returns the outcome. It never retries or falls back to deletion. Rejects only with errors that do not come
- * from the client.
+ * Requests one eviction and returns the outcome. It never retries or falls back to deletion.
+ * Rejects only with errors that do not come from the client.
  *
  * @example
  * const result = await evictPod(client, { namespace: 'shop', name: 'cart-0', uid });

@@ -7,8 +7,9 @@ export interface Finalizer<T> {
   /** Qualified by a domain of yours, for example `machines.example.org/disk`. */
   readonly name: string;
   /**
-   * Removes external resources. Must be idempotent. While it rejects, the object stays; report the reason in its status and retry the
-   * reconcile. Writing to the object makes the finalizer's removal fail with `Conflict`, so write only real changes.
+   * Removes external resources. Must be idempotent. While it rejects, the object stays; report the
+   * reason in its status and retry the reconcile. Writing to the object makes the finalizer's
+   * removal fail with `Conflict`, so write only real changes.
    */
   readonly cleanUp: (object: T) => Promise<void>;
 }
@@ -22,18 +23,23 @@ const qualified =
   /^([a-z0-9]([-a-z0-9]*[a-z0-9])?\.)+[a-z0-9]([-a-z0-9]*[a-z0-9])?\/[A-Za-z0-9]([-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$/;
 
 /**
- * Delays an object's deletion until its external resources are removed. Call it at the start of a reconcile, before creating anything. It
- * adds the finalizer to an active object; for an object that is being deleted, it calls `cleanUp` and then removes the finalizer. Both
- * patches use the object's resourceVersion as a precondition.
+ * Delays an object's deletion until its external resources are removed. Call it at the start of a
+ * reconcile, before creating anything. It adds the finalizer to an active object; for an object
+ * that is being deleted, it calls `cleanUp` and then removes the finalizer. Both patches use the
+ * object's resourceVersion as a precondition.
  *
  * If the cleanup can never succeed, remove the finalizer manually:
  * `kubectl patch KIND NAME --type=json -p '[{"op":"remove","path":"/metadata/finalizers/N"}]'`.
  *
- * @throws TypeError if the name has no domain, `cleanUp` is missing, the object is a Node (a stuck Node blocks its whole cluster), or it
- * has no resourceVersion (the patch replaces the whole list, so other finalizers could be lost). Errors from the server and from `cleanUp`
- * are passed on.
+ * @throws TypeError if the name has no domain, `cleanUp` is missing, the object is a Node (a stuck
+ *   Node blocks its whole cluster), or it has no resourceVersion (the patch replaces the whole
+ *   list, so other finalizers could be lost). Errors from the server and from `cleanUp` are passed
+ *   on.
  * @example
- * const state = await finalize(client, machines, machine, { name: 'example.org/disk', cleanUp: ({ metadata }) => removeDisk(metadata.uid) });
+ * const state = await finalize(client, machines, machine, {
+ *   name: 'example.org/disk',
+ *   cleanUp: ({ metadata }) => removeDisk(metadata.uid),
+ * });
  * if (state.isLeaving) return;
  * await makeDisk(state.object);
  */

@@ -13,7 +13,10 @@ export interface Applier<T> {
   /** Returns whether the store changed. */
   upsert(object: T, isInitial: boolean): boolean;
   remove(object: T): void;
-  /** Replaces the store's content; objects missing from the list count as deleted. Returns how many objects changed. */
+  /**
+   * Replaces the store's content; objects missing from the list count as deleted. Returns how many
+   * objects changed.
+   */
   replace(objects: readonly T[], isInitial: boolean): number;
 }
 

@@ -1,12 +1,16 @@
 /** Extra information for an `added` handler. */
 export interface AddedFacts {
-  /** Whether the object comes from the initial list or a replay. Such work can have low priority. */
+  /**
+   * Whether the object comes from the initial list or a replay. Such work can have low priority.
+   */
   readonly isInitial: boolean;
 }
 
 /** Extra information for a `deleted` handler. */
 export interface DeletedFacts {
-  /** The watch missed the deletion. The object is the last known state, which may be out of date. */
+  /**
+   * The watch missed the deletion. The object is the last known state, which may be out of date.
+   */
   readonly isLastKnown: boolean;
 }
 
@@ -18,7 +22,10 @@ export interface ChangeHandlers<T> {
 }
 
 export interface HandlerSet<T> extends Required<ChangeHandlers<T>> {
-  /** Adds handlers and replays the existing objects as `added`. Returns a function that removes the handlers. */
+  /**
+   * Adds handlers and replays the existing objects as `added`. Returns a function that removes the
+   * handlers.
+   */
   add(handlers: ChangeHandlers<T>, existing: readonly T[]): () => void;
 }
 

@@ -8,19 +8,28 @@ export interface InformerHealth {
   readonly objects: number;
   /** Milliseconds since the last list, event or bookmark. Infinity before the first. */
   readonly quietMilliseconds: number;
-  /** Milliseconds since the first list last got a page further. Absent before its first page, and once it has ended. */
+  /**
+   * Milliseconds since the first list last got a page further. Absent before its first page, and
+   * once it has ended.
+   */
   readonly stalledMilliseconds?: number;
   /** Failed attempts since the last list, event or bookmark. */
   readonly consecutiveFailures: number;
   readonly lastFailure: unknown;
-  /** For how long the server has been refusing our credentials (401) or rights (403); 0 when it is not. */
+  /**
+   * For how long the server has been refusing our credentials (401) or rights (403); 0 when it is
+   * not.
+   */
   readonly refusedMilliseconds: number;
   /** Since the start. */
   readonly totals: {
     readonly lists: number;
     readonly watches: number;
     readonly failures: number;
-    /** Changes that a periodic relist found before the watch did. More than a few means that events are being lost. */
+    /**
+     * Changes that a periodic relist found before the watch did. More than a few means that events
+     * are being lost.
+     */
     readonly missed: number;
   };
 }

@@ -8,7 +8,8 @@ import type { InformerHealth } from './health.js';
 const patienceMilliseconds = 60_000;
 
 /**
- * Creates a readiness check for informers. It returns the first problem, or undefined if all have synced and are authorized.
+ * Creates a readiness check for informers. It returns the first problem, or undefined if all have
+ * synced and are authorized.
  *
  * @example
  * startProbeServer({ readyz: { caches: informerCheck({ nodes, pods }) } });
@@ -33,11 +34,13 @@ const troubleWith = (
 };
 
 /**
- * Waits for the first lists of informers, for as long as their pages keep arriving. Failures are outlasted until the timeout.
+ * Waits for the first lists of informers, for as long as their pages keep arriving. Failures are
+ * outlasted until the timeout.
  *
  * @param informers one without `health` gets the timeout for its whole list
  * @returns true once all have synced; false if one stops, or the signal aborts, before that
- * @throws KubeError, the informer's last failure or else `ClientTimeout`, if one makes no progress within the timeout.
+ * @throws KubeError, the informer's last failure or else `ClientTimeout`, if one makes no progress
+ *   within the timeout.
  * @example
  * if (await waitForSync([nodes, pods], { signal })) work();
  */

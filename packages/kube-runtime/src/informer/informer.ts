@@ -9,7 +9,9 @@ import { reflect } from './reflector.js';
 import { createStore, type Indexers, keyOf } from './store.js';
 import { deepFreeze, withoutManagedFields } from './trim.js';
 
-/** Which objects an informer caches, how it trims and indexes them, and where it reports failures. */
+/**
+ * Which objects an informer caches, how it trims and indexes them, and where it reports failures.
+ */
 export interface InformerOptions<T extends KubeObject> {
   /** Namespace to watch. Default: all. */
   readonly namespace?: string | undefined;
@@ -19,7 +21,10 @@ export interface InformerOptions<T extends KubeObject> {
   readonly fieldSelector?: string | undefined;
   /** Index functions by name, as in `{ node: (pod) => [pod.spec.nodeName] }`. */
   readonly indexers?: Indexers<T> | undefined;
-  /** Trims an object before it is cached; `managedFields` is always removed. Must not modify its argument. */
+  /**
+   * Trims an object before it is cached; `managedFields` is always removed. Must not modify its
+   * argument.
+   */
   readonly transform?: ((object: T) => T) | undefined;
   /** Freezes cached objects, so that tests catch mutations. Default: false. */
   readonly freeze?: boolean | undefined;
@@ -28,18 +33,22 @@ export interface InformerOptions<T extends KubeObject> {
   /** Interval between precautionary relists. Default: 10 hours, plus up to 10% jitter. */
   readonly relistMilliseconds?: number | undefined;
   /**
-   * A watch that is silent for this long is reopened. API servers send a bookmark about once a minute; raise this for one that doesn't.
-   * Default: 150,000.
+   * A watch that is silent for this long is reopened. API servers send a bookmark about once a
+   * minute; raise this for one that doesn't. Default: 150,000.
    */
   readonly idleMilliseconds?: number | undefined;
   /**
-   * Lists again after a failed watch, instead of resuming it, and after `idleMilliseconds` of silence, however many watches ended in that
-   * time. That costs a list, but `health()` then shows at once when the cache has caught up. Default: false.
+   * Lists again after a failed watch, instead of resuming it, and after `idleMilliseconds` of
+   * silence, however many watches ended in that time. That costs a list, but `health()` then shows
+   * at once when the cache has caught up. Default: false.
    */
   readonly relistAfterFailure?: boolean | undefined;
   /** Called when a handler, indexer or transform throws. */
   readonly onHandlerError?: ((error: unknown) => void) | undefined;
-  /** Called when a list or watch fails and will be retried, or when an event of the wrong kind is dropped. */
+  /**
+   * Called when a list or watch fails and will be retried, or when an event of the wrong kind is
+   * dropped.
+   */
   readonly onFailure?: ((error: unknown) => void) | undefined;
   /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
@@ -51,17 +60,26 @@ export interface InformerOptions<T extends KubeObject> {
 export interface Informer<T extends KubeObject> {
   /** Runs until the signal aborts. It can be called only once. */
   start(signal: AbortSignal): Promise<void>;
-  /** Resolves with true once the first list is stored and handled, or with false if the informer stops first. Never rejects. */
+  /**
+   * Resolves with true once the first list is stored and handled, or with false if the informer
+   * stops first. Never rejects.
+   */
   readonly synced: Promise<boolean>;
   /** Whether the first list has been stored. */
   hasSynced(): boolean;
-  /** By `namespace/name`, or `name` for kinds without namespaces. The objects belong to the cache: never change them. */
+  /**
+   * By `namespace/name`, or `name` for kinds without namespaces. The objects belong to the cache:
+   * never change them.
+   */
   get(key: string): T | undefined;
   /** All cached objects. They belong to the cache: never change them. */
   list(): readonly T[];
   /** @throws RangeError for an index that was not declared. */
   byIndex(index: string, value: string): readonly T[];
-  /** Subscribes to changes, after replaying the existing objects as `added`. Returns a function that unsubscribes. */
+  /**
+   * Subscribes to changes, after replaying the existing objects as `added`. Returns a function that
+   * unsubscribes.
+   */
   onChange(handlers: ChangeHandlers<T>): () => void;
   /** Failures and the time since the last event, for probes and metrics. See `informerCheck`. */
   health(): InformerHealth;
@@ -95,11 +113,14 @@ const twoBookmarksAndAHalf = 150_000;
 const tenHours = 10 * 60 * 60 * 1000;
 
 /**
- * Creates a cache of one resource that a list and a watch keep up to date, and that reports changes. Nothing happens before `start`.
+ * Creates a cache of one resource that a list and a watch keep up to date, and that reports
+ * changes. Nothing happens before `start`.
  *
  * @throws ConfigError if `client` or `resource` is missing.
  * @example
- * const pods = createInformer<Pod>(client, resources.pods, { indexers: { node: (pod) => [pod.spec.nodeName ?? ''] } });
+ * const pods = createInformer<Pod>(client, resources.pods, {
+ *   indexers: { node: (pod) => [pod.spec.nodeName ?? ''] },
+ * });
  * pods.onChange({ added: (pod) => queue.add(keyOf(pod)) });
  * const stopped = pods.start(signal);
  * await pods.synced;
@@ -128,7 +149,8 @@ export const createInformer = <T extends KubeObject>(
   const handlers = createHandlerSet<T>(onHandlerError);
   const applier = createApplier(store, handlers);
   const enter = (object: T): T => {
-    // A relist keeps the stored copy of an unchanged object; otherwise the cache would be in memory twice until the list ends.
+    // A relist keeps the stored copy of an unchanged object; otherwise the cache would be in memory
+    // twice until the list ends.
     const known = store.get(keyOf(object));
     if (known !== undefined && isSameObject(known, object) && isSameVersion(known, object))
       return known;

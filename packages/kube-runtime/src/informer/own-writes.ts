@@ -5,17 +5,24 @@ import { keyOf } from './store.js';
 
 /** How long `createOwnWrites` waits for a cache to show a write. */
 export interface OwnWritesOptions {
-  /** How long to wait for a write to appear in the cache, so that a lost event cannot block a key. Default: 10,000. */
+  /**
+   * How long to wait for a write to appear in the cache, so that a lost event cannot block a key.
+   * Default: 10,000.
+   */
   readonly patienceMilliseconds?: number | undefined;
   /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
 }
 
-/** Tracks a controller's writes until the cache reflects them, so that it does not act twice on the same stale object. */
+/**
+ * Tracks a controller's writes until the cache reflects them, so that it does not act twice on the
+ * same stale object.
+ */
 export interface OwnWrites<T extends KubeObject> {
   /**
-   * Records a write. `before` is the cached object that it was based on, or undefined for a creation. The write must use the
-   * resourceVersion of `before` as its precondition, so that any other version in the cache includes the write.
+   * Records a write. `before` is the cached object that it was based on, or undefined for a
+   * creation. The write must use the resourceVersion of `before` as its precondition, so that any
+   * other version in the cache includes the write.
    */
   note(before: T | undefined, written: T): void;
   /** Whether the cache has yet to see our last write to this key. If so, requeue the key. */

@@ -29,7 +29,10 @@ interface Changes<T> {
   version: string;
 }
 
-/** An API server keeps 75 seconds of events (`DefaultEventFreshDuration`), so a watch that starts this late still finds its version. */
+/**
+ * An API server keeps 75 seconds of events (`DefaultEventFreshDuration`), so a watch that starts
+ * this late still finds its version.
+ */
 const slowListMilliseconds = 10_000;
 /** With backoff, about three minutes. After that the token itself may be what fails. */
 const attemptsPerPage = 16;
@@ -37,9 +40,10 @@ const attemptsPerPage = 16;
 /**
  * Reads all objects, trimmed page by page, and the version to watch from.
  *
- * A slow list outlasts the server's history: its later pages come from a newer state, and its first version is too old to watch from. So
- * a watch runs beside it from the first page's version, and its changes are laid over the pages. If that watch is lost, the version stays
- * behind and the next watch expires, which leads to a new list. Either way no change is missed.
+ * A slow list outlasts the server's history: its later pages come from a newer state, and its first
+ * version is too old to watch from. So a watch runs beside it from the first page's version, and
+ * its changes are laid over the pages. If that watch is lost, the version stays behind and the next
+ * watch expires, which leads to a new list. Either way no change is missed.
  */
 export const readState = async <T extends KubeObject>(
   client: Source,
@@ -84,7 +88,10 @@ export const readState = async <T extends KubeObject>(
   };
 };
 
-/** Repeats a later page that fails, so that a restart of the server does not cost the pages before it. */
+/**
+ * Repeats a later page that fails, so that a restart of the server does not cost the pages before
+ * it.
+ */
 const readPage = async <T extends KubeObject>(
   client: Source,
   resource: Resource,
@@ -115,7 +122,10 @@ const readPage = async <T extends KubeObject>(
   }
 };
 
-/** Collects changes until the signal aborts or the version expires. Its failures are not reported: the list goes on without it. */
+/**
+ * Collects changes until the signal aborts or the version expires. Its failures are not reported:
+ * the list goes on without it.
+ */
 const follow = async <T extends KubeObject>(
   client: Source,
   resource: Resource,

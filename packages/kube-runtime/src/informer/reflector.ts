@@ -37,9 +37,15 @@ export interface ReflectorOptions {
   readonly random: () => number;
 }
 
-/** A watch that lives shorter than this is a failure even if it ended without an error; otherwise a server that keeps hanging up makes a hot loop. */
+/**
+ * A watch that lives shorter than this is a failure even if it ended without an error; otherwise a
+ * server that keeps hanging up makes a hot loop.
+ */
 const shortWatchMilliseconds = 1000;
-/** A watch that lived this long had been working, so earlier failures say nothing about the server any more. */
+/**
+ * A watch that lived this long had been working, so earlier failures say nothing about the server
+ * any more.
+ */
 const longWatchMilliseconds = 60_000;
 const watchSeconds = { least: 300, spread: 300 };
 
@@ -51,8 +57,9 @@ const foreign = ({ kind }: KubeObject, { plural }: Resource): KubeError =>
   });
 
 /**
- * Lists, then watches from the list's version, forever, until the signal aborts. There is never more than one watch at a
- * time. A broken stream is resumed from the last version; only an expired version needs a new list.
+ * Lists, then watches from the list's version, forever, until the signal aborts. There is never
+ * more than one watch at a time. A broken stream is resumed from the last version; only an expired
+ * version needs a new list.
  */
 export const reflect = async <T extends KubeObject>(
   client: Pick<KubeClient, 'list' | 'watch'>,
@@ -82,7 +89,8 @@ export const reflect = async <T extends KubeObject>(
     const request = {
       ...selection,
       limit: options.pageSize,
-      // With a limit, the match defaults to Exact, which would ask for the version that has just expired.
+      // With a limit, the match defaults to Exact, which would ask for the version that has just
+      // expired.
       ...(listFrom !== undefined && {
         resourceVersion: listFrom,
         resourceVersionMatch: 'NotOlderThan' as const,
@@ -148,7 +156,8 @@ export const reflect = async <T extends KubeObject>(
     if (options.relistAfterFailure && !wasListing && lasted >= longWatchMilliseconds)
       backoff.reset();
     if (remedy !== 'resume' || options.relistAfterFailure) {
-      // After an expired watch, list a state that is at least as new. If the list expires too, drop the version.
+      // After an expired watch, list a state that is at least as new. If the list expires too, drop
+      // the version.
       listFrom = remedy === 'relist' && !wasListing ? version : undefined;
       version = undefined;
     }

@@ -4,8 +4,9 @@ import type { KubeObject, Resource } from '../client/port.js';
 import { retryFor } from '../queue/outcome.js';
 
 /**
- * What to do when a list or watch fails. `relist`: the version has expired. `relistUnset`: this server is behind the version, so list
- * without one. `resume`: the stream broke, but the version is still valid.
+ * What to do when a list or watch fails. `relist`: the version has expired. `relistUnset`: this
+ * server is behind the version, so list without one. `resume`: the stream broke, but the version is
+ * still valid.
  */
 export type Remedy = 'relist' | 'relistUnset' | 'resume';
 

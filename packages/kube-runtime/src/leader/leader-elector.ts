@@ -38,7 +38,10 @@ export interface Leadership {
   readonly signal: AbortSignal;
   /** The lease is lost: another may already lead. Abort whatever runs. */
   readonly lost: AbortSignal;
-  /** Is the lease still ours by our own clock? Ask before a write that must not come from a former leader. */
+  /**
+   * Is the lease still ours by our own clock? Ask before a write that must not come from a former
+   * leader.
+   */
   isCurrent(): boolean;
 }
 
@@ -47,8 +50,9 @@ export interface LeaderElector {
   /** The name that this process writes into the Lease as its holder. */
   readonly identity: string;
   /**
-   * Acquires the lease, then renews it while `work` runs. Resolves with `stopped` once the work has ended and the lease is released, or
-   * with `lost`. After `lost`, exit with an error so that the process is restarted. Rejects if `work` rejects.
+   * Acquires the lease, then renews it while `work` runs. Resolves with `stopped` once the work has
+   * ended and the lease is released, or with `lost`. After `lost`, exit with an error so that the
+   * process is restarted. Rejects if `work` rejects.
    */
   run(
     work: (leadership: Leadership) => Promise<void>,
@@ -68,10 +72,14 @@ const healthGraceMilliseconds = 20_000;
 /**
  * Creates a leader elector on a coordination.k8s.io/v1 Lease.
  *
- * @throws ConfigError if `client`, `namespace` or `name` is missing; RangeError unless lease > deadline > retry × 1.2.
+ * @throws ConfigError if `client`, `namespace` or `name` is missing; RangeError unless lease >
+ *   deadline > retry × 1.2.
  * @example
  * const elector = createLeaderElector({ client, namespace: 'garden', name: 'node-labeller' });
- * const end = await elector.run(({ signal, lost }) => runController({ …, signal, cancelled: lost }), stopping);
+ * const end = await elector.run(
+ *   ({ signal, lost }) => runController({ …, signal, cancelled: lost }),
+ *   stopping,
+ * );
  * process.exitCode = end === 'lost' ? 1 : 0;
  */
 export const createLeaderElector = (options: LeaderElectorOptions): LeaderElector => {
@@ -127,7 +135,8 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
 
   const acquire = async (signal: AbortSignal): Promise<boolean> => {
     while (!signal.aborted) {
-      // A loop that was blocked while the answer lay there may hold a lease that has run out by now.
+      // A loop that was blocked while the answer lay there may hold a lease that has run out by
+      // now.
       if ((await attempt(signal)) && isCurrent()) return true;
       await sleep(clock, retryMilliseconds * (1 + random() * jitterFactor), signal);
     }

@@ -18,8 +18,8 @@ export interface LeaseLockOptions {
 /** The Lease object, and since when its record has not changed by our own clock. */
 export interface LeaseLock {
   /**
-   * One attempt to take or to renew. Resolves with the moment (monotonic) from which the lease counts, or undefined when another holds
-   * it. Rejects with a `KubeError`.
+   * One attempt to take or to renew. Resolves with the moment (monotonic) from which the lease
+   * counts, or undefined when another holds it. Rejects with a `KubeError`.
    */
   attempt(signal: AbortSignal): Promise<number | undefined>;
   /** Gives the lease up if it is still ours. */
@@ -70,7 +70,10 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
     }
   };
 
-  /** Clocks of different machines are never compared: only how long we have seen the record unchanged. */
+  /**
+   * Clocks of different machines are never compared: only how long we have seen the record
+   * unchanged.
+   */
   const isHeldByAnother = ({ holderIdentity = '', leaseDurationSeconds = 0 }: LeaseSpec): boolean =>
     holderIdentity !== '' &&
     holderIdentity !== identity &&
@@ -104,7 +107,8 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
       try {
         return await write(current, signal);
       } catch (error) {
-        // Whether this write arrived is unknown, or somebody wrote in between: read before the next one.
+        // Whether this write arrived is unknown, or somebody wrote in between: read before the next
+        // one.
         seen = undefined;
         throw error;
       }

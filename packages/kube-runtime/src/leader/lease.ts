@@ -21,7 +21,10 @@ export interface Lease extends KubeObject {
   readonly spec?: LeaseSpec;
 }
 
-/** The record with which a candidate takes the lease, or renews its own: then the time of taking stays. */
+/**
+ * The record with which a candidate takes the lease, or renews its own: then the time of taking
+ * stays.
+ */
 export const heldBy = (
   identity: string,
   before: LeaseSpec | undefined,

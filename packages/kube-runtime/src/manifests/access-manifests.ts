@@ -31,7 +31,12 @@ export const labelsOf = (program: string): Readonly<Record<string, string>> => (
 /**
  * A Role or ClusterRole with exactly these rules, and its binding. Empty if there are no rules.
  *
- * @example accessManifests({ program: 'labeller', rules, subject: { kind: 'ServiceAccount', name: 'labeller', namespace: 'tools' } });
+ * @example
+ * accessManifests({
+ *   program: 'labeller',
+ *   rules,
+ *   subject: { kind: 'ServiceAccount', name: 'labeller', namespace: 'tools' },
+ * });
  */
 export function accessManifests(options: AccessManifestOptions): readonly Manifest[] {
   const { program, name = program, bindingName = name, namespace, rules, subject } = options;

@@ -1,22 +1,34 @@
 import { createHash } from 'node:crypto';
 import { labelsOf, type Manifest } from './access-manifests.js';
 
-/** Pod annotation, set by `kubectl inplace manifests`. The checksum of a program's configuration, so that a change restarts its pods. */
+/**
+ * Pod annotation, set by `kubectl inplace manifests`. The checksum of a program's configuration, so
+ * that a change restarts its pods.
+ */
 const configChecksum = 'inplace.gardener.cloud/config';
 
 /** Options of `programManifests`. */
 export interface ProgramManifestOptions {
   /** Name of every object, and the value of the label `app.kubernetes.io/name`. */
   readonly name: string;
-  /** Namespace of every object. In `garden` and `shoot-*`, the pods get Gardener's labels for traffic to DNS and the API servers. */
+  /**
+   * Namespace of every object. In `garden` and `shoot-*`, the pods get Gardener's labels for
+   * traffic to DNS and the API servers.
+   */
   readonly namespace: string;
   /** The container image. It runs as user 65532. */
   readonly image: string;
   /** Name of the container. Default: `name`. */
   readonly container?: string;
-  /** The container's command. Default: the program `name` with `--config /etc/gardener-inplace/config.yaml`. */
+  /**
+   * The container's command. Default: the program `name` with
+   * `--config /etc/gardener-inplace/config.yaml`.
+   */
   readonly command?: readonly string[];
-  /** Content of `/etc/gardener-inplace/config.yaml`. A change replaces the pods. Default: no such file. */
+  /**
+   * Content of `/etc/gardener-inplace/config.yaml`. A change replaces the pods. Default: no such
+   * file.
+   */
   readonly configText?: string | undefined;
   /** Number of pods. Default: 2, or 1 with `hostNetwork`. */
   readonly replicas?: number;
@@ -31,13 +43,20 @@ export interface ProgramManifestOptions {
     Record<string, { readonly secretName: string; readonly mountPath: string }>
   >;
   /**
-   * For a program that is needed while the only node of its cluster is drained. The pods tolerate a cordon and the taint of the control
-   * plane, have no PodDisruptionBudget, and have the label with which Cluster API's drain skips them. Default: false.
+   * For a program that is needed while the only node of its cluster is drained. The pods tolerate a
+   * cordon and the taint of the control plane, have no PodDisruptionBudget, and have the label with
+   * which Cluster API's drain skips them. Default: false.
    */
   readonly toleratesCordon?: boolean | undefined;
-  /** Use the node's network. A pod then holds its ports on the node, so an old one stops before a new one starts. Default: false. */
+  /**
+   * Use the node's network. A pod then holds its ports on the node, so an old one stops before a
+   * new one starts. Default: false.
+   */
   readonly hostNetwork?: boolean | undefined;
-  /** `https://HOST:PORT` of the API server. Names are then resolved by the node. Default: the Service `kubernetes`. */
+  /**
+   * `https://HOST:PORT` of the API server. Names are then resolved by the node. Default: the
+   * Service `kubernetes`.
+   */
   readonly apiServer?: string | undefined;
 }
 
@@ -53,16 +72,26 @@ const drainTolerations = [
 }));
 
 /**
- * Cluster API evicts pods until the node is empty, so a pod that comes back to the cordoned node would keep that drain from ending.
- * Cluster API: docs/book/src/tasks/automated-machine-management/machine_deletions.md.
+ * Cluster API evicts pods until the node is empty, so a pod that comes back to the cordoned node
+ * would keep that drain from ending. Cluster API:
+ * docs/book/src/tasks/automated-machine-management/machine_deletions.md.
  */
 const skippedByClusterApi = { 'cluster.x-k8s.io/drain': 'skip' };
 
 /**
- * ServiceAccount, ConfigMap, Deployment, PodDisruptionBudget and Service of a Node program. The pods have a read-only root file system
- * and, without `hostNetwork`, meet the "restricted" Pod Security Standard. Grant rights with `accessManifests`.
+ * ServiceAccount, ConfigMap, Deployment, PodDisruptionBudget and Service of a Node program. The
+ * pods have a read-only root file system and, without `hostNetwork`, meet the "restricted" Pod
+ * Security Standard. Grant rights with `accessManifests`.
  *
- * @example programManifests({ name: 'labeller', namespace: 'tools', image, configText, memoryMebibytes: 256, probePort: 8081 });
+ * @example
+ * programManifests({
+ *   name: 'labeller',
+ *   namespace: 'tools',
+ *   image,
+ *   configText,
+ *   memoryMebibytes: 256,
+ *   probePort: 8081,
+ * });
  */
 export function programManifests(options: ProgramManifestOptions): readonly Manifest[] {
   const {
@@ -109,8 +138,9 @@ export function programManifests(options: ProgramManifestOptions): readonly Mani
 }
 
 /**
- * Gardener denies all traffic in the namespaces where it hosts an API server, and allows it again by pod label. These labels open the way
- * to DNS, to the cluster's own API server and to the hosted one. Gardener: docs/operations/network_policies.md.
+ * Gardener denies all traffic in the namespaces where it hosts an API server, and allows it again
+ * by pod label. These labels open the way to DNS, to the cluster's own API server and to the hosted
+ * one. Gardener: docs/operations/network_policies.md.
  */
 function egressLabels(namespace: string): Readonly<Record<string, string>> {
   const isGarden = namespace === 'garden';
@@ -125,7 +155,8 @@ function egressLabels(namespace: string): Readonly<Record<string, string>> {
 
 function podTemplate(options: ProgramManifestOptions): object {
   const { name, configText, secrets = {}, hostNetwork, apiServer } = options;
-  // The way to the API server must not depend on the cluster's DNS, whose pods a drain may have evicted.
+  // The way to the API server must not depend on the cluster's DNS, whose pods a drain may have
+  // evicted.
   const dnsPolicy = apiServer === undefined ? hostNetwork && 'ClusterFirstWithHostNet' : 'Default';
   const labels = labelsOf(name);
   // Programs read their configuration once, so a change has to replace the pods.
@@ -182,7 +213,8 @@ function containerOf(options: ProgramManifestOptions): object {
     name: container,
     image,
     command,
-    // Otherwise Node may size its heap for the whole machine, and get killed instead of collecting garbage.
+    // Otherwise Node may size its heap for the whole machine, and get killed instead of collecting
+    // garbage.
     env: [
       { name: 'NODE_OPTIONS', value: heapOptions(memoryMebibytes) },
       ...serverVariables(options.apiServer),
@@ -231,7 +263,10 @@ function serverVariables(apiServer: string | undefined): readonly object[] {
   ];
 }
 
-/** Node itself takes about 60 MiB and its young generation 48 MiB, which is more than a quarter of a small container. */
+/**
+ * Node itself takes about 60 MiB and its young generation 48 MiB, which is more than a quarter of a
+ * small container.
+ */
 const heapOptions = (mebibytes: number): string =>
   mebibytes < 512
     ? `--max-old-space-size=${Math.floor(mebibytes * 0.6)} --max-semi-space-size=4`

@@ -27,7 +27,8 @@ const isBoolean: ConfigCheck = (value) => typeof value === 'boolean';
  * Checks for common fields.
  *
  * @deprecated Use `configTypes` with `defineConfig`.
- * @example const fields = { kubeconfig: configChecks.text, logLevel: configChecks.oneOf('info', 'debug') };
+ * @example
+ * const fields = { kubeconfig: configChecks.text, logLevel: configChecks.oneOf('info', 'debug') };
  */
 export const configChecks = {
   /** Not empty. */
@@ -46,8 +47,8 @@ export const configChecks = {
 } as const;
 
 /**
- * Parses a configuration from YAML. Every field must be known and pass its check. A nested `required` field, such as `policy.order`, is
- * required only if its parent is present.
+ * Parses a configuration from YAML. Every field must be known and pass its check. A nested
+ * `required` field, such as `policy.order`, is required only if its parent is present.
  *
  * @param object what errors call the configuration, usually its file
  * @deprecated Use `defineConfig`, which reports all problems at once.
@@ -66,7 +67,8 @@ export async function parseConfig(
 }
 
 /**
- * Like {@link parseConfig} for a parsed value, such as the options of a function. An undefined field counts as absent.
+ * Like {@link parseConfig} for a parsed value, such as the options of a function. An undefined
+ * field counts as absent.
  *
  * @deprecated Use `defineConfig`, which reports all problems at once.
  * @throws ConfigError with the field and what to do.
@@ -89,7 +91,10 @@ export function checkConfig(
   if (first !== undefined) throw new ConfigError('CONFIG_INVALID', { object, ...first, help });
 }
 
-/** Lists the known fields. Their values are left to the caller's functions, which a schema cannot express. */
+/**
+ * Lists the known fields. Their values are left to the caller's functions, which a schema cannot
+ * express.
+ */
 const schemaOf = (fields: ConfigFields): ConfigSchema => ({
   properties: Object.fromEntries(
     Object.entries(fields).map(([field, known]) => [

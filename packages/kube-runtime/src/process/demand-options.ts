@@ -10,8 +10,9 @@ export const has =
     methods.every((method) => typeof (value as never)[method] === 'function');
 
 /**
- * Checks a factory's required options up front. Later, a missing one would cause an unhandled rejection or a loop that fails silently.
- * Values are not shown, since they may be clients with their credentials.
+ * Checks a factory's required options up front. Later, a missing one would cause an unhandled
+ * rejection or a loop that fails silently. Values are not shown, since they may be clients with
+ * their credentials.
  *
  * @throws ConfigError naming the option.
  */

@@ -27,7 +27,10 @@ export interface LoggerOptions {
   readonly level?: 'debug' | 'info' | 'warn' | 'error' | 'fatal' | 'silent' | undefined;
   /** Added to every line, such as `{ component: 'node-agent', version }`. */
   readonly fields?: LogFields | undefined;
-  /** Where lines are written. Default: standard error, synchronously, so that nothing is lost at exit. */
+  /**
+   * Where lines are written. Default: standard error, synchronously, so that nothing is lost at
+   * exit.
+   */
   readonly destination?: { write(line: string): void } | undefined;
 }
 
@@ -46,7 +49,10 @@ const secretNames = [
 /** Down to two levels: deeper objects have no place in a log line. */
 const secretPaths = secretNames.flatMap((name) => [name, `*.${name}`, `*.*.${name}`]);
 
-/** An error as facts: a client's error with its code and reason, any other with name, message and stack, and never whatever else hangs on it. */
+/**
+ * An error as facts: a client's error with its code and reason, any other with name, message and
+ * stack, and never whatever else hangs on it.
+ */
 const errorFields = (error: unknown): unknown => {
   if (isKubeError(error))
     return { type: error.name, code: error.code, reason: error.reason, message: error.message };
@@ -56,7 +62,8 @@ const errorFields = (error: unknown): unknown => {
 };
 
 /**
- * Creates a logger that writes JSON lines on standard error. Fields named like credentials are redacted; errors go under `err`.
+ * Creates a logger that writes JSON lines on standard error. Fields named like credentials are
+ * redacted; errors go under `err`.
  *
  * @example
  * const log = createLogger({ fields: { component: 'node-agent' } });

@@ -41,14 +41,20 @@ export interface Metrics {
     help: string,
     labels?: readonly string[],
   ): { add(labels?: Readonly<Record<string, string>>, by?: number): void };
-  /** A gauge of the program's own. A series stays until it is removed, so remove those that name an object once it is gone. */
+  /**
+   * A gauge of the program's own. A series stays until it is removed, so remove those that name an
+   * object once it is gone.
+   */
   gauge(
     name: string,
     help: string,
     labels?: readonly string[],
   ): {
     set(value: number, labels?: Readonly<Record<string, string>>): void;
-    /** Removes the series with exactly these labels. `createMetrics` provides it; a `Metrics` of your own need not. */
+    /**
+     * Removes the series with exactly these labels. `createMetrics` provides it; a `Metrics` of
+     * your own need not.
+     */
     remove?(labels: Readonly<Record<string, string>>): void;
   };
   histogram(

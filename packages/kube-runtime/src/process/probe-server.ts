@@ -1,7 +1,10 @@
 import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo, Socket } from 'node:net';
 
-/** A health check. Returns undefined if it passes, otherwise the reason. It also fails if it throws or times out. */
+/**
+ * A health check. Returns undefined if it passes, otherwise the reason. It also fails if it throws
+ * or times out.
+ */
 export type Check = () => string | undefined | Promise<string | undefined>;
 
 /** Where `startProbeServer` listens, and the checks and metrics that it serves. */
@@ -10,7 +13,9 @@ export interface ProbeServerOptions {
   readonly port?: number | undefined;
   /** Address to listen on. Default: all, since the kubelet probes from outside the pod. */
   readonly host?: string | undefined;
-  /** Liveness checks, served at /healthz. Don't check other systems here: a restart won't fix them. */
+  /**
+   * Liveness checks, served at /healthz. Don't check other systems here: a restart won't fix them.
+   */
   readonly healthz?: Readonly<Record<string, Check>> | undefined;
   /** Readiness checks, served at /readyz. */
   readonly readyz?: Readonly<Record<string, Check>> | undefined;
@@ -63,11 +68,13 @@ const send = (
 };
 
 /**
- * Serves /healthz, /readyz and /metrics. `?verbose` lists the checks, and a path such as /readyz/caches runs a single one. `runProgram`
- * starts it for you.
+ * Serves /healthz, /readyz and /metrics. `?verbose` lists the checks, and a path such as
+ * /readyz/caches runs a single one. `runProgram` starts it for you.
  *
  * @example
- * const probes = await startProbeServer({ readyz: { caches: () => (pods.hasSynced() ? undefined : 'pods not listed yet') } });
+ * const probes = await startProbeServer({
+ *   readyz: { caches: () => (pods.hasSynced() ? undefined : 'pods not listed yet') },
+ * });
  */
 export const startProbeServer = async (options: ProbeServerOptions = {}): Promise<ProbeServer> => {
   const {

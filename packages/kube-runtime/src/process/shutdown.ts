@@ -15,13 +15,16 @@ export interface ShutdownStep {
 /** The steps that `onShutdown` runs, and their time limit. */
 export interface ShutdownOptions {
   /**
-   * The steps, which run one at a time. The usual order: fail readiness, stop intake, drain reconcilers, stop caches, webhooks, HTTP
-   * servers, release the lease, flush events.
+   * The steps, which run one at a time. The usual order: fail readiness, stop intake, drain
+   * reconcilers, stop caches, webhooks, HTTP servers, release the lease, flush events.
    */
   readonly steps: readonly ShutdownStep[];
   /** Logs the start and end of the shutdown, failed steps and unhandled errors. */
   readonly log: Logger;
-  /** Time limit of all steps together. Keep it below the pod's terminationGracePeriodSeconds. Default: 30,000. */
+  /**
+   * Time limit of all steps together. Keep it below the pod's terminationGracePeriodSeconds.
+   * Default: 30,000.
+   */
   readonly budgetMilliseconds?: number | undefined;
   /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
@@ -40,7 +43,9 @@ export interface ProcessLike {
 export interface Shutdown {
   /** Aborts when shutting down begins. */
   readonly signal: AbortSignal;
-  /** Starts the shutdown as a signal would, then exits with the code. Later calls have no effect. */
+  /**
+   * Starts the shutdown as a signal would, then exits with the code. Later calls have no effect.
+   */
   begin(reason: string, code?: number): Promise<void>;
   /** Removes the signal handlers. */
   dispose(): void;
@@ -50,12 +55,19 @@ const signals = ['SIGTERM', 'SIGINT'] as const;
 const failures = ['unhandledRejection', 'uncaughtException'] as const;
 
 /**
- * Shuts the process down gracefully on SIGTERM or SIGINT. A second signal exits immediately with code 1. So does an unhandled rejection or
- * uncaught exception, which is logged as fatal, because the state of the process is then unknown. `runProgram` sets this up for you.
+ * Shuts the process down gracefully on SIGTERM or SIGINT. A second signal exits immediately with
+ * code 1. So does an unhandled rejection or uncaught exception, which is logged as fatal, because
+ * the state of the process is then unknown. `runProgram` sets this up for you.
  *
  * @throws ConfigError if `steps` or `log` is missing.
  * @example
- * const { signal } = onShutdown({ log, steps: [{ name: 'probes', stop: () => probes.stop() }, { name: 'client', stop: () => client.close() }] });
+ * const { signal } = onShutdown({
+ *   log,
+ *   steps: [
+ *     { name: 'probes', stop: () => probes.stop() },
+ *     { name: 'client', stop: () => client.close() },
+ *   ],
+ * });
  */
 export const onShutdown = (options: ShutdownOptions): Shutdown => {
   demandOptions('onShutdown', options, {

@@ -16,7 +16,8 @@ export class StartError extends Error {
 }
 
 /**
- * Formats a startup error for stderr: a line with code, location and cause, then a line of help. Lists every error of an AggregateError.
+ * Formats a startup error for stderr: a line with code, location and cause, then a line of help.
+ * Lists every error of an AggregateError.
  *
  * @example
  * PORT_UNUSABLE: port 8081: EADDRINUSE

@@ -8,7 +8,8 @@ import { ConfigError } from './config-error.js';
 const maximumBytes = 1024 * 1024;
 
 /**
- * Reads a configuration file of at most 1 MiB, in UTF-8 or in UTF-16 with a byte order mark, as PowerShell writes it.
+ * Reads a configuration file of at most 1 MiB, in UTF-8 or in UTF-16 with a byte order mark, as
+ * PowerShell writes it.
  *
  * @throws ConfigError if the file cannot be read.
  */
@@ -62,8 +63,9 @@ export function parseConfigYaml(
 }
 
 /**
- * Whether YAML is nested about 200 levels deep or more. Call it before a recursive parser: running out of stack can abort the process
- * instead of throwing. The parsers of this package check it themselves.
+ * Whether YAML is nested about 200 levels deep or more. Call it before a recursive parser: running
+ * out of stack can abort the process instead of throwing. The parsers of this package check it
+ * themselves.
  *
  * @example isYamlTooDeep('['.repeat(1000)); // true
  */

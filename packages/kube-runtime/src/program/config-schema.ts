@@ -1,8 +1,14 @@
-/** A JSON Schema (draft 7). These are the keywords that error messages and the configuration reference use. */
+/**
+ * A JSON Schema (draft 7). These are the keywords that error messages and the configuration
+ * reference use.
+ */
 export interface ConfigSchema {
   readonly [keyword: string]: unknown;
   readonly type?: string | readonly string[];
-  /** What a valid value is, to follow "must be" in messages: `a port from 0 to 65535`. Default: derived from `enum` or `type`. */
+  /**
+   * What a valid value is, to follow "must be" in messages: `a port from 0 to 65535`. Default:
+   * derived from `enum` or `type`.
+   */
   readonly title?: string;
   /** Meaning, unit and default. Also shown as help when the value is wrong. */
   readonly description?: string;
@@ -21,7 +27,10 @@ const field =
 /**
  * Schemas of common fields. Each takes the field's description.
  *
- * @example configTypes.object('Settings.', { namespace: configTypes.label('Namespace to watch.') }, ['namespace']);
+ * @example
+ * configTypes.object('Settings.', { namespace: configTypes.label('Namespace to watch.') }, [
+ *   'namespace',
+ * ]);
  */
 export const configTypes = {
   string: field({ type: 'string', minLength: 1, title: 'a non-empty string' }),
@@ -48,7 +57,9 @@ export const configTypes = {
     title: 'a lowercase DNS name',
   }),
   image: field({ type: 'string', pattern: '^\\S+$', title: 'an image reference' }),
-  /** The address of an API server. It is kept out of messages, because a URL may contain a password. */
+  /**
+   * The address of an API server. It is kept out of messages, because a URL may contain a password.
+   */
   serverUrl: field({
     type: 'string',
     format: 'uri',
@@ -56,7 +67,10 @@ export const configTypes = {
     writeOnly: true,
     title: 'an http or https URL such as https://api.example.com',
   }),
-  /** Where pods find the API server of their own cluster. Like `serverUrl`, it is kept out of messages. */
+  /**
+   * Where pods find the API server of their own cluster. Like `serverUrl`, it is kept out of
+   * messages.
+   */
   serverAddress: field({
     type: 'string',
     pattern: '^https://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+\\])(:[1-9][0-9]{0,4})?/?$',

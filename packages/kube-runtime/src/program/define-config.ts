@@ -4,23 +4,34 @@ import { ConfigError, type ConfigProblem } from './config-error.js';
 import { parseConfigYaml } from './config-file.js';
 import type { ConfigSchema } from './config-schema.js';
 
-/** Checks configurations of one kind. `object` names the configuration in errors; it is usually the file. */
+/**
+ * Checks configurations of one kind. `object` names the configuration in errors; it is usually the
+ * file.
+ */
 export interface ConfigFormat<Config> {
   /** Everything that is wrong with a value, one problem per field, at most 100. */
   problems(value: unknown): readonly ConfigProblem[];
   /** @throws ConfigError with all problems. */
   check(value: unknown, object: string): Config;
-  /** The same for JSON, or YAML by kubectl's rules. In a field that takes no boolean, a word such as `no` stays a string. */
+  /**
+   * The same for JSON, or YAML by kubectl's rules. In a field that takes no boolean, a word such as
+   * `no` stays a string.
+   */
   parse(text: string, object: string): Config;
 }
 
 const maximumProblems = 100;
 
 /**
- * Defines a configuration by its schema, which is compiled on first use. A field that is `undefined` counts as absent.
+ * Defines a configuration by its schema, which is compiled on first use. A field that is
+ * `undefined` counts as absent.
  *
- * @param rules checks that a schema cannot express. They also see values that the schema refuses, so that one run reports everything.
- * @example defineConfig<{ port?: number }>(configTypes.object('Settings.', { port: configTypes.port('Port.') })).parse('port: 80', 'a.yaml');
+ * @param rules checks that a schema cannot express. They also see values that the schema refuses,
+ *   so that one run reports everything.
+ * @example
+ * defineConfig<{ port?: number }>(
+ *   configTypes.object('Settings.', { port: configTypes.port('Port.') }),
+ * ).parse('port: 80', 'a.yaml');
  */
 export function defineConfig<Config>(
   schema: ConfigSchema,
@@ -53,7 +64,10 @@ export function defineConfig<Config>(
   return { problems, check, parse };
 }
 
-/** Compiling the meta-schema would slow every start. ajv's strict mode still refuses a misspelt keyword. */
+/**
+ * Compiling the meta-schema would slow every start. ajv's strict mode still refuses a misspelt
+ * keyword.
+ */
 const compile = (schema: ConfigSchema): ValidateFunction =>
   new Ajv({
     allErrors: true,
@@ -128,7 +142,9 @@ const pathOf = (steps: readonly string[]): string =>
 const isWithin = (path: string, outer: string): boolean =>
   path === outer || path.startsWith(`${outer}[`);
 
-/** Never the content of an object: it may be a kubeconfig that was pasted where its path belongs. */
+/**
+ * Never the content of an object: it may be a kubeconfig that was pasted where its path belongs.
+ */
 function shown(value: unknown): string {
   if (typeof value === 'string')
     return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);

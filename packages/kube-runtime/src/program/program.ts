@@ -31,7 +31,10 @@ export interface Program<Config extends CommonConfig> {
   readonly summary: string;
   /** @throws ConfigError */
   readonly readConfig: (file: string) => Promise<Config>;
-  /** What is valid in a configuration but probably a mistake. Printed by `--check` and logged at the start. Default: nothing. */
+  /**
+   * What is valid in a configuration but probably a mistake. Printed by `--check` and logged at the
+   * start. Default: nothing.
+   */
   readonly warningsOf?: (config: Config) => readonly string[];
   /** Used if the configuration has no `probePort`. Default: no port is opened. */
   readonly defaultProbePort?: number;
@@ -39,7 +42,10 @@ export interface Program<Config extends CommonConfig> {
   readonly logFields?: (config: Config) => LogFields;
   /** Time limit of the whole shutdown. Default: 30,000. */
   readonly shutdownMilliseconds?: number;
-  /** Works until `signal` aborts. Resolves to the exit code, 0 by default. A rejection is printed and exits with 1 at once. */
+  /**
+   * Works until `signal` aborts. Resolves to the exit code, 0 by default. A rejection is printed
+   * and exits with 1 at once.
+   */
   readonly run: (context: ProgramContext<Config>) => Promise<number | void>;
 }
 
@@ -51,9 +57,15 @@ export interface ProgramContext<Config> {
   readonly metrics: Metrics;
   /** Aborts on SIGTERM or SIGINT. */
   readonly signal: AbortSignal;
-  /** Spread these into `createKubeClient`, so that requests carry the program's name and are counted. */
+  /**
+   * Spread these into `createKubeClient`, so that requests carry the program's name and are
+   * counted.
+   */
   readonly clientOptions: Pick<KubeClientOptions, 'userAgent' | 'fieldManager' | 'onRequest'>;
-  /** Serves /healthz, /readyz and /metrics until shutdown. Call it once. Resolves to the URL, if a port is configured. */
+  /**
+   * Serves /healthz, /readyz and /metrics until shutdown. Call it once. Resolves to the URL, if a
+   * port is configured.
+   */
   readonly serveProbes: (
     checks?: Pick<ProbeServerOptions, 'healthz' | 'readyz'>,
   ) => Promise<string | undefined>;
@@ -85,10 +97,17 @@ ${summary}
   -h, --help          print this help and exit`;
 
 /**
- * Runs a program as this process: command line, configuration, logs, probes, metrics, shutdown and exit code. Never rejects.
+ * Runs a program as this process: command line, configuration, logs, probes, metrics, shutdown and
+ * exit code. Never rejects.
  *
  * @example
- * await runProgram({ name: 'labeller', version, summary: 'Labels nodes.', readConfig, run: ({ config, signal }) => label(config, signal) });
+ * await runProgram({
+ *   name: 'labeller',
+ *   version,
+ *   summary: 'Labels nodes.',
+ *   readConfig,
+ *   run: ({ config, signal }) => label(config, signal),
+ * });
  */
 export async function runProgram<Config extends CommonConfig>(
   program: Program<Config>,

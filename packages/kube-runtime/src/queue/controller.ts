@@ -29,13 +29,18 @@ export interface ReconcileReport {
   readonly failures: number;
 }
 
-/** The queue that `runController` works on, the function that reconciles a key, and their limits. */
+/**
+ * The queue that `runController` works on, the function that reconciles a key, and their limits.
+ */
 export interface ControllerOptions {
   /** Appears in reports and metrics. */
   readonly name: string;
   /** The keys to reconcile. The controller shuts the queue down when it stops. */
   readonly queue: WorkQueue;
-  /** Moves the key's object toward its desired state. May be called repeatedly for the same key, but never concurrently. */
+  /**
+   * Moves the key's object toward its desired state. May be called repeatedly for the same key, but
+   * never concurrently.
+   */
   readonly reconcile: (
     key: string,
     context: ReconcileContext,
@@ -46,7 +51,10 @@ export interface ControllerOptions {
   readonly cancelled?: AbortSignal | undefined;
   /** Caches that must be filled before work starts. */
   readonly informers?: readonly { readonly synced: Promise<boolean> }[] | undefined;
-  /** How long a cache may make no progress before it has synced; see `waitForSync`. Default: 120,000. */
+  /**
+   * How long a cache may make no progress before it has synced; see `waitForSync`. Default:
+   * 120,000.
+   */
   readonly syncTimeoutMilliseconds?: number | undefined;
   /** Maximum number of concurrent reconciles. Default: 1. */
   readonly concurrency?: number | undefined;
@@ -54,18 +62,30 @@ export interface ControllerOptions {
   readonly deadlineMilliseconds?: number | undefined;
   /** How long running reconciles may continue after `signal` aborts. Default: 20,000. */
   readonly drainMilliseconds?: number | undefined;
-  /** Called after every reconcile, including failed ones; see `createMetrics().observeReconcile`. */
+  /**
+   * Called after every reconcile, including failed ones; see `createMetrics().observeReconcile`.
+   */
   readonly onReconciled?: ((report: ReconcileReport) => void) | undefined;
   /** Source of time and timers. Default: `systemClock`. */
   readonly clock?: Clock | undefined;
 }
 
 /**
- * Reconciles the keys of a queue until the signal aborts. Resolves when the last reconcile has ended.
+ * Reconciles the keys of a queue until the signal aborts. Resolves when the last reconcile has
+ * ended.
  *
- * @throws ConfigError if `name`, `queue`, `reconcile` or `signal` is missing; Error if the informers do not sync in time.
+ * @throws ConfigError if `name`, `queue`, `reconcile` or `signal` is missing; Error if the
+ *   informers do not sync in time.
  * @example
- * await runController({ name: 'labels', queue, informers: [nodes], signal, reconcile: async (key, { signal }) => { … } });
+ * await runController({
+ *   name: 'labels',
+ *   queue,
+ *   informers: [nodes],
+ *   signal,
+ *   reconcile: async (key, { signal }) => {
+ *     …
+ *   },
+ * });
  */
 export const runController = async (options: ControllerOptions): Promise<void> => {
   demandOptions('runController', options, {

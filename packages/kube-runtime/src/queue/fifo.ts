@@ -1,4 +1,7 @@
-/** First in, first out, in constant time: taking from the front of an array or a Set gets slow when a hundred thousand wait. */
+/**
+ * First in, first out, in constant time: taking from the front of an array or a Set gets slow when
+ * a hundred thousand wait.
+ */
 export interface Fifo<T> {
   push(item: T): void;
   shift(): T | undefined;

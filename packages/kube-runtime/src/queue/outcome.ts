@@ -1,9 +1,14 @@
 import { isKubeError } from '../client/error.js';
 
-/** The result of a reconcile: nothing if it is done, or a request to requeue. Failures are thrown. */
+/**
+ * The result of a reconcile: nothing if it is done, or a request to requeue. Failures are thrown.
+ */
 export type ReconcileResult = void | { readonly againAfterMilliseconds: number };
 
-/** An error that a retry cannot fix. It is reported and counted, and the key is not retried until it changes. */
+/**
+ * An error that a retry cannot fix. It is reported and counted, and the key is not retried until it
+ * changes.
+ */
 export class TerminalError extends Error {
   override readonly name = 'TerminalError';
 }
@@ -14,12 +19,15 @@ export type Retry =
   | { readonly kind: 'after'; readonly milliseconds: number }
   | { readonly kind: 'never' };
 
-/** Client errors that a later attempt can overcome: credentials get refreshed, rights granted, conflicts re-read, versions re-listed. */
+/**
+ * Client errors that a later attempt can overcome: credentials get refreshed, rights granted,
+ * conflicts re-read, versions re-listed.
+ */
 const passing = new Set([401, 403, 408, 409, 410, 429]);
 
 /**
- * Decides how to retry an error. Retry-After is honored; conflicts, server errors and network errors back off; other rejections are
- * final.
+ * Decides how to retry an error. Retry-After is honored; conflicts, server errors and network
+ * errors back off; other rejections are final.
  */
 export const retryFor = (error: unknown): Retry => {
   if (error instanceof TerminalError) return { kind: 'never' };

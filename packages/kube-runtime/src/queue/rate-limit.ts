@@ -8,7 +8,9 @@ export interface FailureDelays {
   readonly forget: (key: string) => void;
 }
 
-/** How long a key waits after a failure: a backoff for each key, and a rate limit for all together. */
+/**
+ * How long a key waits after a failure: a backoff for each key, and a rate limit for all together.
+ */
 export interface FailureDelayOptions {
   /** Delay after a key's first failure. It doubles with each further failure. Default: 5. */
   readonly baseMilliseconds?: number | undefined;
@@ -20,7 +22,10 @@ export interface FailureDelayOptions {
   readonly burst?: number | undefined;
 }
 
-/** The longer of two waits: one that doubles per key and failure, and one that spreads all retries over time. */
+/**
+ * The longer of two waits: one that doubles per key and failure, and one that spreads all retries
+ * over time.
+ */
 export const createFailureDelays = (
   clock: Clock,
   options: FailureDelayOptions = {},

@@ -3,7 +3,10 @@ import { createFifo } from './fifo.js';
 import type { QueueObserver } from './queue-observer.js';
 import { createFailureDelays, type FailureDelayOptions } from './rate-limit.js';
 
-/** `low` keys are processed only when no `normal` key is waiting. Use it for the backlog after a restart. */
+/**
+ * `low` keys are processed only when no `normal` key is waiting. Use it for the backlog after a
+ * restart.
+ */
 export type Priority = 'normal' | 'low';
 
 /** The retry delays of a queue, its clock and its metrics. */
@@ -14,7 +17,9 @@ export interface WorkQueueOptions extends FailureDelayOptions {
   readonly observer?: QueueObserver | undefined;
 }
 
-/** A queue of keys to process. A key is queued at most once, and is never processed concurrently. */
+/**
+ * A queue of keys to process. A key is queued at most once, and is never processed concurrently.
+ */
 export interface WorkQueue {
   /** Queues a key now, and cancels any delayed add for it. */
   add(key: string, options?: { readonly priority?: Priority }): void;
@@ -26,7 +31,10 @@ export interface WorkQueue {
   forget(key: string): void;
   /** How often `addAfterFailure` was called for the key since `forget`. */
   failures(key: string): number;
-  /** The next key, once there is one; undefined when the queue was shut down. Every key that is taken must be given back with `done`. */
+  /**
+   * The next key, once there is one; undefined when the queue was shut down. Every key that is
+   * taken must be given back with `done`.
+   */
   take(): Promise<string | undefined>;
   /** Gives back a key from `take`. If it was added meanwhile, it is queued again. */
   done(key: string): void;
@@ -34,7 +42,10 @@ export interface WorkQueue {
   readonly depth: number;
   /** Keys that are being worked on. */
   readonly running: number;
-  /** Takes no more keys, drops those that wait, cancels wake-ups. Resolves when the last running key was given back. */
+  /**
+   * Takes no more keys, drops those that wait, cancels wake-ups. Resolves when the last running key
+   * was given back.
+   */
   shutDown(): Promise<void>;
 }
 
@@ -44,7 +55,8 @@ interface Waiting {
 }
 
 /**
- * Creates a queue of keys that holds each key once, and never hands one out twice at the same time. Pass it to `runController`.
+ * Creates a queue of keys that holds each key once, and never hands one out twice at the same time.
+ * Pass it to `runController`.
  *
  * @example
  * const queue = createWorkQueue();
@@ -69,7 +81,9 @@ export const createWorkQueue = (given: WorkQueueOptions = {}): WorkQueue => {
     [...running.values()].map((since) => (clock.monotonic() - since) / 1000),
   );
 
-  /** A key that moved to the other lane leaves its old place behind; it is skipped when it comes up. */
+  /**
+   * A key that moved to the other lane leaves its old place behind; it is skipped when it comes up.
+   */
   const next = (): string | undefined => {
     for (const priority of ['normal', 'low'] as const) {
       for (let key = lanes[priority].shift(); key !== undefined; key = lanes[priority].shift()) {

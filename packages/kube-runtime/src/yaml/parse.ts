@@ -6,13 +6,17 @@ import { DocumentBuilder, startOf, type YamlOptions } from './values.js';
 export interface YamlDocument {
   /** What JSON can hold; `null` for an empty document. */
   readonly value: unknown;
-  /** Line of the field at a path such as `['spec', 'units', '0']`, or of the nearest one above it that is there. */
+  /**
+   * Line of the field at a path such as `['spec', 'units', '0']`, or of the nearest one above it
+   * that is there.
+   */
   readonly line: (path: readonly string[]) => number;
 }
 
 /**
- * Reads the documents of a YAML text as kubectl does: `yes` and `off` are booleans, `0644` is octal, `<<` merges, and times stay strings.
- * Unlike kubectl, it refuses a key that is given twice. Nesting is limited to 200 levels, and what aliases expand to, to 4 MB.
+ * Reads the documents of a YAML text as kubectl does: `yes` and `off` are booleans, `0644` is
+ * octal, `<<` merges, and times stay strings. Unlike kubectl, it refuses a key that is given twice.
+ * Nesting is limited to 200 levels, and what aliases expand to, to 4 MB.
  *
  * @throws YamlError
  */
@@ -34,7 +38,8 @@ export function parseYamlDocuments(
 }
 
 /**
- * Like {@link parseYamlDocuments} for YAML with one document. Empty documents don't count; without any other the result is `null`.
+ * Like {@link parseYamlDocuments} for YAML with one document. Empty documents don't count; without
+ * any other the result is `null`.
  *
  * @throws YamlError
  * @example parseYaml('mode: 0644'); // { mode: 420 }
@@ -51,7 +56,10 @@ export function parseYaml(text: string, options: YamlOptions = {}): unknown {
   return first?.value ?? null;
 }
 
-/** The syntax takes twenty times the memory of the text, so it is parsed again for the rare question about a field. */
+/**
+ * The syntax takes twenty times the memory of the text, so it is parsed again for the rare question
+ * about a field.
+ */
 function locator(text: string): (firstEvent: number, start: number) => YamlDocument['line'] {
   const lineAt = lineFinder(text);
   let syntax: Syntax | undefined;
@@ -104,7 +112,10 @@ function offsetOf(root: Place, path: readonly string[]): number {
   return place.offset;
 }
 
-/** Returns the line of an offset in a string, counted from 1. It counts the lines once, when the first one is asked for. */
+/**
+ * Returns the line of an offset in a string, counted from 1. It counts the lines once, when the
+ * first one is asked for.
+ */
 export function lineFinder(text: string): (offset: number) => number {
   let ends: readonly number[] | undefined;
   return (offset) => {

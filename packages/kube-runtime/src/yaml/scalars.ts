@@ -18,7 +18,10 @@ const withRadix = /^([-+]?)0(x[\da-f]+|b[01]+|o?[0-7]+)$/i;
 const decimal = /^[-+]?(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?$/i;
 const fraction = /^\.\d+(?:_\d+)*(?:e[-+]?\d+(?:_\d+)*)?$/i;
 
-/** Only what fits into 64 bits is an integer: a volume's ID such as 0x600508b1001c4d5e6f7a is a string. */
+/**
+ * Only what fits into 64 bits is an integer: a volume's ID such as 0x600508b1001c4d5e6f7a is a
+ * string.
+ */
 function parseWithRadix(text: string): number | undefined {
   const [, sign, digits] = withRadix.exec(text.replace(/^0b([-+])/, '$10b')) ?? [];
   if (digits === undefined) return undefined;
@@ -38,14 +41,17 @@ function parseNumber(text: string): number | undefined {
 }
 
 /**
- * What a scalar without quotes means to kubectl: `resolve` in go-yaml, which sigs.k8s.io/yaml uses. That is YAML 1.1, except that times
- * and numbers to the base of 60, such as 22:00, stay strings.
+ * What a scalar without quotes means to kubectl: `resolve` in go-yaml, which sigs.k8s.io/yaml uses.
+ * That is YAML 1.1, except that times and numbers to the base of 60, such as 22:00, stay strings.
  */
 export function plainValue(text: string): string | number | boolean | null {
   const word = text.length <= 5 ? words.get(text) : undefined;
   return word === undefined ? (parseNumber(text) ?? text) : word;
 }
 
-/** Whether YAML 1.2 reads a string where kubectl reads a boolean or a number, as with `on`, `no` and `1_000`. */
+/**
+ * Whether YAML 1.2 reads a string where kubectl reads a boolean or a number, as with `on`, `no` and
+ * `1_000`.
+ */
 export const isStringElsewhere = (text: string): boolean =>
   /^(?:[yn]|yes|no|on|off)$|_|^[-+]?0b|^[-+]0[xo]/i.test(text) || /^0[XO]/.test(text);

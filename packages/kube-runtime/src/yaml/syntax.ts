@@ -1,4 +1,5 @@
-// The main ESM build gives its parser's state a new shape for each text, which makes it four times slower on Node 20.
+// The main ESM build gives its parser's state a new shape for each text, which makes it four times
+// slower on Node 20.
 import { type Event, parseEvents, YAMLException } from 'js-yaml/browser';
 
 /** A mistake in YAML. It never quotes the text, which may hold a credential. */
@@ -56,7 +57,8 @@ export function syntaxOf(given: string): Syntax {
     } catch (error) {
       if (!(error instanceof YAMLException)) throw error;
       const offset = Math.min(error.mark?.position ?? 0, text.length);
-      // kubectl writes Unicode's separators of lines and paragraphs as they are, and goes on as after any other line break.
+      // kubectl writes Unicode's separators of lines and paragraphs as they are, and goes on as
+      // after any other line break.
       const mended =
         (error.reason === underIndented && indented(text, offset)) ||
         text.replaceAll(/[\u2028\u2029]/g, '\n');
@@ -74,8 +76,9 @@ const lineFrom = (text: string, start: number): string =>
   /.*/.exec(text.slice(start, start + 1000))?.[0] ?? '';
 
 /**
- * kubectl ignores indentation between brackets or quotes, and people put a closing bracket below its key. The parser refuses that, so the
- * line is moved to the right. A line such as `key: value` is left alone: there it is more likely that a bracket was never closed.
+ * kubectl ignores indentation between brackets or quotes, and people put a closing bracket below
+ * its key. The parser refuses that, so the line is moved to the right. A line such as `key: value`
+ * is left alone: there it is more likely that a bracket was never closed.
  */
 function indented(text: string, offset: number): string | undefined {
   const start = lineStart(text, offset);
@@ -122,7 +125,8 @@ function explained(text: string, offset: number, reason: string): YamlError {
   // With 2>&1, JSON follows a warning. The parser takes all of it for a key.
   if (reason === multilineKey && text.startsWith('Warning: '))
     return errorAt(text, 0, 'SYNTAX', 'the line is a message of kubectl: remove it');
-  // The parser often stumbles only over what follows a slip: a title is read as the start of a string.
+  // The parser often stumbles only over what follows a slip: a title is read as the start of a
+  // string.
   const start = lineStart(text, offset);
   let above = start;
   do above = lineStart(text, Math.max(above - 1, 0));

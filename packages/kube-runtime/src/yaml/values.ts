@@ -13,13 +13,19 @@ import { errorAt, type Syntax, type YamlError } from './syntax.js';
 /** How YAML is read. */
 export interface YamlOptions {
   /**
-   * Whether the field at a path, such as `['users', '0', 'name']`, can only be a string. There `no`, `on` and `1_000` stay as they are
-   * written, and with this option so do all keys. Default: they are a boolean or a number everywhere.
+   * Whether the field at a path, such as `['users', '0', 'name']`, can only be a string. There
+   * `no`, `on` and `1_000` stay as they are written, and with this option so do all keys. Default:
+   * they are a boolean or a number everywhere.
    */
   readonly isString?: (path: readonly string[]) => boolean;
-  /** Whether the last of two equal keys counts, as in kubectl. Default: false, they are an error. */
+  /**
+   * Whether the last of two equal keys counts, as in kubectl. Default: false, they are an error.
+   */
   readonly repeatedKeys?: boolean;
-  /** For a long document that is parsed in parts: pass the same result of `createAnchors` with each. Default: none are shared. */
+  /**
+   * For a long document that is parsed in parts: pass the same result of `createAnchors` with each.
+   * Default: none are shared.
+   */
   readonly anchors?: Anchors;
 }
 
@@ -33,7 +39,10 @@ export interface Anchors {
 /** The anchors at the start of a document: none. */
 export const createAnchors = (): Anchors => ({ byName: new Map(), allowance: 4_000_000 });
 
-/** How a kubeconfig is read. Tools append to it, so keys may be repeated; a context may be called `no`. */
+/**
+ * How a kubeconfig is read. Tools append to it, so keys may be repeated; a context may be called
+ * `no`.
+ */
 export const kubeconfigYaml: YamlOptions = {
   repeatedKeys: true,
   isString: (path) =>
@@ -65,7 +74,10 @@ export function startOf(event: Event | undefined): number {
   );
 }
 
-/** Builds the value of one document. The library's own builder differs from kubectl in merges, tags and keys. */
+/**
+ * Builds the value of one document. The library's own builder differs from kubectl in merges, tags
+ * and keys.
+ */
 export class DocumentBuilder {
   private readonly anchors: Anchors;
   private readonly path: string[] = [];
@@ -213,7 +225,10 @@ export class DocumentBuilder {
     return map;
   }
 
-  /** As in kubectl, what is merged overrides what the map said before, and gives way to what it says after. */
+  /**
+   * As in kubectl, what is merged overrides what the map said before, and gives way to what it says
+   * after.
+   */
   private merge(event: Event, map: Record<string, unknown>, merged: Set<string>): Set<string> {
     const given = this.value();
     // Of several sources the first one wins.

@@ -45,7 +45,10 @@ const calls = {
   },
 };
 
-/** A server with trouble for its first requests, and a clock that skips every wait below ten seconds. */
+/**
+ * A server with trouble for its first requests, and a clock that skips every wait below ten
+ * seconds.
+ */
 const start = async (trouble: Trouble, times: number) => {
   const manual = createManualClock();
   const [waits, requests]: [number[], RequestFacts[]] = [[], []];

@@ -22,7 +22,10 @@ export interface FakeSource extends Pick<KubeClient, 'list' | 'watch'> {
   readonly watches: OpenWatch[];
 }
 
-/** A cluster of which a test decides every answer: `answers` are the lists to come (the last one stays), errors included. */
+/**
+ * A cluster of which a test decides every answer: `answers` are the lists to come (the last one
+ * stays), errors included.
+ */
 export const createFakeSource = (answers: (ListResult<KubeObject> | KubeError)[]): FakeSource => {
   const lists: ListOptions[] = [];
   const watches: OpenWatch[] = [];

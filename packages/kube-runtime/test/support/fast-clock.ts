@@ -5,10 +5,16 @@ interface Pending {
   readonly callback: () => void;
 }
 
-/** A process that gets no CPU cannot read an answer, so a longer turn of the event loop must not use up a time limit. */
+/**
+ * A process that gets no CPU cannot read an answer, so a longer turn of the event loop must not use
+ * up a time limit.
+ */
 const longestTurnMilliseconds = 4;
 
-/** The real clock, run faster: hours of waits in minutes. It stands still while the process does, or no timer is open. Counts those. */
+/**
+ * The real clock, run faster: hours of waits in minutes. It stands still while the process does, or
+ * no timer is open. Counts those.
+ */
 export const createFastClock = (factor: number): Clock & { readonly pendingTimers: number } => {
   const wallStart = systemClock.now();
   const pending = new Set<Pending>();

@@ -26,7 +26,10 @@ afterEach(async () => {
   stopAll = [];
 });
 
-/** Starts an informer on a played cluster; jitter is a half, so the first wait is 400 ms, then 800 ms, 1600 ms … */
+/**
+ * Starts an informer on a played cluster; jitter is a half, so the first wait is 400 ms, then 800
+ * ms, 1600 ms …
+ */
 export const play = async (
   answers: (ListResult<KubeObject> | KubeError)[],
   options: InformerOptions<Node> = {},

@@ -14,7 +14,10 @@ interface ProxyOptions {
   readonly isSilent?: boolean;
 }
 
-/** A proxy that is stopped after the test. Whichever host it is asked for, it connects to that port on loopback. */
+/**
+ * A proxy that is stopped after the test. Whichever host it is asked for, it connects to that port
+ * on loopback.
+ */
 export const startProxy = async (
   scheme: ProxyScheme,
   { login, isSilent = false }: ProxyOptions = {},

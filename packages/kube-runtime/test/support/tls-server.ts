@@ -3,7 +3,10 @@ import type { TLSSocket } from 'node:tls';
 import { certificates } from './certificates.js';
 import { json, startStubServer, type StubServer } from './stub-server.js';
 
-/** A TLS server that asks for client certificates and answers who came: certificate name, Authorization, impersonation. */
+/**
+ * A TLS server that asks for client certificates and answers who came: certificate name,
+ * Authorization, impersonation.
+ */
 export const startTlsServer = async (
   isAllowed: (authorization: string | undefined) => boolean = () => true,
 ): Promise<StubServer & { readonly tlsUrl: string; readonly callers: string[] }> => {

@@ -12,8 +12,9 @@ export type AgentLock =
 const attempts = 5;
 
 /**
- * Ensures one agent per node, and removes the temporary files that killed agents left in the state directory. The lock names a process
- * by id, boot and start time, so neither a dead process nor a reused id holds it.
+ * Ensures one agent per node, and removes the temporary files that killed agents left in the state
+ * directory. The lock names a process by id, boot and start time, so neither a dead process nor a
+ * reused id holds it.
  *
  * Rejects with the file system's error if the disk is full or read-only.
  */

@@ -5,10 +5,11 @@ import { join, resolve } from 'node:path';
 const mostLinks = 40;
 
 /**
- * Where an absolute path of the node is, when `root` is the node's `/`. Symbolic links are followed as the node itself would: an
- * absolute one begins at `root` again, and none leads out of it.
+ * Where an absolute path of the node is, when `root` is the node's `/`. Symbolic links are followed
+ * as the node itself would: an absolute one begins at `root` again, and none leads out of it.
  *
- * @param last whether the last part is what a link names, or the link itself (which a rename replaces and a removal removes)
+ * @param last whether the last part is what a link names, or the link itself (which a rename
+ *   replaces and a removal removes)
  */
 export async function belowRoot(
   root: string,

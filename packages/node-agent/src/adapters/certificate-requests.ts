@@ -21,7 +21,8 @@ const deadline = 15 * 60_000;
 const lifetimeSeconds = 720 * 3600;
 
 /**
- * Requests client certificates with CertificateSigningRequests. Another component must approve them.
+ * Requests client certificates with CertificateSigningRequests. Another component must approve
+ * them.
  *
  * @source gardener-node-agent, `RequestAndStoreKubeconfig`
  */
@@ -49,7 +50,10 @@ export const createCertificateRequester = (
   },
 });
 
-/** It may be signed late, and the API server may be away meanwhile: only a refusal or the deadline ends the wait. */
+/**
+ * It may be signed late, and the API server may be away meanwhile: only a refusal or the deadline
+ * ends the wait.
+ */
 async function signedCertificate(
   client: KubeClient,
   clock: Clock,
@@ -77,7 +81,10 @@ async function signedCertificate(
   }
 }
 
-/** An answer about the request itself is final; no answer, or one about the server's health, is none. */
+/**
+ * An answer about the request itself is final; no answer, or one about the server's health, is
+ * none.
+ */
 function unlessGone(error: unknown): undefined {
   if (
     isKubeError(error) &&

@@ -2,7 +2,10 @@
 import { type FileHandle, open } from 'node:fs/promises';
 import { outputBytes } from './command-trace.js';
 
-/** At most the last 64 KiB from `offset` on, and where they end. A file that has been cut back is read from its start. */
+/**
+ * At most the last 64 KiB from `offset` on, and where they end. A file that has been cut back is
+ * read from its start.
+ */
 export async function endOfOutput(
   path: string,
   offset = 0,
@@ -19,7 +22,10 @@ export async function endOfOutput(
   }
 }
 
-/** For a command without a supervisor. It writes to the file itself, so the bound holds only at the moments of these calls. */
+/**
+ * For a command without a supervisor. It writes to the file itself, so the bound holds only at the
+ * moments of these calls.
+ */
 export async function cutBack(path: string, file: FileHandle): Promise<void> {
   if ((await file.stat()).size <= outputBytes.most) return;
   const { bytes } = await endOfOutput(path);
@@ -30,7 +36,10 @@ export async function cutBack(path: string, file: FileHandle): Promise<void> {
 /** For each call. */
 const mostLines = 2000;
 
-/** Returns a function that passes on the lines which are new since its last call. Until `isOver`, it keeps an unfinished line back. */
+/**
+ * Returns a function that passes on the lines which are new since its last call. Until `isOver`, it
+ * keeps an unfinished line back.
+ */
 export function createRelay(onLine: (line: string) => void) {
   let [seen, last] = [{ attempt: '', offset: 0 }, Promise.resolve()];
   async function relay(path: string, attempt: string, isOver: boolean): Promise<void> {

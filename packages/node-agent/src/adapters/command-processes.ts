@@ -1,4 +1,5 @@
-// The processes of a command, which a restarted agent has to find too. A daemon has left both its parent and the command's session.
+// The processes of a command, which a restarted agent has to find too. A daemon has left both its
+// parent and the command's session.
 import { readdir, readFile } from 'node:fs/promises';
 import { setTimeout as sleep } from 'node:timers/promises';
 
@@ -43,9 +44,11 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
 }
 
 /**
- * The command's session and its descendants. Ids are reused, so the session counts only while one of its processes has the attempt.
+ * The command's session and its descendants. Ids are reused, so the session counts only while one
+ * of its processes has the attempt.
  *
- * @param session undefined if it was not recorded; then every process with the attempt in its environment counts
+ * @param session undefined if it was not recorded; then every process with the attempt in its
+ *   environment counts
  * @param known the identities of earlier members, which may have lost their parent since
  */
 export async function processesOf(
@@ -62,7 +65,10 @@ export async function processesOf(
   return [...members];
 }
 
-/** Sends SIGTERM once, and SIGKILL to what is left after the grace period. What a trap starts to tidy up gets that time too. */
+/**
+ * Sends SIGTERM once, and SIGKILL to what is left after the grace period. What a trap starts to
+ * tidy up gets that time too.
+ */
 export async function stopProcesses(attempt: string, session: number | undefined): Promise<void> {
   const [known, end] = [new Set<string>(), performance.now() + graceMilliseconds];
   // A process that waits for a dead disk outlasts SIGKILL.

@@ -21,23 +21,30 @@ import {
 import { execute } from './execute.js';
 import { makeDirectory } from './rooted-files.js';
 
-/** Where `createCommandRunner` finds the OS update command, and how the command survives the agent. */
+/**
+ * Where `createCommandRunner` finds the OS update command, and how the command survives the agent.
+ */
 export interface CommandRunnerOptions {
   /** Default `/`. The command itself is looked up below it first. */
   readonly root?: string;
-  /** Put before the command, such as `systemd-run --scope --quiet`: it then outlives the agent's own unit. */
+  /**
+   * Put before the command, such as `systemd-run --scope --quiet`: it then outlives the agent's own
+   * unit.
+   */
   readonly prefix?: readonly string[];
   /**
-   * Runs the command under a small Node.js supervisor that records its result for a restarted agent. Without it, a command that exits
-   * while the agent is down has an unknown result and runs again. Default: true, except in a single executable of your own.
+   * Runs the command under a small Node.js supervisor that records its result for a restarted
+   * agent. Without it, a command that exits while the agent is down has an unknown result and runs
+   * again. Default: true, except in a single executable of your own.
    */
   readonly supervise?: boolean;
 }
 
 /**
- * Runs the OS update command in its own session, with the end of its output in a file, so that both survive if the agent is killed. A
- * restarted agent finds the session again. What the command wrote is synced before it counts as successful. At its deadline it gets SIGTERM,
- * and ten seconds later SIGKILL. A daemon that it has started is left alone.
+ * Runs the OS update command in its own session, with the end of its output in a file, so that both
+ * survive if the agent is killed. A restarted agent finds the session again. What the command wrote
+ * is synced before it counts as successful. At its deadline it gets SIGTERM, and ten seconds later
+ * SIGKILL. A daemon that it has started is left alone.
  */
 export function createCommandRunner({
   root = '/',
@@ -58,10 +65,16 @@ interface RunnerOptions extends Required<CommandRunnerOptions> {
 
 type End = Omit<CommandResult, 'output'>;
 
-/** The end of a long output may begin in the middle of a signed URL, which could then not be recognized and redacted. */
+/**
+ * The end of a long output may begin in the middle of a signed URL, which could then not be
+ * recognized and redacted.
+ */
 const cutOffWord = /^\S{1,8192}\s/;
 
-/** A runner keeps the output and the end of one command, so each kind of command needs files of its own. */
+/**
+ * A runner keeps the output and the end of one command, so each kind of command needs files of its
+ * own.
+ */
 export function createRunnerWith(
   files: RunnerFiles,
   { root, prefix, supervise, isQuestion, onLine }: RunnerOptions,
@@ -137,7 +150,8 @@ export function createRunnerWith(
             ? await supervised(await pathOf(files.commandSupervisor), traceFile)
             : await unsupervised(traceFile, attempt),
         );
-        // The prefix may enter a namespace without this Node.js. If there is no trace, the command never started.
+        // The prefix may enter a namespace without this Node.js. If there is no trace, the command
+        // never started.
         if (supervise && isNotFound(end) && (await readTrace(traceFile, attempt)) === undefined) {
           await output.truncate();
           end = await runBehind(await unsupervised(traceFile, attempt));

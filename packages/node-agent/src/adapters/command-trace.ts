@@ -20,11 +20,13 @@ export const syncArguments = (root: string): readonly string[] =>
 export const notSynced = 'what it wrote could not be synced to the disk';
 
 /**
- * Runs the command and records on disk that it started and how it ended, in case the agent dies meanwhile. It ignores the signals of a
- * shutdown, so it also records a command that the reboot ends. A success is recorded only after a sync.
+ * Runs the command and records on disk that it started and how it ended, in case the agent dies
+ * meanwhile. It ignores the signals of a shutdown, so it also records a command that the reboot
+ * ends. A success is recorded only after a sync.
  *
- * The output passes through a named pipe, because a script cannot open /dev/stderr on the sockets that Node.js calls pipes. A daemon that
- * keeps the pipe would die at its next write, so `cat` takes the other end over.
+ * The output passes through a named pipe, because a script cannot open /dev/stderr on the sockets
+ * that Node.js calls pipes. A daemon that keeps the pipe would die at its next write, so `cat`
+ * takes the other end over.
  */
 const supervisor = `'use strict';
 const { spawn, spawnSync } = require('node:child_process');
@@ -107,8 +109,8 @@ const isSingleExecutable = (): boolean => process.getBuiltinModule?.('node:sea')
 export const canSupervise = (): boolean => hasSupervisorCommand || !isSingleExecutable();
 
 /**
- * Lets a single executable be its own supervisor. The program calls this first, with its arguments. If it returns true, this process is
- * the supervisor and must do nothing else.
+ * Lets a single executable be its own supervisor. The program calls this first, with its arguments.
+ * If it returns true, this process is the supervisor and must do nothing else.
  */
 export function actAsSupervisor(args: readonly string[]): boolean {
   hasSupervisorCommand = true;
@@ -118,7 +120,10 @@ export function actAsSupervisor(args: readonly string[]): boolean {
   return true;
 }
 
-/** The program and first arguments that run a command under supervision. The script is a file, so that process lists stay readable. */
+/**
+ * The program and first arguments that run a command under supervision. The script is a file, so
+ * that process lists stay readable.
+ */
 export async function supervised(
   scriptFile: string,
   traceFile: string,
@@ -138,7 +143,10 @@ export async function unsupervised(traceFile: string, attempt: string): Promise<
   return [];
 }
 
-/** Records the end of a stopped command whose supervisor was killed with it, so that its output is still reported. */
+/**
+ * Records the end of a stopped command whose supervisor was killed with it, so that its output is
+ * still reported.
+ */
 export async function recordKill(traceFile: string, attempt: string): Promise<void> {
   const trace = await readTrace(traceFile, attempt);
   if (trace === undefined || trace.result !== undefined) return;

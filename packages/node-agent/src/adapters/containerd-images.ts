@@ -53,8 +53,9 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
 }
 
 /**
- * Unmounts the images that a killed agent left mounted. Mount points are in the agent's state directory, because containerd keeps the
- * snapshot of a mount across a reboot, under the name of the mount point.
+ * Unmounts the images that a killed agent left mounted. Mount points are in the agent's state
+ * directory, because containerd keeps the snapshot of a mount across a reboot, under the name of
+ * the mount point.
  */
 export async function removeImageMounts(options: ContainerdImagesOptions): Promise<void> {
   const directory = await stateDirectory(options);
@@ -72,7 +73,8 @@ async function extract(
   // A mount that is still busy must not block the update. The next extraction or start tries again.
   await removeImageMounts(options).catch(() => undefined);
   await pull(file.image, options, signal);
-  // One mount point per image: ctr reuses a snapshot of the same name, whichever image it was made from.
+  // One mount point per image: ctr reuses a snapshot of the same name, whichever image it was made
+  // from.
   const view = join(
     await stateDirectory(options),
     mountPrefix + createHash('sha256').update(file.image).digest('hex').slice(0, 16),
@@ -83,7 +85,8 @@ async function extract(
     const from = await belowRoot(view, file.filePathInImage, 'followed');
     const destination = await belowRoot(root, file.destination, 'itself');
     await replaceFile(destination, file.mode, (target) => copyInto(target, from));
-    // A killed agent may have created these directories without syncing them. Read-only ones cannot be synced.
+    // A killed agent may have created these directories without syncing them. Read-only ones cannot
+    // be synced.
     for (const parent of directoriesAbove(dirname(destination), root))
       await syncDirectory(parent).catch(() => undefined);
   } catch (error) {
@@ -93,7 +96,10 @@ async function extract(
   await unmount(view, options);
 }
 
-/** ctr 2 fetches the manifests of all platforms unless told not to, and a mirror may lack them. ctr 1 neither does so nor has the flag. */
+/**
+ * ctr 2 fetches the manifests of all platforms unless told not to, and a mirror may lack them. ctr
+ * 1 neither does so nor has the flag.
+ */
 async function pull(
   image: string,
   options: ContainerdImagesOptions,
@@ -108,7 +114,10 @@ async function pull(
   }
 }
 
-/** Takes no signal, so that an agent that is stopping still unmounts. ctr succeeds if nothing is mounted. */
+/**
+ * Takes no signal, so that an agent that is stopping still unmounts. ctr succeeds if nothing is
+ * mounted.
+ */
 async function unmount(view: string, options: ContainerdImagesOptions): Promise<void> {
   await ctr(['unmount', '--rm', view], { ...options, deadlineMilliseconds: briefMilliseconds });
   await rm(view, { recursive: true, force: true });

@@ -23,7 +23,10 @@ export const createContainerdProgram = (
   version: (signal) => run(program, ['--version'], root, signal),
 });
 
-/** Asks the daemon for its version. Rejects if `ctr` cannot be started, which says nothing about containerd. */
+/**
+ * Asks the daemon for its version. Rejects if `ctr` cannot be started, which says nothing about
+ * containerd.
+ */
 export const createContainerdProbe = (
   root: string,
   ctr: readonly string[] = ['ctr'],

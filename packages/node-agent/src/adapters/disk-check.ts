@@ -2,7 +2,10 @@ import type { StatsFs } from 'node:fs';
 import { access, constants, statfs } from 'node:fs/promises';
 import { belowRoot } from './below-root.js';
 
-/** Rejects as a write to the directory would if its file system is read-only or full. Writes nothing. */
+/**
+ * Rejects as a write to the directory would if its file system is read-only or full. Writes
+ * nothing.
+ */
 export async function checkDisk(root: string, directory: string): Promise<void> {
   const path = await belowRoot(root, directory, 'followed');
   await access(path, constants.W_OK);
@@ -10,7 +13,9 @@ export async function checkDisk(root: string, directory: string): Promise<void> 
   if (error !== undefined) throw error;
 }
 
-/** The error that a write to `path` would end with, if its file system is out of space or inodes. */
+/**
+ * The error that a write to `path` would end with, if its file system is out of space or inodes.
+ */
 export function noRoomError(
   path: string,
   usage: Pick<StatsFs, 'blocks' | 'bavail' | 'files' | 'ffree'>,

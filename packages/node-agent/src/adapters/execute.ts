@@ -5,13 +5,19 @@ export interface Execution {
   readonly deadlineMilliseconds: number;
   readonly environment?: Readonly<Record<string, string>>;
   readonly signal?: AbortSignal;
-  /** Drops standard output, so that any amount of it is fine. Its end is quoted if the program fails with nothing on standard error. */
+  /**
+   * Drops standard output, so that any amount of it is fine. Its end is quoted if the program fails
+   * with nothing on standard error.
+   */
   readonly discardsOutput?: boolean;
 }
 
 const outputLimit = 1024 * 1024;
 
-/** Runs a short-lived program without a shell and answers with its output. Rejects, with the end of the output, unless it exits with 0. */
+/**
+ * Runs a short-lived program without a shell and answers with its output. Rejects, with the end of
+ * the output, unless it exits with 0.
+ */
 export const execute = (
   program: readonly string[],
   args: readonly string[],

@@ -13,7 +13,8 @@ const leaseDurationSeconds = 40;
 export const heartbeatInterval = 10_000;
 
 /**
- * Renews the Lease by which gardenlet knows that the node has an agent. The Node owns it, so both are deleted together.
+ * Renews the Lease by which gardenlet knows that the node has an agent. The Node owns it, so both
+ * are deleted together.
  *
  * @source gardener-node-agent, lease controller
  */

@@ -7,7 +7,10 @@ import type { FileSystem, HostInfo } from '@gardener-inplace/node-update';
 export interface HostInfoOptions {
   /** Directory with the node's files. Default: `/`. */
   readonly root?: string;
-  /** File with the boot ID, not relative to `root`. Default: the kernel's, or `run/boot-id` below a root other than `/`. */
+  /**
+   * File with the boot ID, not relative to `root`. Default: the kernel's, or `run/boot-id` below a
+   * root other than `/`.
+   */
   readonly bootIdPath?: string;
   /** Used as the host name if a root other than `/` has no /etc/hostname. */
   readonly nodeName: string;
@@ -15,7 +18,10 @@ export interface HostInfoOptions {
 
 const kernelBootId = '/proc/sys/kernel/random/boot_id';
 
-/** Reads the host name, the boot ID and os-release of a Linux machine, or of a directory that stands in for one. */
+/**
+ * Reads the host name, the boot ID and os-release of a Linux machine, or of a directory that stands
+ * in for one.
+ */
 export function createHostInfo(
   files: FileSystem,
   { root = '/', bootIdPath, nodeName }: HostInfoOptions,

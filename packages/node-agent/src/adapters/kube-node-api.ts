@@ -14,7 +14,10 @@ import { keepWatching, type ObjectWatch, watchOrList } from './object-watch.js';
 export interface NodeApiOptions {
   /** Name of the Node object. */
   readonly nodeName: string;
-  /** Treat `nodeName` as the host name, and find the Node by its label `kubernetes.io/hostname`. Default: false. */
+  /**
+   * Treat `nodeName` as the host name, and find the Node by its label `kubernetes.io/hostname`.
+   * Default: false.
+   */
   readonly findByHostName?: boolean;
   /** Namespace of the Secrets with the config and the tokens. Default: `kube-system`. */
   readonly namespace?: string;
@@ -54,7 +57,8 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
         .get<Node>(resources.nodes, { name: nodeName }, { signal: stop })
         .catch(whenReason('NotFound'));
     } catch (error) {
-      // Gardener's authorizer refuses, or fails, a get of a Node that does not exist yet. It always allows a list.
+      // Gardener's authorizer refuses, or fails, a get of a Node that does not exist yet. It always
+      // allows a list.
       if (!isKubeError(error) || ![403, 500].includes(error.code)) throw error;
       return listNode().catch(() => Promise.reject(error));
     }

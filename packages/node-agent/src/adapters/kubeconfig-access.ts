@@ -19,7 +19,10 @@ export interface KubeconfigAccessOptions {
   readonly clock: Clock;
 }
 
-/** Tests and uses other kubeconfigs. Each call opens a new connection, so that it cannot reuse one with different credentials. */
+/**
+ * Tests and uses other kubeconfigs. Each call opens a new connection, so that it cannot reuse one
+ * with different credentials.
+ */
 export const createKubeconfigAccess = ({
   nodeName,
   root = '/',
@@ -61,7 +64,8 @@ export async function openKubeconfig(
   kubeconfig: { readonly path: string } | { readonly text: string },
   options: KubeClientOptions = { userAgent: program, fieldManager: program },
 ): Promise<ClosableKubeClient> {
-  // The line break marks it as text, also where it is none of a kubeconfig: what is taken for a path is quoted in errors.
+  // The line break marks it as text, also where it is none of a kubeconfig: what is taken for a
+  // path is quoted in errors.
   const source = 'path' in kubeconfig ? kubeconfig.path : `${kubeconfig.text}\n`;
   return createKubeClient({ ...options, kubeconfig: source });
 }

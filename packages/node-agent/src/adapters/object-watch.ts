@@ -25,7 +25,10 @@ export interface ObjectWatch<T> {
 const pollEvery = 20_000;
 /** A watch that ends sooner has failed, whatever it delivered. */
 const provenAfter = 5000;
-/** How long reads must work before a watch is reported. An API server that has just started refuses watches for some seconds. */
+/**
+ * How long reads must work before a watch is reported. An API server that has just started refuses
+ * watches for some seconds.
+ */
 const reportAfter = 10_000;
 /** Longer than the client waits for the head of an answer. */
 const answerLimit = 35_000;
@@ -34,8 +37,9 @@ const isRefusal = (error: unknown): boolean =>
   isKubeError(error) && error.code >= 400 && error.code !== 410 && !isApiUnavailable(error);
 
 /**
- * A watch that begins with the existing objects, unless it is resumed. On an etcd without progress notifications, such as 3.4.16, the API
- * server fails such a watch with 500. Only then are the objects listed first: a list costs a request, and a role may not allow it.
+ * A watch that begins with the existing objects, unless it is resumed. On an etcd without progress
+ * notifications, such as 3.4.16, the API server fails such a watch with 500. Only then are the
+ * objects listed first: a list costs a request, and a role may not allow it.
  *
  * @source Kubernetes, apiserver/pkg/storage/cacher/cacher.go (`RequestWatchProgress`)
  */
@@ -63,8 +67,9 @@ export async function* watchOrList<T extends KubeObject>(
 }
 
 /**
- * Watches one object until the signal aborts. A watch that timed out is resumed; one that failed starts again with the whole object.
- * Until a watch has proven to work, `changed` is also called on a timer, so that the agent polls.
+ * Watches one object until the signal aborts. A watch that timed out is resumed; one that failed
+ * starts again with the whole object. Until a watch has proven to work, `changed` is also called on
+ * a timer, so that the agent polls.
  */
 export async function keepWatching<T extends KubeObject>(
   watch: ObjectWatch<T>,
@@ -98,7 +103,8 @@ export async function keepWatching<T extends KubeObject>(
   const noteFailure = async (error: unknown): Promise<void> => {
     [resourceVersion, hasAnswered, failures] = [undefined, false, failures + 1];
     watch.seen(undefined);
-    // One failure is normal. A read is also how the agent learns that its certificate is no longer accepted.
+    // One failure is normal. A read is also how the agent learns that its certificate is no longer
+    // accepted.
     if (failures === (isRefusal(error) || (isKubeError(error) && error.code === 401) ? 1 : 2))
       watch.changed();
     if (failures > 1 && !isReported && !isRefusal(error)) await exists();
@@ -107,7 +113,10 @@ export async function keepWatching<T extends KubeObject>(
     if (isReported) watch.failing(error);
   };
 
-  /** A new watch begins with the object, so silence means that the object is absent or the watch hangs. Resolves to whether it works. */
+  /**
+   * A new watch begins with the object, so silence means that the object is absent or the watch
+   * hangs. Resolves to whether it works.
+   */
   const probation = async (attempt: AbortSignal): Promise<boolean> => {
     for (let waited = provenAfter; ; waited += provenAfter) {
       await clock.sleep(provenAfter, attempt);

@@ -4,10 +4,12 @@ import { isKubeError, type KubeClient, type KubeObject } from '@gardener-inplace
 import type { PoolList, PoolPorts } from '@gardener-inplace/node-update/internal';
 
 /**
- * Lists the InPlacePools. A list from the server's cache is never older than the one before, even if another server answers.
+ * Lists the InPlacePools. A list from the server's cache is never older than the one before, even
+ * if another server answers.
  *
- * The status of a pool grows with its nodes, and the agent has no use for it. So the last list is kept while the metadata shows the same
- * specs. A consistent list precedes a command, and always reads the specs themselves.
+ * The status of a pool grows with its nodes, and the agent has no use for it. So the last list is
+ * kept while the metadata shows the same specs. A consistent list precedes a command, and always
+ * reads the specs themselves.
  */
 export function createPoolList(
   client: Pick<KubeClient, 'list'>,
@@ -47,7 +49,8 @@ export function createPoolList(
       last = generations === undefined ? undefined : { pools, generations };
       return pools;
     } catch (error) {
-      // After a restore of etcd the version may never be reached again, and a generation may come again with another spec.
+      // After a restore of etcd the version may never be reached again, and a generation may come
+      // again with another spec.
       seen = '0';
       last = undefined;
       // Without the definition there are no pools.
@@ -57,7 +60,10 @@ export function createPoolList(
   };
 }
 
-/** Changes when a pool is created, deleted or gets another spec. Undefined if a pool lacks its UID or generation. */
+/**
+ * Changes when a pool is created, deleted or gets another spec. Undefined if a pool lacks its UID
+ * or generation.
+ */
 function generationsOf(items: readonly KubeObject[]): string | undefined {
   const marks = items.map(({ metadata }) => [metadata?.uid, metadata?.generation]);
   return marks.flat().includes(undefined) ? undefined : JSON.stringify(marks);
@@ -71,7 +77,10 @@ const poolWith = (name: string, spec: unknown): InPlacePool =>
     spec,
   }) as InPlacePool;
 
-/** An unreadable pool still counts for the nodes that it selects, and for all nodes if its selector is unreadable too. */
+/**
+ * An unreadable pool still counts for the nodes that it selects, and for all nodes if its selector
+ * is unreadable too.
+ */
 export function readPools(items: readonly KubeObject[]): PoolList {
   const unreadable = new Map<string, string>();
   const pools = items.map((item) => {

@@ -15,7 +15,10 @@ const trustStores = [
   '/etc/pki/tls/certs/ca-bundle.crt',
 ];
 
-/** Without CAs of its own, a mirror is verified against the host's, as containerd does. They are read each time: a config may add one. */
+/**
+ * Without CAs of its own, a mirror is verified against the host's, as containerd does. They are
+ * read each time: a config may add one.
+ */
 export const createRegistryProbe = (
   files: Pick<FileSystem, 'read'>,
   env: Environment = process.env,
@@ -34,7 +37,10 @@ export const createRegistryProbe = (
   },
 });
 
-/** One GET without credentials, through the environment's proxy. Redirects are not followed, and the body is not read. */
+/**
+ * One GET without credentials, through the environment's proxy. Redirects are not followed, and the
+ * body is not read.
+ */
 const probe = (
   url: string,
   authorities: readonly Uint8Array[],

@@ -16,10 +16,16 @@ import { basename, dirname, join, resolve } from 'node:path';
 import type { FileSystem } from '@gardener-inplace/node-update';
 import { belowRoot } from './below-root.js';
 
-/** The node's files, all below one directory, wherever symbolic links point. Every change is on disk when its call resolves. */
+/**
+ * The node's files, all below one directory, wherever symbolic links point. Every change is on disk
+ * when its call resolves.
+ */
 export const createRootedFiles = (root: string): FileSystem => {
   const settled = new Set<string>();
-  /** A killed agent may have left changes that are visible but not on disk. They are synced before this process relies on them. */
+  /**
+   * A killed agent may have left changes that are visible but not on disk. They are synced before
+   * this process relies on them.
+   */
   const settle = async (place: string): Promise<string> => {
     for (const directory of directoriesAbove(place, root).filter((name) => !settled.has(name))) {
       // The directory may be absent or read-only. The operation that follows reports real trouble.
@@ -85,8 +91,9 @@ export const createRootedFiles = (root: string): FileSystem => {
 };
 
 /**
- * The files as the agent that holds the lock uses them. The first read of a file also removes the temporary file of a killed write,
- * because the agent may find the file up to date and never write it again.
+ * The files as the agent that holds the lock uses them. The first read of a file also removes the
+ * temporary file of a killed write, because the agent may find the file up to date and never write
+ * it again.
  */
 export function createAgentFiles(root: string): FileSystem {
   const files = createRootedFiles(root);
@@ -129,7 +136,10 @@ export async function makeDirectory(path: string): Promise<void> {
   for (const parent of directoriesAbove(path, dirname(first))) await syncDirectory(parent);
 }
 
-/** Replaces a file atomically with what `fill` writes. After a power failure, the file is either the old one or the new one. */
+/**
+ * Replaces a file atomically with what `fill` writes. After a power failure, the file is either the
+ * old one or the new one.
+ */
 export async function replaceFile(
   path: string,
   mode: number,

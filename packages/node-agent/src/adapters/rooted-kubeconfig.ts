@@ -6,7 +6,8 @@ import { belowRoot } from './below-root.js';
 const paths = ['certificate-authority', 'client-certificate', 'client-key', 'tokenFile'];
 
 /**
- * A kubeconfig of the node, for an agent that sees the node's files below another root than `/`: the paths in it lead to where they are.
+ * A kubeconfig of the node, for an agent that sees the node's files below another root than `/`:
+ * the paths in it lead to where they are.
  *
  * @param folder of the kubeconfig on the node, where its relative paths begin
  */

@@ -2,10 +2,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Clock } from '@gardener-inplace/node-update';
 import { longestTimer } from '@gardener-inplace/node-update/internal';
 
-/** The system clock. A sleep is capped at the longest timer delay, so check the time again when waiting for a deadline. */
+/**
+ * The system clock. A sleep is capped at the longest timer delay, so check the time again when
+ * waiting for a deadline.
+ */
 export const systemClock: Clock = {
   now: () => Date.now(),
-  // Counts from the boot, so another process of the same boot can compare it. `performance.now` begins again with each process.
+  // Counts from the boot, so another process of the same boot can compare it. `performance.now`
+  // begins again with each process.
   monotonic: () => Number(process.hrtime.bigint() / 1_000_000n),
   sleep: async (milliseconds, signal) => {
     try {

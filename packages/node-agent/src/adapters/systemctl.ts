@@ -16,7 +16,10 @@ export interface SystemctlOptions {
   readonly program?: readonly string[];
   /** Directory with the node's files. A replacement for systemctl gets it as `INPLACE_ROOT`. */
   readonly root?: string;
-  /** Time limit of one call of the program. It does not limit a job that systemd is working on. Default: 90 seconds. */
+  /**
+   * Time limit of one call of the program. It does not limit a job that systemd is working on.
+   * Default: 90 seconds.
+   */
   readonly deadlineMilliseconds?: number;
   /** Ends the wait for a job. systemd finishes the job anyway. */
   readonly signal?: AbortSignal;
@@ -26,8 +29,9 @@ export interface SystemctlOptions {
 const slowAfter = 5000;
 
 /**
- * Controls systemd with `systemctl`, which waits for each job and reports whether it succeeded. If systemd is still working on a restart
- * or stop after five seconds, the call rejects and the job goes on. The agent recognises that error, and follows the job with `states`.
+ * Controls systemd with `systemctl`, which waits for each job and reports whether it succeeded. If
+ * systemd is still working on a restart or stop after five seconds, the call rejects and the job
+ * goes on. The agent recognises that error, and follows the job with `states`.
  */
 export function createSystemctl({
   program = ['systemctl'],
@@ -94,5 +98,8 @@ export function createSystemctl({
   };
 }
 
-/** systemctl was killed, or systemd was executed again, as an upgrade of its package does. Neither ends the job. */
+/**
+ * systemctl was killed, or systemd was executed again, as an upgrade of its package does. Neither
+ * ends the job.
+ */
 const lostItsJob = /: (?:timed out|exit SIG)|Failed to wait for response/u;

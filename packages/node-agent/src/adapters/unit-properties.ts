@@ -29,7 +29,10 @@ export function timeSpanMilliseconds(text: string): number | undefined {
   return Number.isNaN(sum) ? undefined : sum;
 }
 
-/** The process of a unit, from the output of `systemctl show`; undefined when it names none, as that of a stand-in may not. */
+/**
+ * The process of a unit, from the output of `systemctl show`; undefined when it names none, as that
+ * of a stand-in may not.
+ */
 export function unitProcessFrom(output: string): UnitProcess | undefined {
   const properties = propertiesOf(output);
   const mainPID = properties.get('MainPID') ?? '';
@@ -58,7 +61,10 @@ export const stateProperties = [
   'NRestarts',
 ] as const;
 
-/** Reads the output of `systemctl show` for several units. They are matched by order, because an alias is shown under another name. */
+/**
+ * Reads the output of `systemctl show` for several units. They are matched by order, because an
+ * alias is shown under another name.
+ */
 export function unitStatesFrom(
   units: readonly string[],
   output: string,

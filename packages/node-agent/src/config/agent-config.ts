@@ -8,11 +8,17 @@ export interface AgentConfig {
   readonly nodeName: string;
   /** Set if the file names no Node: it is then found by its label `kubernetes.io/hostname`. */
   readonly findByHostName?: boolean;
-  /** Obey InPlacePools instead of an OperatingSystemConfig. The Node is then found by its name, never by a label. Default: false. */
+  /**
+   * Obey InPlacePools instead of an OperatingSystemConfig. The Node is then found by its name,
+   * never by a label. Default: false.
+   */
   readonly inPlacePools?: boolean;
   /** Directory with the node's files. Default `/`. */
   readonly root: string;
-  /** The agent's kubeconfig, a path on the node, or the URL of a server that asks for no credentials. */
+  /**
+   * The agent's kubeconfig, a path on the node, or the URL of a server that asks for no
+   * credentials.
+   */
   readonly kubeconfig: string | undefined;
   readonly server: string | undefined;
   readonly secretName: string | undefined;
@@ -24,18 +30,32 @@ export interface AgentConfig {
   /** File with the boot ID, not relative to `root`. */
   readonly bootIdPath: string | undefined;
   readonly ownUnit: string | undefined;
-  /** Units of a config that are never written or removed, in addition to `gardener-node-agent.service`. */
+  /**
+   * Units of a config that are never written or removed, in addition to
+   * `gardener-node-agent.service`.
+   */
   readonly unmanagedUnits?: readonly string[];
-  /** Files of a config that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
+  /**
+   * Files of a config that are never written or removed, in addition to
+   * `/opt/bin/gardener-node-agent`.
+   */
   readonly unmanagedFiles?: readonly string[];
-  /** The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and `VERSION_ID`. */
+  /**
+   * The only field of /etc/os-release that gives the OS version. Default: `PRETTY_NAME` and
+   * `VERSION_ID`.
+   */
   readonly osVersionField?: string;
-  /** Program and first arguments that download an OS version, the last argument, before the drain. */
+  /**
+   * Program and first arguments that download an OS version, the last argument, before the drain.
+   */
   readonly osStageCommand?: readonly string[];
   readonly containerd?: readonly string[];
   /** Whether registry mirrors that ask for it are probed. Default: only if `root` is `/`. */
   readonly probeRegistries?: boolean;
-  /** URL of the API server, and a file on the node with its certificate authorities, for kubeconfigs that the agent writes. */
+  /**
+   * URL of the API server, and a file on the node with its certificate authorities, for kubeconfigs
+   * that the agent writes.
+   */
   readonly apiServer: string | undefined;
   readonly clusterCA: string | undefined;
   readonly tokens: readonly TokenFile[];
@@ -83,7 +103,10 @@ const poolModeKeys = [
   ...['timeouts', 'timeouts.reboot', 'timeouts.poll', 'timeouts.kubeletHealth', 'kubeletHealthURL'],
 ];
 
-/** With `inPlacePools`, the keys that concern an OperatingSystemConfig would be ignored, so they are refused. */
+/**
+ * With `inPlacePools`, the keys that concern an OperatingSystemConfig would be ignored, so they are
+ * refused.
+ */
 export function poolModeProblems(
   file: Readonly<Record<string, unknown>>,
 ): readonly ConfigProblem[] {

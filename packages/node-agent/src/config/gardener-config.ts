@@ -96,7 +96,10 @@ export async function readGardenerConfig(root: string): Promise<GardenerConfig> 
 export const gardenerAuthorities = (root: string) => async (): Promise<Uint8Array | undefined> =>
   (await readGardenerConfig(root)).caBundle;
 
-/** The name holds Gardener's version. During an upgrade or a rollback there are two files, and the one written last counts. */
+/**
+ * The name holds Gardener's version. During an upgrade or a rollback there are two files, and the
+ * one written last counts.
+ */
 async function newestFile(root: string) {
   const names =
     (await readdir(await belowRoot(root, directory, 'followed')).catch(unlessAbsent)) ?? [];

@@ -23,7 +23,10 @@ export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly st
       ? []
       : [kubeconfig];
 
-/** The config with the path that exists on this host. Undefined if it has a `kubeconfig`, and none does. */
+/**
+ * The config with the path that exists on this host. Undefined if it has a `kubeconfig`, and none
+ * does.
+ */
 export async function withKubeconfig(config: AgentConfig): Promise<AgentConfig | undefined> {
   const files = createRootedFiles(config.root);
   for (const kubeconfig of placesOf(config))

@@ -27,7 +27,9 @@ import { withKubeconfig } from './kubelet-kubeconfig.js';
 import { openClient } from './ports-from-config.js';
 import type { RunningProgram } from './start-duties.js';
 
-/** The kubelet writes its kubeconfig only when the node joins. Resolves to nothing after the signal. */
+/**
+ * The kubelet writes its kubeconfig only when the node joins. Resolves to nothing after the signal.
+ */
 export async function awaitClient(
   context: ProgramContext<AgentConfig>,
 ): Promise<readonly [ClosableKubeClient, AgentConfig] | []> {
@@ -52,12 +54,16 @@ export async function awaitClient(
   return [];
 }
 
-/** Obeys InPlacePools until the signal aborts. Calls `restart` if the host's name or kubeconfig changes. */
+/**
+ * Obeys InPlacePools until the signal aborts. Calls `restart` if the host's name or kubeconfig
+ * changes.
+ */
 export async function obeyPools(program: RunningProgram, restart: () => void): Promise<void> {
   const { config, ports, signal } = program;
   const { root, nodeName, kubeconfig, findByHostName } = config;
   const timeouts = { ...defaultTimeouts, ...config.timeouts };
-  // The client follows certificate files by itself, but not a new server or an embedded certificate.
+  // The client follows certificate files by itself, but not a new server or an embedded
+  // certificate.
   const access = async () => kubeconfig && readText(ports.files, kubeconfig);
   const first = await access();
   const identity = async (): Promise<void> => {

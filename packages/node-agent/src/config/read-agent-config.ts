@@ -19,7 +19,9 @@ export type ConfigReading =
   | {
       /** Whether the configuration is valid. */
       readonly ok: true;
-      /** The configuration with its defaults. docs/reference/configuration.md describes the file. */
+      /**
+       * The configuration with its defaults. docs/reference/configuration.md describes the file.
+       */
       readonly config: AgentConfig;
     }
   | {
@@ -134,7 +136,8 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
       "Tokens to copy from Secrets to files, in addition to those that Gardener's config file names. Default: none.",
     // Someone may paste the tokens themselves.
     writeOnly: true,
-    // Further keys have always been ignored here, and refusing them would stop an agent after its upgrade.
+    // Further keys have always been ignored here, and refusing them would stop an agent after its
+    // upgrade.
     items: {
       type: 'object',
       writeOnly: true,

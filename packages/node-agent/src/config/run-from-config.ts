@@ -80,7 +80,10 @@ async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<
   await runNodeAgent({ ports, ...settingsOf(config), timeouts: config.timeouts, signal });
 }
 
-/** Fills in what Gardener's config file says, and gets a new machine its kubeconfig. From then on that kubeconfig names the API server. */
+/**
+ * Fills in what Gardener's config file says, and gets a new machine its kubeconfig. From then on
+ * that kubeconfig names the API server.
+ */
 async function bootstrap({
   config: own,
   log,
@@ -129,7 +132,10 @@ async function connect({
   return client;
 }
 
-/** Resolves to the lock's release, or to `undefined` after the signal. On a full or read-only disk it reports that, and waits. */
+/**
+ * Resolves to the lock's release, or to `undefined` after the signal. On a full or read-only disk
+ * it reports that, and waits.
+ */
 async function takeLock(
   { config, ports, signal }: RunningProgram,
   report: () => void,

@@ -21,7 +21,10 @@ export interface RunningProgram {
   readonly signal: AbortSignal;
 }
 
-/** Starts the duties that need neither the disk nor the agent's lock. Resolves once the signal has ended them. */
+/**
+ * Starts the duties that need neither the disk nor the agent's lock. Resolves once the signal has
+ * ended them.
+ */
 export function startReporting(program: RunningProgram, changes: Notifier): Promise<unknown> {
   const { config, client, ports } = program;
   const health = { ...defaultHealth, ...config.health };

@@ -56,7 +56,8 @@ export async function runInstaller(
   if (values.help) return commandsHelp;
   const foreign = command === 'uninstall' ? 'config' : 'force';
   if (values[foreign]) throw badArguments(`${command} has no option --${foreign}`);
-  // Checked before it is resolved: an empty value, as from an unset variable, must not mean the current directory.
+  // Checked before it is resolved: an empty value, as from an unset variable, must not mean the
+  // current directory.
   if (!(await stat(values.root ?? '/').catch(() => undefined))?.isDirectory())
     throw badArguments('--root must be an existing directory');
   const root = resolve(values.root ?? '/');
@@ -99,7 +100,10 @@ export async function runInstaller(
   }
 }
 
-/** An agent without one would wait in silence. A host that kubeadm has yet to join gets its file later. */
+/**
+ * An agent without one would wait in silence. A host that kubeadm has yet to join gets its file
+ * later.
+ */
 async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void> {
   const willJoin =
     (await disk.has('/usr/bin/kubeadm')) && !(await disk.has('/var/lib/kubelet/pods'));
@@ -119,13 +123,19 @@ async function installedConfig(command: Command, disk: Disk): Promise<AgentConfi
   return command === 'uninstall' ? installed.catch(() => undefined) : installed;
 }
 
-/** With SELinux, systemd starts only a file with the label of a program, which a new /opt/bin lacks. Other hosts have no restorecon. */
+/**
+ * With SELinux, systemd starts only a file with the label of a program, which a new /opt/bin lacks.
+ * Other hosts have no restorecon.
+ */
 const relabel = (): Promise<unknown> =>
   execute(['restorecon'], [dirname(layout.executable), layout.executable], {
     deadlineMilliseconds: 60_000,
   }).catch(() => undefined);
 
-/** Below another root, this machine's systemd and containerd are never used: only the replacements that a config for that root names. */
+/**
+ * Below another root, this machine's systemd and containerd are never used: only the replacements
+ * that a config for that root names.
+ */
 function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Target {
   const configured = resolve(config?.root ?? '/');
   if (configured !== '/' && configured !== root)

@@ -9,7 +9,10 @@ import {
   syncDirectory,
 } from '../adapters/rooted-files.js';
 
-/** The installer's file operations, by paths on the node. Each change to a file is atomic, and on disk when it resolves. */
+/**
+ * The installer's file operations, by paths on the node. Each change to a file is atomic, and on
+ * disk when it resolves.
+ */
 export interface Disk {
   /** Where the file is for this process. */
   readonly locate: (path: string) => Promise<string>;
@@ -20,14 +23,20 @@ export interface Disk {
   readonly write: (path: string, content: string, mode: number) => Promise<void>;
   /** @param source a path of this process, not of the node */
   readonly copyExecutable: (source: string, path: string) => Promise<void>;
-  /** Gives a file a second name in the same directory. That needs no space, so a rollback works on a full disk. */
+  /**
+   * Gives a file a second name in the same directory. That needs no space, so a rollback works on a
+   * full disk.
+   */
   readonly hardLink: (existing: string, path: string) => Promise<void>;
   readonly symlink: (target: string, path: string) => Promise<void>;
   /** Removes a file or a directory, and what an interrupted write to it has left. */
   readonly remove: (path: string) => Promise<void>;
 }
 
-/** A hidden name in the same directory. It is always the same, so that the next run cleans up after an interrupted one. */
+/**
+ * A hidden name in the same directory. It is always the same, so that the next run cleans up after
+ * an interrupted one.
+ */
 export const beside = (path: string, purpose: 'staged' | 'previous' | 'inplace-new'): string =>
   join(dirname(path), `.${basename(path)}.${purpose}`);
 

@@ -7,12 +7,16 @@ import { badArguments, commandsHelp, isInstallerCommand, runInstaller } from './
 import { layout, ownScope } from './layout.js';
 import { exitCodeOf } from './pool-installer.js';
 
-/** The main function of the single executable: the agent and its installer. Called by the bundle of `npm run agent-binary`. */
+/**
+ * The main function of the single executable: the agent and its installer. Called by the bundle of
+ * `npm run agent-binary`.
+ */
 export async function runExecutable(version: string, licenses: () => string): Promise<void> {
   const [first = '', ...rest] = process.argv.slice(2);
   if (actAsSupervisor([first, ...rest])) return;
   if (first === 'licenses') return console.log(licenses());
-  // Not `process.execPath`: started from a pod in the host's mount namespace, the executable has no path there.
+  // Not `process.execPath`: started from a pod in the host's mount namespace, the executable has no
+  // path there.
   if (isInstallerCommand(first))
     return runInstaller(first, rest, '/proc/self/exe').then(console.log, fail);
   if (/^[^-]/.test(first))
@@ -26,7 +30,8 @@ export async function runExecutable(version: string, licenses: () => string): Pr
   const directory = first === '--config-dir' ? rest[0] : /^--config-dir=(.+)$/.exec(first)?.[1];
   if (directory === undefined)
     return runProgram({ ...program, summary: `${program.summary}\n\n${commandsHelp}\n\nOptions:` });
-  // Started by gardenlet's unit, after /etc was reset. Any further arguments are meant for gardener-node-agent.
+  // Started by gardenlet's unit, after /etc was reset. Any further arguments are meant for
+  // gardener-node-agent.
   process.argv.splice(
     2,
     Infinity,

@@ -11,7 +11,10 @@ import { mirror, removeTemporaries, removeUnit, switchOver, type Target } from '
 export interface Release {
   /** A path of this process. */
   readonly executable: string;
-  /** Content of the config file. Default: the installed one, or else the settings of gardener-node-agent. */
+  /**
+   * Content of the config file. Default: the installed one, or else the settings of
+   * gardener-node-agent.
+   */
   readonly config?: string | undefined;
 }
 
@@ -25,7 +28,10 @@ kubeconfig: ${defaultSettings.agentKubeconfig}
 commandPrefix: [${ownScope.join(', ')}]
 `;
 
-/** After each step the unit starts a complete agent, the old or the new one. Like the other commands, resolves to a line for the user. */
+/**
+ * After each step the unit starts a complete agent, the old or the new one. Like the other
+ * commands, resolves to a line for the user.
+ */
 export async function install(target: Target, release: Release): Promise<string> {
   const { disk } = target;
   try {
@@ -59,7 +65,10 @@ export const notInstalled = (unit: string): StartError =>
     help: 'run install instead',
   });
 
-/** Hands the node back to gardener-node-agent if it has one. Credentials and everything that a config put on the node stay. */
+/**
+ * Hands the node back to gardener-node-agent if it has one. Credentials and everything that a
+ * config put on the node stay.
+ */
 export async function uninstall(target: Target, force: boolean): Promise<string> {
   const { disk } = target;
   await removeTemporaries(disk);
@@ -75,7 +84,8 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
     if (isActive && !force) await requireIdle(disk);
     await (restore === undefined ? removeUnit(target) : switchOver(target, restore));
   }
-  // gardener-node-agent may have had no unit to return to. Its executable is still not ours to delete.
+  // gardener-node-agent may have had no unit to return to. Its executable is still not ours to
+  // delete.
   if (await isEntryOurs(disk)) await mirror(disk, layout.savedOriginal, layout.entry);
   await forgetOriginal(disk);
   const warning = await target.leaveNode?.();
@@ -89,7 +99,10 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
   return warning === undefined ? result : `${result}\n${warning}`;
 }
 
-/** An older executable may not know all keys of the installed config, and a newer config may have keys that are new. */
+/**
+ * An older executable may not know all keys of the installed config, and a newer config may have
+ * keys that are new.
+ */
 export async function switchFiles({ disk, check }: Target): Promise<void> {
   const isConfigFirst =
     !(await disk.has(layout.config)) ||
@@ -130,7 +143,9 @@ export const isInCharge = async (disk: Disk): Promise<boolean> =>
 export const stateOfUnit = ({ services, service }: Target): string =>
   `${service?.name ?? unitName} ${services === undefined ? 'starts at the next boot' : 'is running'}.`;
 
-/** gardener-node-agent runs the OS update command as its child, and leaves no sign of that on disk. */
+/**
+ * gardener-node-agent runs the OS update command as its child, and leaves no sign of that on disk.
+ */
 async function requireOriginalIdle({ disk, services, childOf }: Target): Promise<void> {
   if (!(await disk.has(layout.entry)) || (await isInCharge(disk))) return;
   const pid = (await services?.process?.(unitName))?.mainPID;

@@ -1,7 +1,10 @@
 import { dirname } from 'node:path';
 import { paths } from '@gardener-inplace/node-update';
 
-/** The name of gardener-node-agent's unit, because that is the one that an operating system restores after resetting /etc. */
+/**
+ * The name of gardener-node-agent's unit, because that is the one that an operating system restores
+ * after resetting /etc.
+ */
 export const unitName = 'gardener-node-agent.service';
 
 const state = dirname(paths.journal);
@@ -14,13 +17,17 @@ export const layout = {
   unit: `${paths.units}/${unitName}`,
   enabled: `${paths.units}/multi-user.target.wants/${unitName}`,
   /**
-   * What gardenlet's unit starts; a link to our executable while it is installed. Garden Linux restores the unit with gardenlet's content,
-   * not with ours (gardener-extension-os-gardenlinux, etc-setup-hook.tpl.sh).
+   * What gardenlet's unit starts; a link to our executable while it is installed. Garden Linux
+   * restores the unit with gardenlet's content, not with ours (gardener-extension-os-gardenlinux,
+   * etc-setup-hook.tpl.sh).
    */
   entry: '/opt/bin/gardener-node-agent',
   originalState: '/var/lib/gardener-node-agent',
   savedOriginal: '/opt/bin/gardener-node-agent.original',
-  /** Describes the saved original. Written first by `install` and removed once `uninstall` has switched. */
+  /**
+   * Describes the saved original. Written first by `install` and removed once `uninstall` has
+   * switched.
+   */
   record: `${state}/installation.json`,
   /** Exists while the files of an agent for pools may be newer than its process. */
   switching: `${state}/switching`,
@@ -33,7 +40,10 @@ export interface Service {
   readonly name: string;
   readonly unit: string;
   readonly enabled: string;
-  /** What an installation changes, in the order of a rollback: first what starts the executable, then the executable. */
+  /**
+   * What an installation changes, in the order of a rollback: first what starts the executable,
+   * then the executable.
+   */
   readonly switched: readonly string[];
 }
 
@@ -73,5 +83,8 @@ WantedBy=multi-user.target
 export const isOurUnit = (content: string | undefined): boolean =>
   content?.includes(`\nExecStart=${layout.executable} `) === true;
 
-/** Runs the OS update command outside the agent's unit. gardenlet's unit would kill it when the agent restarts. */
+/**
+ * Runs the OS update command outside the agent's unit. gardenlet's unit would kill it when the
+ * agent restarts.
+ */
 export const ownScope = ['systemd-run', '--scope', '--quiet'] as const;

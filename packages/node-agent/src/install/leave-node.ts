@@ -17,8 +17,8 @@ const notes = [
 ];
 
 /**
- * Removes the annotations that only this agent keeps current. The way back must not depend on the API server, so a failure resolves to a
- * warning for the user.
+ * Removes the annotations that only this agent keeps current. The way back must not depend on the
+ * API server, so a failure resolves to a warning for the user.
  */
 export const leaveNode = (config: AgentConfig | undefined): Promise<string | undefined> =>
   removeAnnotations(config).then(

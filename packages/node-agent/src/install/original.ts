@@ -66,8 +66,9 @@ export async function saveOriginal(disk: Disk): Promise<void> {
 }
 
 /**
- * Gets the version of gardener-node-agent that the node should have by now. It would not update itself, because it finds the current
- * config applied. Resolves to the change that puts it in place, or to undefined if this node has no such agent.
+ * Gets the version of gardener-node-agent that the node should have by now. It would not update
+ * itself, because it finds the current config applied. Resolves to the change that puts it in
+ * place, or to undefined if this node has no such agent.
  *
  * @param force fall back to the saved version if the image cannot be pulled
  */

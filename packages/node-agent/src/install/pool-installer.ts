@@ -15,8 +15,9 @@ export class TryLater extends StartError {}
 export const exitCodeOf = (error: unknown): number => (error instanceof TryLater ? 75 : 1);
 
 /**
- * Installs or upgrades an agent that obeys InPlacePools. The caller holds the installer's lock. The agent takes that lock to begin work,
- * so a journal that shows none stays so until the switch is over.
+ * Installs or upgrades an agent that obeys InPlacePools. The caller holds the installer's lock. The
+ * agent takes that lock to begin work, so a journal that shows none stays so until the switch is
+ * over.
  */
 export async function installForPools(target: Target, release: Release): Promise<string> {
   const { disk } = target;

@@ -26,8 +26,8 @@ export interface Target {
 const probationMilliseconds = 5000;
 
 /**
- * Changes the agent's files, restarts the unit, and puts the files back if it does not stay up. The unit is never stopped beforehand, so
- * an interrupted installer leaves an agent running.
+ * Changes the agent's files, restarts the unit, and puts the files back if it does not stay up. The
+ * unit is never stopped beforehand, so an interrupted installer leaves an agent running.
  */
 export async function switchOver(target: Target, change: () => Promise<void>): Promise<void> {
   const { disk, service = gardenerService } = target;
@@ -110,7 +110,10 @@ async function command(
   }
 }
 
-/** Both agents exit on purpose after applying a change to their own files, so one process that ends is not yet a failure. */
+/**
+ * Both agents exit on purpose after applying a change to their own files, so one process that ends
+ * is not yet a failure.
+ */
 async function requireStable({
   services,
   sleep,

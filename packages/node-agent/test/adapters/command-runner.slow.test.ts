@@ -56,7 +56,9 @@ const untilGone = async (): Promise<void> => {
     await new Promise((resolve) => setTimeout(resolve, 20));
 };
 
-/** Lets the deadline pass only once the script has touched `begun`, however long the start takes. */
+/**
+ * Lets the deadline pass only once the script has touched `begun`, however long the start takes.
+ */
 const timeOut = async (lines: string): Promise<CommandResult> => {
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
   const running = commands.run(

@@ -47,7 +47,10 @@ function start(hasMetadataLists = true) {
   };
 }
 
-/** Gives the pool another spec under the same UID and generation, as a restore of etcd and an edit do. */
+/**
+ * Gives the pool another spec under the same UID and generation, as a restore of etcd and an edit
+ * do.
+ */
 function restore(): void {
   const stored = cluster.store.get(resources.inPlacePools, { name: 'a' })!;
   cluster.store.put(resources.inPlacePools, { ...stored, spec: poolOf('a', 'restored').spec });

@@ -44,7 +44,10 @@ export const shootNode = (version: string): Record<string, string> => ({
   '/var/lib/gardener-node-agent/credentials/kubeconfig': 'credentials',
 });
 
-/** A disk in memory with a stand-in for systemd. An executable is a file that contains its name, and a link is `-> TARGET`. */
+/**
+ * A disk in memory with a stand-in for systemd. An executable is a file that contains its name, and
+ * a link is `-> TARGET`.
+ */
 export function createMachine(initial: Record<string, string> = {}) {
   const stored = new Map<string, string>();
   const raw = (path: string): string => {
@@ -109,7 +112,10 @@ export function createMachine(initial: Record<string, string> = {}) {
 
 export type Machine = ReturnType<typeof createMachine>;
 
-/** Runs a command whose change number `at` never happens, nor anything after it. Resolves to false if the command has fewer changes. */
+/**
+ * Runs a command whose change number `at` never happens, nor anything after it. Resolves to false
+ * if the command has fewer changes.
+ */
 export function interrupt(
   target: Target,
   at: number,

@@ -43,7 +43,8 @@ async function start(optionsFor: (url: string) => MachineOptions) {
   cleanUp.push(machine.stop);
   /** As systemd does. */
   const superviseUntil = async (isSo: () => boolean): Promise<void> => {
-    // One poll for all agents: a second one could miss the state before the machine is removed, and never end.
+    // One poll for all agents: a second one could miss the state before the machine is removed, and
+    // never end.
     const reached = until(isSo).then(() => true);
     for (let isOver = false; !isOver;) {
       const agent = machine.startAgent();

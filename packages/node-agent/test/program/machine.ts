@@ -120,7 +120,8 @@ export async function startMachine(
     stop: async (): Promise<void> => {
       await Promise.all(processes.map(kill));
       health.close();
-      // The agent's commands outlive it and may still write. Unlike rmSync, rm lists the directory again for each retry.
+      // The agent's commands outlive it and may still write. Unlike rmSync, rm lists the directory
+      // again for each retry.
       await rm(root, { recursive: true, force: true, maxRetries: 10 });
     },
   };

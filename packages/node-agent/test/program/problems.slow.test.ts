@@ -163,7 +163,8 @@ describe('the Node says what is wrong, and takes it back', () => {
     startAgent(scene);
     await scene.applied();
     await until(() => scene.machine.read('agent.log')?.includes('"for":"change"') === true);
-    // The agent's own last patch wakes it once more. After that nothing but its checks reads the journal.
+    // The agent's own last patch wakes it once more. After that nothing but its checks reads the
+    // journal.
     await sleep(1000);
     const journal = scene.machine.read(paths.journal) ?? '';
     scene.machine.write(paths.journal, '{"form');

@@ -6,7 +6,10 @@ import { countRetryRequests, hasRetryRequest, labelsOf, type Result } from './ma
 
 /** What an agent needs to know about its node. */
 export interface Readiness {
-  /** The node was marked ready for the current claim. It may have been uncordoned since, so ask `mayStart` before an update. */
+  /**
+   * The node was marked ready for the current claim. It may have been uncordoned since, so ask
+   * `mayStart` before an update.
+   */
   readonly ready: boolean;
   /** The vocabulary of the ready mark. Write the result in the same one. */
   readonly vocabulary: 'gep' | 'shipped';
@@ -38,19 +41,31 @@ export function readiness(node: Node): Readiness {
   };
 }
 
-/** Each retry request is a new order. The failure and earlier requests may stay on the node, so nothing else tells them apart. */
+/**
+ * Each retry request is a new order. The failure and earlier requests may stay on the node, so
+ * nothing else tells them apart.
+ */
 const unclaimedOrder = (node: Node): string =>
   hasRetryRequest(node) ? `unclaimed retry ${countRetryRequests(node)}` : 'unclaimed';
 
-/** Whether `Readiness.claim` comes from an orchestrator that writes no claims, such as machine-controller-manager or gardenlet. */
+/**
+ * Whether `Readiness.claim` comes from an orchestrator that writes no claims, such as
+ * machine-controller-manager or gardenlet.
+ */
 export const isUnclaimed = (claim: string): boolean => /^unclaimed( retry \d+)?$/.test(claim);
 
-/** Merge patch that records the beginning (or a new boot) of a run. Conflicts if the node changed since it was read. */
+/**
+ * Merge patch that records the beginning (or a new boot) of a run. Conflicts if the node changed
+ * since it was read.
+ */
 export const attemptPatch = (node: Input<Node>, attempt: Attempt): object => ({
   metadata: { ...precondition(node), annotations: { [marks.attempt]: formatAttempt(attempt) } },
 });
 
-/** The end of an agent's run, for `resultPatch`. A failure has the message that is written to the node. */
+/**
+ * The end of an agent's run, for `resultPatch`. A failure has the message that is written to the
+ * node.
+ */
 export type Outcome =
   | { readonly result: 'successful'; readonly attempt: Attempt }
   | { readonly result: 'failed'; readonly attempt: Attempt; readonly message: string };

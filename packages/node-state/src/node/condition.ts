@@ -21,8 +21,8 @@ const messages: Readonly<Record<InPlaceReason, string>> = {
 };
 
 /**
- * The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure. To derive the condition from a node, use
- * `conditionOf`.
+ * The condition of the shipped vocabulary, without its times. `detail` is the reason of a failure.
+ * To derive the condition from a node, use `conditionOf`.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -46,13 +46,17 @@ const reasons: Readonly<Record<Exclude<Phase, 'Idle'>, InPlaceReason>> = {
 /** The reason of the `InPlaceUpdate` condition that corresponds to a phase. */
 export const conditionReasonOf = (phase: Exclude<Phase, 'Idle'>): InPlaceReason => reasons[phase];
 
-/** A result written before this update was ordered is stale. Once the node is selected, a failure is reported anyway. */
+/**
+ * A result written before this update was ordered is stale. Once the node is selected, a failure is
+ * reported anyway.
+ */
 const isResultStale = (phase: Phase, reason: string | undefined): boolean =>
   reason === 'CandidateForUpdate' || (reason === 'SelectedForUpdate' && phase === 'Succeeded');
 
 /**
- * The `InPlaceUpdate` condition that corresponds to a node's marks, or the existing one if the node is not being updated. The controller
- * itself writes the condition only to start an update or to report its result.
+ * The `InPlaceUpdate` condition that corresponds to a node's marks, or the existing one if the node
+ * is not being updated. The controller itself writes the condition only to start an update or to
+ * report its result.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -68,8 +72,8 @@ export function conditionOf(input: Input<Node>): Condition | undefined {
 }
 
 /**
- * Merges a condition into the existing one. The transition time is kept if status and reason are unchanged. A condition without type or
- * status is ignored.
+ * Merges a condition into the existing one. The transition time is kept if status and reason are
+ * unchanged. A condition without type or status is ignored.
  *
  * @source machine-controller-manager, machine_util.go
  */

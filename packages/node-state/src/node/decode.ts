@@ -10,7 +10,10 @@ export interface NodeState {
   readonly marks: NodeMarks;
 }
 
-/** The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the inconsistent ones. */
+/**
+ * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the
+ * inconsistent ones.
+ */
 export const decodeNode = (node: Node): NodeState => stateOf(readMarks(node));
 
 /** A node as machine-controller-manager sees it, which ignores our claims. */
@@ -34,8 +37,8 @@ export function phaseOf(found: NodeMarks): Phase {
 }
 
 /**
- * Whether machine-controller-manager finished the claimed update. It removes its labels and the cordon and reports success, but leaves our
- * claim behind.
+ * Whether machine-controller-manager finished the claimed update. It removes its labels and the
+ * cordon and reports success, but leaves our claim behind.
  */
 export const isClaimOver = ({
   claim,
@@ -56,8 +59,9 @@ export const isClaimOver = ({
   !isBefore(reasonSince, claim.since);
 
 /**
- * Whether the ready mark belongs to the current update. A mark from an earlier claim is stale: the agent must not start before this drain
- * ends. So is a mark whose attempt has ended and whose result was removed: the agent must wait for a new one.
+ * Whether the ready mark belongs to the current update. A mark from an earlier claim is stale: the
+ * agent must not start before this drain ends. So is a mark whose attempt has ended and whose
+ * result was removed: the agent must wait for a new one.
  */
 export function isReadyMarkCurrent(found: NodeMarks): boolean {
   if (!found.ready) return false;
@@ -76,9 +80,9 @@ export function isReadyMarkCurrent(found: NodeMarks): boolean {
 }
 
 /**
- * Whether machine-controller-manager or a provider's machine controller wrote the condition `ReadyForUpdate`. We write ours together with
- * the annotations `ready-for` and `ready-since`, so a condition without them, or newer than them, is theirs. One that is older than the
- * claim is stale.
+ * Whether machine-controller-manager or a provider's machine controller wrote the condition
+ * `ReadyForUpdate`. We write ours together with the annotations `ready-for` and `ready-since`, so a
+ * condition without them, or newer than them, is theirs. One that is older than the claim is stale.
  */
 export const isOrderOfOthers = ({
   reason,
@@ -98,7 +102,10 @@ export const isRunOver = ({ attempt, claim }: NodeMarks): boolean =>
   claim !== undefined &&
   Date.parse(attempt.ended) > Date.parse(claim.since);
 
-/** Whether an agent has begun an update since the node was last in service. The attempt of a finished update stays on the node. */
+/**
+ * Whether an agent has begun an update since the node was last in service. The attempt of a
+ * finished update stays on the node.
+ */
 export function hasOpenAttempt({ attempt, claim, lastUpdate = '' }: NodeMarks): boolean {
   if (attempt === undefined) return false;
   const isOfLastUpdate = lastUpdate.startsWith(`${attempt.target}@`);
@@ -115,7 +122,10 @@ const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
   attempt.ended === undefined &&
   (attempt.target === undefined || attempt.target === claim?.target);
 
-/** Whether the agent may be changing the host. A node that has failed by its deadline has an agent that has not given up. */
+/**
+ * Whether the agent may be changing the host. A node that has failed by its deadline has an agent
+ * that has not given up.
+ */
 export const isAtWork = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
   phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(found));
 
@@ -124,10 +134,11 @@ export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean =>
   reason === 'SelectedForUpdate' || reason === 'DrainSuccessful';
 
 /**
- * Whether a provider's machine controller, if one is running, drains the node. It starts on a node that has both labels. From then on it
- * follows the condition, even if the labels are removed.
+ * Whether a provider's machine controller, if one is running, drains the node. It starts on a node
+ * that has both labels. From then on it follows the condition, even if the labels are removed.
  *
- * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel, inPlaceUpdate)
+ * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel,
+ *   inPlaceUpdate)
  */
 export const isDrainedByMachineController = (found: NodeMarks): boolean =>
   isTakenUpElsewhere(found) ||
@@ -138,8 +149,8 @@ export const isDrainedByMachineController = (found: NodeMarks): boolean =>
       (found.reason === 'UpdateSuccessful' && found.results.length === 0)));
 
 /**
- * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines. Other controllers must leave the node
- * alone meanwhile.
+ * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines.
+ * Other controllers must leave the node alone meanwhile.
  *
  * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate
  */
@@ -152,8 +163,9 @@ const isBefore = (a: string, b: string): boolean =>
   Math.floor(Date.parse(a) / 1000) < Math.floor(Date.parse(b) / 1000);
 
 /**
- * Whether the cordon comes from a provider's machine controller. It cordons the nodes that it drains without recording an owner, so only
- * the condition shows this. machine-controller-manager removes the cordon after the update, no matter who set it.
+ * Whether the cordon comes from a provider's machine controller. It cordons the nodes that it
+ * drains without recording an owner, so only the condition shows this. machine-controller-manager
+ * removes the cordon after the update, no matter who set it.
  */
 export const isCordonOfMachineController = ({
   cordoned,

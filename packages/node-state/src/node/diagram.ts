@@ -30,7 +30,8 @@ const top = 40;
 const xOf = (phase: Phase): number => columnWidth * (phases.indexOf(phase) + 0.5);
 
 /**
- * The transition table as an SVG picture, with a line for each phase and an arrow for each transition.
+ * The transition table as an SVG picture, with a line for each phase and an arrow for each
+ * transition.
  *
  * @example writeFileSync('node.svg', svgDiagram());
  */

@@ -1,4 +1,5 @@
-// What a drain notes on its node: for the next process, and for readers, which see no answer to an eviction.
+// What a drain notes on its node: for the next process, and for readers, which see no answer to an
+// eviction.
 import { marks, type Node } from '@gardener-inplace/api';
 import { parseJson } from '@gardener-inplace/api/helpers';
 import { amount, flag, list, moment, object, text } from '../objects/shape.js';
@@ -17,23 +18,34 @@ export interface Obstacle {
   readonly room?: Room | undefined;
 }
 
-/** Enough of the cluster to tell that it may have more room: nodes that take pods, pods on the rest of the pool, and a hash of the rest. */
+/**
+ * Enough of the cluster to tell that it may have more room: nodes that take pods, pods on the rest
+ * of the pool, and a hash of the rest.
+ */
 export type Room = Readonly<Record<'nodes' | 'pods' | 'hash', number>>;
 
 export interface DrainNote {
   /** The start of the drain that it is about. */
   readonly since?: string | undefined;
-  /** The least that was left to do so far, and since when. A pod takes two steps: its eviction and its end. */
+  /**
+   * The least that was left to do so far, and since when. A pod takes two steps: its eviction and
+   * its end.
+   */
   readonly steps?: number | undefined;
   readonly at?: string | undefined;
-  /** When the pods were last known to be asked to leave. Kept only if the drain may end by force. */
+  /**
+   * When the pods were last known to be asked to leave. Kept only if the drain may end by force.
+   */
   readonly askedAt?: string | undefined;
   /** The times before that in which they were not asked, oldest first. */
   readonly gaps?: readonly { readonly from: string; readonly to: string }[] | undefined;
   readonly refusal?:
     | { readonly pod: string; readonly outcome: string; readonly detail: string }
     | undefined;
-  /** The budgets that could not let all their pods go. After the first eviction, nothing else shows that. */
+  /**
+   * The budgets that could not let all their pods go. After the first eviction, nothing else shows
+   * that.
+   */
   readonly deadlocks?: readonly string[] | undefined;
   /** The traces of earlier updates that the node had when a conductor selected it. */
   readonly handedOver?: {
@@ -56,7 +68,10 @@ const noteShape = object({
   obstacle: object({ pod: text, budget: text, workload: text, isSelfMade: flag, room }, ['pod']),
 });
 
-/** Empty if the note is missing or damaged, or about another drain than the one that began at `since`. */
+/**
+ * Empty if the note is missing or damaged, or about another drain than the one that began at
+ * `since`.
+ */
 export function drainNoteOf({ metadata }: Node, since?: string): DrainNote {
   const stored = metadata?.annotations?.[marks.drain];
   const value = stored === undefined ? undefined : parseJson(stored);
@@ -64,7 +79,10 @@ export function drainNoteOf({ metadata }: Node, since?: string): DrainNote {
   return since === undefined || note.since === since ? note : {};
 }
 
-/** Whether the answer to an eviction is the denial of a webhook or an admission policy, which may come with any status. */
+/**
+ * Whether the answer to an eviction is the denial of a webhook or an admission policy, which may
+ * come with any status.
+ */
 export const isDenial = (message: string): boolean => /denied (the )?request/.test(message);
 
 /** A conductor owns its cordon under the name of its Lease. */

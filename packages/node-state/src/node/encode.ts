@@ -31,8 +31,8 @@ export interface EncodeContext {
   /** Text for `add failure` and `remember refusal`. */
   readonly message?: string;
   /**
-   * Whether to keep the label `selected-for-update` when a node is drained again. Set it in manual pools and under
-   * machine-controller-manager, where the label starts the drain. Default: false.
+   * Whether to keep the label `selected-for-update` when a node is drained again. Set it in manual
+   * pools and under machine-controller-manager, where the label starts the drain. Default: false.
    */
   readonly keepsSelection?: boolean;
 }
@@ -57,8 +57,9 @@ interface Context extends EncodeContext {
 }
 
 /**
- * Turns the effects of one transition into one patch. Undefined if the node already has them. A patch that changes the condition goes to
- * the status subresource, which cannot change the spec. If both are due, the condition goes first and the next call adds the rest.
+ * Turns the effects of one transition into one patch. Undefined if the node already has them. A
+ * patch that changes the condition goes to the status subresource, which cannot change the spec. If
+ * both are due, the condition goes first and the next call adds the rest.
  */
 export function encodeEffects(
   node: Node,
@@ -76,14 +77,18 @@ export function encodeEffects(
   for (const effect of effects) writers[effect](draft, before, context, node);
   const patch = patchOf(node, draft);
   const isReleased = draft.unschedulable === false || draft.taints !== undefined;
-  // The other marks stay until the cordon can go with them. After a crash, the node is then still in the phase that has this event.
+  // The other marks stay until the cordon can go with them. After a crash, the node is then still
+  // in the phase that has this event.
   const closesGateFirst =
     patch?.subresource === 'status' && isReleased && effects.includes('close gate');
   return closesGateFirst ? encodeEffects(node, before, ['close gate'], context) : patch;
 }
 
 const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFailed];
-/** If the last of these stays, Gardener's agent treats the next update as failed and does not start it. */
+/**
+ * If the last of these stays, Gardener's agent treats the next update as failed and does not start
+ * it.
+ */
 const resultTexts = [marks.updateFailedReason, marks.updateFailureMessage, marks.updatingOsVersion];
 
 type Writer = (draft: Draft, found: NodeMarks, context: Context, node: Node) => void;
@@ -146,7 +151,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.annotations[marks.rejectedResults] = String(found.rejectedResults + 1);
   },
   cordon: (draft, found, { owner }, node) => {
-    // An existing cordon belongs to someone else, and stays after the update. A conductor hands its own over with the node.
+    // An existing cordon belongs to someone else, and stays after the update. A conductor hands its
+    // own over with the node.
     if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found))
       return;
     draft.unschedulable = true;
@@ -193,7 +199,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
     for (const annotation of [marks.readyFor, marks.readySince])
       draft.annotations[annotation] = null;
-    // With both labels and this condition, a machine controller would drain the node. In an automatic pool we do that.
+    // With both labels and this condition, a machine controller would drain the node. In an
+    // automatic pool we do that.
     if (!keepsSelection) draft.labels[marks.selected] = null;
     if (found.reason !== undefined && (!isWaiting.has(found.reason) || hasRetryRequest(node)))
       draft.condition = conditionAt('CandidateForUpdate', now);
@@ -246,7 +253,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.annotations[taintOwnerAnnotation] = null;
     draft.annotations[poolAnnotation] = null;
   },
-  // Goes into the same patch as the uncordon, so that no pod is scheduled in between. The taint is never added twice.
+  // Goes into the same patch as the uncordon, so that no pod is scheduled in between. The taint is
+  // never added twice.
   taint: (draft, _, __, node) => {
     const existing = draft.taints ?? node.spec?.taints ?? [];
     if (existing.some(({ key }) => key === marks.criticalComponentsTaint)) return;
@@ -266,7 +274,10 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'written by its actor': () => undefined,
 };
 
-/** A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A later cordon is not its own. */
+/**
+ * A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A
+ * later cordon is not its own.
+ */
 function isCordonOfConductor(node: Node, found: NodeMarks): boolean {
   if (!found.cordonOwner?.startsWith(conductorPrefix)) return false;
   const { since, handedOver } = drainNoteOf(node);
@@ -284,8 +295,9 @@ const conditionAt = (reason: InPlaceReason, now: string, detail?: string): Condi
 });
 
 /**
- * The condition that replaces `ReadyForUpdate`. It reflects the result as this patch leaves it. It is never `SelectedForUpdate`: a
- * provider's machine controller drains every node with that reason, whatever its labels (`inPlaceUpdate`, machine_util.go).
+ * The condition that replaces `ReadyForUpdate`. It reflects the result as this patch leaves it. It
+ * is never `SelectedForUpdate`: a provider's machine controller drains every node with that reason,
+ * whatever its labels (`inPlaceUpdate`, machine_util.go).
  */
 function verdict(
   { labels, annotations }: Draft,

@@ -10,13 +10,22 @@ export interface HostReport {
   readonly revision: string;
   /** `error`: the command gave neither answer. */
   readonly state: (typeof states)[number];
-  /** When it was asked, RFC 3339. An agent renews an unchanged report every six hours; after a day it no longer counts. */
+  /**
+   * When it was asked, RFC 3339. An agent renews an unchanged report every six hours; after a day
+   * it no longer counts.
+   */
   readonly at: string;
   /** For `error`: what went wrong. */
   readonly detail?: string | undefined;
-  /** Which policy keys the agent can work with. From 3 on it obeys several pools, and from 5 on requests. Absent means 1. */
+  /**
+   * Which policy keys the agent can work with. From 3 on it obeys several pools, and from 5 on
+   * requests. Absent means 1.
+   */
   readonly agentLevel?: number | undefined;
-  /** The node's latest claim that the agent has seen, or empty. No pod is evicted before that. Absent if the agent is too old to say. */
+  /**
+   * The node's latest claim that the agent has seen, or empty. No pod is evicted before that.
+   * Absent if the agent is too old to say.
+   */
   readonly heard?: string | undefined;
   /** For `outdated`: the host is up to date, but the node has a request for an update. */
   readonly onRequest?: boolean | undefined;
@@ -37,7 +46,10 @@ const shape = object(
 
 const longestText = 1000;
 
-/** What the node's agent last reported for an InPlacePool. Undefined if the annotation is absent or malformed. */
+/**
+ * What the node's agent last reported for an InPlacePool. Undefined if the annotation is absent or
+ * malformed.
+ */
 export function hostReportOf(node: Input<Node>): HostReport | undefined {
   warnOfKind(node, 'Node');
   const value = parseJson(node.metadata?.annotations?.[marks.hostReport]);

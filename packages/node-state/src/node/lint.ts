@@ -14,51 +14,75 @@ export type Leader = 'gardener-inplace-controller' | 'machine-controller-manager
 export interface Finding {
   /** What kind of finding it is. Later releases may add codes. */
   readonly code:
-    /** The node is labeled both successful and failed, and counts as failed. Fix: Remove the wrong label. */
+    /**
+     * The node is labeled both successful and failed, and counts as failed. Fix: Remove the wrong
+     * label.
+     */
     | 'CONTRADICTING_RESULTS'
     /**
-     * The node has a result label, but is not being updated. machine-controller-manager would take the label for the result of the next
-     * update. Fix: Remove the label.
+     * The node has a result label, but is not being updated. machine-controller-manager would take
+     * the label for the result of the next update. Fix: Remove the label.
      */
     | 'RESULT_WITHOUT_ROLLOUT'
     /**
-     * The node is labeled as selected, but needs no update. It would be drained as soon as the next rollout begins. Fix: Remove the label.
+     * The node is labeled as selected, but needs no update. It would be drained as soon as the next
+     * rollout begins. Fix: Remove the label.
      */
     | 'SELECTED_WITHOUT_CANDIDATE'
-    /** The label or condition that lets the agent start belongs to an earlier update. The controller removes it. */
+    /**
+     * The label or condition that lets the agent start belongs to an earlier update. The controller
+     * removes it.
+     */
     | 'STALE_READY'
-    /** The label `candidate-for-update` was removed during the node's update. The update continues. */
+    /**
+     * The label `candidate-for-update` was removed during the node's update. The update continues.
+     */
     | 'CLAIM_WITHOUT_CANDIDATE'
     /** The node was uncordoned during its update. The controller cordons it again. */
     | 'CORDON_LOST'
-    /** Only one of the annotations `target` and `selected-since` is valid. The controller restores both. */
+    /**
+     * Only one of the annotations `target` and `selected-since` is valid. The controller restores
+     * both.
+     */
     | 'HALF_A_CLAIM'
     /** The annotation `attempt` is malformed. The agent overwrites it on its next run. */
     | 'UNREADABLE_ATTEMPT'
-    /** The label `selected-for-update` is `false`, but any value selects the node. Fix: Remove the label to deselect the node. */
+    /**
+     * The label `selected-for-update` is `false`, but any value selects the node. Fix: Remove the
+     * label to deselect the node.
+     */
     | 'SELECTED_BY_FALSE'
-    /** The label `update-result` is neither `successful` nor `failed`, and has no effect. Fix: Remove the label. */
+    /**
+     * The label `update-result` is neither `successful` nor `failed`, and has no effect. Fix:
+     * Remove the label.
+     */
     | 'UNKNOWN_RESULT'
-    /** The node still has annotations of this project's controller. machine-controller-manager is in charge, and ignores them. */
+    /**
+     * The node still has annotations of this project's controller. machine-controller-manager is in
+     * charge, and ignores them.
+     */
     | 'CLAIM_LEFT_BEHIND'
     /**
-     * Gardener started this update, and this project's controller has not taken it over yet. Fix: If this lasts, check that the controller
-     * is running.
+     * Gardener started this update, and this project's controller has not taken it over yet. Fix:
+     * If this lasts, check that the controller is running.
      */
     | 'TAKEN_UP_ELSEWHERE'
     /**
-     * The node is not being updated, but is still flagged as ready for an update. Its agent could start the next update without a drain.
-     * Fix: The controller and `runNodeRollout` clean this up. With `transitionNode`, send `template-changed`, then `template-reverted`.
+     * The node is not being updated, but is still flagged as ready for an update. Its agent could
+     * start the next update without a drain. Fix: The controller and `runNodeRollout` clean this
+     * up. With `transitionNode`, send `template-changed`, then `template-reverted`.
      */
     | 'READY_LEFT_BEHIND'
     /**
-     * The node is not being updated, but still has the cordon of an update. Fix: The controller and `runNodeRollout` clean this up. With
-     * `transitionNode`, send `template-changed`, then `template-reverted`.
+     * The node is not being updated, but still has the cordon of an update. Fix: The controller and
+     * `runNodeRollout` clean this up. With `transitionNode`, send `template-changed`, then
+     * `template-reverted`.
      */
     | 'CORDON_LEFT_BEHIND'
     /**
-     * The node is uncordoned, but is still excluded from load balancers. Fix: If this lasts, remove the label
-     * `node.kubernetes.io/exclude-from-external-load-balancers` and the annotation `inplace.gardener.cloud/excluded-from-load-balancers`.
+     * The node is uncordoned, but is still excluded from load balancers. Fix: If this lasts, remove
+     * the label `node.kubernetes.io/exclude-from-external-load-balancers` and the annotation
+     * `inplace.gardener.cloud/excluded-from-load-balancers`.
      */
     | 'EXCLUSION_LEFT_BEHIND';
   /** What is wrong. */
@@ -69,7 +93,10 @@ export interface Finding {
 
 interface Check {
   readonly finding: Finding;
-  /** Limits the check to pools that machine-controller-manager manages, or to the others. Default: all pools. */
+  /**
+   * Limits the check to pools that machine-controller-manager manages, or to the others. Default:
+   * all pools.
+   */
   readonly where?: 'managed' | 'unmanaged';
   /** Replaces the help on the node of an InPlacePool. */
   readonly plainHelp?: string;
@@ -212,7 +239,8 @@ const checks: readonly Check[] = [
       detail: 'the node is not being updated but still has the cordon of an update',
       help: cleanUp,
     },
-    // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is a person's.
+    // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is
+    // a person's.
     found: (state) =>
       state.cordoned &&
       state.cordonOwner !== wayBackOwner &&
@@ -232,8 +260,8 @@ const checks: readonly Check[] = [
 const takenUp: readonly string[] = ['SelectedForUpdate', 'DrainSuccessful', 'ReadyForUpdate'];
 
 /**
- * Finds stale or contradictory update labels and annotations on a node. Some findings depend on which controller is in charge; the
- * default is gardener-inplace-controller.
+ * Finds stale or contradictory update labels and annotations on a node. Some findings depend on
+ * which controller is in charge; the default is gardener-inplace-controller.
  */
 export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const state = readMarks(node);

@@ -1,4 +1,5 @@
-// The label that takes a node out of its load balancers. Calico obeys only the value `true`, so an annotation says that the label is ours.
+// The label that takes a node out of its load balancers. Calico obeys only the value `true`, so an
+// annotation says that the label is ours.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { labelsOf } from './marks.js';
@@ -22,7 +23,10 @@ const claimsExclusion = (node: Node): boolean =>
 export const hasOwnExclusion = (node: Node): boolean =>
   exclusionOf(node) === earlierValue || (exclusionOf(node) === 'true' && claimsExclusion(node));
 
-/** Whether somebody has removed or changed our label. The annotation must then go, or a later `true` of theirs would pass for ours. */
+/**
+ * Whether somebody has removed or changed our label. The annotation must then go, or a later `true`
+ * of theirs would pass for ours.
+ */
 export const hasLostExclusion = (node: Node): boolean =>
   claimsExclusion(node) && !hasOwnExclusion(node);
 

@@ -23,7 +23,9 @@ export interface NodeMarks {
   readonly readySince: string | undefined;
   /** Reason of the `InPlaceUpdate` condition, if any. */
   readonly reason: string | undefined;
-  /** When the condition got this reason, RFC 3339. Undefined if the time is missing or malformed. */
+  /**
+   * When the condition got this reason, RFC 3339. Undefined if the time is missing or malformed.
+   */
   readonly reasonSince?: string | undefined;
   readonly attempt: Attempt | undefined;
   /** More than one means that the labels contradict each other. */
@@ -48,7 +50,10 @@ export const longestTarget = 200;
 const momentOf = (text: unknown): string | undefined =>
   typeof text === 'string' && isMoment(text) ? text : undefined;
 
-/** Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale one can be recognised. */
+/**
+ * Identifies one selection of a node, as `TARGET@SINCE`. A ready mark records it, so that a stale
+ * one can be recognised.
+ */
 export const claimId = (claim: Claim): string => `${claim.target}@${claim.since}`;
 
 const inPlaceConditions = ({ status }: Node): readonly Condition[] =>
@@ -57,9 +62,10 @@ const inPlaceConditions = ({ status }: Node): readonly Condition[] =>
 const isReadyCondition = ({ reason }: Condition): boolean => reason === 'ReadyForUpdate';
 
 /**
- * The node's `InPlaceUpdate` condition. Gardener's manual retries a failed update by appending another one with the reason
- * `ReadyForUpdate`, which then counts in place of the failure. gardenlet updates only the first of them, so the request may outlive its
- * update. It must not start the next one without a drain.
+ * The node's `InPlaceUpdate` condition. Gardener's manual retries a failed update by appending
+ * another one with the reason `ReadyForUpdate`, which then counts in place of the failure.
+ * gardenlet updates only the first of them, so the request may outlive its update. It must not
+ * start the next one without a drain.
  *
  * @source gardener v1.155, docs/usage/shoot-operations/shoot_updates.md
  */
@@ -75,7 +81,10 @@ export function inPlaceCondition(node: Node): Condition | undefined {
     : reported;
 }
 
-/** How many conditions a person has appended to retry the update. If the node had none before, only the manual's message tells. */
+/**
+ * How many conditions a person has appended to retry the update. If the node had none before, only
+ * the manual's message tells.
+ */
 export function countRetryRequests(node: Node): number {
   const conditions = inPlaceConditions(node);
   if (conditions.length === 1)

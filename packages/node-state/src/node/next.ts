@@ -23,12 +23,16 @@ export type NodeTransition =
       /** The phase after the patches. */
       readonly phase: Phase;
       /**
-       * What to send, in order; stop at the first failure. Each has its `type`, `subresource` and `body`. There is none if the node
-       * already has the marks, and there are several if both its status and its spec change. The first conflicts if the node has changed
-       * since it was read. The others have no precondition.
+       * What to send, in order; stop at the first failure. Each has its `type`, `subresource` and
+       * `body`. There is none if the node already has the marks, and there are several if both its
+       * status and its spec change. The first conflicts if the node has changed since it was read.
+       * The others have no precondition.
        */
       readonly patches: readonly PatchWrite[];
-      /** A copy of the node with the patches applied. It keeps the old resourceVersion, so go on with the server's answer if you have one. */
+      /**
+       * A copy of the node with the patches applied. It keeps the old resourceVersion, so go on
+       * with the server's answer if you have one.
+       */
       readonly node: Node;
     }
   | {
@@ -46,7 +50,10 @@ interface Context extends Pick<EncodeContext, 'vocabulary' | 'owner' | 'now' | '
   readonly target?: string | undefined;
 }
 
-/** The rows of Gardener's own programs describe what they write. Of the other rows, phase and event select at most one. */
+/**
+ * The rows of Gardener's own programs describe what they write. Of the other rows, phase and event
+ * select at most one.
+ */
 const isOurs = ({ by }: Transition): boolean =>
   by === 'orchestrator' || by === 'agent' || by === 'user';
 
@@ -105,7 +112,10 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   );
 }
 
-/** The agent's attempt, if it names another target than the claim and is not that of the last update. */
+/**
+ * The agent's attempt, if it names another target than the claim and is not that of the last
+ * update.
+ */
 function attemptAtOtherTarget(found: NodeMarks): Attempt | undefined {
   const { attempt, claim, lastUpdate = '' } = found;
   if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target)
@@ -138,7 +148,10 @@ const userEffects: Readonly<Partial<Record<NodeEvent, readonly Effect[]>>> = {
   'result-removed': ['remove result', 'start over'],
 };
 
-/** A claim orders one attempt. After a person has removed its result, the next ready mark needs a claim that is no older than its end. */
+/**
+ * A claim orders one attempt. After a person has removed its result, the next ready mark needs a
+ * claim that is no older than its end.
+ */
 function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
   const { claim, attempt: { ended = now } = {} } = found;
   if (claim === undefined || !isRunOver(found)) return undefined;
@@ -146,7 +159,8 @@ function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
 }
 
 function effectsOf({ on, then }: Transition, found: NodeMarks): (Effect | TaintEffect)[] {
-  // A planner also notes an update that was called off, to close its own record of it. A caller would take that note for a success.
+  // A planner also notes an update that was called off, to close its own record of it. A caller
+  // would take that note for a success.
   const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
   return [
     ...effects,
@@ -210,7 +224,8 @@ function claimOf(
 
 function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Context): NodePatch {
   const { now, vocabulary, message = 'The update failed' } = context;
-  // A result belongs to the attempt that is running, even if the node has been given another target since.
+  // A result belongs to the attempt that is running, even if the node has been given another target
+  // since.
   const isAnswered =
     found.attempt?.ended !== undefined && attemptAtOtherTarget(found) === undefined;
   const running = event === 'attempt-started' || isAnswered ? undefined : found.attempt;
@@ -231,7 +246,10 @@ function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Con
   };
 }
 
-/** A late result ends after the new claim, also by a slow clock. Otherwise it could pass for that of the last update. */
+/**
+ * A late result ends after the new claim, also by a slow clock. Otherwise it could pass for that of
+ * the last update.
+ */
 function endOf(target: string | undefined, claim: Claim | undefined, now: string): string {
   if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since))
     return now;

@@ -32,7 +32,8 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   const hasCondition =
     draft.condition !== undefined &&
     (draft.condition.reason !== inPlaceCondition(node)?.reason || removal.length > 0);
-  // The status subresource ignores `spec`, so the cordon and the taint are not written and must not get an owner.
+  // The status subresource ignores `spec`, so the cordon and the taint are not written and must not
+  // get an owner.
   if (hasCondition && hasSpec) delete draft.annotations[marks.cordonOwner];
   if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation])
     draft.annotations[taintOwnerAnnotation] = '';

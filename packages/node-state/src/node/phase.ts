@@ -13,7 +13,10 @@ export const phases = [
   'Succeeded',
   'Failed',
 ] as const;
-/** Where a node is in an in-place update. `decodeNode` derives it from the node's marks, and `phaseMeanings` describes each. */
+/**
+ * Where a node is in an in-place update. `decodeNode` derives it from the node's marks, and
+ * `phaseMeanings` describes each.
+ */
 export type Phase = (typeof phases)[number];
 
 /** A short description of each phase. */

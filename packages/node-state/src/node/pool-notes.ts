@@ -1,5 +1,5 @@
-// An agent's report, its staging and the request for that each belong to one InPlacePool. On a node with several pools, the names of these
-// annotations end in the pool's.
+// An agent's report, its staging and the request for that each belong to one InPlacePool. On a node
+// with several pools, the names of these annotations end in the pool's.
 import { type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
 import { annotationsOf, fnv32a } from '@gardener-inplace/api/helpers';
 
@@ -20,7 +20,10 @@ export const suffixedKeys = (node: Node): readonly string[] =>
 const suffixOf = (pool: string): string =>
   pool.length > longestSuffix ? `${pool.slice(0, 39)}-${fnv32a(pool).toString(36)}` : pool;
 
-/** A client that makes Dates makes one here. Plans ask for every node's view, so other nodes are not searched. */
+/**
+ * A client that makes Dates makes one here. Plans ask for every node's view, so other nodes are not
+ * searched.
+ */
 const hasDates = ({ metadata }: Input<Node>): boolean =>
   typeof metadata?.creationTimestamp === 'object';
 

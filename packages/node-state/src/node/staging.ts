@@ -5,9 +5,15 @@ import { object, scalar, text } from '../objects/shape.js';
 const states = ['waiting', 'staging', 'staged', 'skipped', 'failed'] as const;
 const osStates = ['wanted', 'begun'] as const;
 
-/** How far a node's agent has come with fetching what a held-back config needs. The agent writes it as JSON. */
+/**
+ * How far a node's agent has come with fetching what a held-back config needs. The agent writes it
+ * as JSON.
+ */
 export interface StagingReport {
-  /** `waiting`: for its delay to pass, or for a request. `skipped`: the update fetches what is missing. `failed`: it is retried. */
+  /**
+   * `waiting`: for its delay to pass, or for a request. `skipped`: the update fetches what is
+   * missing. `failed`: it is retried.
+   */
   readonly state: (typeof states)[number];
   /** Checksum of the held-back config. */
   readonly checksum: string;
@@ -15,7 +21,10 @@ export interface StagingReport {
   readonly applied?: string | undefined;
   /** Why the node is not staged. */
   readonly detail?: string | undefined;
-  /** Present if a command stages the operating system. `begun`: it has run for this config, whatever the result. */
+  /**
+   * Present if a command stages the operating system. `begun`: it has run for this config, whatever
+   * the result.
+   */
   readonly os?: (typeof osStates)[number] | undefined;
 }
 
@@ -29,7 +38,10 @@ interface StagingRequest {
   readonly since: string;
 }
 
-/** What a Node says about staging. Both parts are absent under an agent that does not stage, such as Gardener's. */
+/**
+ * What a Node says about staging. Both parts are absent under an agent that does not stage, such as
+ * Gardener's.
+ */
 export interface Staging {
   readonly report?: StagingReport;
   readonly request?: StagingRequest;

@@ -399,22 +399,27 @@ const table = [
 ];
 
 /**
- * What can happen to a node. Hover over a call of `transitionNode` to see who sends its event, and when.
+ * What can happen to a node. Hover over a call of `transitionNode` to see who sends its event, and
+ * when.
  *
- * In a usual update your controller sends `template-changed`, `slot-granted` and `drained`. The node's agent sends `attempt-started`, and
- * then `update-succeeded` or `update-failed`. Your controller ends it with `move-seen`.
+ * In a usual update your controller sends `template-changed`, `slot-granted` and `drained`. The
+ * node's agent sends `attempt-started`, and then `update-succeeded` or `update-failed`. Your
+ * controller ends it with `move-seen`.
  */
 export type NodeEvent = (typeof table)[number]['on'];
 
 /** The component or user that causes a transition. */
 export type Actor = (typeof table)[number]['by'];
 
-/** One row of `transitions`: in a phase, an actor's event leads to another phase and changes the node's marks. */
+/**
+ * One row of `transitions`: in a phase, an actor's event leads to another phase and changes the
+ * node's marks.
+ */
 export type Transition = Row<NodeEvent, Actor>;
 
 /**
- * All transitions of a node in an in-place update, including those that users and Gardener's own components cause. The planner, the
- * documentation and the diagram all use this table.
+ * All transitions of a node in an in-place update, including those that users and Gardener's own
+ * components cause. The planner, the documentation and the diagram all use this table.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -424,7 +429,10 @@ export const transitions: readonly Transition[] = table;
 export const possibleTransitions = (phase: Phase): readonly Transition[] =>
   transitions.filter(({ from }) => from === phase);
 
-/** The transition for an event. Undefined if it is not allowed. To list all that are allowed, use `possibleTransitions`. */
+/**
+ * The transition for an event. Undefined if it is not allowed. To list all that are allowed, use
+ * `possibleTransitions`.
+ */
 export const transitionFor = (from: Phase, on: NodeEvent, by: Actor): Transition | undefined =>
   transitions.find(
     (candidate) => candidate.from === from && candidate.on === on && candidate.by === by,

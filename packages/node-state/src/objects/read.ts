@@ -80,7 +80,10 @@ export const checkedAs: unique symbol = Symbol.for('gardener-inplace.checked-obj
 /** The result of `readObject` in `@gardener-inplace/rollout/reading`. */
 export interface CheckedObject<T> extends Reading<T> {
   readonly [checkedAs]: Kind;
-  /** The readable metadata. It is there even if the object as a whole is unreadable, so a cache can always file it. */
+  /**
+   * The readable metadata. It is there even if the object as a whole is unreadable, so a cache can
+   * always file it.
+   */
   readonly metadata: ObjectMeta;
 }
 

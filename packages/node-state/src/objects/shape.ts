@@ -15,7 +15,10 @@ export interface Reading<T = unknown> {
   readonly problems: readonly Problem[];
 }
 
-/** What we rely on in a value from outside. Unlike a validator, a shape keeps the parts that are usable. */
+/**
+ * What we rely on in a value from outside. Unlike a validator, a shape keeps the parts that are
+ * usable.
+ */
 export interface Shape {
   /** Whether the value can be used as it is. This is the common case and copies nothing. */
   readonly fits: (value: unknown) => boolean;
@@ -81,7 +84,10 @@ export const time: Shape = {
   salvage: accepted,
 };
 
-/** Ten times the nodes that Kubernetes supports. Far above it machine names run out, and a plan would never end. */
+/**
+ * Ten times the nodes that Kubernetes supports. Far above it machine names run out, and a plan
+ * would never end.
+ */
 const maximumCount = 50_000;
 const natural = scalar(
   'an integer that is not negative',
@@ -124,7 +130,10 @@ export const map = (entry: Shape): Shape => ({
     isRecord(value) ? salvageFields(value, path, () => entry) : mismatch(value, path, 'an object'),
 });
 
-/** Fields that are not named are kept unchecked. An object that lacks a required field is left out as a whole. */
+/**
+ * Fields that are not named are kept unchecked. An object that lacks a required field is left out
+ * as a whole.
+ */
 export function object(
   fields: Readonly<Record<string, Shape>>,
   required: readonly string[] = [],
@@ -189,7 +198,10 @@ function salvageFields(
 const maximumDepth = 100;
 const maximumValues = 100_000;
 
-/** Counts the values in a JSON value. Infinity if it is not JSON, is too deep, or has more than `most`. */
+/**
+ * Counts the values in a JSON value. Infinity if it is not JSON, is too deep, or has more than
+ * `most`.
+ */
 function sizeOf(value: unknown, most: number, depth: number): number {
   if (most <= 0 || depth === 0) return Infinity;
   if (typeof value !== 'object' || value === null)
@@ -205,7 +217,10 @@ function sizeOf(value: unknown, most: number, depth: number): number {
   return size;
 }
 
-/** Returns the value itself if it fits. Otherwise returns a copy with strings for Dates and without the parts that do not fit. */
+/**
+ * Returns the value itself if it fits. Otherwise returns a copy with strings for Dates and without
+ * the parts that do not fit.
+ */
 export function readAs<T>(value: unknown, shape: Shape): Reading<T> {
   if (value === undefined || shape.fits(value)) return accepted(value) as Reading<T>;
   const plain = toPlain(value);

@@ -7,7 +7,10 @@ export interface ObjectName {
   readonly name: string;
 }
 
-/** Which API server holds the object: machines live in the control cluster, nodes and pods in the target cluster. */
+/**
+ * Which API server holds the object: machines live in the control cluster, nodes and pods in the
+ * target cluster.
+ */
 export type Store = 'control' | 'target';
 
 export interface Addressed {
@@ -18,8 +21,9 @@ export interface Addressed {
 }
 
 /**
- * One PATCH request: the object to send it to, and its `type`, `subresource` and `body`. Send the body unchanged and with that type. As a
- * merge patch, a `strategic` body would delete the node's other conditions.
+ * One PATCH request: the object to send it to, and its `type`, `subresource` and `body`. Send the
+ * body unchanged and with that type. As a merge patch, a `strategic` body would delete the node's
+ * other conditions.
  */
 export type PatchWrite = Addressed & {
   readonly verb: 'patch';

@@ -7,25 +7,35 @@ import { isRequestTarget, requestOn } from './requests.js';
 export interface Assignment {
   /** Undefined unless exactly one pool selects the node. */
   readonly pool: InPlacePool | undefined;
-  /** Names the pool, its target and its commands. Reports, staging and claims count only for this value. Set with `pool`. */
+  /**
+   * Names the pool, its target and its commands. Reports, staging and claims count only for this
+   * value. Set with `pool`.
+   */
   readonly revision: string | undefined;
-  /** Whether the node is claimed for this revision. An agent starts only then, and only once `readiness` says so. */
+  /**
+   * Whether the node is claimed for this revision. An agent starts only then, and only once
+   * `readiness` says so.
+   */
   readonly isClaimed: boolean;
   /** The names of all pools that select the node, sorted. */
   readonly selectedBy: readonly string[];
   /**
-   * The pools that the node takes commands from, sorted by name. Pools that name different Kubernetes versions for it are left out. Pass one
-   * of them alone for its `revision`.
+   * The pools that the node takes commands from, sorted by name. Pools that name different
+   * Kubernetes versions for it are left out. Pass one of them alone for its `revision`.
    */
   readonly obeyed?: readonly InPlacePool[];
-  /** The annotation `update-request`, and the pool that it names, or else the only one that selects the node. */
+  /**
+   * The annotation `update-request`, and the pool that it names, or else the only one that selects
+   * the node.
+   */
   readonly request?: { readonly value: string; readonly pool: string | undefined };
   /** The node is claimed only because of a request. */
   readonly isClaimedOnRequest?: boolean;
 }
 
 /**
- * The InPlacePools that a node takes its commands from. Agent and controller must agree on this, so both ask here.
+ * The InPlacePools that a node takes its commands from. Agent and controller must agree on this, so
+ * both ask here.
  *
  * @param pools every InPlacePool of the cluster, checked against the schema
  * @example const { pool, revision } = assignmentOf(node, pools);
@@ -83,7 +93,10 @@ export function revisionOf(pool: InPlacePool): string {
   return `${poolId(nameOf(pool))}:${fnv32a(work).toString(36)}`;
 }
 
-/** A node may need the same commands again next week. Each such rollout is a round, with canaries of its own. */
+/**
+ * A node may need the same commands again next week. Each such rollout is a round, with canaries of
+ * its own.
+ */
 export const formatTarget = (revision: string, round: number): string => `${revision}:${round}`;
 
 /** Undefined for the target of another kind of pool. */

@@ -1,4 +1,5 @@
-// The rules that every agent follows: whether it may start, how it records its attempt, and whether its result still counts.
+// The rules that every agent follows: whether it may start, how it records its attempt, and whether
+// its result still counts.
 import { type Node, requireOptions, requireTimestamp } from '@gardener-inplace/api';
 import { attemptPatch, isUnclaimed, resultPatch } from '../node/agent.js';
 import type { Attempt } from '../node/attempt.js';
@@ -14,11 +15,11 @@ export interface Order {
 }
 
 /**
- * Whether an agent may change its machine now: the node is marked ready, is still cordoned, and shows no result yet. A node that someone
- * has uncordoned since its drain may have pods again.
+ * Whether an agent may change its machine now: the node is marked ready, is still cordoned, and
+ * shows no result yet. A node that someone has uncordoned since its drain may have pods again.
  *
- * @param options.despiteResult for an agent that remembers which orders it has answered. Under Gardener's own components, a result can stay
- * on a node that gets a new order. Default: false.
+ * @param options.despiteResult for an agent that remembers which orders it has answered. Under
+ *   Gardener's own components, a result can stay on a node that gets a new order. Default: false.
  * @example if (mayStart(node)) await update();
  */
 export function mayStart(
@@ -33,17 +34,23 @@ export function mayStart(
 interface OrderOptions {
   /** The current time. */
   readonly now: string | Date;
-  /** The machine's present boot, as in `/proc/sys/kernel/random/boot_id`. Another value later on shows that it has rebooted. */
+  /**
+   * The machine's present boot, as in `/proc/sys/kernel/random/boot_id`. Another value later on
+   * shows that it has rebooted.
+   */
   readonly bootID: string;
   /** Checksum of the OperatingSystemConfig to apply. Default: none. */
   readonly checksum?: string | undefined;
-  /** One to six random digits, if several processes may take the order. They keep two attempts of one millisecond apart. Default: none. */
+  /**
+   * One to six random digits, if several processes may take the order. They keep two attempts of
+   * one millisecond apart. Default: none.
+   */
   readonly digits?: string | undefined;
 }
 
 /**
- * Takes the order of a node on which `mayStart` holds. The result is plain JSON: store it where it survives a reboot, and pass it to
- * `orderView`.
+ * Takes the order of a node on which `mayStart` holds. The result is plain JSON: store it where it
+ * survives a reboot, and pass it to `orderView`.
  *
  * @throws TypeError if an option is missing or invalid.
  * @example const order = orderOf(node, { now: new Date(), bootID });
@@ -56,10 +63,12 @@ export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   if (!/^\d{0,6}$/.test(digits))
     throw new TypeError('orderOf: "digits" must be at most six digits.');
   const { claim = '', vocabulary, target, attempt: last } = readiness(node);
-  // This clock may be behind, and an attempt that predates its claim would not use up the ready mark.
+  // This clock may be behind, and an attempt that predates its claim would not use up the ready
+  // mark.
   const claimedAt = Date.parse(readMarks(node).claim?.since ?? '') || 0;
   const earliest = Math.max(Date.parse(requireTimestamp(options.now, 'orderOf: now')), claimedAt);
-  // Attempts are told apart by their start. Several processes also need it to see which attempt came last.
+  // Attempts are told apart by their start. Several processes also need it to see which attempt
+  // came last.
   const lastStart = Date.parse(last?.started ?? '');
   const mustFollow = digits === '' ? lastStart === earliest : lastStart >= earliest;
   const time = mustFollow ? lastStart + 1 : earliest;
@@ -73,13 +82,22 @@ export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   return { claim, vocabulary, attempt };
 }
 
-/** What a Node shows of one order. The patches are merge patches, and conflict if the Node has changed since it was read. */
+/**
+ * What a Node shows of one order. The patches are merge patches, and conflict if the Node has
+ * changed since it was read.
+ */
 interface OrderView {
   /** Whether the Node shows the order's attempt. Change nothing on the machine before it does. */
   readonly isRecorded: boolean;
-  /** Whether the node was given back, claimed anew or uncordoned, so that it may have pods again. A missed deadline withdraws nothing. */
+  /**
+   * Whether the node was given back, claimed anew or uncordoned, so that it may have pods again. A
+   * missed deadline withdraws nothing.
+   */
   readonly isWithdrawn: boolean;
-  /** What is left to report. After the node was given back or claimed anew, a result would count for an update that has not run. */
+  /**
+   * What is left to report. After the node was given back or claimed anew, a result would count for
+   * an update that has not run.
+   */
   readonly due: 'result' | 'end' | 'nothing';
   /** Records the attempt. Undefined if the order was withdrawn first. */
   readonly recordPatch: () => object | undefined;
@@ -88,7 +106,8 @@ interface OrderView {
 }
 
 /**
- * Compares the Node as it is now with an order from `orderOf`, and makes the patches that begin and end its attempt.
+ * Compares the Node as it is now with an order from `orderOf`, and makes the patches that begin and
+ * end its attempt.
  *
  * @example orderView(node, order).endPatch(new Date(), 'the machine fell back to its old OS')
  */

@@ -3,7 +3,8 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 
 /**
- * The node's request, if it has one. Its pool is undefined if it names none, and not exactly one selects the node.
+ * The node's request, if it has one. Its pool is undefined if it names none, and not exactly one
+ * selects the node.
  *
  * @param selectedBy the names of the pools that select the node
  */
@@ -15,7 +16,8 @@ export function requestOn(node: Node, selectedBy: readonly string[]) {
 }
 
 /**
- * A requested update belongs to no round. Its target keeps the round that the node had last, and counts the requests since then.
+ * A requested update belongs to no round. Its target keeps the round that the node had last, and
+ * counts the requests since then.
  *
  * @example formatRequestTarget('pool:metal:1x2y:7', 1) // 'pool:metal:1x2y:7+1'
  */

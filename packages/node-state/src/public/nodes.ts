@@ -1,4 +1,5 @@
-// The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
+// The exported forms of functions that the planner also uses: they check the caller's objects,
+// which the planner does not repeat.
 import {
   type InputOptions,
   type Node,
@@ -19,13 +20,16 @@ import type { Leader } from '../node/lint.js';
 import { type ObjectInput, readableNode } from '../objects/read.js';
 
 /**
- * Reads the labels, annotations and condition of an in-place update, in either vocabulary. Malformed values count as absent. Prefer
- * `decodeNode`, which returns these marks with the phase.
+ * Reads the labels, annotations and condition of an in-place update, in either vocabulary.
+ * Malformed values count as absent. Prefer `decodeNode`, which returns these marks with the phase.
  */
 export const readMarks = (node: ObjectInput<Node>): marks.NodeMarks =>
   marks.readMarks(readableNode(node));
 
-/** A `NodeState` whose phase narrows its marks. A claim may be absent in any phase, because Gardener's own components write none. */
+/**
+ * A `NodeState` whose phase narrows its marks. A claim may be absent in any phase, because
+ * Gardener's own components write none.
+ */
 type NarrowedState = decode.NodeState &
   (
     | { readonly phase: 'Updating'; readonly marks: { readonly attempt: Attempt } }
@@ -37,8 +41,9 @@ type NarrowedState = decode.NodeState &
   );
 
 /**
- * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the inconsistent ones. A promise, text,
- * a list or another kind has no marks. It is Idle, and gets a `console.warn`.
+ * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the
+ * inconsistent ones. A promise, text, a list or another kind has no marks. It is Idle, and gets a
+ * `console.warn`.
  *
  * @example decodeNode(node).phase // 'Draining'
  */
@@ -48,13 +53,15 @@ export const decodeNode = (node: ObjectInput<Node>): NarrowedState =>
 /**
  * Finds inconsistent marks on a node.
  *
- * @param leader the controller in charge, since some marks are normal under one and stale under the other. Default: ours.
+ * @param leader the controller in charge, since some marks are normal under one and stale under the
+ *   other. Default: ours.
  */
 export const lint = (node: ObjectInput<Node>, leader?: Leader): readonly linter.Finding[] =>
   linter.lint(readableNode(node), leader);
 
 /**
- * For a node agent: its node's ready mark, target, attempt and result. `mayStart` says whether the update may start.
+ * For a node agent: its node's ready mark, target, attempt and result. `mayStart` says whether the
+ * update may start.
  *
  * @example if (mayStart(node)) await install(readiness(node).target);
  */
@@ -62,8 +69,8 @@ export const readiness = (node: ObjectInput<Node>): agent.Readiness =>
   agent.readiness(readableNode(node));
 
 /**
- * Whether the node's agent has fetched what its update needs, and whether a rollout has asked it to. A stale report is left out, and one
- * that cannot be read counts as a failure.
+ * Whether the node's agent has fetched what its update needs, and whether a rollout has asked it
+ * to. A stale report is left out, and one that cannot be read counts as a failure.
  *
  * @example stagingOf(node).report?.state // 'staged'
  */
@@ -71,9 +78,10 @@ export const stagingOf = (node: ObjectInput<Node>): staging.Staging =>
   staging.stagingOf(readableNode(node));
 
 /**
- * Turns the effects of one transition into one patch. Undefined if the node already has them. The ready mark goes to the status
- * subresource. If both the condition and the cordon change, the patch sets the condition; call again for the rest. Prefer
- * `transitionNode`, which takes an event and returns all its patches.
+ * Turns the effects of one transition into one patch. Undefined if the node already has them. The
+ * ready mark goes to the status subresource. If both the condition and the cordon change, the patch
+ * sets the condition; call again for the rest. Prefer `transitionNode`, which takes an event and
+ * returns all its patches.
  */
 export function encodeEffects(
   found: ObjectInput<Node>,

@@ -1,4 +1,5 @@
-// The exported form of `transitionNode`: it checks the caller's arguments, and says for each event who sends it and when.
+// The exported form of `transitionNode`: it checks the caller's arguments, and says for each event
+// who sends it and when.
 import {
   marks,
   nearestName,
@@ -21,17 +22,24 @@ export interface TransitionNodeOptions {
   /** The current time. */
   readonly now: string | Date;
   /**
-   * Your name for what the node is updated to, such as a version. Required for `slot-granted` and `retargeted`. Default for other events:
-   * that of the open attempt for an agent's result, and otherwise the target that the node already has. Limit: 200 characters.
+   * Your name for what the node is updated to, such as a version. Required for `slot-granted` and
+   * `retargeted`. Default for other events: that of the open attempt for an agent's result, and
+   * otherwise the target that the node already has. Limit: 200 characters.
    */
   readonly target?: string | undefined;
-  /** Why the update failed, or why the drain was given up. It is cut after 4,096 characters. Default: a general sentence. */
+  /**
+   * Why the update failed, or why the drain was given up. It is cut after 4,096 characters.
+   * Default: a general sentence.
+   */
   readonly message?: string | undefined;
-  /** How ready marks and results are written. Default: `gep` if the node has such a label of GEP-0031, otherwise `shipped`. */
+  /**
+   * How ready marks and results are written. Default: `gep` if the node has such a label of
+   * GEP-0031, otherwise `shipped`.
+   */
   readonly vocabulary?: 'gep' | 'shipped' | undefined;
   /**
-   * Name that is recorded with the cordon. Pass the same one with every event, because a cordon of another owner is never removed.
-   * Default: `gardener-inplace`. Limit: 200 characters.
+   * Name that is recorded with the cordon. Pass the same one with every event, because a cordon of
+   * another owner is never removed. Default: `gardener-inplace`. Limit: 200 characters.
    */
   readonly owner?: string | undefined;
 }
@@ -46,36 +54,45 @@ const optionNames: readonly (keyof TransitionNodeOptions)[] = [
 
 // An editor shows no comment for a string, so each event has a signature of its own.
 
-/** Your controller sends this when an Idle node needs an update. It becomes a Candidate, which the cluster autoscaler leaves alone. */
+/**
+ * Your controller sends this when an Idle node needs an update. It becomes a Candidate, which the
+ * cluster autoscaler leaves alone.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'template-changed',
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * Your controller sends this, with a `target`, when it is a Candidate's or a Selected node's turn. It cordons the node; evict its pods
- * next.
+ * Your controller sends this, with a `target`, when it is a Candidate's or a Selected node's turn.
+ * It cordons the node; evict its pods next.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'slot-granted',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** Your controller sends this once it has seen that the node's pods are gone. It lets the agent start the update. */
+/**
+ * Your controller sends this once it has seen that the node's pods are gone. It lets the agent
+ * start the update.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'drained',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** The node's agent sends this when the node is Ready, before it changes anything. It records the attempt. */
+/**
+ * The node's agent sends this when the node is Ready, before it changes anything. It records the
+ * attempt.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'attempt-started',
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * The node's agent sends this when it has installed a target: by default that of its open attempt, or else the node's. The node stays
- * cordoned. A success after a failure still counts.
+ * The node's agent sends this when it has installed a target: by default that of its open attempt,
+ * or else the node's. The node stays cordoned. A success after a failure still counts.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -89,8 +106,9 @@ export function transitionNode(
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * Your controller sends this when a Succeeded node is healthy again. It removes the marks and the cordon, notes the target in
- * `marks.lastUpdate`, and the node is Idle. It is refused if the success was for another target: send `result-rejected` then.
+ * Your controller sends this when a Succeeded node is healthy again. It removes the marks and the
+ * cordon, notes the target in `marks.lastUpdate`, and the node is Idle. It is refused if the
+ * success was for another target: send `result-rejected` then.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -98,8 +116,8 @@ export function transitionNode(
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * Your controller sends this when it has seen a result and the node stays cordoned. It removes the ready mark, so that no agent starts
- * again.
+ * Your controller sends this when it has seen a result and the node stays cordoned. It removes the
+ * ready mark, so that no agent starts again.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -112,56 +130,73 @@ export function transitionNode(
   event: 'deadline-passed',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** Your controller sends this, with a `message`, when the node's pods do not leave. The node returns to service as a Candidate. */
+/**
+ * Your controller sends this, with a `message`, when the node's pods do not leave. The node returns
+ * to service as a Candidate.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'drain-given-up',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** Your controller sends this when a node no longer needs its update, and is not Ready yet. It returns to service as Idle. */
+/**
+ * Your controller sends this when a node no longer needs its update, and is not Ready yet. It
+ * returns to service as Idle.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'template-reverted',
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * Your controller sends this, with the new `target`, when that changes while the node is Draining or has a result. The drain starts again.
+ * Your controller sends this, with the new `target`, when that changes while the node is Draining
+ * or has a result. The drain starts again.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'retargeted',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** Your controller sends this when a Draining or Ready node turns out to run its target already. It is Succeeded without its agent. */
+/**
+ * Your controller sends this when a Draining or Ready node turns out to run its target already. It
+ * is Succeeded without its agent.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'already-updated',
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * Your controller sends this when a node is Draining again after its attempt has ended, as after `result-removed`. It renews the claim, and
- * so dates the new drain. It is optional, because `drained` renews such a claim too.
+ * Your controller sends this when a node is Draining again after its attempt has ended, as after
+ * `result-removed`. It renews the claim, and so dates the new drain. It is optional, because
+ * `drained` renews such a claim too.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'run-over',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** Your controller sends this when the agent has reported success for another target. The node is drained and updated again. */
+/**
+ * Your controller sends this when the agent has reported success for another target. The node is
+ * drained and updated again.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'result-rejected',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** Your controller sends this when the agent keeps reporting success for another target. The node fails. */
+/**
+ * Your controller sends this when the agent keeps reporting success for another target. The node
+ * fails.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'rejected-too-often',
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * Your controller sends this when it finishes an update that another orchestrator began, or when a Draining node has lost its cordon. It claims
- * and cordons the node.
+ * Your controller sends this when it finishes an update that another orchestrator began, or when a
+ * Draining node has lost its cordon. It claims and cordons the node.
  */
 export function transitionNode(
   node: ObjectInput<Node>,
@@ -180,30 +215,43 @@ export function transitionNode(
   event: 'user-unselected',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** A person's tool sends this when the cause of a failure is fixed. The node is drained and updated again. */
+/**
+ * A person's tool sends this when the cause of a failure is fixed. The node is drained and updated
+ * again.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'retry-requested',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** A person's tool sends this in place of `retry-requested` when machine-controller-manager is in charge of the node. */
+/**
+ * A person's tool sends this in place of `retry-requested` when machine-controller-manager is in
+ * charge of the node.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'drain-requested',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** A person's tool sends this when it only removes the result of a Failed node. Prefer `retry-requested`. */
+/**
+ * A person's tool sends this when it only removes the result of a Failed node. Prefer
+ * `retry-requested`.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'result-removed',
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * The next phase of a node after an event, and the patches that take it there. It covers the events of the orchestrator, the agent and the
- * user; `possibleTransitions` lists them. It does not drain the node or keep to a limit: the planners do that for a pool.
+ * The next phase of a node after an event, and the patches that take it there. It covers the events
+ * of the orchestrator, the agent and the user; `possibleTransitions` lists them. It does not drain
+ * the node or keep to a limit: the planners do that for a pool.
  *
- * @throws TypeError if the node has no name, the event does not exist, or an option is missing, misspelt or invalid.
- * @example transitionNode(node, 'slot-granted', { now: new Date(), target: 'v2' }) // { ok: true, phase: 'Draining', … }
+ * @throws TypeError if the node has no name, the event does not exist, or an option is missing,
+ *   misspelt or invalid.
+ * @example
+ * transitionNode(node, 'slot-granted', { now: new Date(), target: 'v2' });
+ * // { ok: true, phase: 'Draining', … }
  */
 export function transitionNode(
   node: ObjectInput<Node>,

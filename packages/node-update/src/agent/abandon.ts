@@ -15,8 +15,9 @@ import { slowJobs } from '../steps/unit-jobs.js';
 import type { Agent } from './agent.js';
 
 /**
- * Abandons a run for a newer config, and records what it changed. Files that only earlier abandoned runs wrote are removed now, so that
- * neither the disk nor the journal grows with every unfinished config.
+ * Abandons a run for a newer config, and records what it changed. Files that only earlier abandoned
+ * runs wrote are removed now, so that neither the disk nor the journal grows with every unfinished
+ * config.
  */
 export async function abandon(
   { run: _, ...journal }: Journal,
@@ -38,8 +39,9 @@ export async function abandon(
 const firstKubeletWait = 30_000;
 
 /**
- * Once the kubelet of a first config works, the node may have pods. So newer configs are compared with that config, although it is
- * unfinished, and wait for a drain if they need one. While the kubelet is broken, each config counts as the first and can correct it.
+ * Once the kubelet of a first config works, the node may have pods. So newer configs are compared
+ * with that config, although it is unfinished, and wait for a drain if they need one. While the
+ * kubelet is broken, each config counts as the first and can correct it.
  */
 export async function keepFirstConfig(
   { done }: Run,
@@ -70,7 +72,10 @@ export async function sweepLeftovers(
   return withoutObsolete(mergeLeftovers(earlier, run.plan), obsolete);
 }
 
-/** A crash at the start of a run leaves its config on disk. If that config is withdrawn, no later run replaces it. */
+/**
+ * A crash at the start of a run leaves its config on disk. If that config is withdrawn, no later
+ * run replaces it.
+ */
 export async function forgetUnstarted({ run }: Journal, files: FileSystem): Promise<void> {
   if (run?.failure !== undefined) return;
   const [stored, applied] = [
@@ -124,7 +129,10 @@ async function goneUnits(
   return { units, dropIns };
 }
 
-/** Whether a unit file or drop-in is missing. Removing it anyway clears the temporary file of an interrupted write. */
+/**
+ * Whether a unit file or drop-in is missing. Removing it anyway clears the temporary file of an
+ * interrupted write.
+ */
 async function sweepIfMissing(files: FileSystem, name: string): Promise<boolean> {
   const path = `${paths.units}/${name}`;
   if (await exists(files, path)) return false;

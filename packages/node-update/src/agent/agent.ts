@@ -10,10 +10,15 @@ export interface Agent {
   readonly memory?: AgentMemory;
 }
 
-/** State of one process, mostly timers. Everything that must survive a restart is in the journal. */
+/**
+ * State of one process, mostly timers. Everything that must survive a restart is in the journal.
+ */
 export interface AgentMemory {
   schedule?: Schedule;
-  /** The current step, and when it began in monotonic milliseconds. Polling a slow unit does not reset that time. */
+  /**
+   * The current step, and when it began in monotonic milliseconds. Polling a slow unit does not
+   * reset that time.
+   */
   step?: { readonly key: string; readonly since: number } | undefined;
   /** The applied checksum for which containerd's files were last found correct. */
   containerdCheckedFor?: string | undefined;

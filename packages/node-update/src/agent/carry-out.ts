@@ -31,7 +31,8 @@ export async function carryOut(context: StepContext, memory: AgentMemory): Promi
     await context.record({ failure: undefined });
   }
   for (const [at, step] of steps.entries()) {
-    // The steps after the OS update rely on the new system, and a late rollback may have brought back the old one.
+    // The steps after the OS update rely on the new system, and a late rollback may have brought
+    // back the old one.
     if (at > steps.indexOf(updateOs)) await checkSystem(step, context);
     const run = context.run();
     const isSkipped = run.failure !== undefined && step.isDueAfterFailure !== true;
@@ -74,7 +75,10 @@ async function checkSystem({ name }: Step, context: StepContext): Promise<void> 
   if (other !== undefined) await recordFailure(other, context);
 }
 
-/** Retries a step after errors until its deadline. Then the attempt fails, so that the error is reported and does not repeat silently. */
+/**
+ * Retries a step after errors until its deadline. Then the attempt fails, so that the error is
+ * reported and does not repeat silently.
+ */
 async function carryOutStep(
   step: Step,
   context: StepContext,
@@ -103,7 +107,8 @@ async function carryOutStep(
         return done;
       }
       if (!canFail(step, context)) throw error;
-      // A slow unit may have used up the step's time, so a series of failed checks gets its own deadline.
+      // A slow unit may have used up the step's time, so a series of failed checks gets its own
+      // deadline.
       unknownUntil =
         error instanceof JobUnknown
           ? (unknownUntil ?? monotonic(ports.clock) + settings.timeouts.step)
@@ -120,8 +125,9 @@ async function carryOutStep(
 const following: StepOutcome = { is: 'following' };
 
 /**
- * A unit may take arbitrarily long. But a run that no newer config can replace must not block the node forever, so after the step's
- * deadline it waits only while its config and its order are still current.
+ * A unit may take arbitrarily long. But a run that no newer config can replace must not block the
+ * node forever, so after the step's deadline it waits only while its config and its order are still
+ * current.
  */
 async function overdue(
   { name }: Step,
@@ -145,8 +151,9 @@ async function overdue(
 }
 
 /**
- * Whether lasting errors in a step fail the attempt. Only an ordered run can fail, and only until it is applied or has failed; after
- * that, its result must reach the Node. Steps that only call the API server are retried forever: an outage says nothing about the node.
+ * Whether lasting errors in a step fail the attempt. Only an ordered run can fail, and only until
+ * it is applied or has failed; after that, its result must reach the Node. Steps that only call the
+ * API server are retried forever: an outage says nothing about the node.
  */
 const canFail = ({ name }: Step, { run }: StepContext): boolean =>
   run().order !== undefined &&

@@ -13,12 +13,16 @@ import type { Agent } from './agent.js';
 
 const source = 'containerd';
 
-/** Where Debian keeps its CNI plugins. An earlier agent removed it from config.toml, so nothing shows whether it is needed. */
+/**
+ * Where Debian keeps its CNI plugins. An earlier agent removed it from config.toml, so nothing
+ * shows whether it is needed.
+ */
 const debianCniFolder = '/usr/lib/cni';
 
 /**
- * Compares containerd's files with the applied config, once per process and config, and again while they are wrong. An import may
- * override a setting, or an earlier agent may have left a file that keeps pods from starting. A fault shows on the Node but blocks nothing.
+ * Compares containerd's files with the applied config, once per process and config, and again while
+ * they are wrong. An import may override a setting, or an earlier agent may have left a file that
+ * keeps pods from starting. A fault shows on the Node but blocks nothing.
  *
  * @param mayRepair whether the config may be applied again without a drain
  * @returns whether the journal now asks for that
@@ -47,7 +51,9 @@ export async function checkContainerd(
   return false;
 }
 
-/** A run reports containerd's faults itself. An earlier finding about the same file would hide them. */
+/**
+ * A run reports containerd's faults itself. An earlier finding about the same file would hide them.
+ */
 export const forgetContainerdFault = ({ problems }: Ports): void => problems?.clear(source);
 
 /** @throws ProblemError for a fault that is not going to be repaired */

@@ -9,10 +9,16 @@ import type { Plan } from '../plan/plan.js';
 import type { Agent } from './agent.js';
 import { planFor } from './observe.js';
 
-/** Milliseconds before a damaged journal is rebuilt. Meanwhile the Node shows the problem, and a pending reboot can happen. */
+/**
+ * Milliseconds before a damaged journal is rebuilt. Meanwhile the Node shows the problem, and a
+ * pending reboot can happen.
+ */
 const rebuildDelay = 60_000;
 
-/** Reads the journal. If it or the config of its run is damaged, rejects for a minute and then rebuilds it. */
+/**
+ * Reads the journal. If it or the config of its run is damaged, rejects for a minute and then
+ * rebuilds it.
+ */
 export async function openJournal(agent: Agent): Promise<Journal> {
   const { ports, memory = {} } = agent;
   const { files, clock } = ports;

@@ -148,7 +148,8 @@ async function start(
     node && {
       order: orderOf(node, { now: new Date(started), checksum, bootID: await ports.host.bootID() }),
     };
-  // Clear the reason that held back an earlier config. An ordered run clears it when it records its attempt.
+  // Clear the reason that held back an earlier config. An ordered run clears it when it records its
+  // attempt.
   if (order === undefined) await showHeldBack(undefined, seen, ports);
   ports.logger.info(
     { checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined },
@@ -208,7 +209,10 @@ function changed({ failure: before, ...run }: Run, change: RunChange): Run {
 
 const withoutRun = ({ run: _, ...journal }: Journal): Journal => journal;
 
-/** Updates the rest of the journal to match a changed run, in the same write: leftovers, the applied checksum and the answered order. */
+/**
+ * Updates the rest of the journal to match a changed run, in the same write: leftovers, the applied
+ * checksum and the answered order.
+ */
 function withOutcome(journal: Journal, before: Run): Journal {
   const { leftovers, run, ...rest } = journal;
   if (run === undefined) return journal;
@@ -255,7 +259,10 @@ async function reportApplied(
   return (await api.patchNode(withApplied(precondition(node), checksum, config))) !== undefined;
 }
 
-/** Records that the ready mark was removed, so that the next mark counts as a new order even if it is set while the agent is down. */
+/**
+ * Records that the ready mark was removed, so that the next mark counts as a new order even if it
+ * is set while the agent is down.
+ */
 async function forgetAnsweredOrder(
   { journal, node }: Observation,
   { files }: Ports,

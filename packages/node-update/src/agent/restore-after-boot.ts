@@ -12,8 +12,9 @@ import { rewriting } from '../steps/rewrite-config.js';
 import { sweepLeftovers } from './abandon.js';
 
 /**
- * Any boot may reset /etc, even without an update. If units of the applied config are missing, that whole config is written again. This
- * comes before a newer config that waits for an order, because a node without a kubelet cannot be drained.
+ * Any boot may reset /etc, even without an update. If units of the applied config are missing, that
+ * whole config is written again. This comes before a newer config that waits for an order, because
+ * a node without a kubelet cannot be drained.
  */
 export async function restoreAfterBoot(
   journal: Journal,
@@ -57,7 +58,8 @@ async function withLostConfig(
     run?.failure === undefined
       ? undefined
       : await configIn(await ports.files.read(paths.inProgress));
-  // A failed update may have removed units of the old config, and not yet written those of the new one.
+  // A failed update may have removed units of the old config, and not yet written those of the new
+  // one.
   if (!(await hasLostUnits(config, failed, ports.files, settings))) return undefined;
   const plan = await withLost(emptyPlan, config, ports, settings);
   if (run === undefined || failed === undefined)
@@ -75,7 +77,10 @@ async function configIn(text: Uint8Array | undefined): Promise<OperatingSystemCo
   return config === undefined || isBadConfig(config) ? undefined : config;
 }
 
-/** Reopens a failed run for the steps that write the config. Its other steps stay done, so the failure is not reported twice. */
+/**
+ * Reopens a failed run for the steps that write the config. Its other steps stay done, so the
+ * failure is not reported twice.
+ */
 const reopened = (run: Run, plan: Plan, bootID: string): Run => ({
   ...run,
   plan,
@@ -85,7 +90,10 @@ const reopened = (run: Run, plan: Plan, bootID: string): Run => ({
   finished: false,
 });
 
-/** Starts a run that restores the applied config. If another config is half applied, the files match neither, so the next run restores them. */
+/**
+ * Starts a run that restores the applied config. If another config is half applied, the files match
+ * neither, so the next run restores them.
+ */
 async function withRestoration(
   journal: Journal,
   applied: string,

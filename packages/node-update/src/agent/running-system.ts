@@ -14,8 +14,8 @@ const osFailures: readonly FailureCode[] = [
 ];
 
 /**
- * Whether a recorded but unreported failure is stale, because the node has since booted into the desired system. The agent may have
- * recorded it while the machine was shutting down.
+ * Whether a recorded but unreported failure is stale, because the node has since booted into the
+ * desired system. The agent may have recorded it while the machine was shutting down.
  */
 export async function isDisproved(context: StepContext): Promise<boolean> {
   const { failure, done, osUpdate } = context.run();
@@ -59,7 +59,8 @@ export async function readRunningOs(
     { osRelease: await ports.host.osRelease(), osVersionField },
   ];
   const running = runningOs(wanted, facts);
-  // Parsing the applied config is costly, and it is needed only to rule out a false match of VERSION_ID.
+  // Parsing the applied config is costly, and it is needed only to rule out a false match of
+  // VERSION_ID.
   if (
     'code' in running ||
     !running.isWanted ||

@@ -12,7 +12,10 @@ import {
 import { paths } from '../paths.js';
 import type { FileSystem, Ports } from '../ports.js';
 
-/** Catches up with what gardener-node-agent did since this agent last ran. Its files are replaced or removed last, so a crash only repeats the takeover. */
+/**
+ * Catches up with what gardener-node-agent did since this agent last ran. Its files are replaced or
+ * removed last, so a crash only repeats the takeover.
+ */
 export async function takeOver(journal: Journal, { files, api, logger }: Ports): Promise<Journal> {
   const shared = await readText(files, paths.foreignLastApplied);
   const changes = await readText(files, paths.foreignChanges);
@@ -32,12 +35,16 @@ export async function takeOver(journal: Journal, { files, api, logger }: Ports):
   const next = journalAfterTakeover(journal, facts);
   await writeJournal(files, next);
   if (isForeign) await shareOwnCopy(files);
-  // If gardener-node-agent comes back, it must compare the configs again instead of resuming an outdated list.
+  // If gardener-node-agent comes back, it must compare the configs again instead of resuming an
+  // outdated list.
   await files.remove(paths.foreignChanges);
   return next;
 }
 
-/** Puts the shared file back if it is missing, so that gardener-node-agent does not mistake the node for a new one. */
+/**
+ * Puts the shared file back if it is missing, so that gardener-node-agent does not mistake the node
+ * for a new one.
+ */
 export async function keepShared(journal: Journal, files: FileSystem): Promise<Journal> {
   if (journal.applied === undefined) return journal;
   if (!(await exists(files, paths.foreignLastApplied))) await shareOwnCopy(files);

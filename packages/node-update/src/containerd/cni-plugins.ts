@@ -28,8 +28,9 @@ export const cniFoldersOf = (config: Table): readonly unknown[] =>
   });
 
 /**
- * containerd is pointed at /opt/cni/bin, where Calico and Cilium install themselves. A node may also need the plugins in the directories
- * that it used so far, so each missing one gets a script that runs it. Unlike a copy, that follows updates of the package.
+ * containerd is pointed at /opt/cni/bin, where Calico and Cilium install themselves. A node may
+ * also need the plugins in the directories that it used so far, so each missing one gets a script
+ * that runs it. Unlike a copy, that follows updates of the package.
  */
 export async function forwardCniPlugins(
   folders: readonly unknown[],

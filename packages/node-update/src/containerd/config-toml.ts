@@ -23,12 +23,15 @@ import {
   versionOf,
 } from './versions.js';
 
-/** The starting point when there is no file and containerd cannot be asked for its defaults. Every release since 1.3 reads it. */
+/**
+ * The starting point when there is no file and containerd cannot be asked for its defaults. Every
+ * release since 1.3 reads it.
+ */
 export const minimalConfig = `version = 2\n[plugins."${criPlugin}".containerd.runtimes.runc]\nruntime_type = "${runcType}"\n`;
 
 /**
- * Applies a pool's settings to containerd's config.toml, adds what pods need, and keeps all other values. Returns the same string if no
- * value has to change.
+ * Applies a pool's settings to containerd's config.toml, adds what pods need, and keeps all other
+ * values. Returns the same string if no value has to change.
  *
  * @param release output of `containerd --version`, if known
  * @throws Error if the text is not a configuration that this release reads
@@ -50,7 +53,10 @@ export function patchConfigToml(
     : wanted;
 }
 
-/** A file of version 2 or later with the pool's settings, the CRI plugin enabled, and runtimes that work. */
+/**
+ * A file of version 2 or later with the pool's settings, the CRI plugin enabled, and runtimes that
+ * work.
+ */
 export function withSettings(
   config: Table,
   settings: ContainerdSettings,
@@ -94,7 +100,10 @@ const criNames: readonly unknown[] = ['cri', criPlugin, imagesPlugin, runtimePlu
 
 const set = (path: Path, value: unknown): Edit => [['plugins', ...path], () => value];
 
-/** containerd's CRI plugin does not start if the file has both `config_path` and the older inline settings. */
+/**
+ * containerd's CRI plugin does not start if the file has both `config_path` and the older inline
+ * settings.
+ */
 function registryEdits(config: Table, plugin: string, hasRegistries: boolean): readonly Edit[] {
   const { mirrors, configs } = tableOf(valueAt(config, ['plugins', plugin, 'registry']));
   const isInline =
@@ -121,7 +130,8 @@ function folderEdits(config: Table, release: string | undefined): readonly Edit[
   const pattern = `${imports}/*.toml`;
   const isSplit = versionOf(config, release) >= 3;
   const cni = [isSplit ? runtimePlugin : criPlugin, 'cni'];
-  // From containerd 2.2 on, the list `bin_dirs` replaces `bin_dir`. 2.1 reads either, and refuses both.
+  // From containerd 2.2 on, the list `bin_dirs` replaces `bin_dir`. 2.1 reads either, and refuses
+  // both.
   const takesList =
     isSplit &&
     (isAtLeast(release, 2, 2) ?? valueAt(config, ['plugins', ...cni, 'bin_dirs']) !== undefined);

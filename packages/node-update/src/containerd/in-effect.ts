@@ -89,7 +89,10 @@ async function matchesOf(pattern: string, files: ConfigFiles): Promise<readonly 
 /** What is wrong with containerd's files. */
 export interface Fault {
   readonly error: ProblemError;
-  /** No pod would start. Otherwise only a setting of the pool is overridden, as by the copy that NVIDIA's toolkit imports. */
+  /**
+   * No pod would start. Otherwise only a setting of the pool is overridden, as by the copy that
+   * NVIDIA's toolkit imports.
+   */
   readonly stopsPods: boolean;
 }
 
@@ -115,7 +118,8 @@ async function checkInEffect(
   settings: ContainerdSettings,
   release: string | undefined,
 ): Promise<void> {
-  // Each import is tried on top of those before it. A later one may put right what an earlier one broke.
+  // Each import is tried on top of those before it. A later one may put right what an earlier one
+  // broke.
   let problem: ProblemError | undefined;
   let all: Table | undefined;
   for (const { path, config } of await loadFiles(files)) {

@@ -38,7 +38,10 @@ export const withConfigToml = (files: ConfigFiles, text: string): ConfigFiles =>
   read: async (path) => (path === containerdPaths.config ? text : files.read(path)),
 });
 
-/** Undefined for a file from an image, or from a Secret that is missing. The step that writes it reports the latter. */
+/**
+ * Undefined for a file from an image, or from a Secret that is missing. The step that writes it
+ * reports the latter.
+ */
 async function textOf(
   { content: { inline, secretRef } }: File,
   { api }: Ports,

@@ -9,7 +9,10 @@ interface Runtimes {
   readonly place: Path;
   readonly defaultName: string;
   readonly tables: Table;
-  /** containerd 2.x merges the file's runtimes with its built-in runc. 1.x replaces that, even by a table without a type. */
+  /**
+   * containerd 2.x merges the file's runtimes with its built-in runc. 1.x replaces that, even by a
+   * table without a type.
+   */
   readonly hasBuiltInRunc: boolean;
 }
 
@@ -40,7 +43,10 @@ export interface RuntimeNeeds {
   readonly isThorough: boolean;
 }
 
-/** Gives runc, and wrappers of it such as NVIDIA's, a type and the cgroup driver. See containerd/containerd#6964. */
+/**
+ * Gives runc, and wrappers of it such as NVIDIA's, a type and the cgroup driver. See
+ * containerd/containerd#6964.
+ */
 export function runtimeEdits(
   config: Table,
   release: string | undefined,
@@ -74,7 +80,8 @@ export function runtimeEdits(
     ];
   });
   if (!mayBeRelease1(config, release)) return edits;
-  // Only the legacy runtime reads this key. With any other, the CRI plugin of 1.x does not start if it is true.
+  // Only the legacy runtime reads this key. With any other, the CRI plugin of 1.x does not start if
+  // it is true.
   const isLegacy = typeOf(runtimes, defaultName) === legacyType;
   return [
     ...edits,

@@ -37,7 +37,10 @@ export const registryFolder = (upstream: string): string =>
   `${containerdPaths.registries}/${upstream}`;
 export const hostsPath = (upstream: string): string => `${registryFolder(upstream)}/hosts.toml`;
 
-/** A registry's hosts.toml, in the same bytes as gardener-node-agent's, so that its mirrors are not probed again after a takeover. */
+/**
+ * A registry's hosts.toml, in the same bytes as gardener-node-agent's, so that its mirrors are not
+ * probed again after a takeover.
+ */
 export const hostsToml = ({ server, hosts }: RegistryConfig): string =>
   [
     '# managed by gardener-node-agent',
@@ -66,8 +69,9 @@ const dropInName = '30-env_config.conf';
 const systemdSearchPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
 /**
- * Adds the drop-in that puts extra runtimes on containerd's `PATH`. It becomes part of the config, so it is compared, restored and
- * removed like any other. An applied one is kept: an agent that starts with another `PATH` is no reason to restart containerd.
+ * Adds the drop-in that puts extra runtimes on containerd's `PATH`. It becomes part of the config,
+ * so it is compared, restored and removed like any other. An applied one is kept: an agent that
+ * starts with another `PATH` is no reason to restart containerd.
  *
  * @source gardener-node-agent, `addContainerdEnvironmentDropIn`
  */

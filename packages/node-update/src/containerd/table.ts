@@ -7,7 +7,9 @@ export type Path = readonly string[];
 /** Replaces the value at a path. `undefined` removes it. */
 export type Edit = readonly [path: Path, change: (value: unknown) => unknown];
 
-/** TOML tells 1 from 1.0, and so does containerd: integers are bigints here, and numbers are floats. */
+/**
+ * TOML tells 1 from 1.0, and so does containerd: integers are bigints here, and numbers are floats.
+ */
 export function readToml(text: string): Table {
   try {
     return parse(text, { integersAsBigInt: true });
@@ -50,7 +52,10 @@ export const merged = (under: Table, over: Table): Table =>
     under,
   );
 
-/** The path of the first value that differs. Empty tables do not count, and 1 equals 1.0, which gardener-node-agent writes for it. */
+/**
+ * The path of the first value that differs. Empty tables do not count, and 1 equals 1.0, which
+ * gardener-node-agent writes for it.
+ */
 export function firstDifference(one: unknown, other: unknown): Path | undefined {
   if (!isRecord(one) && !isRecord(other))
     return isDeepStrictEqual(plain(one), plain(other)) ? undefined : [];

@@ -5,7 +5,10 @@ export const criPlugin = 'io.containerd.grpc.v1.cri';
 export const imagesPlugin = 'io.containerd.cri.v1.images';
 export const runtimePlugin = 'io.containerd.cri.v1.runtime';
 
-/** Whether `containerd --version` names this release or a later one. Undefined if the release is unknown. */
+/**
+ * Whether `containerd --version` names this release or a later one. Undefined if the release is
+ * unknown.
+ */
 export function isAtLeast(
   release: string | undefined,
   major: number,
@@ -17,7 +20,10 @@ export function isAtLeast(
     : Number(first) > major || (Number(first) === major && Number(second) >= minor);
 }
 
-/** @throws Error if the installed containerd does not know the file's version. It would not start, or ignore the settings. */
+/**
+ * @throws Error if the installed containerd does not know the file's version. It would not start,
+ *   or ignore the settings.
+ */
 export function versionOf(config: Table, release: string | undefined): number {
   const version = config['version'] ?? 1n;
   if (typeof version !== 'bigint' || version < 1n || version > 4n)
@@ -56,8 +62,9 @@ export function fullName(plugin: string): string {
 const pluginLists = ['disabled_plugins', 'required_plugins'];
 
 /**
- * Turns a file of version 1, or without a version, into one of version 2. In version 1, containerd 1.x reads only short plugin names
- * such as `cri`, and 2.0 to 2.2 ignore the CRI settings under either name.
+ * Turns a file of version 1, or without a version, into one of version 2. In version 1, containerd
+ * 1.x reads only short plugin names such as `cri`, and 2.0 to 2.2 ignore the CRI settings under
+ * either name.
  */
 export function upgraded(config: Table, release: string | undefined): Table {
   if (versionOf(config, release) > 2) return config;

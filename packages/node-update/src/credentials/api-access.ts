@@ -22,8 +22,9 @@ export interface Destination {
 }
 
 /**
- * The API server of the agent, with the authorities that are right now: their bytes, since a path on the node leads elsewhere for an
- * agent that sees the node below another root. `undefined` where neither the settings nor a kubeconfig of the agent or the kubelet name one.
+ * The API server of the agent, with the authorities that are right now: their bytes, since a path
+ * on the node leads elsewhere for an agent that sees the node below another root. `undefined` where
+ * neither the settings nor a kubeconfig of the agent or the kubelet name one.
  */
 export async function destinationOf({
   ports,
@@ -78,8 +79,8 @@ export async function agentSubject({
 export type Trial = { readonly accepted: string } | { readonly refusal: string };
 
 /**
- * The first of these kubeconfigs that the API server takes. They are tried for the time that a step has: of several API servers one may
- * know a new authority before the others do.
+ * The first of these kubeconfigs that the API server takes. They are tried for the time that a step
+ * has: of several API servers one may know a new authority before the others do.
  */
 export async function tryKubeconfigs(
   { ports, settings, signal }: CredentialContext,

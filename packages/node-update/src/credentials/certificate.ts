@@ -4,11 +4,16 @@ import { X509Certificate } from 'node:crypto';
 export interface Validity {
   readonly from: number;
   readonly to: number;
-  /** A number from 0 to 1 that is another one for every certificate, and always the same for one. */
+  /**
+   * A number from 0 to 1 that is another one for every certificate, and always the same for one.
+   */
   readonly spread: number;
 }
 
-/** How long the first certificate of a PEM text is good for; `undefined` where there is none that can be read. */
+/**
+ * How long the first certificate of a PEM text is good for; `undefined` where there is none that
+ * can be read.
+ */
 export function validityOf(pem: Uint8Array | string): Validity | undefined {
   const text = typeof pem === 'string' ? pem : new TextDecoder().decode(pem);
   const block = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(text)?.[0];
@@ -26,8 +31,9 @@ export function validityOf(pem: Uint8Array | string): Validity | undefined {
 }
 
 /**
- * When a certificate is to be renewed: between 76 and 84 % of its life. Nodes that got theirs in the same minute ask for the next one
- * hours apart, and an agent that is started again asks no earlier or later for it.
+ * When a certificate is to be renewed: between 76 and 84 % of its life. Nodes that got theirs in
+ * the same minute ask for the next one hours apart, and an agent that is started again asks no
+ * earlier or later for it.
  */
 export const renewalTime = ({ from, to, spread }: Validity): number =>
   from + (to - from) * (0.76 + 0.08 * spread);

@@ -6,8 +6,9 @@ import { targetOf } from './kubeconfig.js';
 import { newAgentKubeconfig, requestByAnyMeans } from './renewal.js';
 
 /**
- * Gives the agent of a new machine its kubeconfig, by means of the machine's bootstrap token. One that can't be read, because somebody wrote
- * half of it, is replaced too. Asks until somebody signs its certificate, or until the signal; does nothing where there is nothing to ask with.
+ * Gives the agent of a new machine its kubeconfig, by means of the machine's bootstrap token. One
+ * that can't be read, because somebody wrote half of it, is replaced too. Asks until somebody signs
+ * its certificate, or until the signal; does nothing where there is nothing to ask with.
  */
 export async function writeFirstKubeconfig(context: CredentialContext): Promise<void> {
   const { files, logger } = context.ports;
@@ -37,7 +38,10 @@ export async function writeFirstKubeconfig(context: CredentialContext): Promise<
 const firstPause = 1000;
 const longestPause = 60_000;
 
-/** The network of a new machine may come up late, and systemd gives up on a service that ends too often. Undefined after the signal. */
+/**
+ * The network of a new machine may come up late, and systemd gives up on a service that ends too
+ * often. Undefined after the signal.
+ */
 export async function insist<T>(
   ask: () => Promise<T>,
   { clock, logger }: { readonly clock: Clock; readonly logger: Pick<Logger, 'error'> },

@@ -22,7 +22,8 @@ const userName = 'default-auth';
 const contextName = 'default-context';
 
 /**
- * A kubeconfig of one cluster, one user, one context that names both. Its text is JSON, which is YAML.
+ * A kubeconfig of one cluster, one user, one context that names both. Its text is JSON, which is
+ * YAML.
  *
  * @param authorities in place of those that `cluster` has
  */
@@ -48,7 +49,10 @@ function render({ cluster, user }: KubeconfigTarget): string {
   return `${JSON.stringify(value, undefined, 2)}\n`;
 }
 
-/** The same kubeconfig with other authorities; `undefined` where it has them already, or where somebody else wrote it. */
+/**
+ * The same kubeconfig with other authorities; `undefined` where it has them already, or where
+ * somebody else wrote it.
+ */
 export async function withOtherAuthorities(
   kubeconfig: Uint8Array,
   data: Uint8Array,

@@ -4,8 +4,9 @@ import { validityOf } from './certificate.js';
 import { type Identity, renderKubeconfig, targetOf } from './kubeconfig.js';
 
 /**
- * Why the kubelet still needs what it was bootstrapped with; `undefined` once it has succeeded with a certificate of its own. Its
- * kubeconfig proves nothing: a kubelet writes it at its start, and the certificate follows when somebody signs it.
+ * Why the kubelet still needs what it was bootstrapped with; `undefined` once it has succeeded with
+ * a certificate of its own. Its kubeconfig proves nothing: a kubelet writes it at its start, and
+ * the certificate follows when somebody signs it.
  */
 export async function kubeletLacks({
   ports,
@@ -29,14 +30,20 @@ export async function kubeletLacks({
   return refusal && `${paths.kubeletClientCertificate}: ${refusal}`;
 }
 
-/** Files that the kubelet writes without an fsync, and their modes. It does sync its client certificate. */
+/**
+ * Files that the kubelet writes without an fsync, and their modes. It does sync its client
+ * certificate.
+ */
 const unsyncedFiles = [
   [paths.kubeletKubeconfig, 0o600],
   [`${paths.kubeletPki}/kubelet.crt`, 0o644],
   [`${paths.kubeletPki}/kubelet.key`, 0o600],
 ] as const;
 
-/** Writes the kubelet's new files again, durably. A power cut would otherwise leave them empty, and the kubelet unable to start. */
+/**
+ * Writes the kubelet's new files again, durably. A power cut would otherwise leave them empty, and
+ * the kubelet unable to start.
+ */
 export async function persistKubeletCredentials({
   ports: { files },
 }: CredentialContext): Promise<void> {
@@ -46,7 +53,10 @@ export async function persistKubeletCredentials({
   }
 }
 
-/** Credentials that are no longer needed are not left lying around. Answers why they are still needed, if they are. */
+/**
+ * Credentials that are no longer needed are not left lying around. Answers why they are still
+ * needed, if they are.
+ */
 export async function forgetBootstrapCredentials(
   context: CredentialContext,
 ): Promise<string | undefined> {
@@ -62,7 +72,10 @@ export async function forgetBootstrapCredentials(
   return undefined;
 }
 
-/** A kubeconfig for the kubelet. It names the file of the authorities, which is read again at each start and so followed when they rotate. */
+/**
+ * A kubeconfig for the kubelet. It names the file of the authorities, which is read again at each
+ * start and so followed when they rotate.
+ */
 export async function kubeletKubeconfig(
   { ports, settings }: CredentialContext,
   { cluster, authorities }: Destination,
@@ -72,7 +85,10 @@ export async function kubeletKubeconfig(
   return renderKubeconfig(cluster, hasFile ? { file: settings.clusterCA } : authorities, identity);
 }
 
-/** A new machine has a bootstrap token, and a kubelet that waits for a kubeconfig with it. So has an old one whose certificates expired. */
+/**
+ * A new machine has a bootstrap token, and a kubelet that waits for a kubeconfig with it. So has an
+ * old one whose certificates expired.
+ */
 export async function bootstrapKubelet(agent: CredentialContext): Promise<void> {
   const { files, logger } = agent.ports;
   const token = await files.read(paths.bootstrapToken);
@@ -92,7 +108,10 @@ export async function bootstrapKubelet(agent: CredentialContext): Promise<void> 
   );
 }
 
-/** One that is there may be the kubelet's only way in, so only one that is refused gives way to one that isn't. */
+/**
+ * One that is there may be the kubelet's only way in, so only one that is refused gives way to one
+ * that isn't.
+ */
 async function isBetter(
   { ports: { access }, signal }: CredentialContext,
   wanted: string,

@@ -22,8 +22,9 @@ const firstPause = 60_000;
 const longestPause = 4 * 3600_000;
 
 /**
- * Credentials outside of rotations: the kubelet's first ones, and the agent's, renewed in time. It is asked whenever there is nothing else
- * to do. A certificate may be signed late, so one is awaited in the background, and `changed` is called when it is there.
+ * Credentials outside of rotations: the kubelet's first ones, and the agent's, renewed in time. It
+ * is asked whenever there is nothing else to do. A certificate may be signed late, so one is
+ * awaited in the background, and `changed` is called when it is there.
  */
 export function createCredentialManager(
   context: CredentialContext,
@@ -68,7 +69,10 @@ export function createCredentialManager(
     `approve its CertificateSigningRequest, or put a new bootstrap token into ${paths.bootstrapToken} ` +
     `or a new kubeconfig at ${settings.agentKubeconfig}: the agent detects both automatically`;
 
-  /** Whether there is another kubeconfig to begin with: one that was asked for, or that a person or a rotation put there. */
+  /**
+   * Whether there is another kubeconfig to begin with: one that was asked for, or that a person or
+   * a rotation put there.
+   */
   const isReplaced = async (kubeconfig: Uint8Array): Promise<boolean> => {
     loaded ??= kubeconfig;
     if (Buffer.compare(kubeconfig, loaded) !== 0) {
@@ -83,7 +87,10 @@ export function createCredentialManager(
     return true;
   };
 
-  /** The cluster's authorities change without a new certificate too: at the end of their rotation the old ones are no longer trusted. */
+  /**
+   * The cluster's authorities change without a new certificate too: at the end of their rotation
+   * the old ones are no longer trusted.
+   */
   const withPresentAuthorities = async (kubeconfig: Uint8Array): Promise<string | undefined> => {
     const authorities = await presentAuthorities(agent);
     const next = authorities && (await withOtherAuthorities(kubeconfig, authorities));
@@ -152,7 +159,10 @@ export function createCredentialManager(
   };
 }
 
-/** The token sync reports an invalid config file of Gardener. It must not let the certificate expire: the kubeconfig has CAs too. */
+/**
+ * The token sync reports an invalid config file of Gardener. It must not let the certificate
+ * expire: the kubeconfig has CAs too.
+ */
 const withOptionalAuthorities = ({ ports, ...context }: CredentialContext): CredentialContext => ({
   ...context,
   ports: { ...ports, authorities: async () => ports.authorities?.().catch(() => undefined) },

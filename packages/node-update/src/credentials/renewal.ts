@@ -13,7 +13,10 @@ import { renewalTime, type Validity, validityOf } from './certificate.js';
 
 export type NewKubeconfig = { readonly text: string } | { readonly problem: string };
 
-/** A kubeconfig with a new certificate, asked for with the present one, that the API server takes. Nothing is written. */
+/**
+ * A kubeconfig with a new certificate, asked for with the present one, that the API server takes.
+ * Nothing is written.
+ */
 export async function newAgentKubeconfig(
   agent: CredentialContext,
   request: (subject: CertificateSubject, destination: Destination) => Promise<ClientCertificate>,
@@ -30,7 +33,10 @@ export async function newAgentKubeconfig(
     : { problem: `the API server refuses the new certificate: ${trial.refusal}` };
 }
 
-/** How long the certificate in the agent's kubeconfig is good for; `undefined` where it speaks with something else. */
+/**
+ * How long the certificate in the agent's kubeconfig is good for; `undefined` where it speaks with
+ * something else.
+ */
 export async function validityIn(
   { ports: { files } }: Pick<CredentialContext, 'ports'>,
   kubeconfig: Uint8Array,
@@ -46,8 +52,8 @@ export const isDue = (validity: Validity | undefined, now: number): boolean =>
   validity !== undefined && now >= renewalTime(validity);
 
 /**
- * Asks with the agent's own certificate. Where that is over, because the node was off for long, with whatever else the node has: a
- * bootstrap token, or the kubelet's certificate.
+ * Asks with the agent's own certificate. Where that is over, because the node was off for long,
+ * with whatever else the node has: a bootstrap token, or the kubelet's certificate.
  */
 export async function requestByAnyMeans(
   agent: CredentialContext,

@@ -14,8 +14,8 @@ export interface TokenFile {
 const tokenMode = 0o640;
 
 /**
- * Copies tokens from Secrets to files. If one fails, the others are still written and the sync then rejects. Secrets that the agent may
- * not read are skipped.
+ * Copies tokens from Secrets to files. If one fails, the others are still written and the sync then
+ * rejects. Secrets that the agent may not read are skipped.
  */
 export const createTokenSync = (
   tokens: readonly TokenFile[],
@@ -53,7 +53,10 @@ export async function writeTokens(tokens: readonly TokenFile[], api: ClientApi, 
   return failures;
 }
 
-/** The periodic sync and that of a key rotation may overlap. Two writers of one file could leave the older token. */
+/**
+ * The periodic sync and that of a key rotation may overlap. Two writers of one file could leave the
+ * older token.
+ */
 export function oneAtATime(): <T>(work: () => Promise<T>) => Promise<T> {
   let last: Promise<unknown> = Promise.resolve();
   return (work) => {

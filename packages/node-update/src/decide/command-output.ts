@@ -1,11 +1,14 @@
 import type { CommandResult } from '../ports.js';
 
-/** How an OS update command ended: it succeeded, hit a network problem and may run again, or failed for good. */
+/**
+ * How an OS update command ended: it succeeded, hit a network problem and may run again, or failed
+ * for good.
+ */
 export type CommandVerdict = 'installed' | 'retriable' | 'final';
 
 /**
- * Classifies the result of an OS update command. A network error is retried, even if the output also shows a fatal error. Any other
- * failure is final.
+ * Classifies the result of an OS update command. A network error is retried, even if the output
+ * also shows a fatal error. Any other failure is final.
  *
  * @source gardener-node-agent, `updateOSInPlace`
  * @example classifyCommand({ exitCode: 1, output: 'Network problems: timeout' }) // 'retriable'
@@ -15,7 +18,9 @@ export function classifyCommand({ exitCode, output }: CommandResult): CommandVer
   return /network problems/iu.test(output) ? 'retriable' : 'final';
 }
 
-/** How many characters of the output are shown. The end is kept, because it usually has the error. */
+/**
+ * How many characters of the output are shown. The end is kept, because it usually has the error.
+ */
 const shownOutput = 2000;
 
 export const describeOutput = (output: string): string =>

@@ -7,8 +7,8 @@ export interface Schedule {
 }
 
 /**
- * Staggers a change across a pool: each node waits for the delay in its annotation. The config that the agent finds at startup is
- * due at once, and a further change does not extend a running delay.
+ * Staggers a change across a pool: each node waits for the delay in its annotation. The config that
+ * the agent finds at startup is due at once, and a further change does not extend a running delay.
  *
  * @source gardener-node-agent, `EnqueueWithJitterDelay`
  */

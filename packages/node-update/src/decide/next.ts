@@ -13,13 +13,19 @@ export interface Facts {
   readonly node: Node | undefined;
   /** Whether the config has an in-place section. Without one, update orders are ignored. */
   readonly isInPlace: boolean;
-  /** The running operating system is not the one that the config wants, or cannot be determined. Default: false. */
+  /**
+   * The running operating system is not the one that the config wants, or cannot be determined.
+   * Default: false.
+   */
   readonly isOtherOs?: boolean;
   /** The changes that the config requires. Needed only if `needsPlan` is true. */
   readonly plan: Plan | PlanProblem | undefined;
 }
 
-/** The agent's next action: start, continue or abandon a run, report the applied config again, or wait. */
+/**
+ * The agent's next action: start, continue or abandon a run, report the applied config again, or
+ * wait.
+ */
 export type Next =
   | { readonly do: 'continue'; readonly run: Run }
   /** A newer config replaces an unfinished run that needed no update order. */
@@ -34,7 +40,10 @@ export type Next =
       readonly plan?: Plan;
     };
 
-/** What an idle agent waits for: a config, a changed or corrected one, an order to retry, its Node, or the Node's ready mark. */
+/**
+ * What an idle agent waits for: a config, a changed or corrected one, an order to retry, its Node,
+ * or the Node's ready mark.
+ */
 export type WaitReason = 'config' | 'retry' | 'change' | 'corrected-config' | 'node' | 'ready';
 
 /**
@@ -78,13 +87,16 @@ export function decideNext({
     return answer(checksum, node, isAsked ? order : undefined, isOtherOs);
   if (plan === undefined) return { do: 'wait', for: 'config' };
   if ('code' in plan) return { do: 'wait', for: 'corrected-config', problem: plan };
-  // Only an ordered run can fail. A retry must report a result, even if the remaining work needs no drain.
+  // Only an ordered run can fail. A retry must report a result, even if the remaining work needs no
+  // drain.
   const isRetry = isAsked && run?.failure !== undefined;
   if (!needsEmptyNode(plan.flags) && !isRetry) return { do: 'start', plan, order: undefined };
   if (order === undefined) return { do: 'wait', for: 'node', plan };
-  // An order is used up once it has a result, because the orchestrator may already be letting pods back onto the node.
+  // An order is used up once it has a result, because the orchestrator may already be letting pods
+  // back onto the node.
   if (!isAsked) return { do: 'wait', for: 'ready', plan };
-  // After a late rollback both configs name the same OS version, so comparing them finds no OS update.
+  // After a late rollback both configs name the same OS version, so comparing them finds no OS
+  // update.
   return {
     do: 'start',
     plan: isOtherOs ? { ...plan, flags: { ...plan.flags, operatingSystem: true } } : plan,
@@ -92,7 +104,10 @@ export function decideNext({
   };
 }
 
-/** A run may wait forever for a registry mirror, so an order replaces it. The ordered run does not wait, and leaves the mirror for later. */
+/**
+ * A run may wait forever for a registry mirror, so an order replaces it. The ordered run does not
+ * wait, and leaves the mirror for later.
+ */
 const waitsForMirror = ({ order, defersMirrors, done }: Run): boolean =>
   order === undefined && defersMirrors === true && !done.includes('configure-mirrors');
 
@@ -101,8 +116,9 @@ export const mustFinish = ({ run }: Journal): boolean =>
   run !== undefined && !run.finished && run.order !== undefined;
 
 /**
- * Whether a newer config replaces the run. An ordered run is never replaced: it ends by itself, because its steps have deadlines. A run
- * that restores lost files is replaced only if the node is marked ready for an update.
+ * Whether a newer config replaces the run. An ordered run is never replaced: it ends by itself,
+ * because its steps have deadlines. A run that restores lost files is replaced only if the node is
+ * marked ready for an update.
  */
 const isReplaced = (run: Run, checksum: string | undefined, node: Node | undefined): boolean =>
   run.order === undefined &&
@@ -119,7 +135,10 @@ export const needsPlan = (journal: Journal, checksum: string | undefined): boole
 const isApplied = (journal: Journal, checksum: string): boolean =>
   journal.applied === checksum && journal.leftovers === undefined;
 
-/** Each order gets one result. A new claim, removing and setting the ready mark, or removing the result makes it a new order. */
+/**
+ * Each order gets one result. A new claim, removing and setting the ready mark, or removing the
+ * result makes it a new order.
+ */
 const isAnswered = ({ answered }: Journal, node: Node, { claim }: Readiness): boolean =>
   answered !== undefined && answered === claim && readMarks(node).results.length > 0;
 
@@ -130,8 +149,9 @@ function answer(
   isOtherOs: boolean,
 ): Next {
   if (node === undefined) return { do: 'wait', for: 'node' };
-  // An order for a config that is already applied still gets a run, so that it gets a result. The journal is trusted for files and
-  // the kubelet, but not for the operating system, which may have been rolled back since.
+  // An order for a config that is already applied still gets a run, so that it gets a result. The
+  // journal is trusted for files and the kubelet, but not for the operating system, which may have
+  // been rolled back since.
   const plan = isOtherOs
     ? { ...emptyPlan, flags: { ...noFlags, operatingSystem: true } }
     : emptyPlan;

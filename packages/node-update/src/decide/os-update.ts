@@ -1,7 +1,10 @@
 import type { Failure, OsUpdateRecord } from '../journal/journal.js';
 import type { Timeouts } from '../settings.js';
 
-/** What `decideOsUpdate` decides from: the journal's record, the running and the desired system, and the time. */
+/**
+ * What `decideOsUpdate` decides from: the journal's record, the running and the desired system, and
+ * the time.
+ */
 export interface OsUpdateFacts {
   /** The journal's record of the command. Absent before its first run. */
   readonly record: OsUpdateRecord | undefined;
@@ -13,7 +16,10 @@ export interface OsUpdateFacts {
   readonly hint?: string;
   /** A command of this attempt is alive, perhaps orphaned by a killed agent. */
   readonly isCommandAlive: boolean;
-  /** Whether a command recorded as running really started; power may have been lost in between. Absent if the runner keeps no trace. */
+  /**
+   * Whether a command recorded as running really started; power may have been lost in between.
+   * Absent if the runner keeps no trace.
+   */
   readonly hasBegun?: boolean;
   /** Milliseconds since the epoch. */
   readonly now: number;
@@ -32,9 +38,9 @@ export type OsUpdateDecision =
   | { readonly do: 'fail'; readonly failure: Failure };
 
 /**
- * Decides the next step of an OS update from the journal and the node's state. The boot id distinguishes a reboot from an agent
- * restart: only a new boot into the old version is a rollback. After the command exits, the agent waits for a possible reboot before it
- * reports a failure.
+ * Decides the next step of an OS update from the journal and the node's state. The boot id
+ * distinguishes a reboot from an agent restart: only a new boot into the old version is a rollback.
+ * After the command exits, the agent waits for a possible reboot before it reports a failure.
  */
 export function decideOsUpdate(
   facts: OsUpdateFacts,
@@ -88,7 +94,8 @@ export function decideOsUpdate(
     );
   }
   if (record.state === 'running') return { do: 'note-interruption' };
-  // A command whose result is unknown may have succeeded. The pause gives its reboot time to happen before the next run.
+  // A command whose result is unknown may have succeeded. The pause gives its reboot time to happen
+  // before the next run.
   if (elapsed < timeouts.osRetryPause) return { do: 'wait', for: 'retry' };
   if (record.state === 'interrupted') {
     return mayRunAgain
@@ -106,11 +113,17 @@ export function decideOsUpdate(
   );
 }
 
-/** The command was interrupted, or asked for a retry. Without a trace it does not count as interrupted: it may have rebooted the node. */
+/**
+ * The command was interrupted, or asked for a retry. Without a trace it does not count as
+ * interrupted: it may have rebooted the node.
+ */
 const isUnfinished = ({ state }: OsUpdateRecord, { hasBegun }: OsUpdateFacts): boolean =>
   state === 'running' ? hasBegun === true : state !== 'installed';
 
-/** Milliseconds since a recorded time. If the clock was set back and that time is in the future, the age is 0. */
+/**
+ * Milliseconds since a recorded time. If the clock was set back and that time is in the future, the
+ * age is 0.
+ */
 const ageOf = (
   record: OsUpdateRecord,
   moment: 'since' | 'firstRun',
@@ -123,7 +136,10 @@ const ageOf = (
       : monotonic - record.monotonic[moment],
   );
 
-/** Limit on interrupted runs, so that an agent that is always killed with its command does not repeat it forever. */
+/**
+ * Limit on interrupted runs, so that an agent that is always killed with its command does not
+ * repeat it forever.
+ */
 const interruptedRuns = 3;
 
 const failure = (code: Failure['code'], detail: string): Failure => ({ code, detail });

@@ -6,7 +6,10 @@ import type { Failure, Journal } from '../journal/journal.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
 import type { Plan } from '../plan/plan.js';
 
-/** Placeholder for an applied config whose checksum is unknown. It matches no real checksum, so the configs are compared. */
+/**
+ * Placeholder for an applied config whose checksum is unknown. It matches no real checksum, so the
+ * configs are compared.
+ */
 const unknownChecksum = 'unknown';
 
 /** What gardener-node-agent left behind. */
@@ -18,7 +21,10 @@ export interface TakeoverFacts {
   readonly workedOn: string | undefined;
 }
 
-/** Earlier releases of this agent did not update the shared file, so it may be stale. For their journals, the Node's checksum decides. */
+/**
+ * Earlier releases of this agent did not update the shared file, so it may be stale. For their
+ * journals, the Node's checksum decides.
+ */
 export function isSharedConfigNewer(
   { applied, sharesConfig }: Journal,
   { node, hasApplied, workedOn }: TakeoverFacts,
@@ -82,7 +88,10 @@ const progressLost: Failure = {
     'the journal was damaged during the update, so it is unknown whether the OS update command ran; check the node and retry',
 };
 
-/** Everything unfinished is done again, except for an OS update in progress. That fails, because its command may still be running. */
+/**
+ * Everything unfinished is done again, except for an OS update in progress. That fails, because its
+ * command may still be running.
+ */
 export function rebuiltJournal({ node, hasApplied, unfinished }: RebuildFacts): Journal {
   const journal: Journal = {
     format: 1,

@@ -9,7 +9,10 @@ export interface StagingFacts {
   readonly checksum: string;
   /** The next image to fetch, if any is left. */
   readonly image: string | undefined;
-  /** Undefined if the operating system stays. `begun`: the command has run for this version, but has not succeeded. */
+  /**
+   * Undefined if the operating system stays. `begun`: the command has run for this version, but has
+   * not succeeded.
+   */
   readonly os: 'no-command' | 'wanted' | 'begun' | 'staged' | undefined;
   /** Why the sandbox image was left for containerd to pull. */
   readonly missed: string | undefined;
@@ -34,7 +37,9 @@ export interface StagingDecision extends Pick<StagingReport, 'state' | 'detail'>
   readonly requeueAfter?: number;
 }
 
-/** Decides what the Node reports about staging, and what the agent fetches next. Images come first. */
+/**
+ * Decides what the Node reports about staging, and what the agent fetches next. Images come first.
+ */
 export function decideStaging({
   node,
   checksum,
@@ -82,7 +87,10 @@ export function decideStaging({
 /** Gardener spreads the changes of a pool over the same time by default. */
 const spreadMilliseconds = 5 * 60_000;
 
-/** Keeps a pool from asking the registry all at once: the delay that Gardener gave the node, or else one that follows from its name. */
+/**
+ * Keeps a pool from asking the registry all at once: the delay that Gardener gave the node, or else
+ * one that follows from its name.
+ */
 export function stagingDelay({ metadata }: Node): number {
   const stated = durationMilliseconds(metadata?.annotations?.[marks.reconciliationDelay] ?? '');
   if (stated.ok) return stated.value;
@@ -93,7 +101,10 @@ export function stagingDelay({ metadata }: Node): number {
 /** Milliseconds until the next try: 15 seconds, doubled with each failure up to 8 minutes. */
 export const stagingBackoff = (failures: number): number => 15_000 * 2 ** Math.min(failures - 1, 5);
 
-/** By default the kubelet evicts pods once less than 15 % of the image file system is free. Staging must not cause that. */
+/**
+ * By default the kubelet evicts pods once less than 15 % of the image file system is free. Staging
+ * must not cause that.
+ */
 export function diskShortage(
   path: string,
   { free, total }: { readonly free: number; readonly total: number },

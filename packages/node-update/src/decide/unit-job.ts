@@ -1,12 +1,18 @@
 import type { UnitJob } from '../journal/journal.js';
 import type { UnitState } from '../ports.js';
 
-/** systemd is starting or stopping the unit, or has a job queued for it. A unit that waits for its restart after a crash is not busy. */
+/**
+ * systemd is starting or stopping the unit, or has a job queued for it. A unit that waits for its
+ * restart after a crash is not busy.
+ */
 export const isBusy = ({ activeState, subState, hasJob }: UnitState): boolean =>
   !subState.startsWith('auto-restart') &&
   (hasJob === true || activeState === 'activating' || activeState === 'deactivating');
 
-/** Derives the state of a systemd job from its unit, when no call is waiting for it. Undefined if nothing shows that systemd received it. */
+/**
+ * Derives the state of a systemd job from its unit, when no call is waiting for it. Undefined if
+ * nothing shows that systemd received it.
+ */
 export function followJob(job: UnitJob, state: UnitState, bootID: string): UnitJob | undefined {
   if (job.bootID !== bootID) {
     if (job.command === 'stop' || (job.phase === 'sent' && !isBusy(state))) return undefined;
@@ -61,7 +67,8 @@ function hasSucceeded(
 ): boolean {
   const { activeState } = state;
   if (command === 'stop') return activeState === 'inactive' || activeState === 'failed';
-  // A job that is cancelled in the queue leaves the unit as it was. So does one whose dependency failed.
+  // A job that is cancelled in the queue leaves the unit as it was. So does one whose dependency
+  // failed.
   if (activeState === 'active' || activeState === 'reloading')
     return hasRun || invocation === undefined;
   // systemd also reports inactive and success for a unit that does not exist.

@@ -8,10 +8,16 @@ export interface DutyContext {
   readonly signal: AbortSignal;
 }
 
-/** One round of a duty. It rejects with what is wrong, or resolves to `skipped` if it cannot tell now. */
+/**
+ * One round of a duty. It rejects with what is wrong, or resolves to `skipped` if it cannot tell
+ * now.
+ */
 export type Duty = () => Promise<void | 'skipped'>;
 
-/** Runs a duty now and after each pause, until the signal aborts. A failure is logged once, and reported until a round succeeds. */
+/**
+ * Runs a duty now and after each pause, until the signal aborts. A failure is logged once, and
+ * reported until a round succeeds.
+ */
 export async function repeat(
   name: string,
   duty: Duty,

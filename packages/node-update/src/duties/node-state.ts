@@ -11,7 +11,9 @@ export type ExpectedUnits = ReadonlyMap<string, boolean>;
 
 /** What the checks have to know of the agent's other work. */
 export interface NodeState {
-  /** An in-place update has begun and not ended. The journal knows this across restarts and reboots. */
+  /**
+   * An in-place update has begun and not ended. The journal knows this across restarts and reboots.
+   */
   readonly isUpdating: () => Promise<boolean>;
   /** A config is partly applied, with or without an update. */
   readonly isApplying: () => Promise<boolean>;
@@ -27,7 +29,8 @@ export function createNodeState(files: FileSystem): NodeState {
     isUpdating: async () => mustFinish(await journal()),
     isApplying: async () => (await journal()).run?.finished === false,
     expectedUnits: async () => {
-      // Parsing a config is costly. Its checksum is not enough as a key, because the file is written before the journal.
+      // Parsing a config is costly. Its checksum is not enough as a key, because the file is
+      // written before the journal.
       const key = JSON.stringify(await journal());
       if (known?.key === key) return known.units;
       const config = await readApplied(files);
@@ -44,7 +47,8 @@ export function expectedUnitsOf(config: OperatingSystemConfig): ExpectedUnits {
     config.spec?.criConfig?.name === 'containerd' ? [['containerd.service', true]] : [],
   );
   for (const { name, enable, command, content, dropIns } of mergeUnits(config)) {
-    // A template has no state. A unit that is stopped but enabled runs again after a boot, so either state is right.
+    // A template has no state. A unit that is stopped but enabled runs again after a boot, so
+    // either state is right.
     if (name.includes('@.') || (command === 'stop' && enable !== false)) units.delete(name);
     else if (typeof enable === 'boolean') units.set(name, enable);
     else if (typeof content === 'string' || (dropIns?.length ?? 0) > 0) units.set(name, true);

@@ -3,16 +3,17 @@ import { currentNode, type Duty, type DutyContext } from './duty.js';
 import type { NodeState } from './node-state.js';
 
 /**
- * Node annotation, set by you. The systemd services to restart on a Shoot's node, separated by commas. The agent restarts them outside an
- * update, and removes the annotation.
+ * Node annotation, set by you. The systemd services to restart on a Shoot's node, separated by
+ * commas. The agent restarts them outside an update, and removes the annotation.
  */
 const annotation = 'worker.gardener.cloud/restart-systemd-services';
 /** Excludes the patterns that systemctl would expand. */
 const serviceName = /^[\w:.@-]{1,247}\.service$/u;
 
 /**
- * Restarts the services that an operator lists in an annotation of the Node, once no update is running. The annotation is removed first,
- * so that a service that takes the node down does so only once.
+ * Restarts the services that an operator lists in an annotation of the Node, once no update is
+ * running. The annotation is removed first, so that a service that takes the node down does so only
+ * once.
  *
  * @source gardener-node-agent, node controller
  */

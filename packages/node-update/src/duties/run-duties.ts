@@ -10,7 +10,10 @@ import { type SharedServices, supervise } from './supervision.js';
 import type { TokenKeeper } from './tokens.js';
 import { type SetCondition, unitCheck } from './unit-check.js';
 
-/** The ports that the duties share with `runNodeAgent`. Both have to get the same `services` and `tokens`. */
+/**
+ * The ports that the duties share with `runNodeAgent`. Both have to get the same `services` and
+ * `tokens`.
+ */
 export interface SharedPorts extends Ports {
   readonly services: SharedServices;
   readonly tokens: TokenKeeper;
@@ -40,7 +43,10 @@ interface DutyOptions extends Partial<Pick<Settings, 'secretName' | 'ownUnit' | 
   readonly signal: AbortSignal;
 }
 
-/** Runs the duties on the host until the signal aborts. Each has a loop of its own, so that one that hangs does not hold up the others. */
+/**
+ * Runs the duties on the host until the signal aborts. Each has a loop of its own, so that one that
+ * hangs does not hold up the others.
+ */
 export async function runDuties(options: DutyOptions): Promise<void> {
   const {
     ports,
@@ -67,7 +73,8 @@ export async function runDuties(options: DutyOptions): Promise<void> {
   const duties: Readonly<Record<string, Duty | false>> = {
     tokens: ports.tokens.keep,
     disk: ports.checkDisk,
-    // An idle agent may not open its journal for minutes. The report changes the Node, which wakes it for the repair.
+    // An idle agent may not open its journal for minutes. The report changes the Node, which wakes
+    // it for the repair.
     journal: async () => void (await readJournal(ports.files)),
     secretName: secretName === undefined && requireSecretLabel(options),
     units: units && unitCheck(ports.setCondition, state, unmanaged, options),

@@ -2,7 +2,10 @@ import { marks } from '@gardener-inplace/api';
 import { ProblemError } from '../problems/problem.js';
 import { currentNode, type Duty, type DutyContext } from './duty.js';
 
-/** For an agent without `secretName`. If its Node names no Secret either, it applies nothing and would still look healthy. */
+/**
+ * For an agent without `secretName`. If its Node names no Secret either, it applies nothing and
+ * would still look healthy.
+ */
 export const requireSecretLabel =
   ({ ports }: DutyContext): Duty =>
   async () => {

@@ -50,8 +50,9 @@ export interface Supervised {
 }
 
 /**
- * Restarts a unit whose probe has failed for a while. An in-place update judges the kubelet itself, so supervision pauses for it. It does
- * not pause for a plain change, which may be stuck on a pull from the very containerd that hangs.
+ * Restarts a unit whose probe has failed for a while. An in-place update judges the kubelet itself,
+ * so supervision pauses for it. It does not pause for a plain change, which may be stuck on a pull
+ * from the very containerd that hangs.
  *
  * @source gardener-node-agent, health check controller
  */

@@ -16,11 +16,16 @@ export interface GardenerTokens {
 }
 
 export interface TokenKeeper extends TokenSync {
-  /** Writes the tokens at the start, once a period, when their list changes, and after a failure. */
+  /**
+   * Writes the tokens at the start, once a period, when their list changes, and after a failure.
+   */
   readonly keep: Duty;
 }
 
-/** Keeps the tokens of the agent's own config and those that Gardener's config names. Where both name a file, the own config wins. */
+/**
+ * Keeps the tokens of the agent's own config and those that Gardener's config names. Where both
+ * name a file, the own config wins.
+ */
 export function createTokenKeeper(
   own: readonly TokenFile[],
   readGardeners: () => Promise<GardenerTokens>,
@@ -58,7 +63,8 @@ export function createTokenKeeper(
       const { unreadable, failures } = await write(false);
       throwAll([...unreadable, ...failures.map(({ error }) => error)]);
     },
-    // A key rotation does not wait for a Secret that is forbidden, or that Gardener names and has not filled. `keep` reports those.
+    // A key rotation does not wait for a Secret that is forbidden, or that Gardener names and has
+    // not filled. `keep` reports those.
     sync: async () => {
       for (const { token, error } of (await write(true)).failures)
         if (!isForbidden(error) && (own.includes(token) || !(error instanceof ProblemError)))

@@ -7,16 +7,25 @@ import { unitProblem } from '../problems/problem.js';
 import { currentNode, type Duty, type DutyContext, throwAll } from './duty.js';
 import type { NodeState } from './node-state.js';
 
-/** Node condition, set by the node agent. Whether the systemd units of the OperatingSystemConfig are healthy. */
+/**
+ * Node condition, set by the node agent. Whether the systemd units of the OperatingSystemConfig are
+ * healthy.
+ */
 const type = 'SystemdUnitsReady';
 const stuckAfter = 5 * 60_000;
 
-/** Sets one condition of a Node, and leaves the others alone. Fields that are left out keep their values. */
+/**
+ * Sets one condition of a Node, and leaves the others alone. Fields that are left out keep their
+ * values.
+ */
 export type SetCondition = (nodeName: string, condition: Condition) => Promise<void>;
 
 export interface Finding {
   readonly unit: string;
-  /** A crashing unit is reported as a problem, but as in Gardener it does not turn the condition False. */
+  /**
+   * A crashing unit is reported as a problem, but as in Gardener it does not turn the condition
+   * False.
+   */
   readonly is: 'unhealthy' | 'progressing' | 'crashing';
   /** Has no duration in it, so that the condition is written only when something changes. */
   readonly detail: string;
@@ -88,7 +97,8 @@ export function unitCheck(
     const seen = (states ?? []).flatMap(
       (each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? [],
     );
-    // After a boot, and while a config is applied, units are briefly missing or down. So it takes two checks in a row.
+    // After a boot, and while a config is applied, units are briefly missing or down. So it takes
+    // two checks in a row.
     const findings = seen.filter(({ unit }) => suspects.has(unit));
     suspects = new Set(seen.map(({ unit }) => unit));
     if (seen.length > 0 && findings.length === 0) return 'skipped';

@@ -16,7 +16,10 @@ export async function readJournal(files: FileSystem): Promise<Journal> {
 export const writeJournal = (files: FileSystem, journal: Journal): Promise<void> =>
   files.write(paths.journal, `${JSON.stringify(journal, undefined, 1)}\n`, 0o600);
 
-/** Undefined if the file is damaged. Throws for the journal of a newer release, which must not be overwritten. */
+/**
+ * Undefined if the file is damaged. Throws for the journal of a newer release, which must not be
+ * overwritten.
+ */
 export function parseJournal(bytes: Uint8Array): Journal | undefined {
   const value = parse(new TextDecoder().decode(bytes));
   const format = isRecord(value) ? value['format'] : undefined;

@@ -11,12 +11,15 @@ import { type BadConfig, isBadConfig, readConfig } from '../plan/read-config.js'
 import type { FileSystem } from '../ports.js';
 
 /**
- * Both agents keep the last applied config in gardener-node-agent's file. That agent drops this comment when it writes the file, which
- * shows who wrote last without trusting a clock.
+ * Both agents keep the last applied config in gardener-node-agent's file. That agent drops this
+ * comment when it writes the file, which shows who wrote last without trusting a clock.
  */
 export const sharedHeader = '# Written by gardener-inplace-node-agent.\n';
 
-/** The last applied config. The agent's own copy comes first, because Garden Linux deletes the shared file when it resets /etc. */
+/**
+ * The last applied config. The agent's own copy comes first, because Garden Linux deletes the
+ * shared file when it resets /etc.
+ */
 export async function readApplied(
   files: FileSystem,
 ): Promise<OperatingSystemConfig | BadConfig | undefined> {
@@ -37,7 +40,10 @@ export const usable = (
 ): OperatingSystemConfig | undefined =>
   config === undefined || isBadConfig(config) ? undefined : config;
 
-/** Writes the config as gardener-node-agent reads it: YAML 1.1, with its kind and the shipped field names. */
+/**
+ * Writes the config as gardener-node-agent reads it: YAML 1.1, with its kind and the shipped field
+ * names.
+ */
 export async function shareApplied(
   files: FileSystem,
   config: OperatingSystemConfig,

@@ -8,7 +8,10 @@ interface Cluster {
   readonly secrets?: readonly Secret[];
 }
 
-/** The part of an API server that an agent sees, in memory. A patch with a stale resourceVersion is refused. */
+/**
+ * The part of an API server that an agent sees, in memory. A patch with a stale resourceVersion is
+ * refused.
+ */
 export function createMemoryApi(initial: Cluster, effect: (effect: string) => void) {
   const pods = new Map(
     (initial.pods ?? []).map((pod) => [pod.metadata?.name ?? '', toPlain<Pod>(pod)]),

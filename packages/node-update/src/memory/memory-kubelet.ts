@@ -2,7 +2,10 @@ import { targetOf } from '../credentials/kubeconfig.js';
 import { paths } from '../paths.js';
 import type { MemoryFile } from './memory-files.js';
 
-/** What a kubelet does at its start: where it has no certificate of its own it gets one with its bootstrap kubeconfig, whatever that says. */
+/**
+ * What a kubelet does at its start: where it has no certificate of its own it gets one with its
+ * bootstrap kubeconfig, whatever that says.
+ */
 export async function startMemoryKubelet(
   files: ReadonlyMap<string, MemoryFile>,
   put: (path: string, content: string) => void,

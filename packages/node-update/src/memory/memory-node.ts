@@ -28,7 +28,10 @@ export interface MemoryNodeOptions {
   ) => CommandResult | Promise<CommandResult>;
   /** Simulates the kubelet's health check. Default: healthy. */
   readonly kubelet?: () => { readonly healthy: boolean; readonly detail: string };
-  /** Simulates the process of kubelet.service. Default: one stable process with a restart delay of 5 seconds. */
+  /**
+   * Simulates the process of kubelet.service. Default: one stable process with a restart delay of 5
+   * seconds.
+   */
   readonly kubeletProcess?: () => UnitProcess | undefined;
   /** Whether a kubelet that is bootstrapped gets its certificate. Default true. */
   readonly signsKubelet?: boolean;
@@ -38,7 +41,10 @@ export interface MemoryNodeOptions {
   readonly failingUnits?: readonly string[];
 }
 
-/** A node, its host and its API server in memory: every port of the agent, with time that passes only in sleep. */
+/**
+ * A node, its host and its API server in memory: every port of the agent, with time that passes
+ * only in sleep.
+ */
 export interface MemoryNode {
   /** Pass these to `runNodeAgent`. */
   readonly ports: Ports;
@@ -75,7 +81,8 @@ type NewMemoryNode = MemoryNode & {
 };
 
 /**
- * Creates a machine and an API server in memory, to run the agent without touching anything. Waits take no real time.
+ * Creates a machine and an API server in memory, to run the agent without touching anything. Waits
+ * take no real time.
  *
  * @example const { ports } = createMemoryNode({ node, secrets: [nodeAgentSecretOf(config)] });
  */

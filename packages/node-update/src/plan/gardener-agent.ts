@@ -3,14 +3,18 @@ import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
 import { hostsPath } from '../containerd/settings.js';
 import type { Plan } from './plan.js';
 
-// Every config that gardenlet makes installs gardener-node-agent: its unit, its binary and its settings.
+// Every config that gardenlet makes installs gardener-node-agent: its unit, its binary and its
+// settings.
 const unit = 'gardener-node-agent.service';
 const binary = '/opt/bin/gardener-node-agent';
 const settingsFile = /^\/var\/lib\/gardener-node-agent\/config[^/]*\.yaml$/;
 
 export interface Unmanaged {
   readonly ownUnit: string;
-  /** Units that are never written, restarted or removed, in addition to `gardener-node-agent.service`. */
+  /**
+   * Units that are never written, restarted or removed, in addition to
+   * `gardener-node-agent.service`.
+   */
   readonly unmanagedUnits?: readonly string[] | undefined;
   /** Files that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[] | undefined;
@@ -22,7 +26,10 @@ const unitContent = (config: OperatingSystemConfig): string | undefined =>
 const startsGardenerAgent = (config: OperatingSystemConfig): boolean =>
   /bin\/gardener-node-agent(?![\w.-])/.test(unitContent(config) ?? '');
 
-/** A config whose unit of that name starts another program deploys this agent, so by default the unit is applied. */
+/**
+ * A config whose unit of that name starts another program deploys this agent, so by default the
+ * unit is applied.
+ */
 export function unmanagedUnitsOf(
   config: OperatingSystemConfig,
   { ownUnit, unmanagedUnits }: Unmanaged,
@@ -75,12 +82,18 @@ export function inlineText(
 export const gardenerSettingsText = (config: OperatingSystemConfig): string =>
   inlineText(config, (path) => settingsFile.test(path));
 
-/** Pools that are rolled have no in-place section. Their version is only in gardener-node-agent's settings. */
+/**
+ * Pools that are rolled have no in-place section. Their version is only in gardener-node-agent's
+ * settings.
+ */
 export const kubernetesVersionOf = (config: OperatingSystemConfig): string | undefined =>
   inPlaceSpecOf(config).value?.kubelet ||
   /\bkubernetesVersion"?: *["']?v?(\d[\w.-]{0,61}\w)/.exec(gardenerSettingsText(config))?.[1];
 
-/** Only on Gardener's nodes: elsewhere the agent may use the kubelet's identity, which is not allowed to set a role. */
+/**
+ * Only on Gardener's nodes: elsewhere the agent may use the kubelet's identity, which is not
+ * allowed to set a role.
+ */
 export function roleLabelsOf(config: OperatingSystemConfig): Readonly<Record<string, string>> {
   if (!startsGardenerAgent(config)) return {};
   const hasApiServer = config.spec.files?.some(

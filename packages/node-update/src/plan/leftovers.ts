@@ -8,9 +8,9 @@ export interface Wanted {
 }
 
 /**
- * What a new plan must do besides, because an abandoned run may have done part of the old one. Against the last applied config a
- * revert is no change at all, so the places that the old plan touched are gone through again: wanted ones are written, others
- * removed.
+ * What a new plan must do besides, because an abandoned run may have done part of the old one.
+ * Against the last applied config a revert is no change at all, so the places that the old plan
+ * touched are gone through again: wanted ones are written, others removed.
  */
 export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan {
   const files = split(
@@ -170,7 +170,10 @@ function byName(units: readonly TouchedUnit[]): readonly TouchedUnit[] {
   return [...merged.values()];
 }
 
-/** The operating system is compared with the running one, so an abandoned update leaves nothing to remember. */
+/**
+ * The operating system is compared with the running one, so an abandoned update leaves nothing to
+ * remember.
+ */
 const eitherOf = (plan: InPlaceFlags, leftovers: InPlaceFlags): InPlaceFlags => ({
   operatingSystem: plan.operatingSystem,
   kubelet: {

@@ -9,8 +9,8 @@ import { withEverything } from './plan-change.js';
 import { pathsOfUnit } from './wanted-paths.js';
 
 /**
- * All of a config, to be written again after a boot, but for what had to be fetched and is still there: its image or Secret may be gone.
- * What the plan changes stays in it.
+ * All of a config, to be written again after a boot, but for what had to be fetched and is still
+ * there: its image or Secret may be gone. What the plan changes stays in it.
  */
 export async function withLost(
   plan: Plan,
@@ -40,7 +40,10 @@ export async function fetchedAndPresent(
   return present;
 }
 
-/** Whether /etc was reset. Between two configs, only the unit files and drop-ins that both have must be there. */
+/**
+ * Whether /etc was reset. Between two configs, only the unit files and drop-ins that both have must
+ * be there.
+ */
 export async function hasLostUnits(
   config: OperatingSystemConfig,
   other: OperatingSystemConfig | undefined,

@@ -21,7 +21,10 @@ export interface RunningOs {
 export const osVersionOf = (config: OperatingSystemConfig | undefined): string =>
   (config && inPlaceSpecOf(config).value?.operatingSystemVersion) ?? '';
 
-/** The running version, and whether `PRETTY_NAME` or `VERSION_ID` gives the wanted one. A name that only shortens the ID does not count. */
+/**
+ * The running version, and whether `PRETTY_NAME` or `VERSION_ID` gives the wanted one. A name that
+ * only shortens the ID does not count.
+ */
 export function runningOs(
   wanted: string,
   { osRelease, osVersionField: field, previous = '' }: OsFacts,
@@ -50,7 +53,8 @@ export function runningOs(
   if (previous === '' || previous === wanted) return { version: id, isWanted: true };
   // The old system may have had this VERSION_ID too, as in an update from 24.04.2 to 24.04.0.
   if (isInLine(version, previous) || isInLine(previous, id)) return other;
-  // Beside an unrelated name, it counts only if the last config was numbered like it: 4.15 before 4.16, which is named 416.94.
+  // Beside an unrelated name, it counts only if the last config was numbered like it: 4.15 before
+  // 4.16, which is named 416.94.
   const isCounted = refines(version, id) || numbersOf(previous)[0] === numbersOf(id)[0];
   return isCounted ? { version: id, isWanted: true } : { ...other, hint };
 }
@@ -58,13 +62,17 @@ export function runningOs(
 const hint =
   "; if PRETTY_NAME does not show this system's full version, set osVersionField in the agent's config";
 
-/** A field's version with its suffix. A field without a number, such as a hash, counts as it is, unless it is `PRETTY_NAME`. */
+/**
+ * A field's version with its suffix. A field without a number, such as a hash, counts as it is,
+ * unless it is `PRETTY_NAME`.
+ */
 export function versionIn(osRelease: string, field: string): string | undefined {
   if (field === 'PRETTY_NAME') {
     const version = detectOsVersion(osRelease);
     return version.ok ? version.value : undefined;
   }
-  // os-release(5): the value may be quoted as in a shell, and the last of several assignments counts.
+  // os-release(5): the value may be quoted as in a shell, and the last of several assignments
+  // counts.
   const line = osRelease.split('\n').findLast((each) => each.trimStart().startsWith(`${field}=`));
   const value =
     line
@@ -77,7 +85,10 @@ export function versionIn(osRelease: string, field: string): string | undefined 
 /** Whether a version has numbers, with any number of parts, or wildcards. */
 export const isComparable = (wanted: string): boolean => lineOf(wanted) !== undefined;
 
-/** Whether the version begins with the wanted numbers, as 24.04.2 does with 24.04. Parts that the version lacks are 0. */
+/**
+ * Whether the version begins with the wanted numbers, as 24.04.2 does with 24.04. Parts that the
+ * version lacks are 0.
+ */
 export function isInLine(version: string, wanted: string): boolean {
   const [numbers, line] = [numbersOf(version), lineOf(wanted)];
   return numbers.length > 0 && line?.every((part, at) => part === (numbers[at] ?? 0n)) === true;
@@ -86,7 +97,10 @@ export function isInLine(version: string, wanted: string): boolean {
 export const isSameLine = (one: string, other: string): boolean =>
   isInLine(one, other) && isInLine(other, one);
 
-/** Builds may differ only in their suffix, so it must match too, unless the wanted version is a shorter line. */
+/**
+ * Builds may differ only in their suffix, so it must match too, unless the wanted version is a
+ * shorter line.
+ */
 function isExactlyInLine(version: string, wanted: string): boolean {
   if (version === wanted) return true;
   const isWholeLine = (lineOf(wanted)?.length ?? 0) < numbersOf(version).length;

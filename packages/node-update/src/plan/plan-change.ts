@@ -19,14 +19,21 @@ import { withLeftovers } from './leftovers.js';
 import { isComparable, isInLine, osVersionOf, runningOs } from './os-version.js';
 import type { Plan, PlanProblem, TouchedUnit } from './plan.js';
 
-/** What `planChange` needs to know about the node, and which units and files it must leave alone. */
+/**
+ * What `planChange` needs to know about the node, and which units and files it must leave alone.
+ */
 export interface PlanFacts {
   readonly osRelease: string | undefined;
-  /** The only field of os-release that gives the version. Default: `PRETTY_NAME` and `VERSION_ID`. */
+  /**
+   * The only field of os-release that gives the version. Default: `PRETTY_NAME` and `VERSION_ID`.
+   */
   readonly osVersionField?: string | undefined;
   readonly hostName: string;
   readonly ownUnit: string;
-  /** Units that are never written, restarted or removed, in addition to `gardener-node-agent.service`. */
+  /**
+   * Units that are never written, restarted or removed, in addition to
+   * `gardener-node-agent.service`.
+   */
   readonly unmanagedUnits?: readonly string[] | undefined;
   /** Files that are never written or removed, in addition to `/opt/bin/gardener-node-agent`. */
   readonly unmanagedFiles?: readonly string[] | undefined;
@@ -35,7 +42,10 @@ export interface PlanFacts {
   readonly leftovers: Plan | undefined;
 }
 
-/** Plans the change from the applied config to the desired one. If that is not possible, returns the problem, and nothing is applied. */
+/**
+ * Plans the change from the applied config to the desired one. If that is not possible, returns the
+ * problem, and nothing is applied.
+ */
 export function planChange(
   applied: OperatingSystemConfig | undefined,
   desired: OperatingSystemConfig,
@@ -74,7 +84,10 @@ export function planChange(
   );
 }
 
-/** Only a change of the wanted version is an update. No drain would come for a first config, or for a system that merely drifted. */
+/**
+ * Only a change of the wanted version is an update. No drain would come for a first config, or for
+ * a system that merely drifted.
+ */
 function needsOsUpdate(
   applied: OperatingSystemConfig | undefined,
   desired: OperatingSystemConfig,
@@ -114,7 +127,8 @@ function withContainerd(
   };
   if (containerdSettingsOf(desired) === undefined)
     return upstreams.length === 0 ? plan : { ...plan, containerd };
-  // config.toml cannot tell: gardener-node-agent writes it before a drain, and restarts containerd afterwards.
+  // config.toml cannot tell: gardener-node-agent writes it before a drain, and restarts containerd
+  // afterwards.
   const isSame = isDeepStrictEqual(readAtStart(applied), readAtStart(desired));
   return { ...(isSame ? plan : withContainerdRestart(plan, desired)), containerd };
 }
@@ -158,7 +172,10 @@ function planOf({ flags, files, units }: OperatingSystemConfigChanges, ownUnit: 
   };
 }
 
-/** All that a config names, to be written again where it may have been lost. What the plan removes stays removed. */
+/**
+ * All that a config names, to be written again where it may have been lost. What the plan removes
+ * stays removed.
+ */
 export function withEverything(
   plan: Plan,
   config: OperatingSystemConfig,

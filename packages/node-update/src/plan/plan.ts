@@ -1,6 +1,9 @@
 import { type InPlaceFlags, noFlags } from '@gardener-inplace/worker-pool';
 
-/** What one run has to do, as names: contents come from the config of the run. Small enough for the journal, and pure data. */
+/**
+ * What one run has to do, as names: contents come from the config of the run. Small enough for the
+ * journal, and pure data.
+ */
 export interface Plan {
   /** The changes that need a drain. */
   readonly flags: InPlaceFlags;
@@ -12,7 +15,10 @@ export interface Plan {
     readonly removedDropIns: readonly { readonly unit: string; readonly dropIn: string }[];
     readonly commands: readonly UnitCommand[];
   };
-  /** Present if containerd is configured. `registries` names every registry whose hosts.toml is to be written or removed. */
+  /**
+   * Present if containerd is configured. `registries` names every registry whose hosts.toml is to
+   * be written or removed.
+   */
   readonly containerd?: { readonly registries: readonly string[] };
   /** The agent's own unit, binary or config changes: its supervisor must start it again. */
   readonly restartsAgent: boolean;

@@ -10,7 +10,10 @@ export interface BadConfig {
 export const isBadConfig = (config: OperatingSystemConfig | BadConfig): config is BadConfig =>
   !('spec' in config);
 
-/** The fields of a config that are booleans or numbers. In any other, a word such as `no` stays as it is written. */
+/**
+ * The fields of a config that are booleans or numbers. In any other, a word such as `no` stays as
+ * it is written.
+ */
 const typedFields = ['enable', 'transmitUnencoded', 'permissions'];
 
 /** Reads JSON, in which a key may be repeated, or YAML. */

@@ -25,7 +25,10 @@ const pathsOf = (config: OperatingSystemConfig, hostName: string): readonly stri
 /** Resolves to false if the file was kept. */
 export type Remove = (path: string) => Promise<boolean>;
 
-/** Removes files, except those that the configs want under another name: as a unit instead of a file, say, or through a linked directory. */
+/**
+ * Removes files, except those that the configs want under another name: as a unit instead of a
+ * file, say, or through a linked directory.
+ */
 export async function removerFor(
   configs: readonly OperatingSystemConfig[],
   { files, host }: Ports,

@@ -13,13 +13,18 @@ export interface PoolFacts extends Moment {
   readonly timeouts: Pick<Timeouts, 'poll' | 'reboot'> & Partial<Timeouts>;
   /** Read only if `needsNode` or `looksAtNode`. */
   readonly node?: Node | undefined;
-  /** Since when the Node could not be read before a step that needs it drained, on the monotonic clock. */
+  /**
+   * Since when the Node could not be read before a step that needs it drained, on the monotonic
+   * clock.
+   */
   readonly unreadSince?: number | undefined;
   /** One for each pool that the node obeys. Read only between runs. */
   readonly duties?: readonly Duty[];
   /** Node and pools come from consistent reads that were made for this decision. */
   readonly isConfirmed?: boolean;
-  /** By pool: the last answer of `upToDate`, unless a run has begun or `apply` was started since. */
+  /**
+   * By pool: the last answer of `upToDate`, unless a run has begun or `apply` was started since.
+   */
   readonly answers: ReadonlyMap<string, Answer>;
   /** What became of the journal's command. `lost`: it is gone without a result. */
   readonly command?: CommandResult | 'running' | 'lost' | undefined;
@@ -60,10 +65,16 @@ export interface Duty {
 /** What this process has seen of the kubelet since the update's last step. Times are monotonic. */
 export interface KubeletSigns {
   readonly since: number;
-  /** The first and the latest `renewTime` of its Lease. They are compared with each other, never with a clock. */
+  /**
+   * The first and the latest `renewTime` of its Lease. They are compared with each other, never
+   * with a clock.
+   */
   readonly first: string | undefined;
   readonly latest: string | undefined;
-  /** The health endpoint is asked only without a Lease. `since` is when it began to give this answer. */
+  /**
+   * The health endpoint is asked only without a Lease. `since` is when it began to give this
+   * answer.
+   */
   readonly health:
     | { readonly healthy: boolean; readonly detail: string; readonly since: number }
     | undefined;
@@ -88,7 +99,10 @@ export const save = (journal: PoolJournal): PoolAction => ({ do: 'save', journal
 
 export const wait = (milliseconds: number): PoolAction => ({ do: 'wait', milliseconds });
 
-/** Between its first and its last step a run works without the API server, unless it has to ask before it reboots. */
+/**
+ * Between its first and its last step a run works without the API server, unless it has to ask
+ * before it reboots.
+ */
 export const needsNode = ({ run, command }: PoolJournal, bootID: string): boolean =>
   command === undefined &&
   (run === undefined ||

@@ -6,14 +6,20 @@ import { paths } from '../paths.js';
 import type { Ports } from '../ports.js';
 import { poolOf, type Work } from './work.js';
 
-/** The field `pool` of the agent's journal. Each entry is written before the action that it announces. */
+/**
+ * The field `pool` of the agent's journal. Each entry is written before the action that it
+ * announces.
+ */
 export interface PoolJournal {
   readonly run?: PoolRun | undefined;
   /** The `prepare` or `apply` that has been started, until its end is recorded. */
   readonly command?: Command | undefined;
   readonly staged?: Staged | undefined;
   readonly success?: Success | undefined;
-  /** What a failed run has left undone. `upToDate` may not show that. Once its pool is gone, any other has to finish it. */
+  /**
+   * What a failed run has left undone. `upToDate` may not show that. Once its pool is gone, any
+   * other has to finish it.
+   */
   readonly unfinished?:
     | {
         readonly step: 'apply' | 'reboot';
@@ -27,7 +33,10 @@ export interface PoolJournal {
 
 type Standing = Pick<PoolJournal, 'staged' | 'success' | 'unfinished'>;
 
-/** The journal with the entries of one pool in front. Those of pools that the node no longer obeys are dropped. */
+/**
+ * The journal with the entries of one pool in front. Those of pools that the node no longer obeys
+ * are dropped.
+ */
 export function journalFor(
   { others = [], ...journal }: PoolJournal,
   pool: string,
@@ -48,7 +57,10 @@ export function journalFor(
   return { ...journal, ...standingOf(pool), others: kept.length === 0 ? undefined : kept };
 }
 
-/** A point in time that a correction of the clock does not move. `since` is monotonic, so it counts only within that boot. */
+/**
+ * A point in time that a correction of the clock does not move. `since` is monotonic, so it counts
+ * only within that boot.
+ */
 export interface Moment {
   readonly bootID: string;
   readonly since: number;
@@ -77,9 +89,15 @@ export interface PoolRun extends Moment {
   readonly wasCut?: boolean;
   /** The boot in which the last of them was started. */
   readonly changedOn?: string;
-  /** The order came with the annotation `marks.reboot`, so a reboot needs the controller's agreement. */
+  /**
+   * The order came with the annotation `marks.reboot`, so a reboot needs the controller's
+   * agreement.
+   */
   readonly asksToReboot?: boolean;
-  /** The value of the request that the run serves, whatever `upToDate` says. Empty if that was withdrawn too late. */
+  /**
+   * The value of the request that the run serves, whatever `upToDate` says. Empty if that was
+   * withdrawn too late.
+   */
   readonly request?: string | undefined;
   /** The node was claimed only because of a request. */
   readonly isOnRequest?: boolean | undefined;
@@ -178,7 +196,10 @@ export interface OpenJournal {
   readonly save: (journal: PoolJournal) => Promise<void>;
 }
 
-/** A damaged journal is set aside. If it had a run, the Node still shows the attempt, which then fails. */
+/**
+ * A damaged journal is set aside. If it had a run, the Node still shows the attempt, which then
+ * fails.
+ */
 export async function openPoolJournal({
   files,
   logger,

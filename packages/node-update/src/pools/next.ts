@@ -24,7 +24,10 @@ import {
 } from './run.js';
 import { hour, minute, poolOf, type Work } from './work.js';
 
-/** Decides the next action of an agent that obeys InPlacePools. The result depends only on the given facts. */
+/**
+ * Decides the next action of an agent that obeys InPlacePools. The result depends only on the given
+ * facts.
+ */
 export function decidePoolAction(given: PoolFacts): PoolAction {
   const { journal, node, duties = [], answers } = given;
   if (journal.command !== undefined) return followCommand(given, journal.command);
@@ -78,7 +81,10 @@ function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, requ
   };
 }
 
-/** A host that is up to date still needs the update if a run has left something undone, or on request. */
+/**
+ * A host that is up to date still needs the update if a run has left something undone, or on
+ * request.
+ */
 function shownReport(
   facts: PoolFacts,
   report: HostReport,
@@ -145,7 +151,10 @@ function afterAnswer(
   return { ...journal, success: isSoon ? { revision, relapses: success.relapses + 1 } : undefined };
 }
 
-/** What the Node shows of `prepare`, and in how many milliseconds it is to run. It may harm a node, so it waits for the rollout's request. */
+/**
+ * What the Node shows of `prepare`, and in how many milliseconds it is to run. It may harm a node,
+ * so it waits for the rollout's request.
+ */
 function stagingFor(
   { journal: { staged }, now }: PoolFacts,
   node: Node,

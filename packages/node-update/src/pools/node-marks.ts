@@ -45,7 +45,10 @@ export function reportNotes(node: Node, pools: readonly Shown[], areAll = false)
   return Object.fromEntries([...wanted].filter(([key, value]) => (found[key] ?? null) !== value));
 }
 
-/** The output of a failing command often differs every time, so a new detail alone is not written at once. */
+/**
+ * The output of a failing command often differs every time, so a new detail alone is not written at
+ * once.
+ */
 function isShown(report: HostReport, shown: HostReport | undefined): boolean {
   if (
     shown?.revision !== report.revision ||

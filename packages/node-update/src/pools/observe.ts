@@ -94,7 +94,10 @@ const tryNode = ({ api, clock }: PoolPorts, memory: PoolMemory): Promise<Partial
 const isRebootRequired = async ({ files }: PoolPorts): Promise<boolean> =>
   (await exists(files, '/run/reboot-required')) || exists(files, '/run/reboot-needed');
 
-/** `shutdown -k` only warns. The file goes when the shutdown begins, so it is read first. @source systemd, logind-dbus.c */
+/**
+ * `shutdown -k` only warns. The file goes when the shutdown begins, so it is read first. @source
+ * systemd, logind-dbus.c
+ */
 async function isGoingDown({ files, isStopping }: PoolPorts): Promise<boolean> {
   const scheduled = await readText(files, '/run/systemd/shutdown/scheduled');
   return (
@@ -103,8 +106,8 @@ async function isGoingDown({ files, isStopping }: PoolPorts): Promise<boolean> {
 }
 
 /**
- * The trace is read last and counts first: a command may end between the two reads, or leave a daemon behind. One that a signal has ended
- * is repeated, so its children have to end first.
+ * The trace is read last and counts first: a command may end between the two reads, or leave a
+ * daemon behind. One that a signal has ended is repeated, so its children have to end first.
  */
 async function lookAt(
   command: Command,
@@ -123,7 +126,8 @@ async function readCluster(
   { ports, nodeName, timeouts, signal }: PoolAgent,
 ): Promise<Partial<PoolFacts>> {
   const { read, kubelet } = memory;
-  // After a failed read the wait starts again: an outage of the API server says nothing about the kubelet.
+  // After a failed read the wait starts again: an outage of the API server says nothing about the
+  // kubelet.
   memory.kubelet = undefined;
   const node = await (read !== undefined || run !== undefined
     ? ports.api.getNode()

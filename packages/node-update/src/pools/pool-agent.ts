@@ -12,7 +12,10 @@ import { observe, type PoolAgent, type PoolMemory } from './observe.js';
 import { isUnanswered } from './run.js';
 import { poolOf, quoted, reportOf, requestOf } from './work.js';
 
-/** Obeys the InPlacePools that select the node, until the signal aborts. After a crash it resumes from its journal. */
+/**
+ * Obeys the InPlacePools that select the node, until the signal aborts. After a crash it resumes
+ * from its journal.
+ */
 export async function runPoolAgent(options: PoolAgent): Promise<void> {
   const { signal, end } = linkedSignal(options.signal);
   const agent = { ...options, signal };

@@ -58,7 +58,10 @@ export const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): bo
 export const isJudged = ({ step, failure }: PoolRun): boolean =>
   failure === undefined && ['resume', 'verify', 'report'].includes(step);
 
-/** `upToDate` may not see what is half done, so `apply` runs again. If a boot ends that run too, `apply` probably reboots by itself. */
+/**
+ * `upToDate` may not see what is half done, so `apply` runs again. If a boot ends that run too,
+ * `apply` probably reboots by itself.
+ */
 const afterCut = (facts: PoolFacts, run: PoolRun): PoolAction =>
   goTo(facts, { ...run, wasCut: true }, run.wasCut === true ? 'resume' : 'apply');
 
@@ -77,7 +80,8 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
     return node === undefined
       ? wait(Infinity)
       : (step === 'record' ? record : deliver)(facts, run, node);
-  // Deadlines start again with a boot. A boot is also the only way out of the step `reboot`, so no run reboots twice.
+  // Deadlines start again with a boot. A boot is also the only way out of the step `reboot`, so no
+  // run reboots twice.
   if (
     run.bootID !== bootID &&
     step === 'apply' &&
@@ -129,14 +133,18 @@ function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
   return fail(facts, run, `NOT_REBOOTED: ${cause}; reboot it, or run "shutdown -c", then retry`);
 }
 
-/** Waits without a deadline, but reads the Node often enough for an agreement to be fresh. A person may remove the annotation instead. */
+/**
+ * Waits without a deadline, but reads the Node often enough for an agreement to be fresh. A person
+ * may remove the annotation instead.
+ */
 function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
   const { node, hasAsked } = facts;
   if (node === undefined) return wait(Infinity);
   if (isWithdrawn(node, run.order)) return fail(facts, run, notRebooted);
   const answer = node.metadata?.annotations?.[marks.reboot];
   if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
-  // The controller has given up on the update without seeing the request. Ending the run says why, and lets an installer replace the agent.
+  // The controller has given up on the update without seeing the request. Ending the run says why,
+  // and lets an installer replace the agent.
   if (isUnanswered(facts) && readiness(node).result === 'failed')
     return fail(facts, run, unanswered);
   if (answer !== 'ask' && hasAsked === true) return wait(10_000);
@@ -150,7 +158,9 @@ function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
 const unanswered: PoolFailure =
   'NOT_REBOOTED: no controller answered the request to reboot, and an older one cannot; make sure that the other control plane nodes are healthy and that etcd can spare this one, then retry';
 
-/** A controller that knows the request acknowledges it within seconds, even if it does not agree. */
+/**
+ * A controller that knows the request acknowledges it within seconds, even if it does not agree.
+ */
 export const isUnanswered = ({
   node,
   journal,
@@ -164,15 +174,18 @@ export const isUnanswered = ({
   node?.metadata?.annotations?.[marks.reboot] === 'asked' &&
   since - askedAt >= polls.answer * timeouts.poll;
 
-/** A controller that checks the control plane resets the annotation with each order. An older one leaves that of an earlier run. */
+/**
+ * A controller that checks the control plane resets the annotation with each order. An older one
+ * leaves that of an earlier run.
+ */
 function saysToAsk({ metadata }: Node): boolean {
   const note = metadata?.annotations?.[marks.reboot];
   return note !== undefined && !/^(?:asked$|agreed$|seen )/.test(note);
 }
 
 /**
- * Such a run begins only if the host is still up to date, or a new version would get past the canaries. Otherwise the agent reports that
- * answer, and the controller gives the node back.
+ * Such a run begins only if the host is still up to date, or a new version would get past the
+ * canaries. Otherwise the agent reports that answer, and the controller gives the node back.
  */
 export const isFirstTryOnRequest = (
   node: Node,
@@ -193,7 +206,10 @@ function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   return body === undefined ? save({ ...facts.journal, run: undefined }) : { do: 'patch', body };
 }
 
-/** A host that is booting, or whose services have just restarted, gets a while to give the right answer. */
+/**
+ * A host that is booting, or whose services have just restarted, gets a while to give the right
+ * answer.
+ */
 function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   const { since, bootID, timeouts } = facts;
   const answer = facts.answers.get(poolOf(run.work));
@@ -239,7 +255,8 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
   )
     return goTo(facts, run, 'apply');
   if (work[name] === undefined) return goTo(facts, run, afterApply(facts, run));
-  // A shutdown ends the command a little before it ends the agent, and after a boot the network takes a moment.
+  // A shutdown ends the command a little before it ends the agent, and after a boot the network
+  // takes a moment.
   const delay =
     (run.changedOn === facts.bootID ? polls.shutdown : polls.network) * facts.timeouts.poll;
   const pause = run.step === name && starts[name] > 0 ? run.since + delay - facts.since : 0;
@@ -330,7 +347,8 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   if (end === undefined) return finish(facts, run);
   if (failure !== undefined) return { do: 'patch', body: end };
   const notes = due === 'result' ? reportNotes(node, [{ pool: poolOf(run.work), report }]) : {};
-  // One patch ends the attempt and its request, so no crash can repeat a request or swallow the next one.
+  // One patch ends the attempt and its request, so no crash can repeat a request or swallow the
+  // next one.
   const isServed =
     run.request !== undefined && node.metadata?.annotations?.[marks.updateRequest] === run.request;
   return {
@@ -339,7 +357,10 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   };
 }
 
-/** Why the kubelet does not count as alive; undefined if it does. Ready proves nothing: a silent node keeps it for 50 seconds. */
+/**
+ * Why the kubelet does not count as alive; undefined if it does. Ready proves nothing: a silent
+ * node keeps it for 50 seconds.
+ */
 function silenceOf(
   { kubelet, bootID, since, timeouts }: PoolFacts,
   run: PoolRun,

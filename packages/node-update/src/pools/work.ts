@@ -11,7 +11,10 @@ import { resolvePolicy } from '@gardener-inplace/rollout/policy';
 import type { CommandRequest, CommandResult } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
 
-/** What a pool asks of a host. A run keeps a copy, so it finishes even if the pool changes or disappears. */
+/**
+ * What a pool asks of a host. A run keeps a copy, so it finishes even if the pool changes or
+ * disappears.
+ */
 export interface Work {
   readonly revision: string;
   /** The pool's variables. */
@@ -26,7 +29,10 @@ export interface Work {
   readonly timeout: number;
 }
 
-/** Raise it when `workOf` starts to read another policy key, and give that key's row in rollout the new level. */
+/**
+ * Raise it when `workOf` starts to read another policy key, and give that key's row in rollout the
+ * new level.
+ */
 export const agentLevel = 5;
 
 export const poolOf = ({ revision }: Pick<Work, 'revision'>): string =>
@@ -52,7 +58,8 @@ export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeNa
     interval = '',
     policy = {},
   } = spec;
-  // The other keys may be newer than this agent. The controller judges them, and starts no node if the policy is invalid.
+  // The other keys may be newer than this agent. The controller judges them, and starts no node if
+  // the policy is invalid.
   const checked = checkPolicy({
     updateTimeout: policy['updateTimeout'],
     updateTimeoutMilliseconds: policy['updateTimeoutMilliseconds'],
@@ -109,7 +116,10 @@ const lineOf = (text: string): string =>
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
     .trim();
 
-/** The end of a message. URLs are redacted before the output is cut. Events leave out what follows these words. */
+/**
+ * The end of a message. URLs are redacted before the output is cut. Events leave out what follows
+ * these words.
+ */
 export const quoted = ({ output }: CommandResult): string =>
   lineOf(output) === '' ? '' : `, output: ${lineOf(output).slice(-longestOutput)}`;
 

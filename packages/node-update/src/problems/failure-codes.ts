@@ -1,4 +1,5 @@
-// Why an update fails, in both modes of the agent. docs/reference/codes.md is generated from this table.
+// Why an update fails, in both modes of the agent. docs/reference/codes.md is generated from this
+// table.
 
 const inConfigs = (meaning: string, fix: string) => ({ mode: 'config', meaning, fix }) as const;
 const inPools = (meaning: string, fix: string) => ({ mode: 'pool', meaning, fix }) as const;

@@ -20,7 +20,10 @@ interface Entry {
 
 const maximumProblems = 10;
 const maximumLength = 1000;
-/** Details often carry a timestamp. Following each would write to the Node at every retry, and each write triggers a retry. */
+/**
+ * Details often carry a timestamp. Following each would write to the Node at every retry, and each
+ * write triggers a retry.
+ */
 const keepDetailFor = 5 * 60_000;
 
 /** @param changed called when a source reports or withdraws something */

@@ -2,62 +2,99 @@ import { isKubeError } from '@gardener-inplace/kube-runtime';
 import type { UnitState } from '../ports.js';
 
 type ProblemCode =
-  /** A systemd job failed, or a unit is in the wrong state or keeps crashing. Fix: Run `journalctl -u UNIT` on the node. */
+  /**
+   * A systemd job failed, or a unit is in the wrong state or keeps crashing. Fix: Run
+   * `journalctl -u UNIT` on the node.
+   */
   | 'UNIT_FAILED'
-  /** A unit is still starting or stopping after five seconds. Fix: Wait, or run `journalctl -u UNIT` on the node. */
+  /**
+   * A unit is still starting or stopping after five seconds. Fix: Wait, or run `journalctl -u UNIT`
+   * on the node.
+   */
   | 'UNIT_STARTING'
-  /** The kubelet or containerd failed two health probes in a row. Fix: Run `journalctl -u UNIT` on the node. */
+  /**
+   * The kubelet or containerd failed two health probes in a row. Fix: Run `journalctl -u UNIT` on
+   * the node.
+   */
   | 'UNIT_UNHEALTHY'
-  /** An image could not be pulled, or lacks the file that the agent needs. Fix: Check the image and the node's access to the registry. */
+  /**
+   * An image could not be pulled, or lacks the file that the agent needs. Fix: Check the image and
+   * the node's access to the registry.
+   */
   | 'IMAGE_PULL_FAILED'
   /**
-   * `osStageCommand` could not download the operating system. Fix: Read `/var/lib/gardener-inplace-node-agent/os-update.log` on the node.
+   * `osStageCommand` could not download the operating system. Fix: Read
+   * `/var/lib/gardener-inplace-node-agent/os-update.log` on the node.
    */
   | 'OS_STAGING_FAILED'
-  /** A write failed for lack of space, or the disk with the agent's journal is full. Fix: Free space or inodes. */
+  /**
+   * A write failed for lack of space, or the disk with the agent's journal is full. Fix: Free space
+   * or inodes.
+   */
   | 'DISK_FULL'
-  /** A file system that the agent writes to is read-only. Fix: Check the disk, then remount it read-write. */
+  /**
+   * A file system that the agent writes to is read-only. Fix: Check the disk, then remount it
+   * read-write.
+   */
   | 'DISK_READ_ONLY'
   /**
-   * The journal, the agent's progress file, is damaged or has a newer format. The agent rebuilds a damaged journal after a minute. Fix:
-   * For a newer format, upgrade the agent or move the file away.
+   * The journal, the agent's progress file, is damaged or has a newer format. The agent rebuilds a
+   * damaged journal after a minute. Fix: For a newer format, upgrade the agent or move the file
+   * away.
    */
   | 'JOURNAL_UNREADABLE'
   /**
-   * The Secret with the config, a file or a token does not exist, is not named, or lacks its key. Fix: Create the Secret in `kube-system`,
-   * or correct its name.
+   * The Secret with the config, a file or a token does not exist, is not named, or lacks its key.
+   * Fix: Create the Secret in `kube-system`, or correct its name.
    */
   | 'SECRET_MISSING'
   /** The agent lacks an RBAC permission. Fix: Add the permission to the agent's role. */
   | 'ACCESS_MISSING'
-  /** A watch fails, so the agent polls instead. Fix: Check the agent's role, the API server and any proxy in front of it. */
+  /**
+   * A watch fails, so the agent polls instead. Fix: Check the agent's role, the API server and any
+   * proxy in front of it.
+   */
   | 'WATCH_REFUSED'
-  /** Gardener's config file on the node cannot be read. Fix: Restore the file from the pool's OperatingSystemConfig. */
+  /**
+   * Gardener's config file on the node cannot be read. Fix: Restore the file from the pool's
+   * OperatingSystemConfig.
+   */
   | 'CONFIG_INVALID'
-  /** The agent's certificate is about to expire, and its renewal was not signed. Fix: Run `kubectl certificate approve`. */
+  /**
+   * The agent's certificate is about to expire, and its renewal was not signed. Fix: Run
+   * `kubectl certificate approve`.
+   */
   | 'CERTIFICATE_NOT_RENEWED'
   /**
-   * The API server rejects the agent, for example after weeks offline. The agent got no new certificate with the bootstrap token or the
-   * kubelet's certificate. Fix: Approve the agent's request, or supply a new bootstrap token or kubeconfig.
+   * The API server rejects the agent, for example after weeks offline. The agent got no new
+   * certificate with the bootstrap token or the kubelet's certificate. Fix: Approve the agent's
+   * request, or supply a new bootstrap token or kubeconfig.
    */
   | 'CERTIFICATE_EXPIRED'
   /**
-   * The agent cannot safely change containerd's configuration, so it leaves the file alone and does not apply the config. Fix: Correct the
-   * file that the message names.
+   * The agent cannot safely change containerd's configuration, so it leaves the file alone and does
+   * not apply the config. Fix: Correct the file that the message names.
    */
   | 'CONTAINERD_CONFIG_INVALID'
-  /** A registry mirror does not answer. Fix: Start the mirror, or remove it from `spec.criConfig.containerd.registries`. */
+  /**
+   * A registry mirror does not answer. Fix: Start the mirror, or remove it from
+   * `spec.criConfig.containerd.registries`.
+   */
   | 'MIRROR_UNREACHABLE'
-  /** systemd refuses to reboot the host. Fix: Run `systemd-inhibit --list` on the node, and end what blocks the reboot. */
+  /**
+   * systemd refuses to reboot the host. Fix: Run `systemd-inhibit --list` on the node, and end what
+   * blocks the reboot.
+   */
   | 'REBOOT_REFUSED'
   /**
-   * A control plane node has waited five minutes for the controller's permission to reboot. Fix: Start or upgrade the controller. Or make
-   * sure that etcd can spare the node, and remove the annotation `inplace.gardener.cloud/reboot`.
+   * A control plane node has waited five minutes for the controller's permission to reboot. Fix:
+   * Start or upgrade the controller. Or make sure that etcd can spare the node, and remove the
+   * annotation `inplace.gardener.cloud/reboot`.
    */
   | 'REBOOT_UNANSWERED'
   /**
-   * Several InPlacePools name different Kubernetes versions for the node, so the agent follows none of them. Fix: Change the versions or
-   * selectors of the pools.
+   * Several InPlacePools name different Kubernetes versions for the node, so the agent follows none
+   * of them. Fix: Change the versions or selectors of the pools.
    */
   | 'SEVERAL_POOLS'
   /** The agent cannot read an InPlacePool. Fix: Correct the pool, or upgrade the agent. */
@@ -65,7 +102,10 @@ type ProblemCode =
   /** Any other error. Fix: Read the agent's log on the node. */
   | 'AGENT_ERROR';
 
-/** Something that is wrong on the node. Everyone who can read the Node sees it, so it never holds the content of a file or Secret. */
+/**
+ * Something that is wrong on the node. Everyone who can read the Node sees it, so it never holds
+ * the content of a file or Secret.
+ */
 export interface Problem {
   readonly code: ProblemCode;
   /** The unit, image, file or object concerned. */
@@ -120,7 +160,10 @@ export const missingSecret = (name: string, detail: string): ProblemError =>
     help: 'create it in kube-system, or correct its name',
   });
 
-/** Classifies an error by its innermost known cause. An API server that is unavailable is not a problem of the node. */
+/**
+ * Classifies an error by its innermost known cause. An API server that is unavailable is not a
+ * problem of the node.
+ */
 export function problemOf(error: unknown, source: string): Problem | undefined {
   const causes = causesOf(error);
   const known = causes.map(knownProblem).findLast((problem) => problem !== undefined);

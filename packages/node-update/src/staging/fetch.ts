@@ -17,7 +17,10 @@ async function withImage({ ports, signal }: Agent, staged: Staged, image: string
   return isThere === false ? { ...staged, images: [...staged.images, image] } : staged;
 }
 
-/** Extracts the file as the update would, but into the agent's own directory. That also shows whether the image has it. */
+/**
+ * Extracts the file as the update would, but into the agent's own directory. That also shows
+ * whether the image has it.
+ */
 export async function fetchFile(
   agent: Agent,
   staged: Staged,
@@ -33,7 +36,10 @@ export async function fetchFile(
   await images.extract({ image, filePathInImage, destination, mode: 0o600 }, agent.signal);
 }
 
-/** A failure does not keep the node from its drain, because containerd may have credentials for its sandbox image that the agent lacks. */
+/**
+ * A failure does not keep the node from its drain, because containerd may have credentials for its
+ * sandbox image that the agent lacks.
+ */
 export async function fetchSandboxImage(
   agent: Agent,
   before: Staged,
@@ -51,7 +57,10 @@ export async function fetchSandboxImage(
   await writeStaged(ports.files, { ...staged, sandboxImage: image, sandboxFailure });
 }
 
-/** Runs `osStageCommand` with the version as its last argument. A run whose end no agent saw is stopped and repeated. */
+/**
+ * Runs `osStageCommand` with the version as its last argument. A run whose end no agent saw is
+ * stopped and repeated.
+ */
 export async function stageOs(
   { ports, settings, signal }: Agent,
   staged: Staged,

@@ -12,7 +12,9 @@ export interface Needs {
   /** A new sandbox image. containerd would pull it for the first pod after the update. */
   readonly sandboxImage: string | undefined;
   readonly osVersion: string | undefined;
-  /** The config changes how registries are reached, so a pull that fails now may work in the update. */
+  /**
+   * The config changes how registries are reached, so a pull that fails now may work in the update.
+   */
   readonly changesRegistries: boolean;
 }
 

@@ -33,7 +33,9 @@ export interface StagingStep {
 
 type Waiting = Extract<Next, { readonly do: 'wait' }>;
 
-/** Removes what no config needs any more, and says what an agent that is waiting has to stage next. */
+/**
+ * Removes what no config needs any more, and says what an agent that is waiting has to stage next.
+ */
 export async function nextStaging(
   next: Waiting,
   seen: Observation,
@@ -123,7 +125,10 @@ export async function nextStaging(
   };
 }
 
-/** The retry of a failed update uses what is staged, unless the kubelet is the cause: its image may have been repaired. */
+/**
+ * The retry of a failed update uses what is staged, unless the kubelet is the cause: its image may
+ * have been repaired.
+ */
 const isOver = (next: Waiting, { journal }: Observation): boolean =>
   next.for === 'retry'
     ? journal.run?.failure?.code === 'KUBELET_UNHEALTHY'
@@ -137,7 +142,10 @@ function earlierFailure(node: Node, checksum: string, now: number): Setback | un
     : undefined;
 }
 
-/** An extractor may write where the file system port cannot see it, so a file is fetched once per process at most. */
+/**
+ * An extractor may write where the file system port cannot see it, so a file is fetched once per
+ * process at most.
+ */
 async function missingFile(
   needs: Needs,
   files: FileSystem,
@@ -167,7 +175,10 @@ async function shortageOf(files: FileSystem): Promise<string | undefined> {
   return undefined;
 }
 
-/** Runs one download, which a newer config ends at once. A failure is remembered for the next report. */
+/**
+ * Runs one download, which a newer config ends at once. A failure is remembered for the next
+ * report.
+ */
 async function attempt(
   fetch: (own: Agent) => Promise<void>,
   mayFail: boolean,
@@ -212,7 +223,8 @@ function setbackOf(
       ? said
       : `${said.slice(0, longestDetail / 2)}…${said.slice(-longestDetail / 2)}`;
   const retryAt = now + stagingBackoff(failures);
-  // A drain frees space, and the update brings the new registries. Without it the node would wait forever.
+  // A drain frees space, and the update brings the new registries. Without it the node would wait
+  // forever.
   if (problemOf(error, 'staging')?.code === 'DISK_FULL' || /no space left on device/iu.test(said))
     return { state: 'skipped', detail: `the disk is full: ${detail}`, retryAt };
   if (mayFail)

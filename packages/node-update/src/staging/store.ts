@@ -9,7 +9,10 @@ import { errorDetail } from '../problems/error-detail.js';
 
 export type FileInImage = Pick<ImageFile, 'image' | 'filePathInImage'>;
 
-/** What may have been staged. Each entry is written before its download begins, so an agent that is killed leaves nothing unknown. */
+/**
+ * What may have been staged. Each entry is written before its download begins, so an agent that is
+ * killed leaves nothing unknown.
+ */
 export interface Staged {
   /** Paths of the staged files. A file is complete if it exists. */
   readonly files: readonly string[];

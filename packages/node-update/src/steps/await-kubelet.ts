@@ -24,8 +24,8 @@ interface Streak {
 }
 
 /**
- * Waits until one process of the kubelet has answered for longer than systemd pauses between two starts. A kubelet that can't run
- * answers too, for some 100 ms after each start, before it ends.
+ * Waits until one process of the kubelet has answered for longer than systemd pauses between two
+ * starts. A kubelet that can't run answers too, for some 100 ms after each start, before it ends.
  */
 export async function untilHealthy({
   ports,

@@ -4,7 +4,10 @@ import { monotonic } from '../monotonic.js';
 import { isInLine, isSameLine, versionIn } from '../plan/os-version.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';
 
-/** The kubelet writes to its Node what runs, some seconds after it started: until then the Node still shows what ran before. */
+/**
+ * The kubelet writes to its Node what runs, some seconds after it started: until then the Node
+ * still shows what ran before.
+ */
 export const awaitNodeStatus: Step = {
   name: 'await-node-status',
   isNeeded: ({ order }) => order !== undefined,
@@ -46,7 +49,10 @@ export function otherKubelet({ status }: Node, wanted: string): readonly string[
   return same.ok && !same.value ? [`kubelet ${version} instead of ${wanted}`] : [];
 }
 
-/** The kubelet reports only `PRETTY_NAME`, which may not have the wanted version. Then it must agree with the name on the machine. */
+/**
+ * The kubelet reports only `PRETTY_NAME`, which may not have the wanted version. Then it must agree
+ * with the name on the machine.
+ */
 function otherSystem({ status }: Node, wanted: string, osRelease = ''): readonly string[] {
   const shown = versionIn(`PRETTY_NAME=${status?.nodeInfo?.osImage ?? ''}`, 'PRETTY_NAME');
   if (shown === undefined || wanted === '' || isInLine(shown, wanted)) return [];

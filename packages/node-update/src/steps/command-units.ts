@@ -19,7 +19,8 @@ export const commandUnits: Step = {
   isNeeded: ({ plan }) => plan.units.commands.length > 0 || touchesKubelet(plan),
   carryOut: async (context) => {
     const { id, plan, commanded = [], restores, done: before } = context.run();
-    // A restoration restarts its units again once the files that it could not fetch at first have arrived.
+    // A restoration restarts its units again once the files that it could not fetch at first have
+    // arrived.
     const round = restores === true && before.includes('rewrite-files') ? '/again' : '';
     const skipped = [...commanded, ...(await findNeedlessRestarts(context))];
     const definitions = await definitionsOf(context);
@@ -41,13 +42,19 @@ export const commandUnits: Step = {
   },
 };
 
-/** A change of the kubelet's config counts only after its restart, whether or not the unit names the file. */
+/**
+ * A change of the kubelet's config counts only after its restart, whether or not the unit names the
+ * file.
+ */
 const commandsOf = (plan: Plan): readonly UnitCommand[] =>
   touchesKubelet(plan) && !plan.units.commands.some(({ unit }) => unit === kubeletUnit)
     ? [...plan.units.commands, { unit: kubeletUnit, command: 'restart' }]
     : plan.units.commands;
 
-/** The jobs of an earlier run that a new run takes over: those whose unit its config defines in the same way. */
+/**
+ * The jobs of an earlier run that a new run takes over: those whose unit its config defines in the
+ * same way.
+ */
 export async function unchangedJobs(
   jobs: readonly UnitJob[],
   context: ConfigContext,
@@ -56,7 +63,10 @@ export async function unchangedJobs(
   return jobs.filter(({ unit, key }) => definitions.get(unit)?.key === key);
 }
 
-/** The units that this boot is still starting, exactly as the config defines them. A restart would only cut them off. */
+/**
+ * The units that this boot is still starting, exactly as the config defines them. A restart would
+ * only cut them off.
+ */
 export async function jobsOfBoot(
   context: StepContext,
   bootID: string,
@@ -94,7 +104,10 @@ async function prepareKubelet(context: StepContext): Promise<void> {
   await context.ports.files.remove(paths.cpuManagerState);
 }
 
-/** The kubelet refuses to start with the state of another policy, or with one that gave a now reserved CPU to a pod. */
+/**
+ * The kubelet refuses to start with the state of another policy, or with one that gave a now
+ * reserved CPU to a pod.
+ */
 async function isCpuStateStale({ run, config }: StepContext): Promise<boolean> {
   const { kubelet } = run().plan.flags;
   if (kubelet.cpuManagerPolicy || !kubelet.config) return kubelet.cpuManagerPolicy;

@@ -24,7 +24,10 @@ import { done, type Step, type StepContext } from './step.js';
 
 const mode = 0o644;
 
-/** Writes config.toml and the mirrors that need no probe. It runs before images are pulled, since they may come from those mirrors. */
+/**
+ * Writes config.toml and the mirrors that need no probe. It runs before images are pulled, since
+ * they may come from those mirrors.
+ */
 export const configureContainerd: Step = {
   name: 'configure-containerd',
   isNeeded: ({ plan }) => plan.containerd !== undefined,
@@ -42,7 +45,10 @@ export const configureContainerd: Step = {
   },
 };
 
-/** Nothing is written unless containerd would run pods with the result, and with the files that the later steps write and remove. */
+/**
+ * Nothing is written unless containerd would run pods with the result, and with the files that the
+ * later steps write and remove.
+ */
 async function writeConfigToml(settings: ContainerdSettings, context: StepContext): Promise<void> {
   const { ports, signal, config, run, record } = context;
   const path = containerdPaths.config;
@@ -81,7 +87,8 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
       fault?.error.message
   )
     return;
-  // Recorded first: once the files are right, nothing else shows that containerd still has to read them.
+  // Recorded first: once the files are right, nothing else shows that containerd still has to read
+  // them.
   await record({
     plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings),
   });
@@ -115,7 +122,10 @@ export async function withContainerdSettings(
   );
 }
 
-/** Removes old mirrors and adds those that need a probe. It runs after the kubelet's start, since a mirror may be a pod on this node. */
+/**
+ * Removes old mirrors and adds those that need a probe. It runs after the kubelet's start, since a
+ * mirror may be a pod on this node.
+ */
 export const configureMirrors: Step = {
   name: 'configure-mirrors',
   isNeeded: ({ plan }) => (plan.containerd?.registries.length ?? 0) > 0,
@@ -128,9 +138,11 @@ export const configureMirrors: Step = {
     signal.throwIfAborted();
     const defersMirrors = problems.length > 0;
     if (defersMirrors !== (run().defersMirrors ?? false)) await record({ defersMirrors });
-    // An update does not wait: its drain may have evicted the mirror, which may only come back after the node is uncordoned.
+    // An update does not wait: its drain may have evicted the mirror, which may only come back
+    // after the node is uncordoned.
     if (!defersMirrors || run().order !== undefined || run().restores === true) return done;
-    // Nor does the first config. Until it is recorded, a newer one would count as the first, and be applied without a drain.
+    // Nor does the first config. Until it is recorded, a newer one would count as the first, and be
+    // applied without a drain.
     if (await exists(context.ports.files, paths.lastApplied)) throw problems[0];
     return done;
   },

@@ -21,7 +21,9 @@ export function withApplied(body: object, checksum: string, config: OperatingSys
 export const withoutHeldBack = (body: object, node: Node): object =>
   withNotes(body, { ...changedNotes(node, {}), [marks.heldBack]: null });
 
-/** Shows what waits, for what, and how far it is staged; undefined when the node says so already. */
+/**
+ * Shows what waits, for what, and how far it is staged; undefined when the node says so already.
+ */
 export const heldBackPatch = (
   node: Node,
   why: string | undefined,

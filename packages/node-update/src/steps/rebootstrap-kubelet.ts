@@ -12,8 +12,9 @@ import { done, failed, type Step, type StepContext, type StepOutcome } from './s
 import { runJobs } from './unit-jobs.js';
 
 /**
- * After a rotation of the certificate authorities the kubelet asks for new certificates, with its present one as the way in.
- * Killed before the restart, it is simply done again: once the kubelet's kubeconfig is gone, the bootstrap one is what counts.
+ * After a rotation of the certificate authorities the kubelet asks for new certificates, with its
+ * present one as the way in. Killed before the restart, it is simply done again: once the kubelet's
+ * kubeconfig is gone, the bootstrap one is what counts.
  *
  * @source gardener-node-agent, `rebootstrapKubelet`
  */
@@ -91,7 +92,10 @@ async function fromPresentCertificate(context: StepContext): Promise<string | un
   );
 }
 
-/** Health comes second: a kubelet without a certificate may answer well, and ends every few minutes to ask again. */
+/**
+ * Health comes second: a kubelet without a certificate may answer well, and ends every few minutes
+ * to ask again.
+ */
 async function untilCertified(context: StepContext): Promise<StepOutcome> {
   const { ports, settings, signal } = context;
   const deadline = monotonic(ports.clock) + settings.timeouts.step;

@@ -2,8 +2,8 @@ import { newAgentKubeconfig } from '../credentials/renewal.js';
 import { done, failed, type Step } from './step.js';
 
 /**
- * The agent's own half of a certificate authority rotation: a new client certificate, asked for with the old one. An agent that
- * speaks with a token has no certificate to renew.
+ * The agent's own half of a certificate authority rotation: a new client certificate, asked for
+ * with the old one. An agent that speaks with a token has no certificate to renew.
  *
  * @source gardener-node-agent, `performCredentialsRotationInPlace`
  */

@@ -7,7 +7,9 @@ import { withApplied } from './node-patch.js';
 import { done, recordFailure, type Step, type StepContext, type StepOutcome } from './step.js';
 import type { StepName } from './step-name.js';
 
-/** The end of an ordered run: result, end of the attempt, and what the node now runs, in one patch. */
+/**
+ * The end of an ordered run: result, end of the attempt, and what the node now runs, in one patch.
+ */
 export const report: Step = {
   name: 'report',
   isNeeded: ({ order }) => order !== undefined,
@@ -35,14 +37,20 @@ export const report: Step = {
   },
 };
 
-/** gardener-node-agent takes a failed node as permission to update. The annotation keeps it from running the command again. */
+/**
+ * gardener-node-agent takes a failed node as permission to update. The annotation keeps it from
+ * running the command again.
+ */
 function failurePatch(body: object, { run, config }: StepContext): object {
   const version = inPlaceSpecOf(config).value?.operatingSystemVersion;
   const hasRun = run().osUpdate !== undefined && run().order?.vocabulary === 'shipped';
   return version && hasRun ? withNotes(body, { [marks.updatingOsVersion]: version }) : body;
 }
 
-/** A kubelet that came up before may have fallen since, while pods were restarted. One that the run left alone has yet to show life. */
+/**
+ * A kubelet that came up before may have fallen since, while pods were restarted. One that the run
+ * left alone has yet to show life.
+ */
 async function lastLook(context: StepContext): Promise<StepOutcome> {
   const wasAwaited = awaited.some((name) => context.run().done.includes(name));
   const isUp = wasAwaited && (await context.ports.kubelet.check(context.signal)).healthy;

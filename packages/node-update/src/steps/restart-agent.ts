@@ -1,6 +1,9 @@
 import { done, type Step } from './step.js';
 
-/** The process ends and its supervisor starts the new binary with the new config; the journal already says that this is done. */
+/**
+ * The process ends and its supervisor starts the new binary with the new config; the journal
+ * already says that this is done.
+ */
 export const restartAgent: Step = {
   name: 'restart-agent',
   isNeeded: ({ plan }) => plan.restartsAgent,

@@ -7,7 +7,8 @@ import { done, type Step } from './step.js';
 const mirrorAnnotation = 'kubernetes.io/config.mirror';
 
 /**
- * The pods to restart after an update: all that remain after the drain, including DaemonSet pods, but not mirror pods.
+ * The pods to restart after an update: all that remain after the drain, including DaemonSet pods,
+ * but not mirror pods.
  *
  * @source gardener-node-agent, `deleteRemainingPods`
  */
@@ -29,7 +30,8 @@ export const listPods: Step = {
   isNeeded: ({ order }) => order !== undefined,
   carryOut: async ({ ports, run, record }) => {
     const pods = await ports.api.listPods();
-    // The Node is read last. If it is no longer drained, applications may have pods on it, and no budget protects them from a deletion.
+    // The Node is read last. If it is no longer drained, applications may have pods on it, and no
+    // budget protects them from a deletion.
     const isInUse = isWithdrawn(await ports.api.getNode(), run().order!);
     await record({
       pods: podsToRestart(
@@ -51,7 +53,8 @@ export const restartPods: Step = {
       return answer?.status === 'rejected' ? [{ pod, reason: answer.reason as unknown }] : [];
     });
     if (refused.length === 0) return done;
-    // Gardener's authorizer looks at the pod first, and refuses with 403 to delete one that is gone.
+    // Gardener's authorizer looks at the pod first, and refuses with 403 to delete one that is
+    // gone.
     const present = podsToRestart(await ports.api.listPods());
     const left = refused.filter(({ pod }) => present.some((other) => isSamePod(pod, other)));
     if (left.length === 0) return done;

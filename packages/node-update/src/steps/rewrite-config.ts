@@ -10,11 +10,15 @@ import { writeUnits } from './write-units.js';
 
 const wasBooted = ({ writtenOn }: Run): boolean => writtenOn !== undefined;
 
-// An operating system may begin with a fresh /etc, and so may the old one after a rollback: Garden Linux resets it with every change of
-// the version. A node whose update failed needs its kubelet, too.
+// An operating system may begin with a fresh /etc, and so may the old one after a rollback: Garden
+// Linux resets it with every change of the version. A node whose update failed needs its kubelet,
+// too.
 const afterBoot = { isNeeded: wasBooted, isDueAfterFailure: true } as const;
 
-/** The plan still names files that were fetched before the boot, for an attempt that takes them back. */
+/**
+ * The plan still names files that were fetched before the boot, for an attempt that takes them
+ * back.
+ */
 const rewriteFiles: Step = {
   ...writeFiles,
   ...afterBoot,
@@ -43,7 +47,10 @@ export const rewriteSteps: readonly Step[] = [
   restartUnits,
 ];
 
-/** The same steps for a boot that comes before the OS update command. The steps in between need the kubelet's unit. */
+/**
+ * The same steps for a boot that comes before the OS update command. The steps in between need the
+ * kubelet's unit.
+ */
 export const earlyRewriteSteps: readonly Step[] = rewriteSteps.map((step) => ({
   ...step,
   isNeeded: (run) => run.order !== undefined && run.osUpdate === undefined && step.isNeeded(run),
@@ -55,7 +62,10 @@ export const rewriting: readonly StepName[] = [
   'configure-mirrors',
 ];
 
-/** After a boot during an update, the whole config is written again: always in an OS update, otherwise if /etc was reset. */
+/**
+ * After a boot during an update, the whole config is written again: always in an OS update,
+ * otherwise if /etc was reset.
+ */
 export async function noteBoot(context: StepContext): Promise<void> {
   const { ports, settings, run, config, record } = context;
   const { plan, order, writtenOn = order?.attempt.bootID, done: before } = run();

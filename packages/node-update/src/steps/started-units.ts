@@ -1,6 +1,7 @@
-// Tracks the files that each non-service unit was started from. Such a unit is restarted only if those files have changed since, because
-// systemd cannot restart a mount that is in use, and the restart of a socket or a swap disturbs its users. Services are always restarted,
-// because they may have read files that their units do not name.
+// Tracks the files that each non-service unit was started from. Such a unit is restarted only if
+// those files have changed since, because systemd cannot restart a mount that is in use, and the
+// restart of a socket or a swap disturbs its users. Services are always restarted, because they may
+// have read files that their units do not name.
 import { createHash } from 'node:crypto';
 import { posix } from 'node:path';
 import { isRecord } from '@gardener-inplace/api';
@@ -13,7 +14,10 @@ import type { StepContext } from './step.js';
 import { definitionsOf } from './unit-definitions.js';
 import { isPending, stateOf } from './unit-jobs.js';
 
-/** The disk alone cannot tell, because an earlier run may have written a unit's files and then failed to restart it. */
+/**
+ * The disk alone cannot tell, because an earlier run may have written a unit's files and then
+ * failed to restart it.
+ */
 const startedUnitsPath = posix.join(posix.dirname(paths.journal), 'started-units.json');
 
 /** The hash of each file, by its path. */
@@ -28,8 +32,8 @@ interface StartedUnit {
 }
 
 /**
- * Records the files of the running units that the plan restarts. A unit without a record is assumed to run from the files that are on
- * the disk now, so call this before any of them is written.
+ * Records the files of the running units that the plan restarts. A unit without a record is assumed
+ * to run from the files that are on the disk now, so call this before any of them is written.
  */
 export async function recordStartedUnits(context: StepContext): Promise<readonly StartedUnit[]> {
   const units = unitsToRestart(context);
@@ -70,7 +74,10 @@ export async function forgetRestartedUnits(context: StepContext): Promise<void> 
     await ports.files.write(startedUnitsPath, JSON.stringify(after), 0o600);
 }
 
-/** Returns the units that the plan would restart, although they are active and were started from the files that are on the disk now. */
+/**
+ * Returns the units that the plan would restart, although they are active and were started from the
+ * files that are on the disk now.
+ */
 export async function findNeedlessRestarts(context: StepContext): Promise<readonly string[]> {
   const { ports, run } = context;
   const units = unitsToRestart(context);
@@ -101,7 +108,10 @@ async function readStartedUnits(
     : [];
 }
 
-/** Hashes the unit file, its wanted and obsolete drop-ins, and the config's files that the unit names. */
+/**
+ * Hashes the unit file, its wanted and obsolete drop-ins, and the config's files that the unit
+ * names.
+ */
 async function hashFiles(name: string, context: StepContext): Promise<FileHashes> {
   const { config, ports, run } = context;
   const definition = (await definitionsOf(context)).get(name);

@@ -17,20 +17,29 @@ import { updateOs } from './update-os.js';
 import { removeFiles, writeFiles } from './write-files.js';
 import { writeUnits } from './write-units.js';
 
-/** An agent whose update fails after its credentials were renewed must not live on with the old ones. */
+/**
+ * An agent whose update fails after its credentials were renewed must not live on with the old
+ * ones.
+ */
 const reloadRenewedCredentials: Step = {
   ...reloadAgentCredentials,
   isNeeded: ({ done }) => done.includes('renew-agent-credentials'),
   isDueAfterFailure: true,
 };
 
-/** A boot extends the plan to the whole config. That is work for the rewrite steps, not for a step that had nothing to do before. */
+/**
+ * A boot extends the plan to the whole config. That is work for the rewrite steps, not for a step
+ * that had nothing to do before.
+ */
 const beforeOsUpdate = (step: Step): Step => ({
   ...step,
   isNeeded: (run) => run.osUpdate === undefined && step.isNeeded(run),
 });
 
-/** The step records a plan before it changes containerd's config. A restart that an earlier run made does not cover that change. */
+/**
+ * The step records a plan before it changes containerd's config. A restart that an earlier run made
+ * does not cover that change.
+ */
 const configureContainerdAnew: Step = {
   ...configureContainerd,
   carryOut: ({ record, ...context }) => {
@@ -49,9 +58,10 @@ const commandUnitsOnce: Step = {
 };
 
 /**
- * A run, in order. Kubelet and credentials come before the operating system, so a rollback of the latter finds the node as the config
- * wants it, and the new one begins with credentials that last. After its boot the whole config is written again. What was applied is on
- * disk before pods restart, and pods restart before the result is told.
+ * A run, in order. Kubelet and credentials come before the operating system, so a rollback of the
+ * latter finds the node as the config wants it, and the new one begins with credentials that last.
+ * After its boot the whole config is written again. What was applied is on disk before pods
+ * restart, and pods restart before the result is told.
  *
  * @source gardener-node-agent, `Reconcile` and `performInPlaceUpdate`
  */

@@ -8,7 +8,10 @@ import { kubeletUnit, paths } from '../paths.js';
 import type { FileSystem } from '../ports.js';
 import type { StepContext } from './step.js';
 
-/** A unit with the files that it lists or mentions. A newer config with the same key follows the unit's job instead of repeating it. */
+/**
+ * A unit with the files that it lists or mentions. A newer config with the same key follows the
+ * unit's job instead of repeating it.
+ */
 interface Definition {
   readonly unit: Unit;
   readonly files: readonly File[];

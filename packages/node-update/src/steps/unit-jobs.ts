@@ -9,7 +9,10 @@ import type { StepContext } from './step.js';
 
 export type JobRequest = UnitCommand & Pick<UnitJob, 'key'>;
 
-/** Ends a step whose units are still starting or stopping. The step is carried out again later, and then follows the same jobs. */
+/**
+ * Ends a step whose units are still starting or stopping. The step is carried out again later, and
+ * then follows the same jobs.
+ */
 export class JobsPending extends Error {}
 
 /** systemd did not say what became of a job. The unit may still be starting. */
@@ -17,7 +20,10 @@ export class JobUnknown extends ProblemError {}
 
 export const isPending = ({ phase }: UnitJob): boolean => phase !== 'done' && phase !== 'failed';
 
-/** The jobs that a later step or run should follow instead of repeating them: those that are slow, or may be. */
+/**
+ * The jobs that a later step or run should follow instead of repeating them: those that are slow,
+ * or may be.
+ */
 export function slowJobs(jobs: readonly UnitJob[] = []): readonly UnitJob[] | undefined {
   const slow = jobs.filter(
     (job) => isPending(job) || (job.phase === 'done' && job.isSlow === true),
@@ -25,7 +31,10 @@ export function slowJobs(jobs: readonly UnitJob[] = []): readonly UnitJob[] | un
   return slow.length === 0 ? undefined : slow;
 }
 
-/** `undefined` if the init system does not say. Units are asked for one by one, because one bad name fails the whole call. */
+/**
+ * `undefined` if the init system does not say. Units are asked for one by one, because one bad name
+ * fails the whole call.
+ */
 export const stateOf = async (
   services: ServiceManager,
   unit: string,
@@ -35,8 +44,9 @@ const isSame = (one: JobRequest, other: JobRequest): boolean =>
   one.unit === other.unit && one.command === other.command && one.key === other.key;
 
 /**
- * Gives each job to systemd once, side by side, and resolves when all have succeeded. Only one that failed is repeated. The journal has a
- * job before systemd does, because a second restart would cut off the first.
+ * Gives each job to systemd once, side by side, and resolves when all have succeeded. Only one that
+ * failed is repeated. The journal has a job before systemd does, because a second restart would cut
+ * off the first.
  *
  * @param prepare called before any job is given, with those that will be
  */
@@ -137,7 +147,9 @@ const newJob = (
   ...(failure !== undefined && { failure }),
 });
 
-/** Keeps one job per unit. Jobs that end together share a write, and none is made without a change. */
+/**
+ * Keeps one job per unit. Jobs that end together share a write, and none is made without a change.
+ */
 function jobRecorder({ run, record }: StepContext): (...jobs: readonly UnitJob[]) => Promise<void> {
   const inTurn = oneAtATime();
   const changed = new Map<string, UnitJob>();

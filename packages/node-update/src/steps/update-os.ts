@@ -15,7 +15,10 @@ import { errorDetail } from '../problems/error-detail.js';
 import { noteBoot } from './rewrite-config.js';
 import { done, failed, type Step, type StepContext, type StepOutcome } from './step.js';
 
-/** Runs the command that updates the operating system and reboots, and recognises the boot that follows. */
+/**
+ * Runs the command that updates the operating system and reboots, and recognises the boot that
+ * follows.
+ */
 export const updateOs: Step = {
   name: 'update-os',
   isNeeded: ({ plan }) => plan.flags.operatingSystem,
@@ -92,7 +95,10 @@ async function lookAtCommand(
 
 const attemptOf = ({ run }: StepContext): string => run().osUpdate?.attempt ?? run().id;
 
-/** The journal says that the command runs before it does: killed at any point, the next process knows. */
+/**
+ * The journal says that the command runs before it does: killed at any point, the next process
+ * knows.
+ */
 async function runCommand(
   context: StepContext,
   { bootID, version, wanted, hasBegun }: OsUpdateFacts,
@@ -172,7 +178,10 @@ async function withOutput(failure: Failure, context: StepContext): Promise<Failu
   };
 }
 
-/** The command may download its image from a signed URL. Only os-update.log keeps the output as it was. */
+/**
+ * The command may download its image from a signed URL. Only os-update.log keeps the output as it
+ * was.
+ */
 const redacted = (result: CommandResult): CommandResult => ({
   ...result,
   output: errorDetail(result.output),
@@ -201,7 +210,10 @@ async function note(
   });
 }
 
-/** Moments that only the time of day tells, or that another clock told, begin again, once: a corrected clock makes them worthless. */
+/**
+ * Moments that only the time of day tells, or that another clock told, begin again, once: a
+ * corrected clock makes them worthless.
+ */
 async function adoptClock({ ports, run, record }: StepContext): Promise<void> {
   const { osUpdate } = run();
   const ticks = monotonic(ports.clock);

@@ -25,7 +25,10 @@ export const writeFiles: Step = {
   },
 };
 
-/** The checksum of the config that each log was last warned about. A step that fails is repeated, but its warnings are not. */
+/**
+ * The checksum of the config that each log was last warned about. A step that fails is repeated,
+ * but its warnings are not.
+ */
 const warned = new WeakMap<object, string>();
 
 /** Modes are written as given, as gardener-node-agent does. */
@@ -42,8 +45,8 @@ function warnAboutModes({ ports, config, run }: StepContext): void {
 }
 
 /**
- * Inline files come first, since a pull may be slow or fail. When lost files are restored, one failure must not block the units, so
- * transient errors are returned instead of thrown.
+ * Inline files come first, since a pull may be slow or fail. When lost files are restored, one
+ * failure must not block the units, so transient errors are returned instead of thrown.
  */
 export async function writeChanged(
   context: StepContext,
@@ -82,7 +85,10 @@ export async function writeChanged(
   return problems;
 }
 
-/** Old files are removed last, unless they are in the way: a file becomes a directory, or a directory becomes a file. */
+/**
+ * Old files are removed last, unless they are in the way: a file becomes a directory, or a
+ * directory becomes a file.
+ */
 async function makeRoom(path: string, { ports: { files }, run }: StepContext): Promise<void> {
   const isBelow = (inner: string, outer: string): boolean => inner.startsWith(`${outer}/`);
   for (const old of run().plan.files.removed.filter(

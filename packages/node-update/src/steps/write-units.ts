@@ -13,7 +13,10 @@ const unitPath = (unit: string): string => `${paths.units}/${unit}`;
 const removalKey = ({ run }: StepContext): string => `${run().id}/removal`;
 const dropInFolder = (unit: string): string => `${unitPath(unit)}.d`;
 
-/** Unit files, drop-ins and enablement; nothing is restarted yet. Only drop-ins of ours are ever removed. */
+/**
+ * Unit files, drop-ins and enablement; nothing is restarted yet. Only drop-ins of ours are ever
+ * removed.
+ */
 export const writeUnits: Step = {
   name: 'write-units',
   // A file may lie where units are looked for.

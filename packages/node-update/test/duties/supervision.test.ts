@@ -10,9 +10,10 @@ const unit = 'kubelet.service';
 const { signal } = new AbortController();
 
 /**
- * Plays one letter every 30 seconds, and marks the checks that restarted the unit. `.` healthy, `x` unhealthy. Unhealthy as well: `u`
- * during an update, `b` an update begins during the probe, `p` during a plain change, `r` and `s` a config restarts or stops the unit,
- * `a` systemd is starting it.
+ * Plays one letter every 30 seconds, and marks the checks that restarted the unit. `.` healthy, `x`
+ * unhealthy. Unhealthy as well: `u` during an update, `b` an update begins during the probe, `p`
+ * during a plain change, `r` and `s` a config restarts or stops the unit, `a` systemd is starting
+ * it.
  */
 async function restartsIn(script: string, { ports, jobs }: MemoryNode): Promise<string> {
   const states = async () =>

@@ -23,7 +23,10 @@ interface Line {
   readonly journal: Journal;
 }
 
-/** Journals that the agent of commit 58ec471 wrote on its way from the one config to the other, each as it was. */
+/**
+ * Journals that the agent of commit 58ec471 wrote on its way from the one config to the other, each
+ * as it was.
+ */
 const lines = readFileSync(join(import.meta.dirname, 'format-1.jsonl'), 'utf8')
   .trim()
   .split('\n')

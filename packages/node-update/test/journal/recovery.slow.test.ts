@@ -15,7 +15,10 @@ import {
   withPorts,
 } from '../shoot/shoot-node.js';
 
-/** Runs the agent through its retries. Returns the codes that it reported, and those that it did not take back. */
+/**
+ * Runs the agent through its retries. Returns the codes that it reported, and those that it did not
+ * take back.
+ */
 async function recover(
   memory: MemoryNode,
 ): Promise<{ readonly seen: readonly unknown[]; readonly left: readonly unknown[] }> {

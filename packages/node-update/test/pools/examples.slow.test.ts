@@ -1,4 +1,5 @@
-// The commands of examples/pools, in a real shell. The stand-ins answer as each tool's manual says; absolute paths lead into a folder.
+// The commands of examples/pools, in a real shell. The stand-ins answer as each tool's manual says;
+// absolute paths lead into a folder.
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import {

@@ -108,7 +108,10 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
       memory.reboot(`boot-${(boots += 1)}`);
       process.abort();
     },
-    /** Starts an agent, again after each boot, and stops it when the time is over. `meanwhile` is called at each of its pauses. */
+    /**
+     * Starts an agent, again after each boot, and stops it when the time is over. `meanwhile` is
+     * called at each of its pauses.
+     */
     pass: async (minutes: number, meanwhile?: () => void): Promise<void> => {
       const end = memory.now() + minutes * 60_000;
       const sleep = (milliseconds: number, signal: AbortSignal): Promise<void> => {

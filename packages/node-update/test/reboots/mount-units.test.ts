@@ -18,7 +18,10 @@ const movedMount: Unit = { ...mount, content: '[Mount]\nWhat=/dev/sdc' };
 const service: Unit = { name: 'extra.service', content: '[Service]' };
 const pathOf = ({ name }: Pick<Unit, 'name'>): string => `${paths.units}/${name}`;
 
-/** A node whose boot starts every unit that has a file. Its mounts are in use as soon as they are active. */
+/**
+ * A node whose boot starts every unit that has a file. Its mounts are in use as soon as they are
+ * active.
+ */
 async function createNode(units: readonly Unit[], files: ConfigParts['files'] = []) {
   const active = new Set(units.map(({ name }) => name));
   const restarts: string[] = [];

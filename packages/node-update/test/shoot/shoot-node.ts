@@ -56,7 +56,10 @@ export const annotate = (memory: MemoryNode, annotations: Readonly<Record<string
     },
   }));
 
-/** Runs the agent, with restarts, until it is idle or has logged `errors` errors. Returns the units that it restarted. */
+/**
+ * Runs the agent, with restarts, until it is idle or has logged `errors` errors. Returns the units
+ * that it restarted.
+ */
 export async function settle(
   memory: MemoryNode,
   options: Partial<NodeAgentOptions> = {},
@@ -103,7 +106,10 @@ export const updateCommand: NonNullable<MemoryNodeOptions['command']> = async (
   return { exitCode: 0, output: '' };
 };
 
-/** Makes an effect fail once after `arm`. `settle` then stops the agent, as if it had been killed there. */
+/**
+ * Makes an effect fail once after `arm`. `settle` then stops the agent, as if it had been killed
+ * there.
+ */
 export function killSwitch(): {
   readonly arm: (effect: string) => void;
   readonly beforeEffect: (effect: string) => void;

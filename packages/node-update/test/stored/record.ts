@@ -38,7 +38,10 @@ const courses: readonly Course[] = [
   { name: 'replaced', vocabulary: 'shipped', isReplaced: true },
 ];
 
-/** Plays a course of events and notes the node before everything that the agent changes, as a kill would leave it. */
+/**
+ * Plays a course of events and notes the node before everything that the agent changes, as a kill
+ * would leave it.
+ */
 async function record({
   vocabulary,
   trouble = [],
@@ -112,9 +115,11 @@ async function record({
   return lines;
 }
 
-// Records the nodes that the tests beside it finish. It is run on the release that is to be recorded, from packages/node-update in a
-// checkout of it, built, that this folder was copied into:
-//   tsup test/stored/record.ts --no-config --format esm -d .tsbuild/record && node .tsbuild/record/record.js DIRECTORY
+// Records the nodes that the tests beside it finish. It is run on the release that is to be
+// recorded, from packages/node-update in a checkout of it, built, that this folder was copied into:
+//   tsup test/stored/record.ts --no-config --format esm \
+//     -d .tsbuild/record
+//   node .tsbuild/record/record.js DIRECTORY
 const directory = process.argv[2];
 if (directory === undefined) throw new Error('usage: record.js DIRECTORY');
 await mkdir(directory, { recursive: true });

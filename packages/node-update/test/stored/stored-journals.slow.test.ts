@@ -21,7 +21,8 @@ const courses = [
   { release: '417bbd0', course: 'failed-gep', states: 36, vocabulary: 'gep' },
   { release: '417bbd0', course: 'retried', states: 57, vocabulary: 'shipped' },
   { release: '417bbd0', course: 'replaced', states: 68, vocabulary: 'shipped' },
-  // 91cee8a and f2acea1 record these four courses byte for byte as 0d44562 does, so they have no copies of them.
+  // 91cee8a and f2acea1 record these four courses byte for byte as 0d44562 does, so they have no
+  // copies of them.
   { release: '0d44562', course: 'updated-shipped', states: 53, vocabulary: 'shipped' },
   { release: '0d44562', course: 'failed-gep', states: 36, vocabulary: 'gep' },
   { release: '0d44562', course: 'retried', states: 57, vocabulary: 'shipped' },
@@ -42,7 +43,10 @@ const has = (memory: MemoryNode, labels: Readonly<Record<string, string>>): bool
     ([name, value]) => memory.node()?.metadata?.labels?.[name] === value,
   );
 
-/** Pods that took the place of those that an agent had deleted already: they run on the updated node and are to stay. */
+/**
+ * Pods that took the place of those that an agent had deleted already: they run on the updated node
+ * and are to stay.
+ */
 const successors = ({ pods }: StoredNode): StoredNode['pods'] =>
   Object.keys(pods).length > 0
     ? {}

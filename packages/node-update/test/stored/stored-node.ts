@@ -20,7 +20,10 @@ export interface StoredNode {
   readonly files: Readonly<Record<string, MemoryFile>>;
 }
 
-/** The recorded states of one course of events: every line says what changed since the one before it. */
+/**
+ * The recorded states of one course of events: every line says what changed since the one before
+ * it.
+ */
 export function readStates<State = StoredNode>(release: string, course: string): readonly State[] {
   let state: unknown = {};
   const lines = readFileSync(join(import.meta.dirname, release, `${course}.golden.jsonl`), 'utf8')

@@ -2,7 +2,10 @@ import type { Node, OperatingSystemConfig } from '@gardener-inplace/api';
 import { createMemoryNode, runNodeAgent } from '@gardener-inplace/node-update';
 import { nodeAgentSecretOf } from '@gardener-inplace/worker-pool';
 
-/** What a fresh machine would get from this config: its files, and the jobs of its init system in order. */
+/**
+ * What a fresh machine would get from this config: its files, and the jobs of its init system in
+ * order.
+ */
 export async function rehearse(config: OperatingSystemConfig, node: Node) {
   const machine = createMemoryNode({
     node,
@@ -10,7 +13,8 @@ export async function rehearse(config: OperatingSystemConfig, node: Node) {
     osRelease: 'PRETTY_NAME="Linux 1.0.0"',
   });
   const stop = new AbortController();
-  machine.ports.api.watchNode(() => stop.abort(), stop.signal); // the agent changes the Node once the config is applied
+  // the agent changes the Node once the config is applied
+  machine.ports.api.watchNode(() => stop.abort(), stop.signal);
   await runNodeAgent({
     ports: machine.ports,
     nodeName: node.metadata?.name ?? '',

@@ -27,7 +27,10 @@ import { automatic, type RolloutNode } from './node.js';
 import { drainStartOf, hasSlot } from './observe/nodes.js';
 import type { ClusterFacts, Driver, Pool, RolloutContext } from './types.js';
 
-/** The one way into the core: joins what a driver knows with the policy. The costly parts are computed when they are first asked for. */
+/**
+ * The one way into the core: joins what a driver knows with the policy. The costly parts are
+ * computed when they are first asked for.
+ */
 export function createRollout<N extends RolloutNode, D extends Driver<N>>(
   pool: Pool<N>,
   driver: D,
@@ -149,8 +152,9 @@ export function requeueDelay(
 }
 
 /**
- * Leaves out the decisions about nodes that gardenlet updates or that refuse writes, and those that write to an object which an earlier
- * decision writes to: their precondition would fail. Closing an unused slot is tried on any node, since nothing else frees it.
+ * Leaves out the decisions about nodes that gardenlet updates or that refuse writes, and those that
+ * write to an object which an earlier decision writes to: their precondition would fail. Closing an
+ * unused slot is tried on any node, since nothing else frees it.
  */
 export function compatible({ cluster }: Pool, decisions: readonly Decision[]): readonly Decision[] {
   const leftAlone = new Set(
@@ -159,7 +163,8 @@ export function compatible({ cluster }: Pool, decisions: readonly Decision[]): r
   const refusing = new Set(Object.keys(cluster.unwritable ?? {}));
   const isRefused = ({ resource, object }: Write): boolean =>
     resource.plural === resources.nodes.plural && !object.namespace && refusing.has(object.name);
-  // By resource and namespace, because a joined key would have to be built and hashed for each of thousands of writes.
+  // By resource and namespace, because a joined key would have to be built and hashed for each of
+  // thousands of writes.
   const written = memoized((_plural: string) =>
     memoized((_namespace: string) => new Set<string>()),
   );

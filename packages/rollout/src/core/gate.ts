@@ -3,24 +3,31 @@ import { isRecord, type Node, type Pod, requireTimestamp } from '@gardener-inpla
 import { type Blocker, blockerOf, type Cause } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
 
-/** What a gate knows beside the node. To check something outside the cluster, fetch it first and let the gate read the answer. */
+/**
+ * What a gate knows beside the node. To check something outside the cluster, fetch it first and let
+ * the gate read the answer.
+ */
 export interface GateFacts {
   /** The pods on the node. */
   readonly pods: readonly Pod[];
   /** RFC 3339. */
   readonly now: string;
   /**
-   * The pool's other nodes that are being updated, have failed, are down or start with this plan. One that no longer exists has only its
-   * name, and no labels. The planners always set it.
+   * The pool's other nodes that are being updated, have failed, are down or start with this plan.
+   * One that no longer exists has only its name, and no labels. The planners always set it.
    */
   readonly away?: readonly Node[];
 }
 
 /**
- * Says why a node must not start its update now, or returns undefined. It must be synchronous. It is asked again after each node that gets
- * a slot. It does not stop an update that has begun.
+ * Says why a node must not start its update now, or returns undefined. It must be synchronous. It
+ * is asked again after each node that gets a slot. It does not stop an update that has begun.
  *
- * @example const backup: Gate = (node) => (node.metadata?.labels?.['backup'] ? { code: 'BACKUP', cause: 'a backup is running' } : undefined);
+ * @example
+ * const backup: Gate = (node) =>
+ *   node.metadata?.labels?.['backup']
+ *     ? { code: 'BACKUP', cause: 'a backup is running' }
+ *     : undefined;
  */
 export type Gate<Facts extends GateFacts = GateFacts> = (
   node: Node,

@@ -12,8 +12,9 @@ import { nameOf } from '../objects/helpers.js';
 import { type Harm, isAboutAll } from './record/harm.js';
 
 /**
- * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and we drain it. `handed-over`: we drain
- * it if we may, and then select it. machine-controller-manager does the rest, which cannot be taken back.
+ * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and
+ * we drain it. `handed-over`: we drain it if we may, and then select it. machine-controller-manager
+ * does the rest, which cannot be taken back.
  */
 export type Selector = 'ours' | 'by-person' | 'handed-over';
 
@@ -29,9 +30,15 @@ export interface NodeFacts {
   /** Undefined while the driver is not ready for updates to it. */
   readonly target: string | undefined;
   readonly isUpdated: boolean;
-  /** It has become up to date by other means. A claimed node is not `isUpdated` before its agent's success, so this is a fact of its own. */
+  /**
+   * It has become up to date by other means. A claimed node is not `isUpdated` before its agent's
+   * success, so this is a fact of its own.
+   */
   readonly needsNoUpdate?: boolean;
-  /** Its latest slot ended without an update. Only agents that always record their attempts can show that. */
+  /**
+   * Its latest slot ended without an update. Only agents that always record their attempts can show
+   * that.
+   */
   readonly wasOnlyDrained?: boolean;
   readonly selection: Selector;
   /** It does not become a candidate. */
@@ -48,7 +55,10 @@ export interface NodeFacts {
   readonly isWorking: boolean;
   /** Another InPlacePool has taken it out of service, and judges it meanwhile. */
   readonly isLent?: boolean;
-  /** Its pending or running update, or else its latest one, is only due to a request. Such an update brings no new version. */
+  /**
+   * Its pending or running update, or else its latest one, is only due to a request. Such an update
+   * brings no new version.
+   */
   readonly isOnRequest?: boolean;
   readonly settings: NodeSettings;
 }
@@ -56,8 +66,9 @@ export interface NodeFacts {
 /** How far the rollout has come with a node. */
 export interface UpdateState {
   /**
-   * `waiting`: needs the update and has no slot. `updating`: from the moment its slot is stored until it takes pods again. `failed`: its
-   * update failed. `done`: updated and back, or never needed the update. `leaving`: no longer the rollout's concern.
+   * `waiting`: needs the update and has no slot. `updating`: from the moment its slot is stored
+   * until it takes pods again. `failed`: its update failed. `done`: updated and back, or never
+   * needed the update. `leaving`: no longer the rollout's concern.
    */
   readonly state: 'waiting' | 'updating' | 'failed' | 'done' | 'leaving';
   /** When a node that is done came back, RFC 3339. Default: when it is first seen done. */
@@ -93,7 +104,10 @@ interface NodeSettings {
   readonly wantedTaints?: unknown;
   /** machine-controller-manager has given the nodes of its set the `PreferNoSchedule` taint. */
   readonly isTaintedByManager?: boolean | undefined;
-  /** It needs that taint for as long as it is outdated: gardenlet fails a Shoot's reconciliation over an outdated node without it. */
+  /**
+   * It needs that taint for as long as it is outdated: gardenlet fails a Shoot's reconciliation
+   * over an outdated node without it.
+   */
   readonly staysTainted?: boolean | undefined;
 }
 
@@ -152,7 +166,10 @@ export interface Setback extends Refusal {
   readonly obstacle: Obstacle | undefined;
 }
 
-/** The harm after which the node's update may have been undone. An update before the harm was answered may have brought the same again. */
+/**
+ * The harm after which the node's update may have been undone. An update before the harm was
+ * answered may have brought the same again.
+ */
 export const harmsSince = (harms: readonly Harm[], { marks }: RolloutNode): readonly Harm[] =>
   wasUpdatedOnRequest(marks)
     ? harms

@@ -28,16 +28,25 @@ import { type Tracking, trackNodes } from './observe/tracks.js';
 import { type Witnesses, witnessesOf } from './observe/witnesses.js';
 import { type RecoveryProblem, recoveryProblem } from './observe/workloads.js';
 
-/** A spread drops protected members, so `{ ...seen, findings: [] }` does not compile as an `Observation`. */
+/**
+ * A spread drops protected members, so `{ ...seen, findings: [] }` does not compile as an
+ * `Observation`.
+ */
 class Unedited {
   declare protected readonly isUnedited: true;
 }
 
-/** What the objects prove about a rollout. Only `observe` makes one. To skip a gate, clear its cell in gates/table.ts. */
+/**
+ * What the objects prove about a rollout. Only `observe` makes one. To skip a gate, clear its cell
+ * in gates/table.ts.
+ */
 export interface Observation extends Unedited, ProofFacts {
   /** Why the last wave has not recovered, with `waitForPods`. */
   readonly recovery: RecoveryProblem | undefined;
-  /** Once every node is done: a pod that a drain has moved, and that may have been waiting for the last node. */
+  /**
+   * Once every node is done: a pod that a drain has moved, and that may have been waiting for the
+   * last node.
+   */
   readonly unplaced: Pod | undefined;
 }
 
@@ -98,7 +107,8 @@ export function observe(given: StartContext): Observation {
         : witnesses.against(name, tracks.get(name)).map(({ pod }) => pod),
     );
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
-  // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each other.
+  // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each
+  // other.
   const unseenSince =
     recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
   const unplaced = unplacedPod(context, witnesses);
@@ -160,7 +170,10 @@ const wasChangedAgain = (
     (name) => asksAgain(nodeNamed(name)) && !running.some((each) => each.name === name),
   );
 
-/** A new target ends what was held against the old one. Baselines stay: the next version must undo the damage, not match it. */
+/**
+ * A new target ends what was held against the old one. Baselines stay: the next version must undo
+ * the damage, not match it.
+ */
 const withoutKeptSlots = (
   { nodeNamed }: StartContext,
   progress: RolloutProgress,
@@ -232,7 +245,8 @@ function observeNodes(
   const durations = [...progress.durations, ...measured.map(({ duration }) => duration)].slice(
     -measuredNodes,
   );
-  // The pods may have used only a part of their grace period, so the rest is not taken to be faster than expected.
+  // The pods may have used only a part of their grace period, so the rest is not taken to be faster
+  // than expected.
   const net = measured.map(({ duration, grace }) =>
     Math.max(duration - grace, Math.min(duration, rules.expected)),
   );

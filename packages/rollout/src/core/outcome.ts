@@ -10,7 +10,10 @@ export interface Difference {
   readonly text: string;
 }
 
-/** Why a node keeps its slot although no update is at work on it. It exists in the rollout's record only. */
+/**
+ * Why a node keeps its slot although no update is at work on it. It exists in the rollout's record
+ * only.
+ */
 export interface KeptSlot {
   readonly code: 'NODE_WORSE' | 'NODE_LOST';
   /** A phrase that follows the node's name. */
@@ -57,7 +60,10 @@ export type BlockerOfPolicy = Blocker<
   | 'OTHER_ZONE_FIRST'
 >;
 
-/** The `PoolWarning` about nodes that fit no window. Those about an idle canary and a lapsed verdict have the same fields. */
+/**
+ * The `PoolWarning` about nodes that fit no window. Those about an idle canary and a lapsed verdict
+ * have the same fields.
+ */
 export interface WindowWarning {
   readonly code: 'FITS_NO_WINDOW';
   readonly detail: string;
@@ -73,21 +79,32 @@ export interface DrainOrders {
   readonly doubt?: Blocker | undefined;
   /** The nodes that go on all the same, because their update may be the fix. */
   readonly fixes: readonly string[];
-  /** The node whose drain goes on in spite of `harm`, to try a workload that stands against the version. */
+  /**
+   * The node whose drain goes on in spite of `harm`, to try a workload that stands against the
+   * version.
+   */
   readonly retrial?: string | undefined;
   /** What the node that tries the updated ones waits for. */
   readonly trial?: Blocker | undefined;
 }
 
-/** What a person does to get failing applications back onto old nodes, and to undo that. Every list is complete, and none is stored. */
+/**
+ * What a person does to get failing applications back onto old nodes, and to undo that. Every list
+ * is complete, and none is stored.
+ */
 export interface WayBack {
-  /** The value for the annotation `marks.cordonOwner`. It tells these cordons from others, and keeps us from removing them. */
+  /**
+   * The value for the annotation `marks.cordonOwner`. It tells these cordons from others, and keeps
+   * us from removing them.
+   */
   readonly cordonOwner: string;
   /** First, the nodes to annotate and cordon. */
   readonly cordon: readonly string[];
   /** Then, the pods to delete. */
   readonly pods: readonly { readonly namespace: string; readonly name: string }[];
-  /** To undo it, remove the annotation from these nodes, and then uncordon them. Includes `cordon`. */
+  /**
+   * To undo it, remove the annotation from these nodes, and then uncordon them. Includes `cordon`.
+   */
   readonly uncordon: readonly string[];
   /** What to know beforehand, such as why a workload cannot move. */
   readonly notes: readonly string[];
@@ -99,14 +116,20 @@ export type WayBackSteps = Pick<WayBack, 'cordon' | 'pods' | 'notes'>;
 export interface Recovery {
   /** Every workload for which a user is called runs on an updated node, or is starting on one. */
   readonly areWorkloadsRecovering: boolean;
-  /** The waiting nodes that will take a fix or try a workload, unless a blocker of their own keeps them back. */
+  /**
+   * The waiting nodes that will take a fix or try a workload, unless a blocker of their own keeps
+   * them back.
+   */
   readonly dueNodes: readonly string[];
 }
 
 export interface Starts {
   /** Names of the nodes to start now, in order. */
   readonly start: readonly string[];
-  /** Why no node of the pool may start, or why it is not finished. A lack of free slots is reported only if kept slots cause it. */
+  /**
+   * Why no node of the pool may start, or why it is not finished. A lack of free slots is reported
+   * only if kept slots cause it.
+   */
   readonly blocker: BlockerOfPolicy | undefined;
   /** Waiting nodes whose agents are to be asked to stage the update. */
   readonly toStage?: readonly string[];
@@ -129,8 +152,14 @@ export interface Starts {
   /** Only with an `alarm`, during a rollout. */
   readonly recovery?: Recovery | undefined;
   readonly wayBack?: WayBackSteps | undefined;
-  /** To store while there is no `progress`. It lasts for a day after the last update, and while a node is ill or a verdict stands. */
+  /**
+   * To store while there is no `progress`. It lasts for a day after the last update, and while a
+   * node is ill or a verdict stands.
+   */
   readonly memory?: PoolMemory | undefined;
-  /** Includes `start`, so store it in the same write as the slots. Undefined once every node is done and has passed all checks. */
+  /**
+   * Includes `start`, so store it in the same write as the slots. Undefined once every node is done
+   * and has passed all checks.
+   */
   readonly progress: RolloutProgress | undefined;
 }

@@ -64,7 +64,10 @@ export interface NodeGroup {
   readonly blocker: Blocker | undefined;
 }
 
-/** What the gates ask of every driver. It is only ever called with its own nodes. One that drains nodes is an `UpdateDriver`. */
+/**
+ * What the gates ask of every driver. It is only ever called with its own nodes. One that drains
+ * nodes is an `UpdateDriver`.
+ */
 export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   StartInput,
   'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding' | 'statedVersion' | 'statesTarget'
@@ -95,7 +98,10 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   readonly recordsAll?: boolean;
   /** The pool states a Kubernetes version, which the control plane has to get first. */
   readonly statesKubernetesVersion?: boolean;
-  /** Whether the node runs what its agent would apply. `stale`: that may still be the configuration of the former target. */
+  /**
+   * Whether the node runs what its agent would apply. `stale`: that may still be the configuration
+   * of the former target.
+   */
   appliedConfiguration?(node: N): 'wanted' | 'stale' | 'doubtful' | undefined;
   readonly removalOf: NonNullable<StartInput['removalOf']>;
   readonly deadlineOf: NonNullable<StartInput['deadlineOf']>;
@@ -132,7 +138,10 @@ export interface RolloutContext<
   readonly targets: () => Targets;
   /** RFC 3339. */
   readonly now: string;
-  /** More nodes are down than a rollout accounts for, so nothing is done to a node because it is down. */
+  /**
+   * More nodes are down than a rollout accounts for, so nothing is done to a node because it is
+   * down.
+   */
   readonly isMeltdown: boolean;
   /** Why no pod may be asked to leave a node: its kubelet or most kubelets are silent. */
   readonly silenceOn: (node: string) => Blocker | undefined;
@@ -174,14 +183,18 @@ export interface Budget {
 }
 
 /**
- * What the caller knows about a node that is leaving or has left. `intended`: it is being removed on purpose, and no update is at work on
- * it. `unexplained`: it should still exist. `unseen`: anything may have happened to it. `elsewhere`: it is no longer the policy's concern.
+ * What the caller knows about a node that is leaving or has left. `intended`: it is being removed
+ * on purpose, and no update is at work on it. `unexplained`: it should still exist. `unseen`:
+ * anything may have happened to it. `elsewhere`: it is no longer the policy's concern.
  */
 export type Removal = 'intended' | 'unexplained' | 'unseen' | 'elsewhere';
 
 /** A control plane node, as the others see it. */
 export interface ControlPlaneNode {
-  /** Why no other may start, as a phrase that follows its name. A forecast expects that to end, unless it `isLasting`. */
+  /**
+   * Why no other may start, as a phrase that follows its name. A forecast expects that to end,
+   * unless it `isLasting`.
+   */
   readonly trouble?:
     | { readonly cause: string; readonly help?: string; readonly isLasting?: boolean }
     | undefined;
@@ -191,7 +204,9 @@ export interface ControlPlaneNode {
   readonly isGranted?: boolean;
   /** It is Ready, and its update has not got beyond the drain. */
   readonly isDraining?: boolean;
-  /** The other etcd member, if there are only two and no person has agreed that this one goes down. */
+  /**
+   * The other etcd member, if there are only two and no person has agreed that this one goes down.
+   */
   readonly onlyEtcdPeer?: string | undefined;
   /** It is the only control plane node, and the workers of its pool go first. */
   readonly goesLast?: boolean | undefined;
@@ -203,11 +218,17 @@ export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
 /** The pool's nodes that are away, by name. Undefined for one that no longer exists. */
 export type Away = ReadonlyMap<string, Node | undefined>;
 
-/** What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then moves it along a simulated clock. */
+/**
+ * What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then moves it
+ * along a simulated clock.
+ */
 export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceSlices'> {
   /** Every node of the pool that is not leaving. */
   readonly nodes: readonly RolloutNode[];
-  /** The same with those that are leaving. A forecast leaves it out, and so takes updated nodes for well. */
+  /**
+   * The same with those that are leaving. A forecast leaves it out, and so takes updated nodes for
+   * well.
+   */
   readonly members?: readonly RolloutNode[] | undefined;
   /** What the previous call returned. It is read if there is no `progress`. */
   readonly memory?: PoolMemory | undefined;
@@ -222,11 +243,17 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** Pods of the pool's nodes, and the other pods of their workloads, wherever they run. */
   readonly pods?: readonly Pod[] | undefined;
   readonly rules: Rules;
-  /** How many more nodes the caller's limit allows to be away. If negative, not even a node that is away already may start. */
+  /**
+   * How many more nodes the caller's limit allows to be away. If negative, not even a node that is
+   * away already may start.
+   */
   readonly freeSlots: number;
   /** The same for the nodes that people select. Default: none starts. */
   readonly freeForPeople?: number | undefined;
-  /** Whether a waiting node needs no free slot, because it is counted as unavailable already. Default: none is. */
+  /**
+   * Whether a waiting node needs no free slot, because it is counted as unavailable already.
+   * Default: none is.
+   */
   readonly isCounted?: ((node: Node) => boolean) | undefined;
   /** Whether a gate for single nodes keeps a waiting node back. Default: none does. */
   readonly isBlocked?: ((node: Node) => boolean) | undefined;
@@ -236,7 +263,10 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly progress?: RolloutProgress | undefined;
   /** The `data` of the ConfigMap `kube-system/shoot-info`, for `window: shoot`. */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
-  /** Picks, from nodes in the policy's order, those that can be drained together. It asks `mayGo` for each only when its turn has come. */
+  /**
+   * Picks, from nodes in the policy's order, those that can be drained together. It asks `mayGo`
+   * for each only when its turn has come.
+   */
   readonly admit?:
     | ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>)
     | undefined;
@@ -244,11 +274,17 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly away?: Away | undefined;
   /** The caller's gates. */
   readonly gates?: readonly Gate[] | undefined;
-  /** Whether a waiting node is only left to be removed, because its group has all the updated nodes that it needs. Default: none is. */
+  /**
+   * Whether a waiting node is only left to be removed, because its group has all the updated nodes
+   * that it needs. Default: none is.
+   */
   readonly isSurplus?: ((node: Node) => boolean) | undefined;
   /** The caller starts no node until a person acts, so none stays closed. */
   readonly isStopped?: boolean | undefined;
-  /** The timeout of a node that has its turn but is not closed starts again. Default: it runs, because the taint may be refused for good. */
+  /**
+   * The timeout of a node that has its turn but is not closed starts again. Default: it runs,
+   * because the taint may be refused for good.
+   */
   readonly restartsOpenNodes?: boolean | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
@@ -263,15 +299,24 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isNewRound?: boolean | undefined;
   /** A drain can be called off. Default: false. */
   readonly canGiveBack?: boolean | undefined;
-  /** The caller reports every new target, so a soak that has passed outlives canaries that were well. */
+  /**
+   * The caller reports every new target, so a soak that has passed outlives canaries that were
+   * well.
+   */
   readonly isTargetKnown?: boolean | undefined;
   /** Default: a node that was healthy when it was last seen was removed on purpose. */
   readonly removalOf?: ((name: string, uid: string) => Removal | undefined) | undefined;
   /** How many missing nodes the caller counts against the limit already. Default: 0. */
   readonly missingCount?: number | undefined;
-  /** When a node that disappeared during its update counts as failed, in milliseconds. Default: as for a node that is worse. */
+  /**
+   * When a node that disappeared during its update counts as failed, in milliseconds. Default: as
+   * for a node that is worse.
+   */
   readonly deadlineOf?: ((startedAt: string, missingSince: string) => number) | undefined;
-  /** Makes nodes stage before they start, with the checksum of the pool's config if it is known. A forecast leaves it out. */
+  /**
+   * Makes nodes stage before they start, with the checksum of the pool's config if it is known. A
+   * forecast leaves it out.
+   */
   readonly staging?: { readonly checksum?: string | undefined } | undefined;
   /** RFC 3339. */
   readonly now: string;

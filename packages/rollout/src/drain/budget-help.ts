@@ -1,8 +1,12 @@
-// What a person can do about a disruption budget that refuses a pod. packages/cli/test/advice/drains follows each sentence.
+// What a person can do about a disruption budget that refuses a pod.
+// packages/cli/test/advice/drains follows each sentence.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { controllerOf } from '../objects/helpers.js';
 
-/** For a limit that counts against the replicas of the pods' controllers, where Kubernetes finds none. */
+/**
+ * For a limit that counts against the replicas of the pods' controllers, where Kubernetes finds
+ * none.
+ */
 export const countPodsHelp =
   'use minAvailable with a whole number that is less than the number of its pods';
 

@@ -21,10 +21,16 @@ export interface DrainBlocker {
 
 /** All that drains know about operators by name, except for `kueue.ts`. */
 export const operators = {
-  /** Rook replaces this budget after the first eviction by ones that let the rest of the node go (rook, ceph-managed-disruptionbudgets.md). */
+  /**
+   * Rook replaces this budget after the first eviction by ones that let the rest of the node go
+   * (rook, ceph-managed-disruptionbudgets.md).
+   */
   isLiftedByEviction: ({ metadata }: PodDisruptionBudget): boolean =>
     metadata?.name === 'rook-ceph-osd',
-  /** The budget of a CloudNativePG primary never opens, however recently it closed. It follows the primary. */
+  /**
+   * The budget of a CloudNativePG primary never opens, however recently it closed. It follows the
+   * primary.
+   */
   isAlwaysOverridden: ({ metadata }: Pod): boolean =>
     metadata?.ownerReferences?.some(({ apiVersion }) =>
       String(apiVersion).startsWith('postgresql.cnpg.io/'),
@@ -35,8 +41,8 @@ export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string =>
   `pod ${pod}: ${detail} (${budgets.join(', ')})`;
 
 /**
- * The pods that cannot be evicted until their disruption budgets are changed. Ignores pods that stay on the node, and those that the API
- * server evicts without checking a budget.
+ * The pods that cannot be evicted until their disruption budgets are changed. Ignores pods that
+ * stay on the node, and those that the API server evicts without checking a budget.
  *
  * @source machine-controller-manager, drain.go
  */
@@ -51,7 +57,10 @@ export const drainBlockers = (
   });
 };
 
-/** Why the API server refuses to evict a pod. Undefined if nothing is known to prevent it. `budgets` are those that cover the pod. */
+/**
+ * Why the API server refuses to evict a pod. Undefined if nothing is known to prevent it. `budgets`
+ * are those that cover the pod.
+ */
 export function evictionBlocker(
   pod: Pod,
   budgets: readonly PodDisruptionBudget[],
@@ -90,7 +99,10 @@ function refusalHelp(pod: Pod, budget: PodDisruptionBudget): string {
   return currentHealthy < expectedPods ? `${change}; also get its other pods ready again` : change;
 }
 
-/** Rook, for one, closes budgets on purpose, so the advice does not begin with overruling an operator. */
+/**
+ * Rook, for one, closes budgets on purpose, so the advice does not begin with overruling an
+ * operator.
+ */
 function changeHelp(pod: Pod, budget: PodDisruptionBudget): string {
   if (syncFailure(budget.status) !== undefined || expectsNoPods(budget)) return countPodsHelp;
   return `unless an operator manages the PodDisruptionBudget and opens it during the drain, ${openingHelp(pod, budget)}`;
@@ -101,7 +113,10 @@ export const isUnready = ({ status }: Pod): boolean =>
     (condition) => condition.type === 'Ready' && condition.status !== 'True',
   ) === true;
 
-/** Why a budget will allow no eviction even after its pods have recovered. It completes "allows no eviction". */
+/**
+ * Why a budget will allow no eviction even after its pods have recovered. It completes "allows no
+ * eviction".
+ */
 export function lastingRefusal(budget: PodDisruptionBudget): string | undefined {
   const failure = syncFailure(budget.status);
   if (failure !== undefined)
@@ -114,19 +129,28 @@ export function lastingRefusal(budget: PodDisruptionBudget): string | undefined 
   return 'even with all pods healthy';
 }
 
-/** With `maxUnavailable` or a percentage, pods without a controller are not counted as expected (`getExpectedScale`, disruption.go). */
+/**
+ * With `maxUnavailable` or a percentage, pods without a controller are not counted as expected
+ * (`getExpectedScale`, disruption.go).
+ */
 const expectsNoPods = (budget: PodDisruptionBudget): boolean =>
   allowedBy(budget) === 0 &&
   budget.status?.expectedPods === 0 &&
   (budget.status.currentHealthy ?? 0) > 0;
 
-/** kube-apiserver evicts pending, finished and terminating pods without checking their budgets (`canIgnorePDB`, eviction.go). */
+/**
+ * kube-apiserver evicts pending, finished and terminating pods without checking their budgets
+ * (`canIgnorePDB`, eviction.go).
+ */
 export const asksBudgets = (pod: Pod, cordonedSince?: string): boolean =>
   pod.metadata?.deletionTimestamp === undefined &&
   pod.status?.phase !== 'Pending' &&
   staysBecause(pod, cordonedSince) === undefined;
 
-/** An unready pod can be evicted while its budget has enough healthy pods, and always under the policy `AlwaysAllow`. */
+/**
+ * An unready pod can be evicted while its budget has enough healthy pods, and always under the
+ * policy `AlwaysAllow`.
+ */
 export function passesUnready(pod: Pod, { spec, status = {} }: PodDisruptionBudget): boolean {
   if (!isUnready(pod)) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = status;
@@ -139,7 +163,10 @@ export function passesUnready(pod: Pod, { spec, status = {} }: PodDisruptionBudg
 export const budgetName = ({ metadata }: PodDisruptionBudget): string =>
   `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}`;
 
-/** The budgets that cover a pod, in their order. Each is filed under a label that it requires, so that a pod is compared with few. */
+/**
+ * The budgets that cover a pod, in their order. Each is filed under a label that it requires, so
+ * that a pod is compared with few.
+ */
 export function indexBudgets(
   budgets: readonly PodDisruptionBudget[],
 ): (pod: Pod) => readonly PodDisruptionBudget[] {
@@ -161,7 +188,10 @@ export function indexBudgets(
   };
 }
 
-/** Whether a budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
+/**
+ * Whether a budget selects a pod. An absent selector selects nothing, an empty one the whole
+ * namespace.
+ */
 export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   sharesNamespace(budget, pod) &&
   budget.spec?.selector !== undefined &&
@@ -184,11 +214,17 @@ export function allowedBy({ metadata, status }: PodDisruptionBudget): number | u
   return isCurrent ? status.disruptionsAllowed : undefined;
 }
 
-/** Set if the disruption controller cannot compute the budget. It then allows no eviction and leaves `observedGeneration` as it was. */
+/**
+ * Set if the disruption controller cannot compute the budget. It then allows no eviction and leaves
+ * `observedGeneration` as it was.
+ */
 const syncFailure = (status: PodDisruptionBudget['status']): Condition | undefined =>
   status?.conditions?.find(({ reason }) => reason === 'SyncFailed');
 
-/** Since when a budget has allowed no eviction, according to its condition. Undefined if that is unknown. */
+/**
+ * Since when a budget has allowed no eviction, according to its condition. Undefined if that is
+ * unknown.
+ */
 export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefined =>
   status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'False')
     ?.lastTransitionTime;
@@ -199,8 +235,8 @@ export const openSince = ({ status }: PodDisruptionBudget): string | undefined =
     ?.lastTransitionTime;
 
 /**
- * Whether a budget allows no eviction although all its pods are healthy and none is being evicted, so that waiting does not help. False if
- * its status is stale or could not be computed.
+ * Whether a budget allows no eviction although all its pods are healthy and none is being evicted,
+ * so that waiting does not help. False if its status is stale or could not be computed.
  *
  * @source machine-controller-manager, drain.go
  */
@@ -226,8 +262,9 @@ export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean
 }
 
 /**
- * The budget with a current status. One from a manifest has none, and would seem to allow everything. The disruption controller
- * counts the replicas of the pods' owners (`getExpectedPodCount`); here the pods themselves stand in for that number.
+ * The budget with a current status. One from a manifest has none, and would seem to allow
+ * everything. The disruption controller counts the replicas of the pods' owners
+ * (`getExpectedPodCount`); here the pods themselves stand in for that number.
  */
 export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): PodDisruptionBudget {
   if (allowedBy(budget) !== undefined) return budget;

@@ -25,26 +25,47 @@ import { roomRisks } from './room/room.js';
 export interface DrainCheckOptions {
   /** The nodes to check. Each is checked as if it were the only one being drained. */
   readonly nodeNames: readonly string[];
-  /** Time after which the drain deletes the remaining pods, in milliseconds. Default: as the `policy` says, or unknown. */
+  /**
+   * Time after which the drain deletes the remaining pods, in milliseconds. Default: as the
+   * `policy` says, or unknown.
+   */
   readonly drainTimeoutMilliseconds?: number | undefined;
-  /** The pool's policy, for its timeout and its `drainPodSelector`. Of pods that stay, only jobs are reported. Default: unknown. */
+  /**
+   * The pool's policy, for its timeout and its `drainPodSelector`. Of pods that stay, only jobs are
+   * reported. Default: unknown.
+   */
   readonly policy?: PoolPolicy | undefined;
-  /** The current time. Default: unknown, so a do-not-disturb mark with a duration counts as running, and no job counts as young. */
+  /**
+   * The current time. Default: unknown, so a do-not-disturb mark with a duration counts as running,
+   * and no job counts as young.
+   */
   readonly now?: string | Date | undefined;
-  /** The declared features that a pod needs; see `requiredForScheduling` in `declared-features`. Default: features are not checked. */
+  /**
+   * The declared features that a pod needs; see `requiredForScheduling` in `declared-features`.
+   * Default: features are not checked.
+   */
   readonly requiredFeatures?: ((pod: Pod) => readonly string[]) | undefined;
-  /** The cluster's PersistentVolumes, to find pods that are tied to their node. Default: the `volumes` of the objects. */
+  /**
+   * The cluster's PersistentVolumes, to find pods that are tied to their node. Default: the
+   * `volumes` of the objects.
+   */
   readonly persistentVolumes?: readonly object[] | undefined;
-  /** Gets a sentence for each thing that the check did not consider or is unsure of. Show them with the result. Default: none. */
+  /**
+   * Gets a sentence for each thing that the check did not consider or is unsure of. Show them with
+   * the result. Default: none.
+   */
   readonly onNote?: ((note: string) => void) | undefined;
 }
 
 /**
- * Lists the pods that a drain would disrupt or wait for, each with a reason and a remedy. Pass the objects of the whole cluster, since
- * replicas, jobs, features and free room on other nodes count.
+ * Lists the pods that a drain would disrupt or wait for, each with a reason and a remedy. Pass the
+ * objects of the whole cluster, since replicas, jobs, features and free room on other nodes count.
  *
  * @throws TypeError if `nodeNames` contains a node that is not among the objects.
- * @example checkDrain({ nodes, pods, budgets }, { nodeNames: ['worker-1'] }).filter(({ effect }) => effect === 'blocks')
+ * @example
+ * checkDrain({ nodes, pods, budgets }, { nodeNames: ['worker-1'] }).filter(
+ *   ({ effect }) => effect === 'blocks',
+ * );
  */
 export function checkDrain(
   objects: Input<NodeObjects>,
@@ -140,7 +161,10 @@ function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
   return (pod) => (isServing(pod) ? replicas.get(replicatedBy(pod) ?? '') : undefined);
 }
 
-/** The ReplicaSets of one Deployment count as one workload; their names differ only in the template hash. */
+/**
+ * The ReplicaSets of one Deployment count as one workload; their names differ only in the template
+ * hash.
+ */
 export function replicatedBy(pod: Pod): string | undefined {
   const owner = controllerOf(pod);
   if (owner?.name === undefined) return undefined;

@@ -22,7 +22,10 @@ export interface NodeObjects {
   readonly volumes?: readonly object[];
 }
 
-/** Checks a caller's objects. Malformed fields count as absent, and nodes without a name are left out. */
+/**
+ * Checks a caller's objects. Malformed fields count as absent, and nodes without a name are left
+ * out.
+ */
 export function readNodeObjects(
   caller: string,
   objects: Input<NodeObjects>,
@@ -46,7 +49,10 @@ export function readNodeObjects(
   };
 }
 
-/** Overlapping dumps list an object twice, which would make one replica look like two. The later copy wins. */
+/**
+ * Overlapping dumps list an object twice, which would make one replica look like two. The later
+ * copy wins.
+ */
 const distinct = <T extends Node | Pod | PodDisruptionBudget>(
   objects: readonly T[],
 ): readonly T[] => [

@@ -3,7 +3,8 @@ import { minute } from '../objects/time.js';
 import { isDeletedForGood } from './grace.js';
 import { staysBecause } from './pods.js';
 
-// Critical pods leave a node last, as in the kubelet's graceful shutdown: the others may need their storage or network to stop cleanly.
+// Critical pods leave a node last, as in the kubelet's graceful shutdown: the others may need their
+// storage or network to stop cleanly.
 
 /** Only the two system classes reach this priority (kubelet, `IsCriticalPodBasedOnPriority`). */
 const criticalPriority = 2_000_000_000;
@@ -23,8 +24,9 @@ export const isCritical = (pod: Pod): boolean => (priorityOf(pod) ?? 0) >= criti
 const unmountMilliseconds = 2 * minute;
 
 /**
- * Whether critical pods have to wait for this pod. An evicted pod gets a final phase when its containers stop, and the kubelet removes it
- * once its volumes are unmounted. After that only finalizers keep it, and it needs nothing from the node.
+ * Whether critical pods have to wait for this pod. An evicted pod gets a final phase when its
+ * containers stop, and the kubelet removes it once its volumes are unmounted. After that only
+ * finalizers keep it, and it needs nothing from the node.
  */
 export function goesBeforeCritical(
   pod: Pod,

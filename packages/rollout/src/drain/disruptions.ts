@@ -15,11 +15,16 @@ export interface DisruptionFacts extends EvictionFacts {
   /** The nodes that are being drained or are about to be, in any pool. */
   readonly draining: readonly string[];
   readonly override: Override;
-  /** Whether a drain can be called off. If not, even a budget that cannot be judged lets only one node start. */
+  /**
+   * Whether a drain can be called off. If not, even a budget that cannot be judged lets only one
+   * node start.
+   */
   readonly canGiveBack: boolean;
 }
 
-/** What disruption budgets say about the drains of a pool. Each node is looked at once for a plan. */
+/**
+ * What disruption budgets say about the drains of a pool. Each node is looked at once for a plan.
+ */
 export interface Disruptions extends Evictions {
   readonly facts: DisruptionFacts;
   /** Why waiting will not let a pod leave, unless the policy overrides that. */
@@ -52,7 +57,10 @@ export function disruptionsOf(facts: DisruptionFacts): Disruptions {
   };
 }
 
-/** Room does not help a pod with several budgets, with one that never allows anything, or with one that has not been computed. */
+/**
+ * Room does not help a pod with several budgets, with one that never allows anything, or with one
+ * that has not been computed.
+ */
 const takesRoom = ({ blocker, budgets }: Eviction): boolean =>
   (blocker === undefined || blocker.code === 'BUDGET_USED_UP') &&
   allowedBy(budgets[0]!) !== undefined;

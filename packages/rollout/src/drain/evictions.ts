@@ -31,15 +31,24 @@ export interface Eviction {
   readonly budgets: readonly PodDisruptionBudget[];
   /** Why the API server refuses it now. */
   readonly blocker: DrainBlocker | undefined;
-  /** Set if the budget needs replacements that no other node could take, so that the drain can only end by force. */
+  /**
+   * Set if the budget needs replacements that no other node could take, so that the drain can only
+   * end by force.
+   */
   readonly deadlock: DrainBlocker | undefined;
-  /** How many evictions the budget must allow at once while these nodes are away too. A pod without a host does not come back. */
+  /**
+   * How many evictions the budget must allow at once while these nodes are away too. A pod without
+   * a host does not come back.
+   */
   readonly room: (away: ReadonlySet<string>) => number;
 }
 
 export interface EvictionFacts {
   readonly nodes: readonly Node[];
-  /** The rest of the cluster, which is read only if none of `nodes` could take a pod. Undefined if the caller has not said. */
+  /**
+   * The rest of the cluster, which is read only if none of `nodes` could take a pod. Undefined if
+   * the caller has not said.
+   */
   readonly otherNodes?: (() => readonly Node[]) | undefined;
   readonly podsOn: (node: string) => readonly Pod[];
   readonly podSelector?: string | undefined;
@@ -47,7 +56,10 @@ export interface EvictionFacts {
   readonly volumes?: readonly PersistentVolume[] | undefined;
   /** The start of the node's drain, if it has begun. */
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
-  /** Whether a stated limit or the node's health ends its drain. That overrides a budget that is used up, unless volumes are the cause. */
+  /**
+   * Whether a stated limit or the node's health ends its drain. That overrides a budget that is
+   * used up, unless volumes are the cause.
+   */
   readonly hasLimit?: (node: string) => boolean;
 }
 
@@ -123,7 +135,8 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
       help: `${remedy}; in an InPlacePool, drainPodSelector can let the pod stay`,
     });
     if (most === 0) {
-      // An operator may open the budget of a pod that cannot move, but not without another node to take over.
+      // An operator may open the budget of a pod that cannot move, but not without another node to
+      // take over.
       const isKnown = otherNodes !== undefined || controllerOf(pod)?.kind === 'ReplicaSet';
       const isAlone =
         isKnown &&
@@ -178,7 +191,10 @@ export const asks = (pod: Pod, budgets: readonly PodDisruptionBudget[]): boolean
 export const isReplaced = ({ spec }: Pod): boolean =>
   (spec?.restartPolicy ?? 'Always') === 'Always';
 
-/** The evictions that a budget allows when all its pods are healthy. Undefined if it has no current status, or is about to be replaced. */
+/**
+ * The evictions that a budget allows when all its pods are healthy. Undefined if it has no current
+ * status, or is about to be replaced.
+ */
 export function mostAway(budget: PodDisruptionBudget): number | undefined {
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
   const isKnown =
@@ -188,7 +204,10 @@ export function mostAway(budget: PodDisruptionBudget): number | undefined {
     : undefined;
 }
 
-/** The evictions that nodes which are being drained, or are about to be, still need from their budgets. */
+/**
+ * The evictions that nodes which are being drained, or are about to be, still need from their
+ * budgets.
+ */
 export class Reservations {
   private readonly reserved = new Map<PodDisruptionBudget, number>();
   private readonly away = new Set<string>();
@@ -207,8 +226,8 @@ export class Reservations {
   }
 
   /**
-   * A pod of the node whose budget has too few evictions left after the reservations. A budget that allows none is reported by `blocker`
-   * instead.
+   * A pod of the node whose budget has too few evictions left after the reservations. A budget that
+   * allows none is reported by `blocker` instead.
    */
   shortage(node: string): { readonly pod: string; readonly budget: string } | undefined {
     for (const { pod, budgets, room } of this.evictionsOn(node)) {

@@ -15,7 +15,10 @@ export interface ForceFacts {
   /** RFC 3339. */
   readonly now: string;
   readonly timeoutMilliseconds: number;
-  /** Whether so many nodes are down that the cause must be elsewhere. An unhealthy node is then not drained by force. */
+  /**
+   * Whether so many nodes are down that the cause must be elsewhere. An unhealthy node is then not
+   * drained by force.
+   */
   readonly isMeltdown: boolean;
 }
 
@@ -23,19 +26,24 @@ export interface ForceFacts {
 const unhealthyMilliseconds = 5 * 60_000;
 
 /**
- * Whether the kubelet has stopped reporting and the node is not marked out of service. Its pods may still be running, since the machine is
- * not fenced. A force-deleted pod could then write to a volume at the same time as its replacement.
+ * Whether the kubelet has stopped reporting and the node is not marked out of service. Its pods may
+ * still be running, since the machine is not fenced. A force-deleted pod could then write to a
+ * volume at the same time as its replacement.
  */
 export const isUnreachable = ({ spec, status }: Node): boolean =>
   status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'Unknown') === true &&
   spec?.taints?.some(({ key }) => key === outOfServiceTaint) !== true;
 
-/** Node taint, set by you or a fencing controller. Confirms that an unreachable node is powered off, so that its pods may be deleted. */
+/**
+ * Node taint, set by you or a fencing controller. Confirms that an unreachable node is powered off,
+ * so that its pods may be deleted.
+ */
 const outOfServiceTaint = 'node.kubernetes.io/out-of-service';
 
 /**
- * Why a drain is forced: a user asked for it, the drain timed out, or the node has been unhealthy for five minutes. An unreachable node is
- * forced only on request. Undefined if the drain is not forced.
+ * Why a drain is forced: a user asked for it, the drain timed out, or the node has been unhealthy
+ * for five minutes. An unreachable node is forced only on request. Undefined if the drain is not
+ * forced.
  *
  * @source machine-controller-manager, machine_util.go
  */
@@ -59,7 +67,10 @@ export function forceReason({
 /** Whether the node's health ends its drain by force, if it stays as it is. */
 export const isFailing = (node: Node): boolean => failuresOf(node).length > 0;
 
-/** The conditions that lead to force once they have lasted. `Ready=Unknown` counts only for a node that is marked out of service. */
+/**
+ * The conditions that lead to force once they have lasted. `Ready=Unknown` counts only for a node
+ * that is marked out of service.
+ */
 function failuresOf(
   node: Node,
 ): readonly { readonly reason: ForceReason; readonly since: string | undefined }[] {
@@ -82,7 +93,8 @@ export interface DrainLimits {
 }
 
 /**
- * Minimum time between two evictions that count as separate attempts, in milliseconds. Faster retries do not use up the attempts.
+ * Minimum time between two evictions that count as separate attempts, in milliseconds. Faster
+ * retries do not use up the attempts.
  *
  * @source machine-controller-manager, drain.go
  */
@@ -90,8 +102,8 @@ export const evictionIntervalMilliseconds = 20_000;
 const forced: DrainLimits = { attemptMilliseconds: 60_000, evictions: 1 };
 
 /**
- * The limits of a drain. A forced drain gets short ones, unless it was forced because the node is unhealthy. Without `maxEvictRetries`
- * the timeout alone counts.
+ * The limits of a drain. A forced drain gets short ones, unless it was forced because the node is
+ * unhealthy. Without `maxEvictRetries` the timeout alone counts.
  */
 export const drainLimits = (
   reason: ForceReason | undefined,
@@ -114,7 +126,10 @@ interface Stated {
   readonly maxEvictRetries?: number | undefined;
 }
 
-/** Without `onDrainTimeout`, a stated timeout or number of evictions means that pods are deleted after it. */
+/**
+ * Without `onDrainTimeout`, a stated timeout or number of evictions means that pods are deleted
+ * after it.
+ */
 export const hasDrainLimit = (
   policy: ResolvedPolicy,
   { drainTimeout, maxEvictRetries }: Stated,

@@ -20,7 +20,10 @@ export const graceOf = ({ metadata, spec }: Pod): number =>
     spec?.terminationGracePeriodSeconds ??
     usualGraceSeconds);
 
-/** Whether a pod was already deleted with a grace period of 0. Only its finalizers keep it, so deleting it again has no effect. */
+/**
+ * Whether a pod was already deleted with a grace period of 0. Only its finalizers keep it, so
+ * deleting it again has no effect.
+ */
 export const isDeletedForGood = ({ metadata }: Pod): boolean =>
   metadata?.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0;
 
@@ -32,7 +35,10 @@ export function hasHadItsTime(pod: Pod, now: string, time: DrainTime | undefined
   return Date.parse(now) >= end - grace + Math.min(grace, time.timeoutMilliseconds);
 }
 
-/** Whether a pod that was not evicted must be deleted now, so that its grace period ends before the drain times out. */
+/**
+ * Whether a pod that was not evicted must be deleted now, so that its grace period ends before the
+ * drain times out.
+ */
 export function isTimeToEnd(pod: Pod, now: string, time: DrainTime | undefined): boolean {
   if (time === undefined) return false;
   const { since, timeoutMilliseconds } = time;
@@ -41,8 +47,8 @@ export function isTimeToEnd(pod: Pod, now: string, time: DrainTime | undefined):
 }
 
 /**
- * Whether the drain timeout and one more grace period have passed. If the pod is still running then, the caller is ignoring the plan's
- * `end` list.
+ * Whether the drain timeout and one more grace period have passed. If the pod is still running
+ * then, the caller is ignoring the plan's `end` list.
  */
 export function isEndOverdue(pod: Pod, now: string, time: DrainTime | undefined): boolean {
   if (time === undefined) return true;

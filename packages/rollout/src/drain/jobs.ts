@@ -14,7 +14,8 @@ import { kueueGroup } from './kueue.js';
 import { hasOwnMark, staysBecause } from './pods.js';
 import { type DrainRisk, runsToCompletion } from './risks.js';
 
-// A job is work that an eviction throws away: pods that run to completion, or that only work as a group.
+// A job is work that an eviction throws away: pods that run to completion, or that only work as a
+// group.
 
 /** Labels that tie pods together across their controllers, the widest first. */
 const groupLabels: readonly (readonly [kind: string, ...keys: string[]])[] = [
@@ -34,7 +35,10 @@ const groupLabels: readonly (readonly [kind: string, ...keys: string[]])[] = [
 /** Volcano's form. It also gives each ordinary workload a group, named `podgroup-UID`. */
 export const groupAnnotation = 'scheduling.k8s.io/group-name';
 
-/** The pods of virtual machines and of some storage systems are never restarted either, but they do not finish. */
+/**
+ * The pods of virtual machines and of some storage systems are never restarted either, but they do
+ * not finish.
+ */
 const finiteKinds = /(Job|Workflow|Run|Runner|Task|Build|Application|Pod)$/i;
 
 /** The job that a pod belongs to. */
@@ -84,7 +88,10 @@ const deviceShape = object({
 const isExtended = (resource: string): boolean =>
   resource.includes('/') && !/^([^/]*\.)?kubernetes\.io\//.test(resource);
 
-/** The parts of a pod's spec that name devices: extended resources, and claims of dynamic resource allocation. */
+/**
+ * The parts of a pod's spec that name devices: extended resources, and claims of dynamic resource
+ * allocation.
+ */
 export function deviceFields({ spec }: Pod): Required<DeviceFields> {
   const { containers = [], resourceClaims = [] } =
     readAs<DeviceFields>(spec, deviceShape).value ?? {};
@@ -121,13 +128,19 @@ function devicesOf(pods: readonly Pod[]): readonly string[] {
   return claims === 0 ? extended : [...extended, counted(claims, 'device claim')];
 }
 
-/** A cluster with CronJobs always has a young Job. If that were a disruption, no check would ever pass. */
+/**
+ * A cluster with CronJobs always has a young Job. If that were a disruption, no check would ever
+ * pass.
+ */
 const youngMilliseconds = 60 * minute;
 
 const startOf = ({ metadata, status }: Pod): number =>
   Date.parse(status?.startTime ?? metadata?.creationTimestamp ?? '') || Infinity;
 
-/** A job by the name that its owner knows: that of the controller of its pods, unless a set of several spans them. */
+/**
+ * A job by the name that its owner knows: that of the controller of its pods, unless a set of
+ * several spans them.
+ */
 function titleOf({ kind, name }: JobOfPod, pods: readonly Pod[]): string {
   const owners = pods.map(controllerOf);
   const isOwned = kind === 'pod group' && owners.every((each) => each?.name === owners[0]?.name);

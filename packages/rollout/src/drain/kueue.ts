@@ -1,4 +1,5 @@
-// Kueue's topology-aware scheduling adds the place that it has chosen for a pod to the pod's `nodeSelector`.
+// Kueue's topology-aware scheduling adds the place that it has chosen for a pod to the pod's
+// `nodeSelector`.
 import type { Pod } from '@gardener-inplace/api';
 
 /** A pod has one of these if Kueue places it (kueue, `IsTAS`). Before 0.14, a label said so. */
@@ -17,8 +18,9 @@ const hostname = 'kubernetes.io/hostname';
 export const kueueAnnotations: readonly string[] = [...topologyAnnotations, kueueGroup];
 
 /**
- * A pod of a Deployment is a workload of its own, so Kueue chooses again for its replacement. The place of a Job, or of a group such as a
- * StatefulSet, outlasts the pod, and the replacement is sent there too (kueue, topology_ungater.go).
+ * A pod of a Deployment is a workload of its own, so Kueue chooses again for its replacement. The
+ * place of a Job, or of a group such as a StatefulSet, outlasts the pod, and the replacement is
+ * sent there too (kueue, topology_ungater.go).
  */
 function isPlacedAnew({ metadata }: Pod): boolean {
   const { labels = {}, annotations = {} } = metadata ?? {};
@@ -35,6 +37,7 @@ export function lastingSelector(pod: Pod): Readonly<Record<string, string>> | un
   const selector = pod.spec?.nodeSelector;
   if (selector === undefined || !isPlacedAnew(pod)) return selector;
   const { [hostname]: host, ...others } = selector;
-  // Kueue adds only the host if its topology goes down to hosts. Otherwise it adds every level, under keys that the pod does not name.
+  // Kueue adds only the host if its topology goes down to hosts. Otherwise it adds every level,
+  // under keys that the pod does not name.
   return host === undefined ? undefined : others;
 }

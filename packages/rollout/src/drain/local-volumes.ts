@@ -35,8 +35,8 @@ export const volumesByClaim = (
   );
 
 /**
- * The claims of a pod whose volumes no other node can mount. Going by node affinity covers local volumes, CSI drivers for local disks,
- * and a zonal disk on the only node of its zone.
+ * The claims of a pod whose volumes no other node can mount. Going by node affinity covers local
+ * volumes, CSI drivers for local disks, and a zonal disk on the only node of its zone.
  */
 export function indexLocalClaims(
   volumes: readonly PersistentVolume[],
@@ -61,8 +61,9 @@ export function indexLocalClaims(
 }
 
 /**
- * The claims, as `namespace/name`, whose volumes name this node and no other. Their pods cannot run until the node is back. A zonal disk
- * is not among them even on the only node of its zone: an autoscaler can add a second one.
+ * The claims, as `namespace/name`, whose volumes name this node and no other. Their pods cannot run
+ * until the node is back. A zonal disk is not among them even on the only node of its zone: an
+ * autoscaler can add a second one.
  */
 export function indexTiedClaims(
   volumes: readonly PersistentVolume[],

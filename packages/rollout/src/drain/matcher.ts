@@ -38,7 +38,10 @@ function demandsOf({
   return demands;
 }
 
-/** `matches` for many pods. A call takes no longer for a selector of a megabyte, which any tenant can write, than for a short one. */
+/**
+ * `matches` for many pods. A call takes no longer for a selector of a megabyte, which any tenant
+ * can write, than for a short one.
+ */
 export function matcherOf(
   selector: LabelSelector,
 ): (labels: Readonly<Record<string, string>>) => boolean {

@@ -7,11 +7,17 @@ import type { Eviction } from './evictions.js';
 export interface Override {
   /** The result of `overriddenBudgets`. */
   readonly budgets: boolean | readonly string[] | undefined;
-  /** When the rollout began, in milliseconds. Without it no budget counts as closed during the rollout. */
+  /**
+   * When the rollout began, in milliseconds. Without it no budget counts as closed during the
+   * rollout.
+   */
   readonly rolloutStart?: number | undefined;
 }
 
-/** The budgets that a policy overrides. A drain that cannot be called off ends by force, whatever `onDrainTimeout` says. */
+/**
+ * The budgets that a policy overrides. A drain that cannot be called off ends by force, whatever
+ * `onDrainTimeout` says.
+ */
 export function overriddenBudgets(
   {
     onDrainTimeout,
@@ -36,7 +42,8 @@ export function bindingBlocker(
   if (blocker === undefined || !chosen) return blocker;
   if (chosen !== true)
     return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;
-  // A budget that is too small for the pods of one node is not closed: it allows evictions until that node's drain uses it up.
+  // A budget that is too small for the pods of one node is not closed: it allows evictions until
+  // that node's drain uses it up.
   if (
     (eviction.blocker?.code ?? 'BUDGET_USED_UP') === 'BUDGET_USED_UP' ||
     operators.isAlwaysOverridden(eviction.pod)
@@ -52,7 +59,10 @@ export function bindingBlocker(
   };
 }
 
-/** Rook creates budgets that allow nothing while Ceph recovers from the last drain (rook/rook#16506). */
+/**
+ * Rook creates budgets that allow nothing while Ceph recovers from the last drain
+ * (rook/rook#16506).
+ */
 const closedAt = (budget: PodDisruptionBudget): number =>
   Math.max(
     ...[budget.metadata?.creationTimestamp, exhaustedSince(budget)].map(

@@ -1,4 +1,5 @@
-// Which nodes could take a pod. Free capacity and the rules between pods are left to `room/`, so only a "no" is certain.
+// Which nodes could take a pod. Free capacity and the rules between pods are left to `room/`, so
+// only a "no" is certain.
 import {
   type Condition,
   type LabelSelector,
@@ -63,7 +64,9 @@ export const selects = (
 /** All that `isSelectedBy` reads of a pod, as a key for replicas that share a search. */
 export const selectionOf = (pod: Pod): unknown => [lastingSelector(pod), requiredAffinity(pod)];
 
-/** Whether a node matches the node selector and the required node affinity of the pod's replacement. */
+/**
+ * Whether a node matches the node selector and the required node affinity of the pod's replacement.
+ */
 export function isSelectedBy(pod: Pod, node: Node): boolean {
   const matchLabels = lastingSelector(pod);
   if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {}))

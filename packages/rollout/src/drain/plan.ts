@@ -26,7 +26,10 @@ export interface DrainInput {
   readonly maximumParallel: number;
   /** Volumes that are still attached after their pods have left: the result of `leftAttached`. */
   readonly volumes?: readonly string[];
-  /** Start and timeout of this drain. If given, grace periods end before the timeout, and pods that returned after the cordon stay. */
+  /**
+   * Start and timeout of this drain. If given, grace periods end before the timeout, and pods that
+   * returned after the cordon stay.
+   */
   readonly time?: DrainTime;
   /** Set this if the caller does not keep eviction responses. Default: false. */
   readonly isForgetful?: boolean;
@@ -38,7 +41,10 @@ export interface DrainInput {
 interface Hold {
   /** The deadline of the drain does not delete it. */
   readonly isGuarded: boolean;
-  /** @deprecated Pass false. With true, other pods stay until this one can leave, but its budget may be waiting for them. */
+  /**
+   * @deprecated Pass false. With true, other pods stay until this one can leave, but its budget may
+   *   be waiting for them.
+   */
   readonly isAskedFirst: boolean;
 }
 
@@ -50,18 +56,25 @@ export interface DrainPlan {
   readonly limits: DrainLimits;
   readonly evict: readonly Pod[];
   /**
-   * Pods to delete with their own grace period, so that it ends before the drain times out. If the caller ignores this list, they appear
-   * in `evict` or `remove` one grace period after the timeout, or for a critical pod after twice the timeout at the latest.
+   * Pods to delete with their own grace period, so that it ends before the drain times out. If the
+   * caller ignores this list, they appear in `evict` or `remove` one grace period after the
+   * timeout, or for a critical pod after twice the timeout at the latest.
    */
   readonly end: readonly Pod[];
-  /** Pods to delete without a grace period, because the drain is forced or their eviction attempts are used up. */
+  /**
+   * Pods to delete without a grace period, because the drain is forced or their eviction attempts
+   * are used up.
+   */
   readonly remove: readonly Pod[];
   readonly waiting: readonly WaitingPod[];
   /** Volumes that must be detached before the node is marked ready. */
   readonly volumes: readonly string[];
   /** If the drain is abandoned: why the pods cannot leave. */
   readonly givenUp?: string;
-  /** When the node returns to service unless its drain makes progress, RFC 3339. Absent while no pod is stuck. */
+  /**
+   * When the node returns to service unless its drain makes progress, RFC 3339. Absent while no pod
+   * is stuck.
+   */
   readonly asksUntil?: string;
   /** The node is unreachable. Its pods are left alone, because they may still be running. */
   readonly isUnreachable?: boolean;
@@ -86,17 +99,24 @@ export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
 interface Course {
   /** Pods that may be waiting for the critical ones, which therefore do not wait for them. */
   readonly passed: readonly Pod[];
-  /** Pods that are said to be moving are asked too, no limit applies, and critical pods do not wait for volumes. */
+  /**
+   * Pods that are said to be moving are asked too, no limit applies, and critical pods do not wait
+   * for volumes.
+   */
   readonly asksAll: boolean;
-  /** When the timeout starts, if not with the drain: later by the time in which no pod was asked. RFC 3339. */
+  /**
+   * When the timeout starts, if not with the drain: later by the time in which no pod was asked.
+   * RFC 3339.
+   */
   readonly countsFrom?: string;
 }
 
 type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
 
 /**
- * The next step of a drain. Evicts the pods that are due, waits for those that are terminating or were just refused, and deletes those that
- * must be forced. Pods of the system-critical priority classes leave once the others and their volumes are gone.
+ * The next step of a drain. Evicts the pods that are due, waits for those that are terminating or
+ * were just refused, and deletes those that must be forced. Pods of the system-critical priority
+ * classes leave once the others and their volumes are gone.
  *
  * @source machine-controller-manager, drain.go
  */
@@ -134,12 +154,14 @@ export function planDrain(
   const waiting = steps.flatMap(([pod, step]) =>
     typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }],
   );
-  // A pod that is being moved, such as a migrating virtual machine, counts as a running eviction. A terminating one does not.
+  // A pod that is being moved, such as a migrating virtual machine, counts as a running eviction. A
+  // terminating one does not.
   const free = Math.max(
     0,
     maximumParallel - remaining.filter((pod) => !isTerminating(pod) && isMoving(pod)).length,
   );
-  // The longest wait goes first, or ten pods that are always refused could keep the others from being asked.
+  // The longest wait goes first, or ten pods that are always refused could keep the others from
+  // being asked.
   const dueAt = ({ metadata }: Pod): number =>
     Date.parse(own(input.evictions, metadata?.uid ?? '')?.retryAt ?? '') || 0;
   const due = podsFor('evict').toSorted((a, b) => dueAt(a) - dueAt(b));
@@ -155,7 +177,10 @@ export function planDrain(
   };
 }
 
-/** A critical pod is asked out of turn only if its refusal can end the drain. Its budget is closed, so it stays all the same. */
+/**
+ * A critical pod is asked out of turn only if its refusal can end the drain. Its budget is closed,
+ * so it stays all the same.
+ */
 const isAskedFirst = (pod: Pod, hold: Hold | undefined): boolean =>
   hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));
 
@@ -183,7 +208,8 @@ function stepFor(
 
   if (!isGuarded && (isOver || isTimeToEnd(pod, now, time))) {
     if (answer === undefined && isOwedEviction(pod, input)) return 'evict';
-    // The turn of a critical pod may come only after the deadline, and it still gets its grace period.
+    // The turn of a critical pod may come only after the deadline, and it still gets its grace
+    // period.
     const isOverdue = isCritical(pod)
       ? isEndOverdue(
           pod,
@@ -212,8 +238,9 @@ const intervalsPassed = ({ now, time }: DrainInput): number =>
     : Math.floor((Date.parse(now) - Date.parse(time.since)) / evictionIntervalMilliseconds);
 
 /**
- * However short the timeout, a pod is evicted once before it is deleted. A caller that keeps no responses gets one interval for that. After
- * it, a pod without a budget is deleted with its grace period, which has the same effect as an eviction.
+ * However short the timeout, a pod is evicted once before it is deleted. A caller that keeps no
+ * responses gets one interval for that. After it, a pod without a budget is deleted with its grace
+ * period, which has the same effect as an eviction.
  */
 function isOwedEviction(pod: Pod, input: DrainInput): boolean {
   const { isForgetful, held, now, time } = input;
@@ -242,6 +269,9 @@ export interface EvictionAnswer {
   /** Earliest time for the next attempt, RFC 3339. */
   readonly retryAt: string;
   readonly detail: string;
-  /** Number of refused evictions, counting at most one per `evictionIntervalMilliseconds`. Default: 0. */
+  /**
+   * Number of refused evictions, counting at most one per `evictionIntervalMilliseconds`.
+   * Default: 0.
+   */
   readonly attempts?: number;
 }

@@ -9,11 +9,20 @@ import { trimPod } from './trim-pod.js';
 
 /** What `createPodReader` keeps beyond the fields of `trimPod`. */
 export interface PodReaderOptions {
-  /** Keeps what `explain` and `checkDrain` read too: the names of local volumes, and the devices and age of jobs. Default: false. */
+  /**
+   * Keeps what `explain` and `checkDrain` read too: the names of local volumes, and the devices and
+   * age of jobs. Default: false.
+   */
   readonly keepsLocalVolumes?: boolean | undefined;
-  /** Keeps what `checkDrain` needs to place a pod, and the scheduler's reason for `explain`. Default: as `keepsLocalVolumes`. */
+  /**
+   * Keeps what `checkDrain` needs to place a pod, and the scheduler's reason for `explain`.
+   * Default: as `keepsLocalVolumes`.
+   */
   readonly keepsPlacement?: boolean | undefined;
-  /** Such a pod keeps what declared features are inferred from: its whole spec, and the device resources in its status. Default: none. */
+  /**
+   * Such a pod keeps what declared features are inferred from: its whole spec, and the device
+   * resources in its status. Default: none.
+   */
   readonly needsFeatures?: ((pod: Pod) => boolean) | undefined;
 }
 
@@ -21,7 +30,10 @@ export interface PodReaderOptions {
 const maximumShared = 10_000;
 const maximumSharedCharacters = 1_000_000;
 
-/** Returns a function that replaces a value with an equal one that it has seen recently, so that replicas share one copy. */
+/**
+ * Returns a function that replaces a value with an equal one that it has seen recently, so that
+ * replicas share one copy.
+ */
 function createInterner(): <T>(value: T) => T {
   const seen = new Map<string, unknown>();
   let characters = 0;
@@ -65,9 +77,12 @@ function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotation
 }
 
 /**
- * Returns a function that checks and trims pods for a cache or a long list. Replicas share their equal parts, so do not modify a result.
+ * Returns a function that checks and trims pods for a cache or a long list. Replicas share their
+ * equal parts, so do not modify a result.
  *
- * @example const read = createPodReader(); informer.on('update', (pod) => pods.set(pod.metadata.uid, read(pod)));
+ * @example
+ * const read = createPodReader();
+ * informer.on('update', (pod) => pods.set(pod.metadata.uid, read(pod)));
  */
 export function createPodReader(
   options: PodReaderOptions = {},

@@ -2,17 +2,24 @@ import { durationMilliseconds, type Pod, type Taint, type Toleration } from '@ga
 import { podName } from '../objects/helpers.js';
 
 export const mirrorAnnotation = 'kubernetes.io/config.mirror';
-/** Pod annotation, set by the pod's own controller. The pod is being moved, as when KubeVirt migrates a virtual machine. */
+/**
+ * Pod annotation, set by the pod's own controller. The pod is being moved, as when KubeVirt
+ * migrates a virtual machine.
+ */
 export const evictionInProgress = 'descheduler.alpha.kubernetes.io/eviction-in-progress';
 export const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
-/** Why a pod may stay on its node during the update. `returned`: it tolerates the cordon and was created after it. */
+/**
+ * Why a pod may stay on its node during the update. `returned`: it tolerates the cordon and was
+ * created after it.
+ */
 export type StayReason = 'mirror' | 'daemon-set' | 'finished' | 'returned';
 
 /**
  * Why a pod may stay on its node during the update. Undefined if it must leave.
  *
- * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it may stay.
+ * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it
+ *   may stay.
  */
 export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | undefined {
   if (pod.metadata?.annotations?.[mirrorAnnotation] !== undefined) return 'mirror';
@@ -47,10 +54,11 @@ export const tolerates = (
     : key === taint.key && value === (taint.value ?? ''));
 
 /**
- * The pods that must leave a node before its update, highest priority first, then by namespace and name. Includes terminating pods: the
- * node is not empty until they are gone.
+ * The pods that must leave a node before its update, highest priority first, then by namespace and
+ * name. Includes terminating pods: the node is not empty until they are gone.
  *
- * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it are left out.
+ * @param cordonedSince RFC 3339. If given, pods that tolerate the cordon and were created after it
+ *   are left out.
  * @source machine-controller-manager, drain.go
  */
 export function podsToDrain(pods: readonly Pod[], cordonedSince?: string): readonly Pod[] {
@@ -64,22 +72,28 @@ const byPriority = (a: Pod, b: Pod): number => {
 };
 
 /**
- * Whether the pod's own controller has started to move it. A refused eviction is expected meanwhile, and another eviction might start a
- * second move.
+ * Whether the pod's own controller has started to move it. A refused eviction is expected
+ * meanwhile, and another eviction might start a second move.
  */
 export const isMoving = ({ metadata }: Pod): boolean =>
   metadata?.annotations?.[evictionInProgress] !== undefined;
 
-/** Pod annotation, set by you. `true` delays the drain of the pod's node, for at most the policy's `podHoldTimeout`. */
+/**
+ * Pod annotation, set by you. `true` delays the drain of the pod's node, for at most the policy's
+ * `podHoldTimeout`.
+ */
 const doNotDisturb = 'inplace.gardener.cloud/do-not-disturb';
 
 /**
- * Pod annotation, set by you. `true`, or a duration from the pod's start, works like `do-not-disturb`. The policy's `podHoldTimeout` says
- * in which pools.
+ * Pod annotation, set by you. `true`, or a duration from the pod's start, works like
+ * `do-not-disturb`. The policy's `podHoldTimeout` says in which pools.
  */
 const karpenterMark = 'karpenter.sh/do-not-disrupt';
 
-/** Pod annotation, set by you. `false` works like `do-not-disturb`. The policy's `podHoldTimeout` says in which pools. */
+/**
+ * Pod annotation, set by you. `false` works like `do-not-disturb`. The policy's `podHoldTimeout`
+ * says in which pools.
+ */
 const safeToEvict = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
 const doNotDisturbAnnotations = [
@@ -97,8 +111,8 @@ export interface DoNotDisturbMark {
 }
 
 /**
- * The pod's mark, unless it has ended at `time`. Karpenter's may be a duration, which begins when the pod starts (karpenter,
- * `IsDoNotDisruptActive`).
+ * The pod's mark, unless it has ended at `time`. Karpenter's may be a duration, which begins when
+ * the pod starts (karpenter, `IsDoNotDisruptActive`).
  */
 export function doNotDisturbMark(
   { metadata, status }: Pod,

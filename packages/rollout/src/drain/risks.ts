@@ -15,60 +15,82 @@ export interface DrainRisk {
   /** Stable code of the cause. */
   readonly kind:
     /**
-     * Blocks: the pod's PodDisruptionBudget never allows an eviction, cannot be computed, or needs a replacement pod that no other node
-     * can run. Only delays if an operator could move the pod. Fix: Relax the PodDisruptionBudget, or add the node that is missing.
-     * More replicas help only with a `minAvailable` below 100%.
+     * Blocks: the pod's PodDisruptionBudget never allows an eviction, cannot be computed, or needs
+     * a replacement pod that no other node can run. Only delays if an operator could move the pod.
+     * Fix: Relax the PodDisruptionBudget, or add the node that is missing. More replicas help only
+     * with a `minAvailable` below 100%.
      */
     | 'IMPOSSIBLE_BUDGET'
-    /** Blocks: several PodDisruptionBudgets cover the pod, so every eviction fails. Fix: Change their selectors. */
+    /**
+     * Blocks: several PodDisruptionBudgets cover the pod, so every eviction fails. Fix: Change
+     * their selectors.
+     */
     | 'SEVERAL_BUDGETS'
-    /** Delays: the pod's PodDisruptionBudget allows no eviction at the moment. Fix: Get the other pods that it covers ready. */
+    /**
+     * Delays: the pod's PodDisruptionBudget allows no eviction at the moment. Fix: Get the other
+     * pods that it covers ready.
+     */
     | 'BUDGET_USED_UP'
     /**
-     * Delays: the pod's PodDisruptionBudget will wait for a replacement that fits on no other node, so the drain will not end without more
-     * room. Fix: Add a node, or relax the pod's topology spread or its PodDisruptionBudget.
+     * Delays: the pod's PodDisruptionBudget will wait for a replacement that fits on no other node,
+     * so the drain will not end without more room. Fix: Add a node, or relax the pod's topology
+     * spread or its PodDisruptionBudget.
      */
     | 'NO_ROOM'
     /**
-     * Disrupts: the pod has a do-not-disturb annotation, which protects it for a limited time only. Fix: Hold the node, or set
-     * `podHoldTimeout`.
+     * Disrupts: the pod has a do-not-disturb annotation, which protects it for a limited time only.
+     * Fix: Hold the node, or set `podHoldTimeout`.
      */
     | 'DO_NOT_DISTURB'
-    /** Delays: the pod has a finalizer other than that of the Job controller. Fix: Check that the finalizer's controller is running. */
+    /**
+     * Delays: the pod has a finalizer other than that of the Job controller. Fix: Check that the
+     * finalizer's controller is running.
+     */
     | 'FINALIZER'
     /**
-     * Delays: the pod's grace period is longer than 10 minutes. Disrupts if a forced drain would cut the grace period short. Fix: Plan for
-     * that time, or lower the grace period. If the pool deletes pods at its drain timeout, make that timeout longer than the grace period.
+     * Delays: the pod's grace period is longer than 10 minutes. Disrupts if a forced drain would
+     * cut the grace period short. Fix: Plan for that time, or lower the grace period. If the pool
+     * deletes pods at its drain timeout, make that timeout longer than the grace period.
      */
     | 'LONG_GRACE_PERIOD'
-    /** Disrupts: the pod has no controller, so it is not recreated. Fix: Save its work, or run it from a Deployment, StatefulSet or Job. */
+    /**
+     * Disrupts: the pod has no controller, so it is not recreated. Fix: Save its work, or run it
+     * from a Deployment, StatefulSet or Job.
+     */
     | 'BARE_POD'
     /**
-     * Disrupts: the workload has no ready replica on another node. Jobs are not reported. Fix: Run replicas on several nodes, or plan for
-     * the downtime.
+     * Disrupts: the workload has no ready replica on another node. Jobs are not reported. Fix: Run
+     * replicas on several nodes, or plan for the downtime.
      */
     | 'SINGLE_REPLICA'
     /**
-     * Disrupts: the pod has an `emptyDir`, `ephemeral` or `hostPath` volume, or a volume that is tied to its node. Fix: Copy what you
-     * need, or use a volume that other nodes can mount.
+     * Disrupts: the pod has an `emptyDir`, `ephemeral` or `hostPath` volume, or a volume that is
+     * tied to its node. Fix: Copy what you need, or use a volume that other nodes can mount.
      */
     | 'LOCAL_DATA'
     /**
-     * Disrupts: the pod belongs to a job that has run for an hour, uses devices or spans nodes. Only delays for any other job, which loses
-     * less than an hour. Fix: Let the job finish first.
+     * Disrupts: the pod belongs to a job that has run for an hour, uses devices or spans nodes.
+     * Only delays for any other job, which loses less than an hour. Fix: Let the job finish first.
      */
     | 'RUNNING_JOB'
     /**
-     * Disrupts: the pod needs features that no other ready, schedulable node declares. Fix: First update or add a node that declares them.
+     * Disrupts: the pod needs features that no other ready, schedulable node declares. Fix: First
+     * update or add a node that declares them.
      */
     | 'MISSING_FEATURES';
-  /** `blocks`: waiting does not help. `delays`: the node or a short job takes longer. `disrupts`: the workload loses data or availability. */
+  /**
+   * `blocks`: waiting does not help. `delays`: the node or a short job takes longer. `disrupts`:
+   * the workload loses data or availability.
+   */
   readonly effect: 'blocks' | 'delays' | 'disrupts';
   /** The reason, as a phrase that follows the pod's name. */
   readonly detail: string;
   /** What to do about it. */
   readonly help: string;
-  /** For `RUNNING_JOB`, which names only one pod of each job: its kind and name, and all nodes that it runs on. */
+  /**
+   * For `RUNNING_JOB`, which names only one pod of each job: its kind and name, and all nodes that
+   * it runs on.
+   */
   readonly job?: { readonly name: string; readonly nodes: readonly string[] };
 }
 
@@ -81,7 +103,10 @@ export interface DrainFacts {
   readonly deadlockOf: (pod: Pod) => DrainBlocker | undefined;
   /** Whether the policy deletes the pod despite a budget that never lets it go. */
   readonly isOverridden: (pod: Pod) => boolean;
-  /** Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are known. */
+  /**
+   * Where the ready pods of the pod's workload run. Undefined if not all pods of the cluster are
+   * known.
+   */
   readonly replicasOf: (
     pod: Pod,
   ) => { readonly count: number; readonly nodes: ReadonlySet<string> } | undefined;
@@ -93,7 +118,10 @@ export interface DrainFacts {
 
 type Check = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | undefined;
 
-/** Whether an operator runs the pod and could move or replace it: it has peers on other nodes, or is not restarted in place. */
+/**
+ * Whether an operator runs the pod and could move or replace it: it has peers on other nodes, or is
+ * not restarted in place.
+ */
 function hasOperator(pod: Pod, { replicasOf }: DrainFacts): boolean {
   const isCustomKind = String(controllerOf(pod)?.apiVersion).includes('.');
   return isCustomKind && (runsToCompletion(pod) || (replicasOf(pod)?.nodes.size ?? 0) > 1);
@@ -226,7 +254,10 @@ export const safeToEvict = [
   'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes',
 ] as const;
 
-/** Whether a volume is an emptyDir in memory, such as `/dev/shm`, or one that its pod declares safe to lose. */
+/**
+ * Whether a volume is an emptyDir in memory, such as `/dev/shm`, or one that its pod declares safe
+ * to lose.
+ */
 function disposableIn({ metadata }: Pod): (volume: PodVolume) => boolean {
   const [all, some = ''] = safeToEvict.map((key) => metadata?.annotations?.[key]);
   const declared = new Set<string | undefined>(some.split(',').map((each) => each.trim()));

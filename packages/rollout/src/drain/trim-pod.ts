@@ -17,8 +17,8 @@ import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, staysBecause } 
 import { isAttachable } from './volumes.js';
 
 /**
- * Reduces a pod to the fields that `planPool` reads, for a cache. The plan is the same as with the whole pod. `explain` and `checkDrain`
- * read more, such as local volumes.
+ * Reduces a pod to the fields that `planPool` reads, for a cache. The plan is the same as with the
+ * whole pod. `explain` and `checkDrain` read more, such as local volumes.
  *
  * @example pods.set(key, readObject('Pod', trimPod(pod)));
  */
@@ -30,7 +30,8 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
   const required = moves && requiredAffinity({ spec: moves });
   const hasWaited =
     status !== undefined && landedAt({ metadata, status }) !== landedAt({ metadata });
-  // Absent fields are undefined rather than omitted, which gives all pods one compact layout in memory.
+  // Absent fields are undefined rather than omitted, which gives all pods one compact layout in
+  // memory.
   return {
     metadata: {
       name: metadata.name,

@@ -13,8 +13,8 @@ export const claimsOf = (pod: Pod): readonly string[] => [
 ];
 
 /**
- * By pod, the claims (`namespace/name`) that no other pod in the list uses. A shared volume is not detached when one pod leaves, so the
- * drain does not wait for it.
+ * By pod, the claims (`namespace/name`) that no other pod in the list uses. A shared volume is not
+ * detached when one pod leaves, so the drain does not wait for it.
  *
  * @source machine-controller-manager, drain.go
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
@@ -32,8 +32,8 @@ export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, reado
 }
 
 /**
- * Volumes that are still attached to a node although none of its pods uses them. `attachedNames` maps a claim to the volume's name in the
- * node's status.
+ * Volumes that are still attached to a node although none of its pods uses them. `attachedNames`
+ * maps a claim to the volume's name in the node's status.
  */
 export function leftAttached(
   node: Node,
@@ -66,8 +66,9 @@ export const isAttachable = (volume: Readonly<Record<string, unknown>>): boolean
   attachable.some((source) => volume[source] !== undefined);
 
 /**
- * The kubelet's volumes in use, if there are more than the remaining pods account for. A restart could then damage one that is still being
- * unmounted. Volumes cannot be matched to claims here, so only their numbers are compared.
+ * The kubelet's volumes in use, if there are more than the remaining pods account for. A restart
+ * could then damage one that is still being unmounted. Volumes cannot be matched to claims here, so
+ * only their numbers are compared.
  */
 export function leftInUse(node: Node, pods: readonly Pod[]): readonly string[] {
   const { volumesInUse = [] } = node.status ?? {};

@@ -69,7 +69,10 @@ const about = (pod: Pod) => ({
   uid: pod.metadata?.uid ?? '',
 });
 
-/** Lets a Job's `podFailurePolicy` see that the pod was disrupted and did not fail. For evictions the API server sets this condition. */
+/**
+ * Lets a Job's `podFailurePolicy` see that the pod was disrupted and did not fail. For evictions
+ * the API server sets this condition.
+ */
 const disruption = (why: string, now: string): Condition => ({
   type: 'DisruptionTarget',
   status: 'True',

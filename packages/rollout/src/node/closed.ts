@@ -1,5 +1,6 @@
-// The taint that keeps new pods off a node while its jobs finish. A cordon would have no owner that others can see, could not be told from
-// one that a person adds later, and makes operators move their pods hours before the drain.
+// The taint that keeps new pods off a node while its jobs finish. A cordon would have no owner that
+// others can see, could not be told from one that a person adds later, and makes operators move
+// their pods hours before the drain.
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
 
 const isClosing = ({ key, effect }: Taint): boolean =>
@@ -23,7 +24,10 @@ export const isClosedBy = (node: Node, owner: string): boolean => {
   return found !== undefined && found === valueOf(owner);
 };
 
-/** The merge patch that closes a node. Undefined if it is closed: the taint of another owner stays as it is. */
+/**
+ * The merge patch that closes a node. Undefined if it is closed: the taint of another owner stays
+ * as it is.
+ */
 export const closingPatch = (node: Node, owner: string): object | undefined =>
   closedBy(node) === undefined
     ? taintsPatch(node, [
@@ -38,7 +42,10 @@ export const openingPatch = (node: Node, owner: string): object | undefined =>
     ? taintsPatch(node, node.spec?.taints?.filter((taint) => !isClosing(taint)) ?? [])
     : undefined;
 
-/** It replaces the whole list, so it must never apply without a version. No stored object has version 1. */
+/**
+ * It replaces the whole list, so it must never apply without a version. No stored object has
+ * version 1.
+ */
 const taintsPatch = ({ metadata }: Node, taints: readonly Taint[]): object => ({
   metadata: { resourceVersion: metadata?.resourceVersion || '1' },
   spec: { taints: taints.length > 0 ? taints : null },

@@ -1,5 +1,5 @@
-// What the Leases of the kubelets prove. A Node stays Ready for 50 seconds after its kubelet has stopped, and for as long as
-// kube-controller-manager is down.
+// What the Leases of the kubelets prove. A Node stays Ready for 50 seconds after its kubelet has
+// stopped, and for as long as kube-controller-manager is down.
 import { type Input, type Node, requireTimestamp } from '@gardener-inplace/api';
 import { isMoment } from '@gardener-inplace/api/helpers';
 import type { NodeMarks, ObjectInput } from '@gardener-inplace/node-state';
@@ -14,7 +14,10 @@ interface Heartbeat {
   /** The first and the latest read that showed it. */
   readonly seenAt: string;
   readonly readAt: string;
-  /** The last read that showed another, so the kubelet was alive after this time. Absent until a renewal has been observed. */
+  /**
+   * The last read that showed another, so the kubelet was alive after this time. Absent until a
+   * renewal has been observed.
+   */
   readonly aliveAfter?: string | undefined;
   /** The Lease is stale. */
   readonly isSilent: boolean;
@@ -37,10 +40,12 @@ const leaseShape = object({
 const usualSeconds = 40;
 
 /**
- * Follows the Leases in `kube-node-lease`, for the field `heartbeats` of a snapshot. Call it at least every 30 seconds during a rollout. An
- * observed renewal proves life whatever the host's clock says. Until there is one, only a recent `renewTime` does.
+ * Follows the Leases in `kube-node-lease`, for the field `heartbeats` of a snapshot. Call it at
+ * least every 30 seconds during a rollout. An observed renewal proves life whatever the host's
+ * clock says. Until there is one, only a recent `renewTime` does.
  *
- * @param nodes all nodes. One that is not Ready, or has no Lease, gets no entry and is judged by its Node alone.
+ * @param nodes all nodes. One that is not Ready, or has no Lease, gets no entry and is judged by
+ *   its Node alone.
  * @param before the last result
  * @example heartbeats = observeLeases(leases, nodes, heartbeats, new Date());
  */
@@ -73,7 +78,10 @@ export function observeLeases(
 export const isSilent = (heartbeats: Heartbeats | undefined, node: string): boolean =>
   own(heartbeats, node)?.isSilent === true;
 
-/** Silent, and not only because its clock is wrong and no renewal has been observed yet. Only that is held against an update. */
+/**
+ * Silent, and not only because its clock is wrong and no renewal has been observed yet. Only that
+ * is held against an update.
+ */
 export function isDead(heartbeats: Heartbeats | undefined, node: string): boolean {
   const { seenAt = '', readAt = '' } = own(heartbeats, node) ?? {};
   return (
@@ -82,12 +90,16 @@ export function isDead(heartbeats: Heartbeats | undefined, node: string): boolea
   );
 }
 
-/** A Lease that is still being renewed cannot be this much older than an update, unless the host's clock was set back in between. */
+/**
+ * A Lease that is still being renewed cannot be this much older than an update, unless the host's
+ * clock was set back in between.
+ */
 const clockStep = 5 * minute;
 
 /**
- * Whether the kubelet is known to have run since the node's last update ended, or there is no Lease to tell. A boot ID other than the one
- * that the update began with shows that too, and saves waiting for a renewal.
+ * Whether the kubelet is known to have run since the node's last update ended, or there is no Lease
+ * to tell. A boot ID other than the one that the update began with shows that too, and saves
+ * waiting for a renewal.
  */
 export function hasShownLife(
   heartbeats: Heartbeats | undefined,
@@ -99,7 +111,8 @@ export function hasShownLife(
   const { ended, bootID } = attempt ?? {};
   const hasBooted = (node.status?.nodeInfo?.bootID || bootID) !== bootID;
   const isLater = (time = ''): boolean => Date.parse(time) >= Date.parse(ended ?? '');
-  // The host dates the end and the renewal. Our own clock would take the last renewal of a host that is behind for a new one.
+  // The host dates the end and the renewal. Our own clock would take the last renewal of a host
+  // that is behind for a new one.
   const wasSetBack =
     Date.parse(ended ?? '') - Date.parse(found.renewTime) > clockStep && isLater(found.aliveAfter);
   return (

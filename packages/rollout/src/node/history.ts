@@ -11,8 +11,9 @@ export interface UpdateTimes {
 }
 
 /**
- * When the update that was claimed at `since` began and ended; undefined if `since` is not a time. Gardener's agent records no end, so
- * the condition counts too. The latest time wins, because either may be left over from an earlier update.
+ * When the update that was claimed at `since` began and ended; undefined if `since` is not a time.
+ * Gardener's agent records no end, so the condition counts too. The latest time wins, because
+ * either may be left over from an earlier update.
  */
 export function updateTimes(
   { attempt, reason, reasonSince }: NodeMarks,
@@ -30,7 +31,10 @@ export function updateTimes(
 export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined =>
   updateTimes(found, found.lastUpdate?.split('@').at(-1));
 
-/** When the last update of a released node ended. A slot that was given back has no end. Without a claim, only Gardener's condition does. */
+/**
+ * When the last update of a released node ended. A slot that was given back has no end. Without a
+ * claim, only Gardener's condition does.
+ */
 export function successTime(found: NodeMarks): number | undefined {
   // A request that was given back leaves the node with the update that it had.
   if (isRequestTarget(found.lastUpdate)) return Date.parse(found.attempt?.ended ?? '') || undefined;
@@ -44,7 +48,10 @@ export function successTime(found: NodeMarks): number | undefined {
 export const wasUpdatedOnRequest = ({ attempt }: NodeMarks): boolean =>
   isRequestTarget(attempt?.target);
 
-/** Whether an update has failed on the node, or has begun and is waiting to be run again. Such a node must not return to service. */
+/**
+ * Whether an update has failed on the node, or has begun and is waiting to be run again. Such a
+ * node must not return to service.
+ */
 export const isHalfUpdated = ({
   phase,
   marks: found,
@@ -52,8 +59,9 @@ export const isHalfUpdated = ({
   phase === 'Failed' || ((phase === 'Draining' || phase === 'Ready') && hasOpenAttempt(found));
 
 /**
- * The start time of a new claim. Usually now, but never before the end of the last attempt or the start of the last claim, whose clocks may
- * have been ahead. An older claim would count as finished at once, and the node would be claimed again.
+ * The start time of a new claim. Usually now, but never before the end of the last attempt or the
+ * start of the last claim, whose clocks may have been ahead. An older claim would count as finished
+ * at once, and the node would be claimed again.
  */
 export function claimTime({ attempt, lastUpdate = '' }: NodeMarks, now: string): string {
   const ended = Date.parse(attempt?.ended ?? '');
@@ -74,7 +82,10 @@ export interface Refusal {
 const shortestPauseMilliseconds = 30 * 60_000;
 const longestPauseMilliseconds = 8 * 60 * 60_000;
 
-/** Parses the annotation `drain-refused`: a time, then the text of `formatRefusal`. Undefined if it is missing or malformed. */
+/**
+ * Parses the annotation `drain-refused`: a time, then the text of `formatRefusal`. Undefined if it
+ * is missing or malformed.
+ */
 export function refusalOf(node: Node | undefined): Refusal | undefined {
   const [at = '', ...words] = (node?.metadata?.annotations?.[marks.drainRefused] ?? '').split(' ');
   if (!isMoment(at)) return undefined;
@@ -87,7 +98,10 @@ export function refusalOf(node: Node | undefined): Refusal | undefined {
 export const formatRefusal = (count: number, reason: string): string =>
   count === 1 ? reason : `asked ${count} times: ${reason}`;
 
-/** When the drain may be retried, in milliseconds since the epoch. The backoff doubles each time, from half an hour up to eight hours. */
+/**
+ * When the drain may be retried, in milliseconds since the epoch. The backoff doubles each time,
+ * from half an hour up to eight hours.
+ */
 export const restsUntil = ({ at, count }: Refusal): number =>
   Date.parse(at) +
   Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));

@@ -5,8 +5,9 @@ import { nameOf } from '../objects/helpers.js';
 import { shownTime, timestamp } from '../objects/time.js';
 
 /**
- * Node annotation, set by you. Leaves the node out of rollouts, as `kubectl inplace hold` does. The value is JSON with an optional `until`
- * (RFC 3339), `reason` and `cancelDrain` (a boolean). Any other value holds the node until you release it.
+ * Node annotation, set by you. Leaves the node out of rollouts, as `kubectl inplace hold` does. The
+ * value is JSON with an optional `until` (RFC 3339), `reason` and `cancelDrain` (a boolean). Any
+ * other value holds the node until you release it.
  */
 export const holdAnnotation = 'inplace.gardener.cloud/hold';
 
@@ -18,13 +19,17 @@ export interface Hold {
   readonly until?: string;
   /** Shown wherever the hold is, up to 500 characters. */
   readonly reason?: string;
-  /** Also cancels a running drain, unless the update has been ordered or has begun before, or Gardener drains the node. Default: false. */
+  /**
+   * Also cancels a running drain, unless the update has been ordered or has begun before, or
+   * Gardener drains the node. Default: false.
+   */
   readonly cancelDrain?: boolean;
 }
 
 /**
- * The hold on a node; undefined if there is none or it has expired. An annotation that cannot be read holds the node until it is
- * released, with its text as the reason: a typing error must not restart a node that someone wanted to protect.
+ * The hold on a node; undefined if there is none or it has expired. An annotation that cannot be
+ * read holds the node until it is released, with its text as the reason: a typing error must not
+ * restart a node that someone wanted to protect.
  *
  * @example holdOf(node, new Date()) // { until: '2026-12-02T12:00:00Z', reason: 'exam' }
  */

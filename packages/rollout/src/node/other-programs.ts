@@ -1,4 +1,5 @@
-// What a node shows of the other programs that update it: a provider's machine controller, gardenlet and a conductor.
+// What a node shows of the other programs that update it: a provider's machine controller,
+// gardenlet and a conductor.
 import { marks, type Node } from '@gardener-inplace/api';
 import type { NodeMarks, Phase } from '@gardener-inplace/node-state';
 import {
@@ -13,8 +14,9 @@ export const readyMarkSince = (found: NodeMarks): string | undefined =>
   isOrderOfOthers(found) ? found.reasonSince : found.readySince;
 
 /**
- * How far gardenlet has come before it marks the node ready: the agent has asked for a drain, or the drain has begun. Meanwhile the node
- * has no labels, and its condition is still that of the last update.
+ * How far gardenlet has come before it marks the node ready: the agent has asked for a drain, or
+ * the drain has begun. Meanwhile the node has no labels, and its condition is still that of the
+ * last update.
  */
 export function phaseUnderGardenlet(node: Node): Phase | undefined {
   if (!isUpdatedByGardenlet(node)) return undefined;
@@ -23,7 +25,10 @@ export function phaseUnderGardenlet(node: Node): Phase | undefined {
     : 'Draining';
 }
 
-/** Since when a conductor has been draining the node. It writes no claim, because the pool's controller would take that for its own. */
+/**
+ * Since when a conductor has been draining the node. It writes no claim, because the pool's
+ * controller would take that for its own.
+ */
 export function conductedSince(node: Node): string | undefined {
   const { spec, metadata: { labels, annotations } = {} } = node;
   if (

@@ -6,7 +6,10 @@ import { conductedSince, phaseUnderGardenlet } from './other-programs.js';
 import { lastUpdateTimes } from './history.js';
 import { startingTaint } from './taints.js';
 
-/** Why a node counts as unavailable. `starting`: a startup taint such as `critical-components-not-ready` still keeps pods off. */
+/**
+ * Why a node counts as unavailable. `starting`: a startup taint such as
+ * `critical-components-not-ready` still keeps pods off.
+ */
 export type AwayReason = 'failed' | 'updating' | 'selected' | 'not-ready' | 'cordoned' | 'starting';
 
 /** The state of one node, read from the Node object alone. */
@@ -21,13 +24,22 @@ export interface PoolNode {
   readonly isReady: boolean;
   /** Why the node is unavailable, whatever caused it. Undefined if it is available. */
   readonly away: AwayReason | undefined;
-  /** The agent reported a failure. Timeouts are recorded on the Machine only, so they do not show here. */
+  /**
+   * The agent reported a failure. Timeouts are recorded on the Machine only, so they do not show
+   * here.
+   */
   readonly isFailed: boolean;
-  /** The node was updated and is back in service. The update may belong to an earlier rollout: compare `updatedAt`. */
+  /**
+   * The node was updated and is back in service. The update may belong to an earlier rollout:
+   * compare `updatedAt`.
+   */
   readonly isFinished: boolean;
   /** When its last successful update ended, RFC 3339. Undefined while another update is pending. */
   readonly updatedAt: string | undefined;
-  /** It is labelled as selected but is not a candidate, so it will be drained as soon as the next rollout begins. */
+  /**
+   * It is labelled as selected but is not a candidate, so it will be drained as soon as the next
+   * rollout begins.
+   */
   readonly hasStraySelection: boolean;
 }
 
@@ -61,7 +73,10 @@ function phaseByOthers(node: Node, found: NodeMarks): Phase | undefined {
   return phaseByCondition(found) ?? (conductedSince(node) === undefined ? ofGardenlet : 'Draining');
 }
 
-/** Removing the labels does not stop an update: the machine controller and the agent go by the condition (`inPlaceUpdate`, machine_util.go). */
+/**
+ * Removing the labels does not stop an update: the machine controller and the agent go by the
+ * condition (`inPlaceUpdate`, machine_util.go).
+ */
 function phaseByCondition({ reason, results, candidate }: NodeMarks): Phase | undefined {
   if (reason === 'SelectedForUpdate' || reason === 'DrainSuccessful') return 'Draining';
   if (reason === 'UpdateSuccessful')
@@ -84,7 +99,9 @@ function awayReason(
   return startingTaint(node) === undefined ? undefined : 'starting';
 }
 
-/** The GEP-0031 vocabulary has no condition; there, the annotations of our controller give the time. */
+/**
+ * The GEP-0031 vocabulary has no condition; there, the annotations of our controller give the time.
+ */
 function lastSuccess(found: NodeMarks): string | undefined {
   if (found.reason !== undefined)
     return found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined;

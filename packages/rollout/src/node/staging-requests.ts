@@ -18,13 +18,18 @@ export const requestText = (
   checksum = stagingOf(node).report?.checksum ?? '',
 ): string => JSON.stringify({ owner, checksum, since } satisfies Staging['request']);
 
-/** In place of a checksum. An agent removes a request for another config, and so shows that it is alive again. */
+/**
+ * In place of a checksum. An agent removes a request for another config, and so shows that it is
+ * alive again.
+ */
 export const withdrawn = 'withdrawn';
 
 /** A live agent answers within seconds. */
 export const answerMilliseconds = minute;
 
-/** Whether the agent has let a request wait, so that it has staged nothing and has probably died. */
+/**
+ * Whether the agent has let a request wait, so that it has staged nothing and has probably died.
+ */
 export function isUnanswered(node: Node, now: string): boolean {
   const staging = stagingOf(node);
   const isLate = Date.parse(now) >= (askedAt(staging) ?? Infinity) + answerMilliseconds;

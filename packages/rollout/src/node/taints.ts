@@ -12,19 +12,24 @@ export const removalTaints: readonly string[] = [
 ];
 
 /**
- * Startup taints, which a component removes once it is running: those of Gardener's critical components, Cilium, CSI drivers, cloud
- * controllers and the cluster autoscaler.
+ * Startup taints, which a component removes once it is running: those of Gardener's critical
+ * components, Cilium, CSI drivers, cloud controllers and the cluster autoscaler.
  */
 const isStartupTaint = ({ key }: Taint): boolean =>
   key === marks.criticalComponentsTaint ||
   key.startsWith('startup-taint.cluster-autoscaler.kubernetes.io/') ||
   /(^|[./-])(not-ready|uninitialized|unregistered)$/.test(key);
 
-/** The key of a startup taint that still keeps pods off the node. Such a node counts as unavailable. */
+/**
+ * The key of a startup taint that still keeps pods off the node. Such a node counts as unavailable.
+ */
 export const startingTaint = (node: Node): string | undefined =>
   node.spec?.taints?.find((taint) => isHard(taint) && isStartupTaint(taint))?.key;
 
-/** How long a new taint holds up a release. It is limited because a person may have set the taint during the update. */
+/**
+ * How long a new taint holds up a release. It is limited because a person may have set the taint
+ * during the update.
+ */
 const timeoutMilliseconds = 60 * 60_000;
 
 /** When that wait ends, in milliseconds. NaN if the time of the update is not known. */
@@ -32,8 +37,8 @@ export const taintWaitEnd = (found: NodeMarks): number =>
   (updateTimes(found, found.claim?.since)?.ended ?? NaN) + timeoutMilliseconds;
 
 /**
- * A taint that appeared during the node's update and is not among the `wanted`. No pod can run there yet, so the next node has to wait,
- * for an hour at most.
+ * A taint that appeared during the node's update and is not among the `wanted`. No pod can run
+ * there yet, so the next node has to wait, for an hour at most.
  */
 export function taintOfUpdate(
   node: Node,
@@ -54,7 +59,10 @@ export function taintOfUpdate(
   )?.key;
 }
 
-/** What shows that the node is being removed. machine-controller-manager sets the condition before it drains a deleted machine. */
+/**
+ * What shows that the node is being removed. machine-controller-manager sets the condition before
+ * it drains a deleted machine.
+ */
 export function whyBeingRemoved(node: Node): string | undefined {
   const taint = node.spec?.taints?.find(({ key }) => removalTaints.includes(key));
   if (taint !== undefined) return `its taint ${taint.key} says that the node is being removed`;
@@ -72,7 +80,10 @@ const usualProblems: readonly string[] = [
   'NetworkUnavailable',
 ];
 
-/** The conditions that make a node unhealthy when they are true, from a list that is separated by commas. */
+/**
+ * The conditions that make a node unhealthy when they are true, from a list that is separated by
+ * commas.
+ */
 export const problemConditionsOf = (stated: string | undefined): readonly string[] =>
   stated?.split(',').map((type) => type.trim()) ?? usualProblems;
 

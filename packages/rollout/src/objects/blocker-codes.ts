@@ -12,7 +12,10 @@ export type Trait = 'urgent' | 'planned' | 'proof' | 'call' | 'scheduled' | 'har
 
 /** What a blocker's code means. */
 export interface BlockerCodeEntry {
-  /** `wait`: it can end by itself. `person`: it lasts until a person acts. `none`: nothing is pending. */
+  /**
+   * `wait`: it can end by itself. `person`: it lasts until a person acts. `none`: nothing is
+   * pending.
+   */
   readonly needs: 'wait' | 'person' | 'none';
   /** One phrase, as in the manual. */
   readonly meaning: string;
@@ -47,7 +50,8 @@ const retry = 'fix the cause, then retry the update';
 const select = 'select the node to start its update';
 
 /**
- * Every code that a `Blocker` of ours can have, with its meaning and default help. Later releases may add codes.
+ * Every code that a `Blocker` of ours can have, with its meaning and default help. Later releases
+ * may add codes.
  *
  * @example blockerCodes.SOAKING.needs // 'wait'
  */

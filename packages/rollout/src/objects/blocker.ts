@@ -5,11 +5,15 @@ export type BlockerCode = keyof typeof blockerCodes;
 
 /** Why a pool or a node waits, and what to do about it. */
 export interface Blocker<Code extends string = BlockerCode | (string & {})> {
-  /** Stable, and listed in `blockerCodes` unless a gate of yours returned it. Later releases may add codes. */
+  /**
+   * Stable, and listed in `blockerCodes` unless a gate of yours returned it. Later releases may add
+   * codes.
+   */
   readonly code: Code;
   /**
-   * The code to show to people instead, while the wait is an ordinary part of a rollout. A node that has just come back is `NODE_WORSE`
-   * until its own pods run, and is shown as `STARTING`. Decide by `code`.
+   * The code to show to people instead, while the wait is an ordinary part of a rollout. A node
+   * that has just come back is `NODE_WORSE` until its own pods run, and is shown as `STARTING`.
+   * Decide by `code`.
    */
   readonly shownAs?: BlockerCode;
   /** What is in the way, as a phrase. */
@@ -26,7 +30,10 @@ export interface Blocker<Code extends string = BlockerCode | (string & {})> {
 
 /** Something that a person can do about a blocker. Later releases may add types. */
 export interface BlockerAction {
-  /** `give-up` sets a node aside as gone, and `accept` as it is. `inspect` is to look at the node, `check-drain` at its pods. */
+  /**
+   * `give-up` sets a node aside as gone, and `accept` as it is. `inspect` is to look at the node,
+   * `check-drain` at its pods.
+   */
   readonly type:
     | 'retry'
     | 'resume'
@@ -40,9 +47,15 @@ export interface BlockerAction {
     | 'check-drain';
   /** Absent if it is about the whole pool, or about several nodes. */
   readonly node?: string;
-  /** For `accept`: a workload that has failed on updated nodes, as `namespace/name`. Setting that aside works whatever became of the node. */
+  /**
+   * For `accept`: a workload that has failed on updated nodes, as `namespace/name`. Setting that
+   * aside works whatever became of the node.
+   */
   readonly workload?: string;
-  /** The words of `help` that lead up to the action, such as "fix the cause, then". A tool continues with its own command. */
+  /**
+   * The words of `help` that lead up to the action, such as "fix the cause, then". A tool continues
+   * with its own command.
+   */
   readonly intro?: string;
 }
 

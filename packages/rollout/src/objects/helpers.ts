@@ -14,7 +14,10 @@ export {
 /** As `namespace/name`. */
 export const podName = (pod: Pod): string => `${pod.metadata?.namespace ?? ''}/${nameOf(pod)}`;
 
-/** Empty if the node has no zone label. It goes into the records, so it is cut to the length that a label may have. */
+/**
+ * Empty if the node has no zone label. It goes into the records, so it is cut to the length that a
+ * label may have.
+ */
 export const zoneOf = (node: Node): string =>
   node.metadata?.labels?.[marks.zone]?.slice(0, 63) ?? '';
 

@@ -24,10 +24,12 @@ export const leaderLeases = [
 const toleranceMilliseconds = 60_000;
 
 /**
- * Finds out from their Leases which controllers are running in a namespace. Spread the result into a snapshot. It is empty if there are
- * no Leases.
+ * Finds out from their Leases which controllers are running in a namespace. Spread the result into
+ * a snapshot. It is empty if there are no Leases.
  *
- * @example explain({ ...snapshot, ...leadersOf(leases, now) }, {}, now).leader // 'machine-controller-manager'
+ * @example
+ * explain({ ...snapshot, ...leadersOf(leases, now) }, {}, now).leader;
+ * // 'machine-controller-manager'
  */
 export function leadersOf(
   found: readonly Input<LeaseFacts>[],
@@ -52,11 +54,13 @@ export function leadersOf(
     });
   const leaders = ['machine-controller-manager', 'gardener-inplace-controller'] as const;
   if (!leases.some(({ metadata }) => leaders.some((name) => name === metadata?.name))) return {};
-  // A killed controller does not release its Lease. If both seem held, the one that was renewed last wins.
+  // A killed controller does not release its Lease. If both seem held, the one that was renewed
+  // last wins.
   const renewedAt = (name: string): number =>
     Date.parse(leases.find(({ metadata }) => metadata?.name === name)?.spec?.renewTime ?? '');
   const [held] = leaders.filter(isHeld).sort((one, other) => renewedAt(other) - renewedAt(one));
-  // Without leader election our controller has no Lease. So only an expired Lease shows that it is down, not a missing one.
+  // Without leader election our controller has no Lease. So only an expired Lease shows that it is
+  // down, not a missing one.
   const isOursKnown = leases.some(
     ({ metadata }) => metadata?.name === 'gardener-inplace-controller',
   );

@@ -11,10 +11,12 @@ const isEmpty = (value: unknown): boolean =>
   (typeof value === 'object' && Object.values(value).every(isEmpty));
 
 /**
- * The merge patch that turns one value into the other. Undefined if they are equal. Absent, null and empty fields are equal, the order of
- * fields does not matter, and lists are replaced as a whole.
+ * The merge patch that turns one value into the other. Undefined if they are equal. Absent, null
+ * and empty fields are equal, the order of fields does not matter, and lists are replaced as a
+ * whole.
  *
- * @param same compares two values that are not objects. It also gets the name of the object that contains them.
+ * @param same compares two values that are not objects. It also gets the name of the object that
+ *   contains them.
  */
 export function patchBetween(
   before: unknown,

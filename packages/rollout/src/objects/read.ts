@@ -41,10 +41,11 @@ export interface Kinds {
 }
 
 /**
- * Checks one object, for example when an informer delivers it. `readSnapshot` accepts the result in place of the object and does not
- * check it again. Do not modify the object afterwards.
+ * Checks one object, for example when an informer delivers it. `readSnapshot` accepts the result in
+ * place of the object and does not check it again. Do not modify the object afterwards.
  *
- * @example informer.on('update', (node) => nodes.set(node.metadata.name, readObject('Node', node)));
+ * @example
+ * informer.on('update', (node) => nodes.set(node.metadata.name, readObject('Node', node)));
  */
 export function readObject<Kind extends keyof Kinds>(
   kind: Kind,
@@ -61,14 +62,20 @@ export function readObject<Kind extends keyof Kinds>(
   };
 }
 
-/** Warns of a promise, text or a Kubernetes list in place of an array. It would read as "there are none". */
+/**
+ * Warns of a promise, text or a Kubernetes list in place of an array. It would read as "there are
+ * none".
+ */
 function isList<T>(found: readonly T[] | undefined): found is readonly T[] {
   if (Array.isArray(found)) return true;
   warnOfKind(found, 'array');
   return false;
 }
 
-/** The readable objects of a list, and what was left out. `name` is how a message refers to the list. */
+/**
+ * The readable objects of a list, and what was left out. `name` is how a message refers to the
+ * list.
+ */
 export function readList<Kind extends keyof Kinds>(
   kind: Kind,
   found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
@@ -88,7 +95,10 @@ export function readList<Kind extends keyof Kinds>(
   return { objects, unreadable };
 }
 
-/** For exported functions that take single objects: an object that cannot be read at all counts as an empty one. */
+/**
+ * For exported functions that take single objects: an object that cannot be read at all counts as
+ * an empty one.
+ */
 const readableOr =
   <Kind extends keyof Kinds>(kind: Kind, empty: Kinds[Kind]) =>
   (found: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
@@ -97,7 +107,10 @@ const readableOr =
       metadata: readableMetadata(found),
     };
 
-/** For functions that read a node's declared features. Call it with the caller's own object: a checked copy has lost its class. */
+/**
+ * For functions that read a node's declared features. Call it with the caller's own object: a
+ * checked copy has lost its class.
+ */
 export const warnOfDroppedFeatures = (node: ObjectInput<Node>): void =>
   warnOfDroppedFields(node, [['status', 'declaredFeatures']]);
 
@@ -113,7 +126,10 @@ export const readableDeployment = readableOr('MachineDeployment', {
 export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate =>
   readAs<MachineTemplate>(found, template).value ?? emptyTemplate;
 
-/** Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that a later plan reports them. */
+/**
+ * Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that
+ * a later plan reports them.
+ */
 export const plainList = <T>(
   kind: keyof Kinds,
   objects: readonly Input<T>[] | undefined,
@@ -128,7 +144,9 @@ const compare = (a = '', b = ''): number => (a === b ? 0 : a < b ? -1 : 1);
 const byNamespaceAndName = (a: ObjectMeta | undefined, b: ObjectMeta | undefined): number =>
   compare(a?.namespace, b?.namespace) || compare(a?.name, b?.name);
 
-/** Sorted as the API server lists them. A cache has another order, and that must not change a plan. */
+/**
+ * Sorted as the API server lists them. A cache has another order, and that must not change a plan.
+ */
 export function inOrder<T extends Named>(objects: readonly T[]): readonly T[] {
   const isSorted = objects.every(
     (each, index) =>

@@ -65,7 +65,8 @@ export const shapes = {
       metadata,
       spec: object(
         {
-          // The API server has no schema that refuses a negative number, and as 0 it would delete every machine.
+          // The API server has no schema that refuses a negative number, and as 0 it would delete
+          // every machine.
           replicas: count,
           selector,
           template,

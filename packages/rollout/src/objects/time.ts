@@ -1,6 +1,7 @@
 import { durationMilliseconds } from '@gardener-inplace/api';
 
-// Times are milliseconds since the epoch. A local time is the reading of a wall clock, counted as if that clock showed UTC.
+// Times are milliseconds since the epoch. A local time is the reading of a wall clock, counted as
+// if that clock showed UTC.
 
 export const minute = 60_000;
 
@@ -30,7 +31,10 @@ export function shownTime(time: string | number): string {
 
 const lastTime = 8.64e15;
 
-/** RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp may not fit into a Date. */
+/**
+ * RFC 3339 with milliseconds. Caps the time, because a deadline counted from an absurd timestamp
+ * may not fit into a Date.
+ */
 export const isoTime = (milliseconds: number): string =>
   new Date(Math.min(milliseconds, lastTime)).toISOString();
 

@@ -2,7 +2,10 @@ import type { Condition, Node } from '@gardener-inplace/api';
 import type { PatchWrite } from '@gardener-inplace/node-state';
 import { type Addressed, nodePatch } from '@gardener-inplace/node-state/internal';
 
-/** One API request. Send the writes of a decision in order. If one fails, drop the rest and plan again; never resend it. */
+/**
+ * One API request. Send the writes of a decision in order. If one fails, drop the rest and plan
+ * again; never resend it.
+ */
 export type Write =
   | (Addressed & { readonly verb: 'create'; readonly body: object })
   | PatchWrite
@@ -19,7 +22,10 @@ export type Write =
   | (Addressed & { readonly verb: 'check-unchanged'; readonly resourceVersion: string })
   /** Read the object from the server, and continue only if none with this UID exists. */
   | (Addressed & { readonly verb: 'check-gone'; readonly uid: string })
-  /** List the node's pods from the server, and continue only if `podsToDrain` returns none for this time and selector. */
+  /**
+   * List the node's pods from the server, and continue only if `podsToDrain` returns none for this
+   * time and selector.
+   */
   | (Addressed & {
       readonly verb: 'check-drained';
       readonly cordonedSince?: string;
@@ -60,7 +66,10 @@ export interface Decision {
   readonly why: string;
   /** The requests to send, in order. `sendWrites` in `@gardener-inplace/controller` sends them. */
   readonly writes: readonly Write[];
-  /** Nodes whose health the decision rests on. If they or their pods came from a cache, read them from the server and plan again. */
+  /**
+   * Nodes whose health the decision rests on. If they or their pods came from a cache, read them
+   * from the server and plan again.
+   */
   readonly reliesOn?: readonly string[];
 }
 

@@ -18,7 +18,10 @@ const withoutVariables = (value: unknown): string =>
 const ownHeader =
   /^(?:(?:proxy-)?authorization|cookie|host|connection|upgrade|content-length|transfer-encoding|accept-encoding)$/i;
 
-/** The characters that a body has as JSON, roughly. It stops counting beyond the limit, so a cycle of YAML aliases ends it too. */
+/**
+ * The characters that a body has as JSON, roughly. It stops counting beyond the limit, so a cycle
+ * of YAML aliases ends it too.
+ */
 function fits(body: unknown, limit = { left: 20_000 }, depth = 0): boolean {
   limit.left -= typeof body === 'string' ? body.length + 2 : 2;
   const entries = typeof body === 'object' && body !== null ? Object.entries(body) : [];
@@ -46,7 +49,10 @@ export const isCallable = ({
 }: Partial<Record<keyof Check, unknown>>): boolean =>
   (url ?? command ?? secret ?? secretDirectory) !== undefined;
 
-/** The policy without addresses, queries, commands and credentials. Every user of a cluster may be able to read a record. */
+/**
+ * The policy without addresses, queries, commands and credentials. Every user of a cluster may be
+ * able to read a record.
+ */
 export function withoutDefinitions<Policy extends Actions>(policy: Policy): Policy {
   // A run that lacks a notification does not wait for it.
   const bareOf = ({ name, when, notification }: Check) =>
@@ -55,7 +61,10 @@ export function withoutDefinitions<Policy extends Actions>(policy: Policy): Poli
   return bare.length === 0 ? policy : { ...policy, ...Object.fromEntries(bare) };
 }
 
-/** The policy, and the checks and hooks of a record that it lacks. Those cannot be called, so the rollout waits for them. */
+/**
+ * The policy, and the checks and hooks of a record that it lacks. Those cannot be called, so the
+ * rollout waits for them.
+ */
 export function withRecorded<Policy extends Actions>(
   policy: Policy,
   recorded: Actions = {},

@@ -3,7 +3,9 @@ import { day, timestamp } from '../objects/time.js';
 /** From, and up to but not including. */
 export type Span = readonly [from: number, to: number];
 
-/** The local span of `2026-12-24` or `2026-12-24/2027-01-01`; undefined if there is no such span. */
+/**
+ * The local span of `2026-12-24` or `2026-12-24/2027-01-01`; undefined if there is no such span.
+ */
 export function dayRange(text: string): Span | undefined {
   const [first = Number.NaN, last = first] = text.split('/', 2).map((date) => {
     const time = Date.parse(`${date}T00:00:00Z`);

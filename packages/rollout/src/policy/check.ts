@@ -27,16 +27,24 @@ interface SchemaError {
 const maximumErrors = 100;
 
 /**
- * Checks a policy from a file or a form, and reports all errors at once (at most 100). Unknown keys are errors.
+ * Checks a policy from a file or a form, and reports all errors at once (at most 100). Unknown keys
+ * are errors.
  *
- * @example checkPolicy({ soak: '2d', window: 'Mon-Fri 22:00-04:00' }) // { ok: true, value: { soak: '48h', window: { … } } }
- * @example checkPolicy({ soak: 60 }) // { ok: false, errors: [{ field: 'soak', detail: 'must be a duration such as …' }] }
+ * @example
+ * checkPolicy({ soak: '2d', window: 'Mon-Fri 22:00-04:00' });
+ * // { ok: true, value: { soak: '48h', window: { … } } }
+ * @example
+ * checkPolicy({ soak: 60 });
+ * // { ok: false, errors: [{ field: 'soak', detail: 'must be a duration such as …' }] }
  */
 export function checkPolicy(value: unknown):
   | {
       /** Whether the policy is valid. */
       readonly ok: true;
-      /** The policy in the form of its type, with `48h` for `2d`: the same object if it had that form. No defaults are filled in. */
+      /**
+       * The policy in the form of its type, with `48h` for `2d`: the same object if it had that
+       * form. No defaults are filled in.
+       */
       readonly value: CanonicalPolicy;
     }
   | {
@@ -48,8 +56,9 @@ export function checkPolicy(value: unknown):
 }
 
 /**
- * For a policy that is already in use. Earlier releases took a zone such as BST, and may have stored it. Such a policy is kept whole,
- * but its window stays closed with `WINDOW_UNKNOWN`. A stored policy also has only the names of its checks and hooks.
+ * For a policy that is already in use. Earlier releases took a zone such as BST, and may have
+ * stored it. Such a policy is kept whole, but its window stays closed with `WINDOW_UNKNOWN`. A
+ * stored policy also has only the names of its checks and hooks.
  */
 export const checkPolicyInUse: typeof checkPolicy = (value) => check(value, true);
 
@@ -90,8 +99,9 @@ function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolic
 }
 
 /**
- * For planners: a misspelt key would drop a window or a soak without notice. A comparator and the result of `resolvePolicy` are accepted.
- * The timeouts that have two spellings are left to `resolvePolicy`.
+ * For planners: a misspelt key would drop a window or a soak without notice. A comparator and the
+ * result of `resolvePolicy` are accepted. The timeouts that have two spellings are left to
+ * `resolvePolicy`.
  */
 export function requireValidPolicy(caller: string, policy: PoolPolicy): void {
   const isChecked = ([key, value]: readonly [string, unknown]): boolean =>

@@ -1,5 +1,6 @@
-// The table of policy keys. The types, the schema, its validator and the manual's table follow from it.
-// To add a key: add a row with its `agentLevel`, run `npm run generate`, and read the key with `settingOf` or `millisecondsOf`.
+// The table of policy keys. The types, the schema, its validator and the manual's table follow from
+// it. To add a key: add a row with its `agentLevel`, run `npm run generate`, and read the key with
+// `settingOf` or `millisecondsOf`.
 import type { Key } from './key-row.js';
 import {
   byLabel,

@@ -7,7 +7,10 @@ const term = new RegExp(
   String.raw`^(?:! *(${key})|(${key})(?: *(!=|==?) *(${word})?| +(in|notin) *\( *(${word}(?: *, *${word})*) *\))?)$`,
 );
 
-/** Reads a selector as kubectl does, such as `app!=etcd,tier in (web,api)`, but without `<` and `>`. Undefined if it is malformed. */
+/**
+ * Reads a selector as kubectl does, such as `app!=etcd,tier in (web,api)`, but without `<` and `>`.
+ * Undefined if it is malformed.
+ */
 export function parsePodSelector(text: string): LabelSelector | undefined {
   const terms =
     text.length > 2000 ? [null] : text.split(/,(?![^()]*\))/).map((each) => term.exec(each.trim()));

@@ -55,8 +55,8 @@ const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
 );
 
 /**
- * A policy as results hold it. An input may give a window as a string, but a result has it as an object. A misspelt window stays as it
- * is, for `checkPolicy` and the planners to refuse.
+ * A policy as results hold it. An input may give a window as a string, but a result has it as an
+ * object. A misspelt window stays as it is, for `checkPolicy` and the planners to refuse.
  */
 export function withParsedWindow(policy: PoolPolicy): CanonicalPolicy {
   let isMisspelt = false;
@@ -82,7 +82,10 @@ export interface IgnoredKey {
   readonly why: string;
 }
 
-/** The keys that the driver cannot honour. A key at its default asks for nothing, so a resolved policy gives the same answer. */
+/**
+ * The keys that the driver cannot honour. A key at its default asks for nothing, so a resolved
+ * policy gives the same answer.
+ */
 export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
   const resolved = resolvePolicy(policy);
   return keyRows.flatMap(([name, key]: readonly [KeyName, Key]) => {
@@ -104,7 +107,10 @@ export const withoutIgnored = (policy: PoolPolicy, driver: DriverName): PoolPoli
 
 const drivers: readonly DriverName[] = ['machines', 'manual', 'nodes', 'by-hand'];
 
-/** The keys that ask for force without saying so. An API server shows 120 characters of a warning, so the words are few. */
+/**
+ * The keys that ask for force without saying so. An API server shows 120 characters of a warning,
+ * so the words are few.
+ */
 function deletionWarnings(policy: PoolPolicy): ReturnType<typeof policyWarnings> {
   if (policy.onDrainTimeout !== undefined || policy.drainPodSelector === 'none') return [];
   const { isDrainTimeoutStated, drainDespiteImpossibleBudgets } = resolvePolicy(policy);
@@ -141,14 +147,20 @@ function namespaceWarnings(
 }
 
 /**
- * One warning for each key of a valid policy that deletes protected pods without `onDrainTimeout`, or has no effect under a driver:
- * `machines` is `planPool`, `manual` is `planConductor`, and `nodes` is `planNodes`. `by-hand` gives only the keys that a pool skips on top
- * of that if people select its nodes. A key at its default gives none. `explain`, `explainNodePool` and `planNodes` include these warnings.
+ * One warning for each key of a valid policy that deletes protected pods without `onDrainTimeout`,
+ * or has no effect under a driver: `machines` is `planPool`, `manual` is `planConductor`, and
+ * `nodes` is `planNodes`. `by-hand` gives only the keys that a pool skips on top of that if people
+ * select its nodes. A key at its default gives none. `explain`, `explainNodePool` and `planNodes`
+ * include these warnings.
  *
- * @param orchestrationType `Manual` if people select the nodes, which adds the warnings of `by-hand`. Default: `Auto`.
- * @param podNamespaces every namespace that has a pod, in any pool. Adds a warning for each entry of `workloadNamespaces` that matches
- * none of them. The planners leave that out, because they may be given only some pods. Default: not checked.
- * @example policyWarnings({ taintAfterUpdate: true }, 'manual') // [{ code: 'KEY_IGNORED', detail: 'taintAfterUpdate has no effect: …' }]
+ * @param orchestrationType `Manual` if people select the nodes, which adds the warnings of
+ *   `by-hand`. Default: `Auto`.
+ * @param podNamespaces every namespace that has a pod, in any pool. Adds a warning for each entry
+ *   of `workloadNamespaces` that matches none of them. The planners leave that out, because they
+ *   may be given only some pods. Default: not checked.
+ * @example
+ * policyWarnings({ taintAfterUpdate: true }, 'manual');
+ * // [{ code: 'KEY_IGNORED', detail: 'taintAfterUpdate has no effect: …' }]
  */
 export function policyWarnings(
   policy: PoolPolicy,
@@ -180,7 +192,10 @@ export function policyWarnings(
   return [...deletionWarnings(policy), ...unused(inManualPool), ...unmatched];
 }
 
-/** Without what `resolvePolicy` derives, which a stored policy may not contain. A default drain timeout would read as one that was set. */
+/**
+ * Without what `resolvePolicy` derives, which a stored policy may not contain. A default drain
+ * timeout would read as one that was set.
+ */
 export function statedEntries(policy: object): readonly [string, unknown][] {
   function isDerived(key: string): boolean {
     if (key === 'drainTimeoutMilliseconds' && Reflect.get(policy, 'isDrainTimeoutStated') === false)

@@ -27,13 +27,19 @@ export interface Rules {
   readonly hasCalls: boolean;
 }
 
-/** Conductors and InPlacePools respect the autoscalers' marks on pods by default. The other kinds did not in their first release. */
+/**
+ * Conductors and InPlacePools respect the autoscalers' marks on pods by default. The other kinds
+ * did not in their first release.
+ */
 export const withPodHold = (policy: PoolPolicy): PoolPolicy => ({
   ...policy,
   podHoldTimeout: settingOf(policy, 'podHoldTimeout'),
 });
 
-/** A kubelet renews its Lease for half a minute after its container runtime has died, and only then reports that. */
+/**
+ * A kubelet renews its Lease for half a minute after its container runtime has died, and only then
+ * reports that.
+ */
 const shortestSoak = minute;
 
 const scheduleNames = [
@@ -46,7 +52,10 @@ function matcherOf(patterns: readonly string[]) {
   return (name = ''): boolean => patterns.some((each) => matchesEntry(each, name));
 }
 
-/** @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at the wrong time. */
+/**
+ * @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at
+ *   the wrong time.
+ */
 export function rulesOf(written: PoolPolicy): Rules {
   const stated = scheduleNames.filter((key) => written[key] !== undefined);
   const checked =

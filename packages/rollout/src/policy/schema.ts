@@ -25,7 +25,10 @@ type Properties = Readonly<
   >
 >;
 
-/** JSON Schema of a policy, for editors and forms. `checkPolicy` also checks durations, days, dates and the time zone. */
+/**
+ * JSON Schema of a policy, for editors and forms. `checkPolicy` also checks durations, days, dates
+ * and the time zone.
+ */
 export const policySchema: {
   readonly type: 'object';
   readonly title: string;

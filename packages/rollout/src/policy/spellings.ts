@@ -1,4 +1,5 @@
-// People write a policy's values in many ways. Planners and the Lease get one form, which every release can read.
+// People write a policy's values in many ways. Planners and the Lease get one form, which every
+// release can read.
 import { formatDuration, isRecord } from '@gardener-inplace/api';
 import { readDuration, sameContent } from '@gardener-inplace/api/helpers';
 import { keyRows } from './keys.js';
@@ -121,8 +122,8 @@ const readers: readonly (readonly [key: string, read: Reader])[] = [
 ];
 
 /**
- * The policy with `2d` as `48h`, `Mon-Fri` as five days, and so on. It is the same object if all its values have their canonical form.
- * If `refuse` is called, the result must not be used.
+ * The policy with `2d` as `48h`, `Mon-Fri` as five days, and so on. It is the same object if all
+ * its values have their canonical form. If `refuse` is called, the result must not be used.
  */
 export function canonicalPolicy<Policy>(policy: Policy, refuse: Refuse = () => {}): Policy {
   if (!isRecord(policy)) return policy;

@@ -5,7 +5,10 @@ import { day, minute, shownTime, timestamp } from '../objects/time.js';
 /** Turns a local time into the moment at which the wall clock shows it. */
 export type TimeZone = (local: number) => number;
 
-/** Whether `Intl` takes the name. From Node.js 22 on it also takes offsets, which are left out so that all releases agree. */
+/**
+ * Whether `Intl` takes the name. From Node.js 22 on it also takes offsets, which are left out so
+ * that all releases agree.
+ */
 export function isKnownZone(name: string): boolean {
   try {
     offsetsIn(name);
@@ -16,8 +19,8 @@ export function isKnownZone(name: string): boolean {
 }
 
 /**
- * ICU keeps the three-letter names of Java 1.1, in which BST is Bangladesh and AST is Alaska. The exceptions are names of the tz
- * database, and CAT, EAT and JST, which have only one meaning.
+ * ICU keeps the three-letter names of Java 1.1, in which BST is Bangladesh and AST is Alaska. The
+ * exceptions are names of the tz database, and CAT, EAT and JST, which have only one meaning.
  */
 export const isAmbiguousZone = (name: string): boolean =>
   /^(?!CAT|CET|EAT|EET|EST|GMT|HST|JST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)[a-z]{3}$/i.test(name);
@@ -99,7 +102,10 @@ export function offsetOf(text: string): number {
   return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minute;
 }
 
-/** As in RFC 5545, a time that daylight saving repeats is its first occurrence, and one that it skips moves forward by the gap. */
+/**
+ * As in RFC 5545, a time that daylight saving repeats is its first occurrence, and one that it
+ * skips moves forward by the gap.
+ */
 export function timeZoneNamed(name: string): TimeZone {
   const offsetAt = offsetsIn(name);
   return (local) => {
@@ -120,11 +126,12 @@ export const timestampAt = (time: number, offset: number): string =>
       );
 
 /**
- * A time for people to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is in UTC if there is no zone, or if
- * `checkPolicy` would refuse the zone. Milliseconds are left out.
+ * A time for people to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is
+ * in UTC if there is no zone, or if `checkPolicy` would refuse the zone. Milliseconds are left out.
  *
  * @throws TypeError if `time` is not a time
- * @example timeText('2026-07-01T21:00:00Z', 'Europe/London') // '2026-07-01T22:00:00+01:00 (Europe/London)'
+ * @example
+ * timeText('2026-07-01T21:00:00Z', 'Europe/London'); // '2026-07-01T22:00:00+01:00 (Europe/London)'
  */
 export function timeText(time: string | Date, timeZone = 'UTC'): string {
   const at = requireTime(time, 'timeText: time');

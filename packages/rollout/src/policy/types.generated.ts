@@ -2,178 +2,218 @@
 import type { IntOrString } from '@gardener-inplace/api';
 import type { CandidateView, Check, Hook, TimeWindow } from './values.js';
 
-/** The part of a policy that says when a node may start. Durations are written as `90s`, `1h30m` or `2d`. */
+/**
+ * The part of a policy that says when a node may start. Durations are written as `90s`, `1h30m`
+ * or `2d`.
+ */
 export interface RolloutSchedule {
   /**
-   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update
-   * starts only if it is expected to finish before the window closes. Default: always. Limit: 50 entries. No effect for nodes that you
-   * select.
+   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the
+   * Shoot's maintenance window. An update starts only if it is expected to finish before the window
+   * closes. Default: always. Limit: 50 entries. No effect for nodes that you select.
    */
   readonly window?: string | TimeWindow | readonly (string | TimeWindow)[];
   /**
-   * IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused. Default: `UTC`. No
-   * effect for nodes that you select.
+   * IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as
+   * `BST` are refused. Default: `UTC`. No effect for nodes that you select.
    */
   readonly timeZone?: string;
   /**
-   * Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated. Default: none. Limit: 1000 entries. No
-   * effect for nodes that you select.
+   * Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated.
+   * Default: none. Limit: 1000 entries. No effect for nodes that you select.
    */
   readonly excludedDays?: readonly string[];
   /**
-   * Assumed time to update one node, until an update has been measured. It does not include `loadBalancerDelay`. Changing either field
-   * discards the measurements. Default: `10m`. No effect for nodes that you select.
+   * Assumed time to update one node, until an update has been measured. It does not include
+   * `loadBalancerDelay`. Changing either field discards the measurements. Default: `10m`. No effect
+   * for nodes that you select.
    */
   readonly expectedNodeDuration?: string;
   /**
-   * Number of nodes that are updated before all others, to test the new version. Default: with a `soak` above zero 1, otherwise 0. Limit:
-   * 100. No effect for nodes that you select.
+   * Number of nodes that are updated before all others, to test the new version. Default: with a
+   * `soak` above zero 1, otherwise 0. Limit: 100. No effect for nodes that you select.
    */
   readonly canary?: number;
   /**
-   * How long the updated canaries must stay healthy before other nodes are updated. Default: one minute if `canary` is above zero,
-   * otherwise no soak. No effect for nodes that you select.
+   * How long the updated canaries must stay healthy before other nodes are updated. Default: one
+   * minute if `canary` is above zero, otherwise no soak. No effect for nodes that you select.
    */
   readonly soak?: string;
   /**
-   * Pause after each wave, a group of nodes that are updated together. Without a pause, the next update starts as soon as another ends.
-   * Default: `0s`. No effect for nodes that you select.
+   * Pause after each wave, a group of nodes that are updated together. Without a pause, the next
+   * update starts as soon as another ends. Default: `0s`. No effect for nodes that you select.
    */
   readonly pauseBetweenWaves?: string;
-  /** No update starts while this many nodes have failed. Default: no limit. No effect for nodes that you select. */
+  /**
+   * No update starts while this many nodes have failed. Default: no limit. No effect for nodes that
+   * you select.
+   */
   readonly stopAfterFailures?: number;
   /**
-   * Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping. Default:
-   * `false`. No effect for nodes that you select.
+   * Whether the next nodes wait until the pods evicted from the previous nodes are ready again and
+   * none is crash-looping. Default: `false`. No effect for nodes that you select.
    */
   readonly waitForPods?: boolean;
   /**
-   * How long to wait for pods with a do-not-disturb annotation. For jobs, the time counts from when their node is tainted. For other pods,
-   * it counts from when no other node can be updated. `0s` ignores the annotations. The annotations of the cluster autoscaler and
-   * Karpenter count in an InPlacePool and under `roll`, and elsewhere only if this field is set. Default: not set, and the wait is one
-   * hour. No effect for nodes that you select.
+   * How long to wait for pods with a do-not-disturb annotation. For jobs, the time counts from when
+   * their node is tainted. For other pods, it counts from when no other node can be updated. `0s`
+   * ignores the annotations. The annotations of the cluster autoscaler and Karpenter count in an
+   * InPlacePool and under `roll`, and elsewhere only if this field is set. Default: not set, and
+   * the wait is one hour. No effect for nodes that you select.
    */
   readonly podHoldTimeout?: string;
   /**
-   * Whether an updated node counts as unavailable while it is degraded. That means fewer devices or huge pages than before, a new taint or
-   * problem condition, or a static or DaemonSet pod that is not ready. Default: `true`.
+   * Whether an updated node counts as unavailable while it is degraded. That means fewer devices or
+   * huge pages than before, a new taint or problem condition, or a static or DaemonSet pod that is
+   * not ready. Default: `true`.
    */
   readonly compareWithBaseline?: boolean;
-  /** How long a node may be degraded or missing after its update before it counts as failed. Default: `30m`. */
+  /**
+   * How long a node may be degraded or missing after its update before it counts as failed.
+   * Default: `30m`.
+   */
   readonly recoveryTimeout?: string;
   /**
-   * Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment, StatefulSet or DaemonSet) that an update may
-   * change. A name that ends with `*` is a prefix. Default: none. Limit: 100 entries.
+   * Resources, taint keys, condition types and workloads (`namespace/name` of a Deployment,
+   * StatefulSet or DaemonSet) that an update may change. A name that ends with `*` is a prefix.
+   * Default: none. Limit: 100 entries.
    */
   readonly mayChange?: readonly string[];
   /**
-   * The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and an empty list means none. The checks
-   * of the node itself, and PodDisruptionBudgets, apply regardless. Default: all namespaces. Limit: 100 entries.
+   * The namespaces whose workloads can stop the rollout. A name that ends with `*` is a prefix, and
+   * an empty list means none. The checks of the node itself, and PodDisruptionBudgets, apply
+   * regardless. Default: all namespaces. Limit: 100 entries.
    */
   readonly workloadNamespaces?: readonly string[];
   /**
-   * Requests, Prometheus queries or commands that must pass before the update of a node, after it, or both. They are repeated, so they
-   * must not change anything. Default: none. Limit: 10 entries.
+   * Requests, Prometheus queries or commands that must pass before the update of a node, after it,
+   * or both. They are repeated, so they must not change anything. Default: none. Limit: 10 entries.
    */
   readonly checks?: readonly Check[];
   /**
-   * Requests or commands that run before and after the update of a node, even if it fails. They must be safe to repeat. Default: none.
-   * Limit: 10 entries.
+   * Requests or commands that run before and after the update of a node, even if it fails. They
+   * must be safe to repeat. Default: none. Limit: 10 entries.
    */
   readonly hooks?: readonly Hook[];
 }
 
-/** How a pool is rolled out. Every key is optional. Use `checkPolicy` on one that comes from a file or a form. */
+/**
+ * How a pool is rolled out. Every key is optional. Use `checkPolicy` on one that comes from a
+ * file or a form.
+ */
 export interface PoolPolicy extends RolloutSchedule {
-  /** Order in which nodes are updated. Names break ties. Default: `zone-balanced`. No effect for nodes that you select. */
+  /**
+   * Order in which nodes are updated. Names break ties. Default: `zone-balanced`. No effect for
+   * nodes that you select.
+   */
   readonly order?: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /**
-   * Maximum number of the pool's nodes that are unavailable at once. Default: what each MachineDeployment allows, or 1 under `roll` and
-   * without Gardener. No effect for nodes that you select.
+   * Maximum number of the pool's nodes that are unavailable at once. Default: what each
+   * MachineDeployment allows, or 1 under `roll` and without Gardener. No effect for nodes that you
+   * select.
    */
   readonly maxUnavailable?: IntOrString;
   /**
-   * Maximum number of the pool's nodes that are unavailable at once for each value of a label, such as `{ example.com/rack: 1 }`. Nodes
-   * without the label count as one group. `maxUnavailable` still applies. Default: no limit.
+   * Maximum number of the pool's nodes that are unavailable at once for each value of a label, such
+   * as `{ example.com/rack: 1 }`. Nodes without the label count as one group. `maxUnavailable`
+   * still applies. Default: no limit.
    */
   readonly maxUnavailablePer?: Readonly<Record<string, number>>;
   /**
-   * No update starts while more than this many nodes have failed. Default: no limit. No effect for nodes that you select.
+   * No update starts while more than this many nodes have failed. Default: no limit. No effect for
+   * nodes that you select.
    *
-   * @deprecated Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.
+   * @deprecated Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget`
+   * takes a percentage.
    */
   readonly failureBudget?: IntOrString;
   /**
-   * Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers `maxUnavailable`. A provider's machine
-   * controller ignores it, and drains every node that you select. Default: no limit. No effect for automatic pools.
+   * Maximum number of nodes that are updated at once in a manual pool. Under `roll`, it lowers
+   * `maxUnavailable`. A provider's machine controller ignores it, and drains every node that you
+   * select. Default: no limit. No effect for automatic pools.
    */
   readonly manualMaximumParallel?: number;
   /**
-   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Do
-   * not use `gep` beside dependency-watchdog, which would not see that a node is being updated. Default: in an InPlacePool `gep`,
-   * elsewhere `shipped`. No effect for `roll`.
+   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or
+   * those that Gardener uses (`shipped`). Do not use `gep` beside dependency-watchdog, which would
+   * not see that a node is being updated. Default: in an InPlacePool `gep`, elsewhere `shipped`. No
+   * effect for `roll`.
    */
   readonly vocabulary?: 'gep' | 'shipped';
-  /** Name that is recorded with each cordon. Not allowed in an InPlacePool. Default: `gardener-inplace`. No effect for `roll`. */
+  /**
+   * Name that is recorded with each cordon. Not allowed in an InPlacePool. Default:
+   * `gardener-inplace`. No effect for `roll`.
+   */
   readonly owner?: string;
   /**
-   * Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them. Default: `true`. No
-   * effect for nodes that you select or `roll`.
+   * Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll`
+   * always skips them. Default: `true`. No effect for nodes that you select or `roll`.
    */
   readonly skipForeignCordons?: boolean;
   /**
-   * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such
-   * PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. If `onDrainTimeout` is set, this field
-   * only lets such drains begin. Default: `false`. Limit: 100 entries.
+   * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the
+   * drain. A list names such PodDisruptionBudgets. `true` means all, except those that began to
+   * block during this rollout. If `onDrainTimeout` is set, this field only lets such drains begin.
+   * Default: `false`. Limit: 100 entries.
    */
   readonly drainDespiteImpossibleBudgets?: boolean | readonly string[];
   /**
-   * Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned. Another component has to remove the
-   * taint, as in Gardener's shoots. Default: `false`. No effect for `roll`.
+   * Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned.
+   * Another component has to remove the taint, as in Gardener's shoots. Default: `false`. No effect
+   * for `roll`.
    */
   readonly taintAfterUpdate?: boolean;
   /**
-   * Whether machines that failed to update, or that stay unknown, are replaced after their health timeout. Gardener disables that timeout
-   * for in-place pools. Machines in phase `Failed` are replaced in any case. Default: `false`. No effect for `roll` or pools without
-   * Gardener.
+   * Whether machines that failed to update, or that stay unknown, are replaced after their health
+   * timeout. Gardener disables that timeout for in-place pools. Machines in phase `Failed` are
+   * replaced in any case. Default: `false`. No effect for `roll` or pools without Gardener.
    */
   readonly replaceUnhealthy?: boolean;
   /**
-   * Whether an updated node counts as unavailable until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener
-   * always sets 500 s, which is meant for new machines. Default: `false`. No effect for `roll` or pools without Gardener.
+   * Whether an updated node counts as unavailable until it has been ready for the `minReadySeconds`
+   * of its MachineDeployment. Gardener always sets 500 s, which is meant for new machines. Default:
+   * `false`. No effect for `roll` or pools without Gardener.
    */
   readonly waitMinReadySeconds?: boolean;
   /**
-   * How long a cordoned node waits for its load balancers to drop it, before its first pod is evicted. The node has the label
-   * `node.kubernetes.io/exclude-from-external-load-balancers=true` until it is uncordoned. MetalLB, Calico with BGP, and the load
-   * balancers of a cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is unreachable during the delay
-   * if all its pods are on such nodes, so spread them over more nodes than `maxUnavailable`. The last node that can take traffic gets no
-   * label and does not wait. `0s` sets no label. Default: no delay.
+   * How long a cordoned node waits for its load balancers to drop it, before its first pod is
+   * evicted. The node has the label `node.kubernetes.io/exclude-from-external-load-balancers=true`
+   * until it is uncordoned. MetalLB, Calico with BGP, and the load balancers of a
+   * cloud-controller-manager obey that label. A Service with `externalTrafficPolicy: Local` is
+   * unreachable during the delay if all its pods are on such nodes, so spread them over more nodes
+   * than `maxUnavailable`. The last node that can take traffic gets no label and does not wait.
+   * `0s` sets no label. Default: no delay.
    */
   readonly loadBalancerDelay?: string;
   /**
-   * How long a drain may go on without progress, or after its window has closed. A timeout on the node's Machine takes precedence. If this
-   * field or the Machine sets a timeout and `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that
-   * cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. Setting this field without `onDrainTimeout` is
-   * deprecated. Default: not set, and a drain times out after two hours without progress.
+   * How long a drain may go on without progress, or after its window has closed. A timeout on the
+   * node's Machine takes precedence. If this field or the Machine sets a timeout and
+   * `onDrainTimeout` is not set, the timeout counts from the start of the drain, and pods that
+   * cannot be evicted are then deleted, even if a PodDisruptionBudget protects them. Setting this
+   * field without `onDrainTimeout` is deprecated. Default: not set, and a drain times out after two
+   * hours without progress.
    */
   readonly drainTimeout?: string;
   /**
-   * What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the
-   * remaining pods, whatever protects them. Default: not set, and the node is uncordoned unless a setting such as `drainTimeout` or
+   * What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait`
+   * keeps draining. `force` deletes the remaining pods, whatever protects them. Default: not set,
+   * and the node is uncordoned unless a setting such as `drainTimeout` or
    * `drainDespiteImpossibleBudgets` deletes its pods.
    */
   readonly onDrainTimeout?: 'give-back' | 'wait' | 'force';
   /**
-   * The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the node during its update. Gardener's
-   * pools refuse it. Default: not set, and all pods are drained.
+   * The pods to drain, written as for kubectl's `--pod-selector`, or `none`. The others stay on the
+   * node during its update. Gardener's pools refuse it. Default: not set, and all pods are drained.
    */
   readonly drainPodSelector?: string;
-  /** How long the update of a drained node may take. A timeout on the node's Machine takes precedence. Default: `20m`. */
+  /**
+   * How long the update of a drained node may take. A timeout on the node's Machine takes
+   * precedence. Default: `20m`.
+   */
   readonly updateTimeout?: string;
   /**
-   * How long `replaceUnhealthy` waits. A timeout on the node's Machine takes precedence. Default: `10m`. No effect for `roll` or pools
-   * without Gardener.
+   * How long `replaceUnhealthy` waits. A timeout on the node's Machine takes precedence. Default:
+   * `10m`. No effect for `roll` or pools without Gardener.
    */
   readonly healthTimeout?: string;
   /**
@@ -195,19 +235,23 @@ export interface PoolPolicy extends RolloutSchedule {
    */
   readonly healthTimeoutMilliseconds?: number;
   /**
-   * How many times in a row a node is drained again because its agent reported the wrong target, before it fails. Default: `3`. No effect
-   * for `roll`.
+   * How many times in a row a node is drained again because its agent reported the wrong target,
+   * before it fails. Default: `3`. No effect for `roll`.
    */
   readonly maximumRejectedResults?: number;
   /** Maximum number of evictions in progress on one node. Default: `10`. */
   readonly maximumParallelEvictions?: number;
 }
 
-/** A policy as results hold it, such as that of `checkPolicy`. A window that was given as a string is an object here. */
+/**
+ * A policy as results hold it, such as that of `checkPolicy`. A window that was given as a string
+ * is an object here.
+ */
 export interface CanonicalPolicy extends PoolPolicy {
   /**
-   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update
-   * starts only if it is expected to finish before the window closes.
+   * When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the
+   * Shoot's maintenance window. An update starts only if it is expected to finish before the window
+   * closes.
    */
   readonly window?: 'shoot' | TimeWindow | readonly TimeWindow[];
 }
@@ -217,33 +261,38 @@ export interface ResolvedPolicy extends CanonicalPolicy {
   /** Order in which nodes are updated. Names break ties. */
   readonly order: 'zone-balanced' | 'zone-by-zone' | 'oldest' | 'fewest-pods' | ((a: CandidateView, b: CandidateView) => number);
   /**
-   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Do
-   * not use `gep` beside dependency-watchdog, which would not see that a node is being updated.
+   * Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or
+   * those that Gardener uses (`shipped`). Do not use `gep` beside dependency-watchdog, which would
+   * not see that a node is being updated.
    */
   readonly vocabulary: 'gep' | 'shipped';
   /** Name that is recorded with each cordon. Not allowed in an InPlacePool. */
   readonly owner: string;
-  /** Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll` always skips them. */
+  /**
+   * Whether automatic selection skips nodes that someone else cordoned. `kubectl inplace roll`
+   * always skips them.
+   */
   readonly skipForeignCordons: boolean;
   /**
-   * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the drain. A list names such
-   * PodDisruptionBudgets. `true` means all, except those that began to block during this rollout. If `onDrainTimeout` is set, this field
-   * only lets such drains begin.
+   * Whether pods are deleted at the drain timeout if their PodDisruptionBudget can never allow the
+   * drain. A list names such PodDisruptionBudgets. `true` means all, except those that began to
+   * block during this rollout. If `onDrainTimeout` is set, this field only lets such drains begin.
    */
   readonly drainDespiteImpossibleBudgets: boolean | readonly string[];
   /**
-   * Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned. Another component has to remove the
-   * taint, as in Gardener's shoots.
+   * Whether an updated node gets the taint `critical-components-not-ready` when it is uncordoned.
+   * Another component has to remove the taint, as in Gardener's shoots.
    */
   readonly taintAfterUpdate: boolean;
   /**
-   * Whether machines that failed to update, or that stay unknown, are replaced after their health timeout. Gardener disables that timeout
-   * for in-place pools. Machines in phase `Failed` are replaced in any case.
+   * Whether machines that failed to update, or that stay unknown, are replaced after their health
+   * timeout. Gardener disables that timeout for in-place pools. Machines in phase `Failed` are
+   * replaced in any case.
    */
   readonly replaceUnhealthy: boolean;
   /**
-   * Whether an updated node counts as unavailable until it has been ready for the `minReadySeconds` of its MachineDeployment. Gardener
-   * always sets 500 s, which is meant for new machines.
+   * Whether an updated node counts as unavailable until it has been ready for the `minReadySeconds`
+   * of its MachineDeployment. Gardener always sets 500 s, which is meant for new machines.
    */
   readonly waitMinReadySeconds: boolean;
   /** `drainTimeout` in milliseconds. */
@@ -252,7 +301,10 @@ export interface ResolvedPolicy extends CanonicalPolicy {
   readonly updateTimeoutMilliseconds: number;
   /** `healthTimeout` in milliseconds. */
   readonly healthTimeoutMilliseconds: number;
-  /** How many times in a row a node is drained again because its agent reported the wrong target, before it fails. */
+  /**
+   * How many times in a row a node is drained again because its agent reported the wrong target,
+   * before it fails.
+   */
   readonly maximumRejectedResults: number;
   /** Maximum number of evictions in progress on one node. */
   readonly maximumParallelEvictions: number;

@@ -1,4 +1,5 @@
-// The kinds of values that policy keys take. `npm run generate` loads this file, so it imports only types.
+// The kinds of values that policy keys take. `npm run generate` loads this file, so it imports only
+// types.
 import type { Node } from '@gardener-inplace/api';
 
 /** A recurring period in which nodes may be updated. */
@@ -11,7 +12,10 @@ export interface TimeWindow {
   readonly end: string;
 }
 
-/** What checks and hooks share. `$(NODE_NAME)` and the other variables are replaced in the address, the headers and the arguments. */
+/**
+ * What checks and hooks share. `$(NODE_NAME)` and the other variables are replaced in the address,
+ * the headers and the arguments.
+ */
 interface Action {
   /** Shown in reports. No other field but `when` is stored in the cluster. */
   readonly name: string;
@@ -21,7 +25,10 @@ interface Action {
   readonly url?: string;
   /** More headers of the request. Credentials belong in `secret`. Limit: 20. */
   readonly headers?: Readonly<Record<string, string>>;
-  /** A program and its arguments, instead of a request. It runs without a shell, and only under `kubectl inplace roll`. */
+  /**
+   * A program and its arguments, instead of a request. It runs without a shell, and only under
+   * `kubectl inplace roll`.
+   */
   readonly command?: readonly string[];
   /** A Secret with the request's credentials, as `namespace/name`. */
   readonly secret?: string;
@@ -31,15 +38,27 @@ interface Action {
   readonly timeout?: string;
 }
 
-/** A request or a command that acts before a node starts or after it ends. It must be safe to repeat. */
+/**
+ * A request or a command that acts before a node starts or after it ends. It must be safe to
+ * repeat.
+ */
 export interface Hook extends Action {
-  /** Nothing waits for it. It is tried at least four times, and its failure is an Event. Default: false. */
+  /**
+   * Nothing waits for it. It is tried at least four times, and its failure is an Event. Default:
+   * false.
+   */
   readonly notification?: boolean;
-  /** The JSON object to send. Variables are replaced in its strings. Default: what the hook learns. Limit: 20,000 characters. */
+  /**
+   * The JSON object to send. Variables are replaced in its strings. Default: what the hook learns.
+   * Limit: 20,000 characters.
+   */
   readonly body?: Readonly<Record<string, unknown>>;
 }
 
-/** A request, Prometheus query or command that has to pass before a node starts or after it is back. It must not change anything. */
+/**
+ * A request, Prometheus query or command that has to pass before a node starts or after it is back.
+ * It must not change anything.
+ */
 export interface Check extends Hook {
   /** A PromQL query whose result must be empty. `url` is then the address of Prometheus. */
   readonly query?: string;
@@ -58,7 +77,9 @@ export interface CandidateView {
 export interface Value {
   /** Its type in TypeScript. */
   readonly type: string;
-  /** The JSON Schema of its canonical form. The `title` completes the error message "must be ...". */
+  /**
+   * The JSON Schema of its canonical form. The `title` completes the error message "must be ...".
+   */
   readonly schema: { readonly title: string; readonly [keyword: string]: unknown };
   /** The keywords that differ for editors, which must also accept what spellings.ts reads. */
   readonly spelled?: object;

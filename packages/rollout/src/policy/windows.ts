@@ -38,12 +38,14 @@ export const isAlwaysOpen = (schedule: RolloutSchedule): boolean =>
   schedule.window === undefined && (schedule.excludedDays ?? []).length === 0;
 
 /**
- * When the policy's windows are open within a range of at most ten years, without the excluded days. Empty if the policy has neither
- * windows nor excluded days, or if `window: shoot` cannot be resolved.
+ * When the policy's windows are open within a range of at most ten years, without the excluded
+ * days. Empty if the policy has neither windows nor excluded days, or if `window: shoot` cannot be
+ * resolved.
  *
  * @param shootInfo the `data` of the ConfigMap `kube-system/shoot-info`
  * @throws TypeError if the policy or the range is invalid
- * @example windowIntervals({ window: { start: '22:00', end: '04:00' } }, { from: monday, to: friday })
+ * @example
+ * windowIntervals({ window: { start: '22:00', end: '04:00' } }, { from: monday, to: friday });
  */
 export function windowIntervals(
   policy: RolloutSchedule,
@@ -98,8 +100,9 @@ function spansAround(
 }
 
 /**
- * The length of the longest window of an ordinary week, or `Infinity` if the windows are unknown. It must occur in two fortnights: the
- * extra hour at the end of daylight saving time is not worth a year's wait.
+ * The length of the longest window of an ordinary week, or `Infinity` if the windows are unknown.
+ * It must occur in two fortnights: the extra hour at the end of daylight saving time is not worth a
+ * year's wait.
  */
 export function longestWindow(calendar: Calendar): number {
   const weekly = { ...calendar.rules.policy, excludedDays: [] };
@@ -163,7 +166,8 @@ export function windowBlocker(
   const estimate = `a node is expected to take ${durationText(needed)}`;
   for (const days of searchDays) {
     const spans = within([time, time + Math.min(needed + days * day, longestRange)]);
-    // Nothing starts in the very first millisecond, so a window that is exactly long enough is too short.
+    // Nothing starts in the very first millisecond, so a window that is exactly long enough is too
+    // short.
     const next = spans.find(([from, to]) => to - from > needed);
     if (next === undefined) continue;
     if (next[0] === time) return undefined;
@@ -236,7 +240,10 @@ function timeOfDay(text: string): number {
   return (hours * 60 + minutes) * minute;
 }
 
-/** gardenlet copies the Shoot's `spec.maintenance.timeWindow` into these keys, in the form `220000+0100`. */
+/**
+ * gardenlet copies the Shoot's `spec.maintenance.timeWindow` into these keys, in the form
+ * `220000+0100`.
+ */
 function maintenanceWindow(shootInfo: ShootInfo): readonly Recurrence[] | undefined {
   const [start = Number.NaN, end = Number.NaN] = [
     shootInfo?.['maintenanceBegin'],

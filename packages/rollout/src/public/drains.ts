@@ -1,4 +1,5 @@
-// The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
+// The exported forms of functions that the planner also uses: they check the caller's objects,
+// which the planner does not repeat.
 import {
   type Input,
   type InputOptions,
@@ -41,9 +42,11 @@ export const staysBecause = (
   podRules.staysBecause(readablePod(pod), timestampOf(cordonedSince));
 
 /**
- * The pods that must leave a node before its update, including terminating ones. Highest priority first, then by namespace and name.
+ * The pods that must leave a node before its update, including terminating ones. Highest priority
+ * first, then by namespace and name.
  *
- * @param cordonedSince if given, pods that tolerate the cordon and were created after it are left out.
+ * @param cordonedSince if given, pods that tolerate the cordon and were created after it are left
+ *   out.
  * @param podSelector if given, only pods that it selects, as for the policy's `drainPodSelector`.
  */
 export const podsToDrain = (
@@ -56,15 +59,24 @@ export const podsToDrain = (
     timestampOf(cordonedSince),
   );
 
-/** Whether a disruption budget selects a pod. An absent selector selects nothing, an empty one the whole namespace. */
+/**
+ * Whether a disruption budget selects a pod. An absent selector selects nothing, an empty one the
+ * whole namespace.
+ */
 export const covers = (budget: Budget, pod: ObjectInput<Pod>): boolean =>
   budgetRules.covers(readableBudget(budget), readablePod(pod));
 
-/** Whether a disruption budget allows no eviction even though all its pods are healthy, so that waiting does not help. */
+/**
+ * Whether a disruption budget allows no eviction even though all its pods are healthy, so that
+ * waiting does not help.
+ */
 export const isImpossible = (budget: Budget): boolean =>
   budgetRules.isImpossible(readableBudget(budget));
 
-/** The pods that cannot be evicted until their disruption budgets are changed. `checkDrain` reports these too, with a remedy. */
+/**
+ * The pods that cannot be evicted until their disruption budgets are changed. `checkDrain` reports
+ * these too, with a remedy.
+ */
 export const drainBlockers = (
   pods: Pods,
   budgets: readonly Budget[],
@@ -77,8 +89,9 @@ export interface ForceInput extends Omit<force.ForceFacts, 'isRequested'> {
 }
 
 /**
- * Why a drain deletes pods instead of evicting them: a user asked for it, the drain timed out, or the node has been unhealthy for five
- * minutes. An unreachable node is forced only on request. Undefined if the drain is not forced.
+ * Why a drain deletes pods instead of evicting them: a user asked for it, the drain timed out, or
+ * the node has been unhealthy for five minutes. An unreachable node is forced only on request.
+ * Undefined if the drain is not forced.
  */
 export function forceReason(input: Input<ForceInput>): force.ForceReason | undefined {
   requireOptions(
@@ -99,8 +112,8 @@ export function forceReason(input: Input<ForceInput>): force.ForceReason | undef
 }
 
 /**
- * The next step of a drain: which pods to evict, which to delete and which to wait for. `planPool` calls this for you. To see what a drain
- * would do before it starts, use `checkDrain`.
+ * The next step of a drain: which pods to evict, which to delete and which to wait for. `planPool`
+ * calls this for you. To see what a drain would do before it starts, use `checkDrain`.
  */
 export function planDrain(
   options: InputOptions<plan.DrainInput, 'pods' | 'evictions' | 'now' | 'time'>,
@@ -116,7 +129,8 @@ export function planDrain(
 }
 
 /**
- * By pod, the PersistentVolumeClaims that no other pod in the list uses. A shared volume is not detached when one pod leaves.
+ * By pod, the PersistentVolumeClaims that no other pod in the list uses. A shared volume is not
+ * detached when one pod leaves.
  *
  * @example exclusiveClaims([web, database]) // Map { 'default/database' => ['default/data'] }
  */
@@ -126,7 +140,8 @@ export const exclusiveClaims = (pods: Pods): ReadonlyMap<string, readonly string
 /**
  * Volumes that are still attached to a node although none of its pods uses them.
  *
- * @param attachedNames by claim (`namespace/name`), the volume's name in the node's `status.volumesAttached`.
+ * @param attachedNames by claim (`namespace/name`), the volume's name in the node's
+ *   `status.volumesAttached`.
  */
 export const leftAttached = (
   node: ObjectInput<Node>,

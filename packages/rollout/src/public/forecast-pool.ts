@@ -32,11 +32,20 @@ export interface ForecastPoolOptions
   extends ExplainNodePoolOptions, Omit<RolloutAssumptions, 'now'> {
   /** Keys that override those of the given or recorded policy. Default: none. */
   readonly changes?: PoolPolicy | undefined;
-  /** Whether to assume a conductor for a manual pool that has no Lease yet. Default: only if its machines are not visible. */
+  /**
+   * Whether to assume a conductor for a manual pool that has no Lease yet. Default: only if its
+   * machines are not visible.
+   */
   readonly assumeConductor?: boolean | undefined;
-  /** The pods of the whole cluster, since disruption budgets span pools. Default: those that the pool came with. */
+  /**
+   * The pods of the whole cluster, since disruption budgets span pools. Default: those that the
+   * pool came with.
+   */
   readonly pods?: NodeObjects['pods'] | undefined;
-  /** For an InPlacePool: when the pools of its `after` are expected to be complete. Default: it starts only if they are complete now. */
+  /**
+   * For an InPlacePool: when the pools of its `after` are expected to be complete. Default: it
+   * starts only if they are complete now.
+   */
   readonly afterEndsAt?: string | Date | undefined;
 }
 
@@ -69,11 +78,15 @@ interface NodesPool extends NodesSnapshot {
 }
 
 /**
- * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes, otherwise with `planRollout`. Use it to
- * tell when a rollout will end, or to try a policy. An InPlacePool has its own policy by default, and its nodes that have not reported
- * on its target are taken to need the update (`NOT_REPORTED`).
+ * Forecasts the rollout of any pool: with `forecastConductor` if a conductor selects its nodes,
+ * otherwise with `planRollout`. Use it to tell when a rollout will end, or to try a policy. An
+ * InPlacePool has its own policy by default, and its nodes that have not reported on its target are
+ * taken to need the update (`NOT_REPORTED`).
  *
- * @example nodePools({ nodes, pods, budgets }).map((pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt)
+ * @example
+ * nodePools({ nodes, pods, budgets }).map(
+ *   (pool) => forecastPool(pool, { now: new Date() }).rollout.endsAt,
+ * );
  */
 export function forecastPool(
   pool: NamedPool | NodePool | InPlacePoolSnapshot | NodesPool,

@@ -22,9 +22,10 @@ import type { NamedPool } from './pool-snapshots.js';
 import type { Timeline, TimelineNode, TimelinePhase } from './timeline.js';
 
 /**
- * Reconstructs a pool's current or last rollout from the times on its nodes and in the conductor's Lease. Gardener's own components
- * keep only the time of a node's last step, so without our controller or a conductor a finished update is a single moment. An InPlacePool
- * brings its own policy and record, so only `now` applies to it.
+ * Reconstructs a pool's current or last rollout from the times on its nodes and in the conductor's
+ * Lease. Gardener's own components keep only the time of a node's last step, so without our
+ * controller or a conductor a finished update is a single moment. An InPlacePool brings its own
+ * policy and record, so only `now` applies to it.
  *
  * @example nodePools({ nodes }).map((pool) => rolloutHistory(pool, { now: new Date() }))
  */
@@ -240,7 +241,10 @@ function finishedPhases(
 
 const isAfter = (time = '', other = ''): boolean => Date.parse(time) >= Date.parse(other);
 
-/** Each phase lasts until the next one starts. The times come from different clocks, so none may precede the one before it. */
+/**
+ * Each phase lasts until the next one starts. The times come from different clocks, so none may
+ * precede the one before it.
+ */
 function phasesOf(
   starts: readonly (readonly [TimelinePhase['phase'], string | undefined])[],
   end: string,

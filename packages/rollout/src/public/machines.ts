@@ -1,4 +1,5 @@
-// The exported forms of functions that the planner also uses: they check the caller's objects, which the planner does not repeat.
+// The exported forms of functions that the planner also uses: they check the caller's objects,
+// which the planner does not repeat.
 import {
   type Input,
   type Machine,
@@ -28,16 +29,18 @@ import type { PoolRecord } from '../core/record/record.js';
 
 type Deployment = ObjectInput<MachineDeployment>;
 
-/** Whether a node is ready and has none of the conditions listed in its machine's `nodeConditions`. */
+/**
+ * Whether a node is ready and has none of the conditions listed in its machine's `nodeConditions`.
+ */
 export const isHealthy = (
   machine: ObjectInput<Machine>,
   node: ObjectInput<Node> | undefined,
 ): boolean => health.isHealthy(readableMachine(machine), readableNode(node ?? {}));
 
 /**
- * What happens to a machine whose health timeout has expired; undefined until then. A machine that was updated but never became healthy
- * turns `Unknown`. One whose update failed, or that stayed `Unknown`, turns `Failed` and is replaced: one at a time, and none during a
- * meltdown.
+ * What happens to a machine whose health timeout has expired; undefined until then. A machine that
+ * was updated but never became healthy turns `Unknown`. One whose update failed, or that stayed
+ * `Unknown`, turns `Failed` and is replaced: one at a time, and none during a meltdown.
  */
 export function judgeHealth(input: Input<health.HealthInput>): health.HealthVerdict | undefined {
   requireOptions(
@@ -63,10 +66,12 @@ export const isPreserved = (machine: Input<Machine>, now: string | Date): boolea
   );
 
 /**
- * Sorts machines in the order in which a scale-down deletes them: not preserved, chosen by the cluster autoscaler, lowest priority, marked
- * for deletion first, least healthy, oldest. Machines that are being updated come last; those that just changed sets are left out.
+ * Sorts machines in the order in which a scale-down deletes them: not preserved, chosen by the
+ * cluster autoscaler, lowest priority, marked for deletion first, least healthy, oldest. Machines
+ * that are being updated come last; those that just changed sets are left out.
  *
- * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none were chosen.
+ * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none
+ *   were chosen.
  */
 export function deletionOrder(
   machines: readonly Input<Machine>[],
@@ -83,16 +88,23 @@ export function deletionOrder(
     .map((machine) => originals.get(machine)!);
 }
 
-/** The name of a deployment's worker pool: the pool label of the deployment or its template, or else its own name. */
+/**
+ * The name of a deployment's worker pool: the pool label of the deployment or its template, or else
+ * its own name.
+ */
 export function poolNameOf(deployment: Input<MachineDeployment>): string {
-  // Only the labels are read, so that a deployment with an unreadable spec still belongs to its pool.
+  // Only the labels are read, so that a deployment with an unreadable spec still belongs to its
+  // pool.
   const spec = {
     template: { metadata: readableMetadata(deployment?.spec?.template), spec: { class: {} } },
   };
   return template.poolNameOf({ metadata: readableMetadata(deployment), spec });
 }
 
-/** Whether two templates differ only in fields that are copied to existing machines and start no update. */
+/**
+ * Whether two templates differ only in fields that are copied to existing machines and start no
+ * update.
+ */
 export const isSameTemplate = (a: Input<MachineTemplate>, b: Input<MachineTemplate>): boolean =>
   template.isSameTemplate(readableTemplate(a), readableTemplate(b));
 
@@ -104,7 +116,10 @@ export const templateHashOf = (deployment: Deployment): string =>
 export const setNameOf = (deployment: Deployment): string =>
   template.setNameOf(readableDeployment(deployment));
 
-/** The name of a set's nth machine. It is deterministic, so a repeated create fails instead of making a second machine. */
+/**
+ * The name of a set's nth machine. It is deterministic, so a repeated create fails instead of
+ * making a second machine.
+ */
 export const machineNameOf = (set: ObjectInput<MachineSet>, ordinal: number): string =>
   template.machineNameOf(readableSet(set), ordinal);
 
@@ -112,7 +127,10 @@ export const machineNameOf = (set: ObjectInput<MachineSet>, ordinal: number): st
 export const hashOfSet = (set: ObjectInput<MachineSet>): string =>
   template.hashOfSet(readableSet(set));
 
-/** The deployment that holds the pool record: the first by name among those that are not being deleted. */
+/**
+ * The deployment that holds the pool record: the first by name among those that are not being
+ * deleted.
+ */
 export function recordHolder(
   deployments: readonly Input<MachineDeployment>[],
 ): MachineDeployment | undefined {
@@ -122,21 +140,30 @@ export function recordHolder(
   return holder && originals[checked.indexOf(holder)];
 }
 
-/** Reads the pool record of one deployment. Undefined if it is missing or malformed. For a pool, use `poolRecordOf`. */
+/**
+ * Reads the pool record of one deployment. Undefined if it is missing or malformed. For a pool, use
+ * `poolRecordOf`.
+ */
 export const readRecord = (deployment: Deployment): PoolRecord | undefined =>
   record.readRecord(readableDeployment(deployment));
 
-/** Merges the records of a pool's deployments. If two name the same node, the current holder's entry wins. */
+/**
+ * Merges the records of a pool's deployments. If two name the same node, the current holder's entry
+ * wins.
+ */
 export const poolRecordOf = (deployments: readonly Deployment[]): PoolRecord | undefined =>
   record.poolRecordOf(deployments.map(readableDeployment));
 
-/** The nodes named in a pool's records. Include them in its snapshot even if their machines have left the pool. */
+/**
+ * The nodes named in a pool's records. Include them in its snapshot even if their machines have
+ * left the pool.
+ */
 export const recordedNodes = (deployments: readonly Deployment[]): readonly string[] =>
   record.recordedNodes(deployments.map(readableDeployment));
 
 /**
- * Whether a node is being updated and will return without help, so that other drains may wait for it. A failed node will not. Use it to
- * fill `awayElsewhere` of a snapshot.
+ * Whether a node is being updated and will return without help, so that other drains may wait for
+ * it. A failed node will not. Use it to fill `awayElsewhere` of a snapshot.
  *
  * @example nodes.filter((node) => isAwayForUpdate(node, machineOf(node)))
  */

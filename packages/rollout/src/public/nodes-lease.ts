@@ -1,4 +1,5 @@
-// The Lease of a pool under `planNodes`. Beside the record it describes the pool, so that a reader can plan as the program does.
+// The Lease of a pool under `planNodes`. Beside the record it describes the pool, so that a reader
+// can plan as the program does.
 import {
   type Input,
   isRecord,
@@ -32,7 +33,9 @@ export interface LeasedPool extends Pick<
   readonly policy: PoolPolicy;
   /** The program's options. When read, its gates and `isUpdated` repeat the last answers. */
   readonly options: NodesOptions;
-  /** When read: why a plan may differ from the program's. The pool must then not count as complete. */
+  /**
+   * When read: why a plan may differ from the program's. The pool must then not count as complete.
+   */
   readonly doubt?: string | undefined;
 }
 
@@ -46,7 +49,10 @@ interface Description {
   /** Absent, like all that follows, if the description would not fit beside the record. */
   readonly policy?: object;
   readonly setAside?: LeasedPool['setAside'];
-  /** Only with `isUpdated`: a hash of the nodes that it was asked about, and those of them that are outdated although they don't look it. */
+  /**
+   * Only with `isUpdated`: a hash of the nodes that it was asked about, and those of them that are
+   * outdated although they don't look it.
+   */
   readonly asked?: number;
   readonly outdated?: readonly string[];
   readonly refusals?: readonly (Refusal & { readonly nodes: readonly string[] })[];
@@ -73,8 +79,9 @@ const statedPolicy = (policy: PoolPolicy): object =>
   Object.fromEntries(statedEntries(withoutDefinitions(policy)));
 
 /**
- * The label and annotation with which a Lease describes a pool under `planNodes`, so that `kubectl inplace` shows it. `runNodeRollout`
- * stores them. Undefined if the Lease has them already. They hold no address, command or Secret of a check or hook.
+ * The label and annotation with which a Lease describes a pool under `planNodes`, so that
+ * `kubectl inplace` shows it. `runNodeRollout` stores them. Undefined if the Lease has them
+ * already. They hold no address, command or Secret of a check or hook.
  *
  * @param pool with `refusals`: what the program's gates answered in the last plan, by node name
  */
@@ -171,7 +178,8 @@ function isDescription(value: unknown): value is Description {
 }
 
 /**
- * Reads a Lease with the label `inplace.gardener.cloud/nodes-pool`. Pass the result to `planNodes` to see what the program sees.
+ * Reads a Lease with the label `inplace.gardener.cloud/nodes-pool`. Pass the result to `planNodes`
+ * to see what the program sees.
  *
  * @param allNodes every node of the cluster
  * @returns the error `LEASE_UNREADABLE` if the description is missing or damaged

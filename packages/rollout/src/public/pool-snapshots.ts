@@ -33,7 +33,9 @@ export interface PoolObjects {
   readonly machineSets: readonly MachineSet[];
   /** The machines of those sets. */
   readonly machines: readonly Machine[];
-  /** The nodes of the whole cluster, since drains in other pools use the same disruption budgets. */
+  /**
+   * The nodes of the whole cluster, since drains in other pools use the same disruption budgets.
+   */
   readonly nodes: readonly Node[];
   /** Pods of all namespaces. Default: none. */
   readonly pods?: readonly Pod[];
@@ -56,8 +58,8 @@ export interface NamedPool {
 }
 
 /**
- * Groups objects into in-place pools, by namespace and name. Sets and machines are assigned by owner, or by selector if they have
- * none, and nodes by their machine's label.
+ * Groups objects into in-place pools, by namespace and name. Sets and machines are assigned by
+ * owner, or by selector if they have none, and nodes by their machine's label.
  * A node without a machine is assigned by the pool record, its own label or its provider ID.
  *
  * @example poolSnapshots(objects).map(({ name, snapshot }) => [name, explain(snapshot, {}, now)])
@@ -123,7 +125,8 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
         ...(orphansByPool.get(name) ?? []).map(nameOf),
       ]);
       const ownNodes = [...names].flatMap((node) => nodesByName.get(node) ?? []);
-      // A machine that comes back under another name may lack the pool's label. `explain` names that node.
+      // A machine that comes back under another name may lack the pool's label. `explain` names
+      // that node.
       const twins = ownMachines.flatMap((machine) => {
         const [name, { providerID = '' }] = [nodeNameOf(machine), readableMachine(machine).spec];
         const twin = twinOf(

@@ -1,4 +1,5 @@
-// Exported functions that serve several planners. They check the caller's objects, which the planners do not repeat.
+// Exported functions that serve several planners. They check the caller's objects, which the
+// planners do not repeat.
 import {
   type MachineDeployment,
   type Node,
@@ -45,8 +46,9 @@ const storedProgress = (
   'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
 
 /**
- * For `waitForPods`: the UIDs of the workloads that lost a pod in the last wave. A snapshot that leaves out pods of other nodes must keep
- * the pods of these workloads, and of those that run on the pool's nodes.
+ * For `waitForPods`: the UIDs of the workloads that lost a pod in the last wave. A snapshot that
+ * leaves out pods of other nodes must keep the pods of these workloads, and of those that run on
+ * the pool's nodes.
  *
  * @example evictedWorkloads({ lease }) // for planConductor; pass { record } for planNodes
  */
@@ -55,10 +57,13 @@ export const evictedWorkloads = (
 ): readonly string[] => storedProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
 
 /**
- * The namespaces of the workloads that have stopped a rollout. A snapshot that leaves out pods of other nodes must keep all pods of these
- * namespaces, or a workload that runs elsewhere counts as gone.
+ * The namespaces of the workloads that have stopped a rollout. A snapshot that leaves out pods of
+ * other nodes must keep all pods of these namespaces, or a workload that runs elsewhere counts as
+ * gone.
  *
- * @example awaitedNamespaces({ record }) // for planNodes; pass { lease } for planConductor, and { deployments } for planPool
+ * @example
+ * awaitedNamespaces({ record });
+ * // for planNodes; pass { lease } for planConductor, and { deployments } for planPool
  */
 export function awaitedNamespaces(
   pool:
@@ -75,8 +80,9 @@ export function awaitedNamespaces(
 }
 
 /**
- * The nodes that a record of `planNodes` or of an InPlacePool still follows. A snapshot needs their pods even if they have left the pool.
- * An unreadable record names no node, and the planner stops for it.
+ * The nodes that a record of `planNodes` or of an InPlacePool still follows. A snapshot needs their
+ * pods even if they have left the pool. An unreadable record names no node, and the planner stops
+ * for it.
  *
  * @example nodesInRecord({ record: pool.status?.record }).has('metal-1')
  */
@@ -89,11 +95,17 @@ export function nodesInRecord(pool: Pick<NodesSnapshot, 'record'>): ReadonlySet<
 }
 
 /**
- * For `waitForPods`: the workloads that have fewer pods than before the last wave, at most 100. Read them, and put their `spec.replicas`
- * into the snapshot's `replicas`. Otherwise the rollout cannot tell a scale-down from pods that are not created, and waits for an hour.
- * It takes the snapshot of any planner; for an InPlacePool, pass `{ record: pool.status?.record, pods }`.
+ * For `waitForPods`: the workloads that have fewer pods than before the last wave, at most 100.
+ * Read them, and put their `spec.replicas` into the snapshot's `replicas`. Otherwise the rollout
+ * cannot tell a scale-down from pods that are not created, and waits for an hour. It takes the
+ * snapshot of any planner; for an InPlacePool, pass `{ record: pool.status?.record, pods }`.
  *
- * @example planConductor({ ...snapshot, replicas: await readReplicas(client, awaitedWorkloads(snapshot)) }, policy, new Date())
+ * @example
+ * planConductor(
+ *   { ...snapshot, replicas: await readReplicas(client, awaitedWorkloads(snapshot)) },
+ *   policy,
+ *   new Date(),
+ * );
  */
 export function awaitedWorkloads(
   pool:
@@ -138,7 +150,10 @@ const decidedOn = (
   progress,
 });
 
-/** A manual pool with Machines has two places: the Lease for a conductor, and then a MachineDeployment for our controller. */
+/**
+ * A manual pool with Machines has two places: the Lease for a conductor, and then a
+ * MachineDeployment for our controller.
+ */
 function placesOf(
   pool: NamedPool | NodePool,
   name: string,
@@ -219,16 +234,26 @@ const refused = (code: string, value: string, detail: string): Result<never> => 
 });
 
 /**
- * The write that sets a node aside, or takes that back if `decision` is undefined. Rollouts then go on without the node: it is not
- * started, counts neither as failed nor as a canary, and takes no slot. The node need not exist any more. The value is undefined if nothing changes.
- * A manual pool with Machines may need two writes, so read again and ask again until then.
+ * The write that sets a node aside, or takes that back if `decision` is undefined. Rollouts then go
+ * on without the node: it is not started, counts neither as failed nor as a canary, and takes no
+ * slot. The node need not exist any more. The value is undefined if nothing changes. A manual pool
+ * with Machines may need two writes, so read again and ask again until then.
  *
- * With `accepted`, the name may be the `workload` of a blocker's action. The rollout then goes on although that has failed on updated nodes.
+ * With `accepted`, the name may be the `workload` of a blocker's action. The rollout then goes on
+ * although that has failed on updated nodes.
  *
- * @param options.lease the Lease of a `LeasedPool`, or the conductor's for a manual pool of Gardener; undefined if it does not exist
- * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted, `UPDATE_RUNNING` while a Ready node
- * is being updated, `NOT_A_NODE` for another decision about a workload, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
- * @example setAsideWrite(pool, 'gpu-3', { as: 'repair', reason: 'waiting for a mainboard' }, { now: new Date(), lease })
+ * @param options.lease the Lease of a `LeasedPool`, or the conductor's for a manual pool of
+ *   Gardener; undefined if it does not exist
+ * @returns the error `NODE_UNKNOWN`, `NOT_IN_SERVICE` for a node that cannot be accepted,
+ *   `UPDATE_RUNNING` while a Ready node is being updated, `NOT_A_NODE` for another decision about a
+ *   workload, or `TOO_MANY_SET_ASIDE` beyond 50 nodes
+ * @example
+ * setAsideWrite(
+ *   pool,
+ *   'gpu-3',
+ *   { as: 'repair', reason: 'waiting for a mainboard' },
+ *   { now: new Date(), lease },
+ * );
  */
 export function setAsideWrite(
   pool: NamedPool | NodePool | InPlacePoolSnapshot | LeasedPool,

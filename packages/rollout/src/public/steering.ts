@@ -28,19 +28,28 @@ interface SteeringOptions {
   readonly now: string | Date;
   /** The strategy of the node's pool, which the Node does not show. Default: it may be manual. */
   readonly updateStrategy?: NodesOptions['updateStrategy'];
-  /** The node's phase in a report of its pool, which also knows of a timeout on its Machine. Default: what the Node shows. */
+  /**
+   * The node's phase in a report of its pool, which also knows of a timeout on its Machine.
+   * Default: what the Node shows.
+   */
   readonly phase?: Phase | undefined;
 }
 
 interface SelectOptions extends SteeringOptions {
-  /** If the node waits in several manual InPlacePools: the name of the one whose update is meant. Default: none is named. */
+  /**
+   * If the node waits in several manual InPlacePools: the name of the one whose update is meant.
+   * Default: none is named.
+   */
   readonly pool?: string | undefined;
 }
 
 interface RetryOptions extends SteeringOptions {
   /** What the node is to be updated to. Default: the target of the update that has failed. */
   readonly target?: string | undefined;
-  /** Who drains the node. Default: our controller if there is a target, and otherwise Gardener's own components. */
+  /**
+   * Who drains the node. Default: our controller if there is a target, and otherwise Gardener's own
+   * components.
+   */
   readonly leader?: Leader | undefined;
 }
 
@@ -74,8 +83,9 @@ const writeOf = (node: Node, patch?: NodePatch): Result<PatchWrite | undefined> 
 });
 
 /**
- * The write that selects a node of a manual pool, as `kubectl inplace select` does. The value is undefined if the node is selected already,
- * or being updated. The write conflicts if the node has changed since it was read.
+ * The write that selects a node of a manual pool, as `kubectl inplace select` does. The value is
+ * undefined if the node is selected already, or being updated. The write conflicts if the node has
+ * changed since it was read.
  *
  * @returns the error `NOT_MANUAL`, `FAILED`, `NO_CANDIDATE` or `HELD`
  * @example selectWrite(node, { now: new Date() })
@@ -117,8 +127,9 @@ export function selectWrite(
 }
 
 /**
- * The write that retries a failed update in any kind of pool, as `kubectl inplace retry` does. Under our controller it renews the claim, so
- * that a late result of the failed attempt is ignored. The write conflicts if the node has changed since it was read.
+ * The write that retries a failed update in any kind of pool, as `kubectl inplace retry` does.
+ * Under our controller it renews the claim, so that a late result of the failed attempt is ignored.
+ * The write conflicts if the node has changed since it was read.
  *
  * @returns the error `NOT_FAILED`. The value is undefined if nothing changes.
  * @example retryWrite(node, { now: new Date() })
@@ -138,7 +149,8 @@ export function retryWrite(
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
   if (row === undefined)
     return refusal(node, 'NOT_FAILED', `its update did not fail: it is ${phase}`);
-  // machine-controller-manager drains only a selected node, and the label may have been removed since the failure.
+  // machine-controller-manager drains only a selected node, and the label may have been removed
+  // since the failure.
   const patch = encodeEffects(
     node,
     found,
@@ -158,7 +170,10 @@ export function retryWrite(
   );
 }
 
-/** In a self-hosted Shoot, gardenlet updates the control plane nodes that have no Machine. It uses neither candidates nor claims. */
+/**
+ * In a self-hosted Shoot, gardenlet updates the control plane nodes that have no Machine. It uses
+ * neither candidates nor claims.
+ */
 function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): boolean {
   const has = (label: string): boolean => metadata?.labels?.[label] !== undefined;
   return (
@@ -171,8 +186,8 @@ function isGardenlets({ metadata }: Node, { candidate, claim }: NodeMarks): bool
 }
 
 /**
- * gardenlet drains a node whose agent asks for it, but takes one that is cordoned already for one in progress. It drains that only if the
- * node has a start time, and then tells the agent to begin.
+ * gardenlet drains a node whose agent asks for it, but takes one that is cordoned already for one
+ * in progress. It drains that only if the node has a start time, and then tells the agent to begin.
  *
  * @source gardener v1.155, pkg/gardenlet/controller/shoot/inplaceupdate/reconciler.go
  */

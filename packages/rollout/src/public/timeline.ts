@@ -2,7 +2,10 @@ import type { Interval } from '../objects/time.js';
 import type { RolloutForecast } from '../core/forecast/types.js';
 import type { PoolVersions } from '../core/status/versions.js';
 
-/** A part of a node's update. `Away` stands for the drain and the update together, if the time between them is unknown. */
+/**
+ * A part of a node's update. `Away` stands for the drain and the update together, if the time
+ * between them is unknown.
+ */
 export interface TimelinePhase extends Interval {
   readonly phase: 'Draining' | 'Ready' | 'Updating' | 'Away' | 'Succeeded' | 'Failed';
 }
@@ -12,7 +15,9 @@ export interface TimelineNode {
   readonly name: string;
   /** Empty if the node has no zone label. */
   readonly zone: string;
-  /** In order, without overlap. A phase whose length is unknown starts and ends at the same time. */
+  /**
+   * In order, without overlap. A phase whose length is unknown starts and ends at the same time.
+   */
   readonly phases: readonly TimelinePhase[];
   readonly isCanary?: boolean | undefined;
   /** Why the update failed, even if a later attempt succeeded. */

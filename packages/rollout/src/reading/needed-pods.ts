@@ -37,8 +37,9 @@ export type { PodQuery, PodSource } from './pod-lists.js';
 /** What pods are needed for. */
 export interface PodQuestion {
   /**
-   * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`: their `notes`, `evacuations` and
-   * `podProblems` too. `drains`: the result of `checkDrain`, which needs all pods to know where there is room.
+   * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`:
+   * their `notes`, `evacuations` and `podProblems` too. `drains`: the result of `checkDrain`, which
+   * needs all pods to know where there is room.
    */
   readonly about: 'reasons' | 'reports' | 'drains';
   /** The name of a pool, or else of a node. Default: every pool. */
@@ -48,11 +49,17 @@ export interface PodQuestion {
 }
 
 /**
- * Reads the pods that a question needs, which in a large cluster are a small part of all. The answer about the subject is the same as with
- * all pods, with one exception under `reasons`: more than a day after its pool was updated, a node on which nothing starts is found only
- * if a pod is pending there. Do not plan with the result.
+ * Reads the pods that a question needs, which in a large cluster are a small part of all. The
+ * answer about the subject is the same as with all pods, with one exception under `reasons`: more
+ * than a day after its pool was updated, a node on which nothing starts is found only if a pod is
+ * pending there. Do not plan with the result.
  *
- * @example const pods = await readNeededPods(objects, { about: 'reports', subject: 'worker-1', now: new Date() }, source);
+ * @example
+ * const pods = await readNeededPods(
+ *   objects,
+ *   { about: 'reports', subject: 'worker-1', now: new Date() },
+ *   source,
+ * );
  */
 export async function readNeededPods(
   objects: Objects,
@@ -102,7 +109,8 @@ export async function readNeededPods(
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
   const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
-  // Whether the obstacle of a node that was given back has changed depends on the pods of the whole pool.
+  // Whether the obstacle of a node that was given back has changed depends on the pods of the whole
+  // pool.
   const setBack = rolling.flatMap((pool) =>
     pool.members.some((each) => refusalOf(each.node)) ? pool.members : [],
   );
@@ -110,7 +118,8 @@ export async function readNeededPods(
     ...namesOf([...described, ...away, ...proving, ...peers, ...setBack]),
     ...progress.flatMap(followedNodes),
   ]);
-  // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried by the first node that has pods.
+  // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried
+  // by the first node that has pods.
   const isCompared = (pod: Pod): boolean =>
     symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
   const judged = new Set([...namesOf(proving), ...progress.flatMap(followedNodes)]);
@@ -138,7 +147,8 @@ export async function readNeededPods(
   );
   if (node !== undefined)
     for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
-  // A node that needs no update is warned about its next drain. Without machines, that is left out during a rollout.
+  // A node that needs no update is warned about its next drain. Without machines, that is left out
+  // during a rollout.
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
   if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0))
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
@@ -182,8 +192,8 @@ const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNod
 ];
 
 /**
- * A node whose pods resist gets its turn only when no other node can go. An unread node would pass for one that can, so nodes are read
- * until one is found of which that is true.
+ * A node whose pods resist gets its turn only when no other node can go. An unread node would pass
+ * for one that can, so nodes are read until one is found of which that is true.
  */
 async function readUntilOneIsFree(
   lists: PodLists,

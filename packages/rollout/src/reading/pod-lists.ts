@@ -2,7 +2,10 @@ import type { Input, LabelSelector, Pod, ResourceType } from '@gardener-inplace/
 import { podName } from '../objects/helpers.js';
 import { plainList, readablePod } from '../objects/read.js';
 
-/** One list of pods, in the terms of the Kubernetes API. An empty one asks for all pods of the cluster. */
+/**
+ * One list of pods, in the terms of the Kubernetes API. An empty one asks for all pods of the
+ * cluster.
+ */
 export interface PodQuery {
   readonly namespace?: string;
   readonly labelSelector?: string;
@@ -13,7 +16,10 @@ export interface PodQuery {
   readonly limit?: number;
 }
 
-/** How `readNeededPods` reaches a cluster. It starts many calls at once, so limit how many are sent together. */
+/**
+ * How `readNeededPods` reaches a cluster. It starts many calls at once, so limit how many are sent
+ * together.
+ */
 export interface PodSource {
   /** Lists pods. */
   readonly list: (query: PodQuery) => Promise<readonly Pod[]>;
@@ -32,16 +38,24 @@ export interface PodSourceInput extends Omit<PodSource, 'list'> {
   readonly list: (query: PodQuery) => Promise<readonly Input<Pod>[]>;
 }
 
-/** An API server compresses only answers above 128 KiB, so a pod costs about ten times as much in a short list as in a long one. */
+/**
+ * An API server compresses only answers above 128 KiB, so a pod costs about ten times as much in a
+ * short list as in a long one.
+ */
 const costInShortList = 10;
 /** Pods of the usual 8 kB fill such an answer. */
 export const longList = 16;
 /** Assumed until a node has been read. */
 const usualPodsPerNode = 30;
-/** Up to this many nodes are read in the way of `kubectl drain`, which before Kubernetes 1.31 scans all pods in etcd. */
+/**
+ * Up to this many nodes are read in the way of `kubectl drain`, which before Kubernetes 1.31 scans
+ * all pods in etcd.
+ */
 const fewNodes = 5;
 
-/** Collects pods from many lists, and changes to one list of all pods as soon as that is cheaper. */
+/**
+ * Collects pods from many lists, and changes to one list of all pods as soon as that is cheaper.
+ */
 export class PodLists {
   private all: readonly Pod[] | undefined;
   private readonly found = new Map<string, Pod>();
@@ -132,7 +146,8 @@ export function selected(
   namespace: string | undefined,
   ...selectors: readonly LabelSelector[]
 ): PodQuery {
-  // An older API server stored budgets with values that it refuses in a list. Asking for less would lose pods; asking for more does not.
+  // An older API server stored budgets with values that it refuses in a list. Asking for less would
+  // lose pods; asking for more does not.
   const terms = selectors.flatMap(({ matchLabels = {}, matchExpressions = [] }) => [
     ...Object.entries(matchLabels).flatMap(([key, value]) =>
       isLabelValue(value) ? `${key}=${value}` : [],

@@ -16,7 +16,10 @@ import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
 import { conductorProgress } from '../public/rollouts.js';
 import { noProgress, type RolloutProgress } from '../core/record/progress.js';
 
-/** Everything but the pods. Pass the Leases of conductors and of `runNodeRollout`, or their rollouts are misjudged. */
+/**
+ * Everything but the pods. Pass the Leases of conductors and of `runNodeRollout`, or their rollouts
+ * are misjudged.
+ */
 export type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & {
   readonly leases?: readonly ConductorSnapshot['lease'][] | undefined;
   readonly inPlacePools?: readonly InPlacePool[] | undefined;
@@ -24,7 +27,10 @@ export type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & {
 
 export interface Pool {
   readonly name: string;
-  /** Whether the core drains its nodes. That is not assumed of a pool that is known by its label alone. */
+  /**
+   * Whether the core drains its nodes. That is not assumed of a pool that is known by its label
+   * alone.
+   */
   readonly isDriven: boolean;
   readonly members: readonly PoolNode[];
   /** Those that need an update or are in the middle of one. */

@@ -11,7 +11,8 @@ import { ownerOf, workloadNamed } from '../core/observe/workloads.js';
 import type { RolloutProgress } from '../core/record/progress.js';
 import { longList, type PodLists, type PodQuery, selected } from './pod-lists.js';
 
-// Pods that matter wherever they run: those of the same workload, or under the same disruption budget.
+// Pods that matter wherever they run: those of the same workload, or under the same disruption
+// budget.
 
 const templateHash = 'pod-template-hash';
 /** Labels in which the replicas of one workload differ. */
@@ -31,7 +32,8 @@ const withoutVarying = ({ matchLabels = {}, ...rest }: LabelSelector): LabelSele
 });
 
 /**
- * The pods of these workloads, named as by `ownerOf`. Where the selector cannot be read, the namespace stands in for it.
+ * The pods of these workloads, named as by `ownerOf`. Where the selector cannot be read, the
+ * namespace stands in for it.
  *
  * @param fields by workload, a field selector for the pods that are still needed
  */
@@ -54,7 +56,10 @@ export async function readWorkloads(
   await lists.read(await Promise.all(queries), 0);
 }
 
-/** For each of these pods, a ready replica on another node if there is one. A few pods with the same labels nearly always include one. */
+/**
+ * For each of these pods, a ready replica on another node if there is one. A few pods with the same
+ * labels nearly always include one.
+ */
 export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
   const replicated = pods.filter(
     (pod) => isServing(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod),
@@ -91,7 +96,10 @@ const inParts = <T>(items: readonly T[]): readonly (readonly T[])[] =>
     items.slice(index * valuesPerList, (index + 1) * valuesPerList),
   );
 
-/** The pods of the workloads that the last wave evicted. Those of Deployments come in one list, which is long enough to be compressed. */
+/**
+ * The pods of the workloads that the last wave evicted. Those of Deployments come in one list,
+ * which is long enough to be compressed.
+ */
 export async function readEvicted(
   lists: PodLists,
   { workloads, workloadFacts = [] }: RolloutProgress,
@@ -115,15 +123,19 @@ export async function readEvicted(
   );
 }
 
-/** The pods that have no node yet, with the others of their workloads, which show whether a drain has left the workload short. */
+/**
+ * The pods that have no node yet, with the others of their workloads, which show whether a drain
+ * has left the workload short.
+ */
 export async function readUnplaced(lists: PodLists): Promise<void> {
   await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName=' }]);
   await readWorkloads(lists, lists.pods.filter(({ spec }) => !spec?.nodeName).map(ownerOf));
 }
 
 /**
- * Completes the updated nodes of which only failing pods have been read: either nothing starts there, or they would be mistaken for such
- * a node. Pending pods lead to those among the nodes that have not been read at all.
+ * Completes the updated nodes of which only failing pods have been read: either nothing starts
+ * there, or they would be mistaken for such a node. Pending pods lead to those among the nodes that
+ * have not been read at all.
  */
 export async function readFailing(lists: PodLists, updated: readonly string[]): Promise<void> {
   if (!updated.every((name) => lists.hasNode(name)))
@@ -138,7 +150,10 @@ const podsOf = (...budgets: readonly PodDisruptionBudget[]): PodQuery =>
     ...budgets.map(({ spec }) => spec?.selector ?? {}),
   );
 
-/** Budgets that select by the same keys share a list across namespaces, if that makes it long enough to be compressed. */
+/**
+ * Budgets that select by the same keys share a list across namespaces, if that makes it long enough
+ * to be compressed.
+ */
 function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[] {
   const labelsOf = ({ spec }: PodDisruptionBudget) => spec?.selector?.matchLabels ?? {};
   const alike = groupBy([...new Set(budgets)], (budget) =>
@@ -161,7 +176,10 @@ function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[
   });
 }
 
-/** The pods of budgets that cover these: to compute a status that is not current, and to name the unhealthy ones. */
+/**
+ * The pods of budgets that cover these: to compute a status that is not current, and to name the
+ * unhealthy ones.
+ */
 export function readBudgetsOf(
   lists: PodLists,
   pods: readonly Pod[],
@@ -179,7 +197,10 @@ export function readBudgetsOf(
 /** More lists than this take too long, although nearly all are empty. */
 const maximumPairs = 200;
 
-/** The pods that no drain can evict, on any node: under a budget that allows nothing, under two budgets, or tied to their node. */
+/**
+ * The pods that no drain can evict, on any node: under a budget that allows nothing, under two
+ * budgets, or tied to their node.
+ */
 export async function readUnevictable(
   lists: PodLists,
   nodes: readonly Node[],

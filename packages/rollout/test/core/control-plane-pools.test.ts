@@ -6,7 +6,10 @@ import { planInPlacePool } from '../../src/nodes.js';
 import { rehearse } from '../../src/machines.js';
 import { controlPlane, since as now } from '../support/builders.js';
 
-/** Two InPlacePools, each with the control plane node of its name, that always plan from the same objects. */
+/**
+ * Two InPlacePools, each with the control plane node of its name, that always plan from the same
+ * objects.
+ */
 function inLockstep() {
   let pools = ['a', 'b'].map((name): InPlacePool => ({
     apiVersion: 'inplace.gardener.cloud/v1alpha1',

@@ -24,7 +24,8 @@ describe.each(['Machines', 'planNodes', 'InPlacePool'] as const)('%s', (kind) =>
         kinds[kind]({ skipForeignCordons: false, maxUnavailable }, 4),
         cordoned,
       );
-      const expected = kind === 'Machines' && maxUnavailable === 0 ? cordoned : started; // Gardener raises such a limit to 1.
+      // Gardener raises such a limit to 1.
+      const expected = kind === 'Machines' && maxUnavailable === 0 ? cordoned : started;
       expect(pool.forecast().waves.flatMap(({ nodes }) => nodes)).toEqual(expected);
       expect(pool.run(2).started).toEqual(expected);
       expect(pool.pods).toHaveLength(cordoned.length - expected.length);

@@ -1,4 +1,5 @@
-// What people are shown while nothing is wrong, and that the same wait is shown as a fault once it lasts.
+// What people are shown while nothing is wrong, and that the same wait is shown as a fault once it
+// lasts.
 import { marks } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';

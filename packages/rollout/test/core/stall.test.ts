@@ -9,7 +9,9 @@ const time = (minute: number): number => start + minute * 60_000;
 
 type Plan = readonly [minute: number, seen?: Partial<Activity>];
 
-/** The minutes waited at the last plan, and those at which the clock was written for its own sake. */
+/**
+ * The minutes waited at the last plan, and those at which the clock was written for its own sake.
+ */
 function follow(plans: readonly Plan[]): readonly [waited: number, writes: readonly number[]] {
   let stored: Stall | undefined;
   let waited = 0;

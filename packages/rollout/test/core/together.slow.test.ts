@@ -25,7 +25,10 @@ const staging = (state: 'waiting' | 'staged') => {
 };
 
 describe.each(drivers)('features together (%s)', (driver) => {
-  /** With a caller that answers one call at a time. `hooks` has the node's number and the event of each hook that was called. */
+  /**
+   * With a caller that answers one call at a time. `hooks` has the node's number and the event of
+   * each hook that was called.
+   */
   function poolOf(size: number, pods: readonly Pod[], policy: PoolPolicy) {
     const plain = poolWith(driver, size, pods, {
       podHoldTimeout: '30m',

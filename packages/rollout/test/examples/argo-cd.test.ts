@@ -23,7 +23,10 @@ function luaOf(value: unknown): string {
   return `{${fields.join()}}`;
 }
 
-/** Argo CD passes the object as `obj`, and leaves out the libraries for strings and numbers (argo-cd, util/lua/lua.go). */
+/**
+ * Argo CD passes the object as `obj`, and leaves out the libraries for strings and numbers
+ * (argo-cd, util/lua/lua.go).
+ */
 function healthOf(pool: InPlacePool): string {
   const state = lauxlib.luaL_newstate();
   lualib.luaL_openlibs(state);

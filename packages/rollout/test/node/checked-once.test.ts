@@ -14,7 +14,8 @@ function publicNamesIn(file: string): readonly string[] {
   );
 }
 
-// The public `decodeNode` and its kin check their node at each call. The planner has checked it already, and calls them often.
+// The public `decodeNode` and its kin check their node at each call. The planner has checked it
+// already, and calls them often.
 it('imports no public function of node-state that has an unchecked namesake', () => {
   const files = readdirSync(sources, { recursive: true, encoding: 'utf8' }).filter((file) =>
     file.endsWith('.ts'),

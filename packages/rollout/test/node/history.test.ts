@@ -93,7 +93,10 @@ describe('the history of a pool with machines', () => {
   const span = ({ from, to }: { from: string; to: string }): string =>
     `${from.slice(11, 16)}-${to.slice(11, 16)}`;
 
-  /** The canary takes 10 minutes and soaks for 30. Of the next two nodes one fails after 5 minutes, and the other never answers. */
+  /**
+   * The canary takes 10 minutes and soaks for 30. Of the next two nodes one fails after 5 minutes,
+   * and the other never answers.
+   */
   function historyAfter(minutes: number) {
     const policy = { soak: '30m' };
     const pool = drive(poolBeforeUpdate({ nodes: 4, maxUnavailable: 2 }), policy);

@@ -1,4 +1,5 @@
-// Writing out a default that the reference, the schema or the CRD prints changes nothing, whatever else the policy says.
+// Writing out a default that the reference, the schema or the CRD prints changes nothing, whatever
+// else the policy says.
 import { readFileSync } from 'node:fs';
 import { inPlacePoolDefinition, isRecord } from '@gardener-inplace/api';
 import { mergePatch, parseJson } from '@gardener-inplace/api/helpers';
@@ -33,7 +34,9 @@ function descriptionsIn(schema: unknown, path = ''): readonly Description[] {
   ];
 }
 
-/** A default that begins with a value invites the reader to copy that value, whatever follows it. */
+/**
+ * A default that begins with a value invites the reader to copy that value, whatever follows it.
+ */
 function defaultsIn(descriptions: readonly Description[]): Readonly<Record<string, unknown>> {
   const found = descriptions.flatMap(([path, text]) => {
     const value = /Default: (`.+?`|\d\w*|true|false)/.exec(text)?.[1]?.replaceAll('`', '');
@@ -119,7 +122,10 @@ const situations: readonly (readonly [string, PoolPolicy, ((pool: Rollout) => un
   ['a degraded node', {}, (pool) => pool.update(first, gpus('0'))],
 ];
 
-/** What happens to the nodes and pods in three hours, and what the reports say. A key without an effect may be named as such. */
+/**
+ * What happens to the nodes and pods in three hours, and what the reports say. A key without an
+ * effect may be named as such.
+ */
 function courseOf(pool: Rollout, happens?: (pool: Rollout) => unknown) {
   if (pool.policy.checks) void new Caller(pool);
   happens?.(pool);

@@ -1,4 +1,5 @@
-// The compiler checks half of this: each input takes a string, and each result has the narrower type that programs rely on.
+// The compiler checks half of this: each input takes a string, and each result has the narrower
+// type that programs rely on.
 import { expect, it } from '@jest/globals';
 import { runningPolicy } from '../../src/conductor.js';
 import { checkPolicy, forecastPool, type PoolPolicy, type TimeWindow } from '../../src/index.js';

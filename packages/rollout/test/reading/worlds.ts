@@ -134,7 +134,10 @@ interface Start {
   readonly budgets: readonly PodDisruptionBudget[];
 }
 
-/** Each step of a rollout takes ten minutes, and the last one is now. Even steps start updates, and odd ones end them. */
+/**
+ * Each step of a rollout takes ten minutes, and the last one is now. Even steps start updates, and
+ * odd ones end them.
+ */
 const minutesAgo = (steps: number, step: number): number => 10 * (steps - 1 - step);
 
 function underController(start: Start, policy: PoolPolicy, steps: number, currentZones: number) {
@@ -293,7 +296,10 @@ export const worlds = fc
     return { policy, showsWorkloads, pods, objects };
   });
 
-/** The exception that `readNeededPods` states: no rollout runs, and a node was updated more than a day ago. */
+/**
+ * The exception that `readNeededPods` states: no rollout runs, and a node was updated more than a
+ * day ago.
+ */
 export const isLongAfterUpdate = ({ objects: { nodes } }: World): boolean =>
   nodes.some(({ status }) =>
     status?.conditions?.some(({ lastTransitionTime }) => lastTransitionTime === longAgo),

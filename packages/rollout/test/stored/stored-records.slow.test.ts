@@ -4,7 +4,10 @@ import type { Node } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { gpus, nodeNamed, Pool } from '../drivers/nodes/pool.js';
 
-/** Each file holds the `record` and the nodes of a `Pool` at 12:01 or before. Never edit one: every later release must open it. */
+/**
+ * Each file holds the `record` and the nodes of a `Pool` at 12:01 or before. Never edit one: every
+ * later release must open it.
+ */
 function open(name: string): Pool {
   const text = readFileSync(join(import.meta.dirname, `d3ebca1/${name}.golden.json`), 'utf8');
   const { record, nodes } = JSON.parse(text) as {

@@ -1,10 +1,14 @@
-// Compares a forecast with what then happens. Every step of every story does that, for every kind of pool.
+// Compares a forecast with what then happens. Every step of every story does that, for every kind
+// of pool.
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { RolloutForecast } from '../../src/index.js';
 import { needsPerson } from '../../src/objects/blocker.js';
 import type { Rollout } from './world.js';
 
-/** A forecast, with the minute at which it was made and the number of updates that had started by then. */
+/**
+ * A forecast, with the minute at which it was made and the number of updates that had started by
+ * then.
+ */
 export interface Prediction {
   readonly forecast: RolloutForecast;
   readonly minute: number;
@@ -16,7 +20,10 @@ interface Start {
   readonly minute: number;
 }
 
-/** What a forecast assumes to pass. If a step ends with one of these codes, the rollout may be behind the forecast, but never ahead. */
+/**
+ * What a forecast assumes to pass. If a step ends with one of these codes, the rollout may be
+ * behind the forecast, but never ahead.
+ */
 const assumedToPass: ReadonlySet<string> = new Set([
   'CHECK_PENDING',
   'CHECK_FAILED',
@@ -72,7 +79,10 @@ function aboutStarts(
     : `the forecast starts ${textOf(expected)} instead of ${textOf(actual)}`;
 }
 
-/** A rollout that the forecast finishes is done by then, and the nodes that it leaves are not updated. */
+/**
+ * A rollout that the forecast finishes is done by then, and the nodes that it leaves are not
+ * updated.
+ */
 function aboutEnd(
   pool: Rollout,
   { forecast }: Prediction,
@@ -97,7 +107,10 @@ function aboutEnd(
     : undefined;
 }
 
-/** While only time passes, a node starts exactly if the forecast from before said so. It names the end of a hold instead of waiting. */
+/**
+ * While only time passes, a node starts exactly if the forecast from before said so. It names the
+ * end of a hold instead of waiting.
+ */
 function aboutWait(pool: Rollout, earlier: Prediction, end: number): string | undefined {
   const holdEnds = earlier.forecast.nodes.flatMap(({ blocker }) =>
     blocker?.code === 'HELD' ? (blocker.until ?? []) : [],

@@ -153,7 +153,10 @@ export class Controlled extends Rollout {
 
 const conductorRecord = 'inplace.gardener.cloud/conductor-record';
 
-/** A manual pool under `planConductor`. This class also plays machine-controller-manager, which drains and releases the nodes. */
+/**
+ * A manual pool under `planConductor`. This class also plays machine-controller-manager, which
+ * drains and releases the nodes.
+ */
 export class Conducted extends Rollout {
   lease: { readonly metadata?: ObjectMeta } | undefined;
 

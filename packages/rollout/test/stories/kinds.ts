@@ -6,7 +6,10 @@ import { Conducted, Controlled } from './gardener-pools.js';
 import { InPlace, Plain } from './plain-pools.js';
 import type { Rollout } from './world.js';
 
-/** A person selects every candidate at once. Unless the story sets their limit, it is the one that an automatic pool would have. */
+/**
+ * A person selects every candidate at once. Unless the story sets their limit, it is the one that
+ * an automatic pool would have.
+ */
 function byHand(pool: Rollout): Rollout {
   pool.policy = { manualMaximumParallel: Number(pool.policy.maxUnavailable ?? 1), ...pool.policy };
   const step = pool.step.bind(pool);
@@ -31,7 +34,9 @@ export const manualStrategy = {
   spec: { strategy: { inPlaceUpdate: { orchestrationType: 'Manual' } } },
 };
 
-/** Every kind of pool, under its name in the manual. A caller of `planNodes` cannot select by hand. */
+/**
+ * Every kind of pool, under its name in the manual. A caller of `planNodes` cannot select by hand.
+ */
 export const kinds = {
   Machines: (policy, size) => new Controlled(policy, size),
   'manual Machines': (policy, size) =>

@@ -1,4 +1,5 @@
-// Pool gates that only these stories have, so that no planner, report or forecast can know them by name. It is 12:00.
+// Pool gates that only these stories have, so that no planner, report or forecast can know them by
+// name. It is 12:00.
 import { poolGates } from '../../src/core/gates/gates.js';
 import type { RolloutContext } from '../../src/core/types.js';
 import { blockerOf } from '../../src/objects/blocker.js';

@@ -41,7 +41,10 @@ abstract class WithoutGardener extends Rollout {
   }
 }
 
-/** Nodes without Machines under `planNodes`, with a caller that stores the record and what is set aside. */
+/**
+ * Nodes without Machines under `planNodes`, with a caller that stores the record and what is set
+ * aside.
+ */
 export class Plain extends WithoutGardener {
   private stored: string | undefined;
   private steering: NodesSnapshot['steering'];
@@ -114,7 +117,10 @@ export class Plain extends WithoutGardener {
   }
 }
 
-/** An InPlacePool under `planInPlacePool`, with agents that report whether their hosts are up to date. */
+/**
+ * An InPlacePool under `planInPlacePool`, with agents that report whether their hosts are up to
+ * date.
+ */
 export class InPlace extends WithoutGardener {
   protected override readonly vocabulary = 'gep';
   private object: InPlacePool = {

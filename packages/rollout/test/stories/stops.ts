@@ -1,11 +1,12 @@
-// Each kind of stop, as an automatic pool and `roll` report it. A difference between them needs a row in differences.json.
+// Each kind of stop, as an automatic pool and `roll` report it. A difference between them needs a
+// row in differences.json.
 import { holdPatch, type PoolPolicy } from '../../src/index.js';
 import { app, becomes, crashing, daemon, land } from '../core/health/workloads.js';
 import { first, fourth, gpus, notReady, type Rollout, second } from './world.js';
 
 /**
- * Something happens, and then the pool reports the reason of each node, and the code for which it needs a user. `roll` has then either
- * stopped, which makes it exit with 1, or waits.
+ * Something happens, and then the pool reports the reason of each node, and the code for which it
+ * needs a user. `roll` has then either stopped, which makes it exit with 1, or waits.
  */
 type Step = readonly [
   happens: (pool: Rollout) => unknown,

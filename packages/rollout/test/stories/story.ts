@@ -6,17 +6,23 @@ import { disagreements, predict } from './forecasts.js';
 import { type Kind, kinds } from './kinds.js';
 import type { Rollout } from './world.js';
 
-/** The intended differences between kinds of pool, by name. `npm run generate` writes them into docs/maintainers/kinds-of-pool.md. */
+/**
+ * The intended differences between kinds of pool, by name. `npm run generate` writes them into
+ * docs/maintainers/kinds-of-pool.md.
+ */
 export const differences = JSON.parse(
   readFileSync(new URL('differences.json', import.meta.url), 'utf8'),
 ) as Readonly<Record<string, { readonly kinds: readonly Kind[] }>>;
 
 /**
- * Something happens, and then the rollout runs until it rests. Each update takes ten minutes and succeeds, unless the step ends it.
+ * Something happens, and then the rollout runs until it rests. Each update takes ten minutes and
+ * succeeds, unless the step ends it.
  *
- * An outcome lists the nodes that started in this step, with `+` between those that started together, and then the pool's state:
+ * An outcome lists the nodes that started in this step, with `+` between those that started
+ * together, and then the pool's state:
  * - `1 2+3 → done`
- * - `1 → waiting: 2 SOAKING` names the first node that is not finished, and its code. No person is needed.
+ * - `1 → waiting: 2 SOAKING` names the first node that is not finished, and its code. No person is
+ *   needed.
  * - `1 → stopped by FAILED` names what needs a person.
  *
  * The forecast has to foresee the outcome too: see forecasts.ts.

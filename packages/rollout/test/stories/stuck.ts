@@ -1,4 +1,5 @@
-// When a wait needs a person. The stories of windows, pauses, holds, soaks and marked pods in starts.ts show that those never do.
+// When a wait needs a person. The stories of windows, pauses, holds, soaks and marked pods in
+// starts.ts show that those never do.
 import { holdPatch } from '../../src/index.js';
 import { url } from '../core/calls/caller.js';
 import { cordon, healthyReplicas, isReady } from './starts.js';

@@ -63,7 +63,10 @@ export interface Report {
 
 const allocatable = { cpu: '64', memory: '512Gi', 'hugepages-1Gi': '16Gi', 'nvidia.com/gpu': '8' };
 
-/** A pool of GPU nodes that all need an update, from 12:00 on, with its API server, its agents and a clock. kinds.ts adds the planners. */
+/**
+ * A pool of GPU nodes that all need an update, from 12:00 on, with its API server, its agents and a
+ * clock. kinds.ts adds the planners.
+ */
 export abstract class Rollout {
   minute = 0;
   nodes: readonly Node[];
@@ -158,7 +161,10 @@ export abstract class Rollout {
     return hasChanged;
   }
 
-  /** Lets minutes pass, then plans and writes until nothing is left to do. Returns how many updates have started so far. */
+  /**
+   * Lets minutes pass, then plans and writes until nothing is left to do. Returns how many updates
+   * have started so far.
+   */
   after(minutes: number): number {
     this.minute += minutes;
     for (let round = 0; this.step() || this.onRest(); round += 1)
@@ -250,7 +256,10 @@ export abstract class Rollout {
     return this;
   }
 
-  /** Which nodes are closed to new pods and which are cordoned after so many minutes, by their numbers: `closed 1, away 23`. */
+  /**
+   * Which nodes are closed to new pods and which are cordoned after so many minutes, by their
+   * numbers: `closed 1, away 23`.
+   */
   stateAfter(minutes: number): string {
     this.after(minutes);
     return this.state();
@@ -286,7 +295,9 @@ export abstract class Rollout {
     return this.node(name).metadata?.annotations?.[marks.autoscalerScaleDownDisabled] === 'true';
   }
 
-  /** Sends the writes of each decision until one is refused. Returns whether anything was written. */
+  /**
+   * Sends the writes of each decision until one is refused. Returns whether anything was written.
+   */
   send(...decisions: readonly (readonly Write[])[]): boolean {
     if (decisions.every((writes) => writes.length === 0)) return false;
     const server = rehearse({
@@ -357,7 +368,10 @@ export abstract class Rollout {
     return { now: this.time(), minutesPerNode: 10 };
   }
 
-  /** Stores an object that a rehearsal does not know, and returns whether that worked. Undefined for any other. */
+  /**
+   * Stores an object that a rehearsal does not know, and returns whether that worked. Undefined for
+   * any other.
+   */
   protected store(_write: Write): boolean | undefined {
     return undefined;
   }

@@ -1,5 +1,6 @@
-// The core is the same for every kind of pool. So a case runs for the InPlacePool, which has rules of its own, and for one other kind.
-// FULL_MATRIX=1 runs it for every kind; see docs/maintainers/testing.md.
+// The core is the same for every kind of pool. So a case runs for the InPlacePool, which has rules
+// of its own, and for one other kind. FULL_MATRIX=1 runs it for every kind; see
+// docs/maintainers/testing.md.
 import { it } from '@jest/globals';
 import type { PoolPolicy } from '../../src/index.js';
 import type { Kind } from '../stories/kinds.js';
@@ -17,7 +18,10 @@ function turnOf(name: string): number {
   return turns.get(name)!;
 }
 
-/** The cases take the other kinds in turn, so six in a row cover them all. Each row of a table is a case. */
+/**
+ * The cases take the other kinds in turn, so six in a row cover them all. Each row of a table is a
+ * case.
+ */
 export function sampledKinds(among: readonly Kind[], title: string, row = 0): readonly Kind[] {
   if (isFullMatrix) return among;
   const others = among.filter((kind) => kind !== 'InPlacePool');
@@ -37,7 +41,8 @@ function casesOf(kind: Kind, among: readonly Kind[]): Cases {
 }
 
 /**
- * Rows for `describe.each`, with the `it` to use in the block. A case that only some kinds declare may run for the InPlacePool alone.
+ * Rows for `describe.each`, with the `it` to use in the block. A case that only some kinds declare
+ * may run for the InPlacePool alone.
  * @example describe.each(matrix(every))('%s', (kind, it) => {})
  */
 export const matrix = (among: readonly Kind[]): [Kind, Cases][] =>

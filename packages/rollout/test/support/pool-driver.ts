@@ -7,7 +7,10 @@ import { rehearse, type Rehearsal } from '../../src/machines.js';
 
 const nodes = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false };
 
-/** A pool in memory with a controller that can be stopped anywhere, agents that answer when told to, and a clock. */
+/**
+ * A pool in memory with a controller that can be stopped anywhere, agents that answer when told to,
+ * and a clock.
+ */
 export interface PoolDriver {
   readonly world: Rehearsal;
   /** Decides and writes until nothing more is decided. */
@@ -141,7 +144,10 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
   return driver;
 }
 
-/** The snapshot after a controller has asked the pods of its draining nodes to leave, without a gap until this time. */
+/**
+ * The snapshot after a controller has asked the pods of its draining nodes to leave, without a gap
+ * until this time.
+ */
 export function askedUntil(snapshot: PoolSnapshot, askedAt: string): PoolSnapshot {
   const noted = (node: Node): Node => {
     const since = node.metadata?.annotations?.[marks.selectedSince];

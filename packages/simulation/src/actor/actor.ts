@@ -17,14 +17,19 @@ export interface SimulationOptions {
   readonly client: KubeClient;
   /** Receives warnings and failed steps. */
   readonly log: Logger;
-  /** Clock for waits and timestamps. Connections always use real time. Default: the system clock. */
+  /**
+   * Clock for waits and timestamps. Connections always use real time. Default: the system clock.
+   */
   readonly clock?: Clock | undefined;
 }
 
 /** @deprecated Use `SimulationOptions`. */
 export type Surroundings = SimulationOptions;
 
-/** One level-driven loop of the simulation: keys in, one look at the world each, until the signal aborts. */
+/**
+ * One level-driven loop of the simulation: keys in, one look at the world each, until the signal
+ * aborts.
+ */
 export interface ActorOptions {
   readonly name: string;
   readonly informers: readonly Informer<never>[];
@@ -44,7 +49,9 @@ export interface Actor {
   readonly stopped: Promise<void>;
 }
 
-/** Starts the informers and the loop. Conflicts are daily business here: whoever lost looks again. */
+/**
+ * Starts the informers and the loop. Conflicts are daily business here: whoever lost looks again.
+ */
 export function startActor(
   { name, informers, reconcile, log, clock = systemClock, concurrency = 1 }: ActorOptions,
   signal: AbortSignal,

@@ -17,7 +17,8 @@ export const isList: Check = Array.isArray;
 const isSignal = has('addEventListener', 'removeEventListener');
 
 /**
- * What is missing is told by whoever is started: later it would be a rejection that nobody awaits, or a loop that fails in silence.
+ * What is missing is told by whoever is started: later it would be a rejection that nobody awaits,
+ * or a loop that fails in silence.
  *
  * @throws TypeError naming it.
  */

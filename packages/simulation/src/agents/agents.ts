@@ -17,15 +17,16 @@ export interface AgentsOptions extends SimulationOptions {
   /** Returns the host of a node. A node without one has no agent. */
   readonly hosts: (node: string) => MemoryHost | undefined;
   /**
-   * Returns the host's state after the update, or the reason why the update fails. `later` is for a fault that takes time to show.
-   * A host that is down reports nothing.
+   * Returns the host's state after the update, or the reason why the update fails. `later` is for a
+   * fault that takes time to show. A host that is down reports nothing.
    */
   readonly update: (
     node: Node,
   ) => (Partial<Omit<HostFacts, 'bootID'>> & Pick<Reboot, 'later'>) | { readonly failure: string };
   /**
-   * Returns what the node's agent stages before the drain, or undefined if no config is held back. It is asked at the start and whenever
-   * the Node changes. Default: the agents report nothing about staging, like Gardener's.
+   * Returns what the node's agent stages before the drain, or undefined if no config is held back.
+   * It is asked at the start and whenever the Node changes. Default: the agents report nothing
+   * about staging, like Gardener's.
    */
   readonly staging?: (node: Node) => SimulatedStaging | undefined;
   /** Duration of the reboot. Default: 60,000. */
@@ -35,8 +36,9 @@ export interface AgentsOptions extends SimulationOptions {
 }
 
 /**
- * Simulates the agents of many nodes. When a node is ready for its update, the agent records the attempt, reboots the host and
- * reports the result. Use it for fleets that are too large for real agents.
+ * Simulates the agents of many nodes. When a node is ready for its update, the agent records the
+ * attempt, reboots the host and reports the result. Use it for fleets that are too large for real
+ * agents.
  */
 export function startAgents(
   options: AgentsOptions,

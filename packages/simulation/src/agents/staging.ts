@@ -9,7 +9,10 @@ export interface SimulatedStaging {
   readonly checksum: string;
   /** Duration of the download. */
   readonly milliseconds: number;
-  /** It includes an operating system, so it begins only at a rollout's request or the node's selection. Default: false. */
+  /**
+   * It includes an operating system, so it begins only at a rollout's request or the node's
+   * selection. Default: false.
+   */
   readonly hasOs?: boolean;
   /** Why it fails. Default: it succeeds. */
   readonly failure?: string;

@@ -36,9 +36,11 @@ const nodePrefix = 'system:node:';
 const agentPrefix = 'gardener.cloud:node-agent:machine:';
 
 /**
- * Decides a signing request as kube-controller-manager (kubelet client certificates) or Gardener (kubelet serving and node agent
- * certificates) would. Returns undefined for other requests, which need manual approval.
- * @source Kubernetes, built-in signers and `csrapproving`; Gardener, `csrapprover` of the resource manager
+ * Decides a signing request as kube-controller-manager (kubelet client certificates) or Gardener
+ * (kubelet serving and node agent certificates) would. Returns undefined for other requests, which
+ * need manual approval.
+ * @source Kubernetes, built-in signers and `csrapproving`; Gardener, `csrapprover` of the resource
+ *   manager
  */
 export function judge(question: QuestionInput): Approval | undefined {
   switch (question.signerName) {

@@ -12,7 +12,9 @@ import type { CertificateAuthority } from './authority.js';
 import { factsOf } from './certificate-facts.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
-/** The cluster whose requests `startCertificateApprover` decides, and whether it also signs them. */
+/**
+ * The cluster whose requests `startCertificateApprover` decides, and whether it also signs them.
+ */
 export interface CertificateApproverOptions extends SimulationOptions {
   /** Signs approved requests. Default: signing is left to the cluster's kube-controller-manager. */
   readonly authority?: CertificateAuthority;
@@ -40,8 +42,9 @@ const [shortestSeconds, longestSeconds] = [600, 365 * 86_400];
 const { certificateSigningRequests: requests } = resources;
 
 /**
- * Approves or denies the signing requests of kubelets and node agents, using the checks of the real approvers. Other requests stay
- * pending. With `authority` it also issues the certificates, valid for 10 minutes to a year.
+ * Approves or denies the signing requests of kubelets and node agents, using the checks of the real
+ * approvers. Other requests stay pending. With `authority` it also issues the certificates, valid
+ * for 10 minutes to a year.
  */
 export function startCertificateApprover(
   options: CertificateApproverOptions,

@@ -7,8 +7,9 @@ const isTainted = ({ spec }: Node): boolean =>
   ) === true;
 
 /**
- * Whether every node has applied the config of its pool. gardenlet skips the nodes with the taint of a rollout, which is why a manual
- * pool does not hold up a reconciliation. Simulated agents report no checksum, so their nodes are skipped too.
+ * Whether every node has applied the config of its pool. gardenlet skips the nodes with the taint
+ * of a rollout, which is why a manual pool does not hold up a reconciliation. Simulated agents
+ * report no checksum, so their nodes are skipped too.
  *
  * @source Gardener, `OperatingSystemConfigUpdatedForAllWorkerPools`
  */

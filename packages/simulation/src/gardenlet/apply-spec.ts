@@ -29,7 +29,10 @@ export interface Applied {
   readonly isRemovingPools: boolean;
 }
 
-/** The pools that will be updated are told first; only then the Worker is touched. Undefined: a problem that only another Shoot mends. */
+/**
+ * The pools that will be updated are told first; only then the Worker is touched. Undefined: a
+ * problem that only another Shoot mends.
+ */
 export async function applySpec(
   shoot: Shoot,
   options: GardenletOptions,
@@ -117,7 +120,10 @@ async function applyMachines(
   return applied;
 }
 
-/** Pools that the Shoot has no more lose their deployments; sets and machines go with them. Returns whether it found any. */
+/**
+ * Pools that the Shoot has no more lose their deployments; sets and machines go with them. Returns
+ * whether it found any.
+ */
 async function removePools(
   wanted: readonly MachineDeployment[],
   { control, technicalID }: GardenletOptions,
@@ -141,7 +147,10 @@ async function removePools(
   return unwanted.length > 0;
 }
 
-/** Numbers and versions were checked when the Shoot was admitted; what is left is a mistake of the stand-in's user. */
+/**
+ * Numbers and versions were checked when the Shoot was admitted; what is left is a mistake of the
+ * stand-in's user.
+ */
 function valueOf<T>(result: Result<T>): T {
   if (!result.ok) throw new TypeError(`${result.error.code}: ${result.error.detail}`);
   return result.value;

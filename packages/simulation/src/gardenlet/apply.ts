@@ -6,7 +6,9 @@ import {
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 
-/** Creates an object, or patches it where it differs from what is wanted. Returns what then stands. */
+/**
+ * Creates an object, or patches it where it differs from what is wanted. Returns what then stands.
+ */
 export async function apply<T extends KubeObject>(
   client: KubeClient,
   resource: Resource,

@@ -23,7 +23,8 @@ import type { GardenletOptions } from './options.js';
 import { withConstraint, writeShootStatus } from './shoot-status.js';
 
 /**
- * Once the deployments are where they should be: hashes recorded, pending pools released, the operation closed.
+ * Once the deployments are where they should be: hashes recorded, pending pools released, the
+ * operation closed.
  * @returns whether the operation is over; if not, another look is due
  */
 export async function closeOperation(
@@ -158,7 +159,10 @@ async function recordHashes(
   );
 }
 
-/** How long the Worker controller waits in the reconciliation that created a class. In the next one, the class is no longer new. */
+/**
+ * How long the Worker controller waits in the reconciliation that created a class. In the next one,
+ * the class is no longer new.
+ */
 const workerWaitMilliseconds = 5 * 60_000;
 
 const createdAt = (object: KubeObject | undefined): number =>

@@ -13,9 +13,11 @@ const hasFailed = ({ metadata, status }: Shoot): boolean =>
   status?.lastOperation?.state === 'Failed' && status.observedGeneration === metadata?.generation;
 
 /**
- * Stands in for gardenlet, the worker extension and the operating system's extension of one Shoot: turns it into a Worker,
- * OperatingSystemConfigs, agent Secrets, MachineClasses and MachineDeployments with the functions of worker-pool, keeps the list of
- * pending pools, and closes the operation once the deployments are where they should be. It also hibernates the Shoot and wakes it.
+ * Stands in for gardenlet, the worker extension and the operating system's extension of one Shoot:
+ * turns it into a Worker, OperatingSystemConfigs, agent Secrets, MachineClasses and
+ * MachineDeployments with the functions of worker-pool, keeps the list of pending pools, and closes
+ * the operation once the deployments are where they should be. It also hibernates the Shoot and
+ * wakes it.
  */
 export function startGardenlet(
   options: GardenletOptions,

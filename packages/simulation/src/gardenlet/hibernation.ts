@@ -6,7 +6,10 @@ export const wantsHibernation = ({ spec }: Shoot): boolean => spec.hibernation?.
 
 const forceDeletion = 'force-deletion';
 
-/** The label tells the provider's machine controller to delete a machine without waiting for its pods. */
+/**
+ * The label tells the provider's machine controller to delete a machine without waiting for its
+ * pods.
+ */
 export async function markForForcedDeletion(
   { control, technicalID: namespace }: GardenletOptions,
   signal: AbortSignal,
@@ -22,8 +25,9 @@ export async function markForForcedDeletion(
 }
 
 /**
- * How far a hibernation is. Gardener stops the provider's machine controller as soon as the deployments report no replicas, and then waits
- * for the nodes to go. A machine that still exists at that moment would never be deleted, so the operation fails.
+ * How far a hibernation is. Gardener stops the provider's machine controller as soon as the
+ * deployments report no replicas, and then waits for the nodes to go. A machine that still exists
+ * at that moment would never be deleted, so the operation fails.
  *
  * @source Gardener, `waitUntilWantedMachineDeploymentsAvailable` and `HibernateControlPlane`
  */

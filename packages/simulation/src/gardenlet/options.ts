@@ -25,8 +25,14 @@ export interface GardenletOptions extends Omit<SimulationOptions, 'client'> {
   readonly technicalID: string;
   /** What the operating system's extension adds to each OperatingSystemConfig. */
   readonly operatingSystem: OperatingSystemExtension;
-  /** Source of the machine types' capacities, which Gardener's machine controller needs. Default: capacities are omitted. */
+  /**
+   * Source of the machine types' capacities, which Gardener's machine controller needs. Default:
+   * capacities are omitted.
+   */
   readonly cloudProfile?: CloudProfile;
-  /** Seconds that a node must have been ready before its machine counts. Default: what the worker extension asks for, 500. */
+  /**
+   * Seconds that a node must have been ready before its machine counts. Default: what the worker
+   * extension asks for, 500.
+   */
   readonly minReadySeconds?: number;
 }

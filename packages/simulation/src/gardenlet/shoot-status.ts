@@ -1,7 +1,9 @@
 import { type Condition, resources, type Shoot } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 
-/** Writes what a function of worker-pool changed in a Shoot's status; nothing where nothing changed. */
+/**
+ * Writes what a function of worker-pool changed in a Shoot's status; nothing where nothing changed.
+ */
 export async function writeShootStatus(
   control: KubeClient,
   before: Shoot,

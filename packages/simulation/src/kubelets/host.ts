@@ -11,22 +11,30 @@ export interface HostFacts {
   readonly osImage: string;
   /** Version of the running kubelet, for example `1.36.2`. */
   readonly kubeletVersion: string;
-  /** The kubelet's gates, which decide the features that it declares. Default: those of its release. */
+  /**
+   * The kubelet's gates, which decide the features that it declares. Default: those of its release.
+   */
   readonly featureGates?: Readonly<Record<string, boolean>>;
   /** Flags of the container runtime that some declared features need. */
   readonly runtimeFeatures?: Readonly<Record<string, boolean>>;
   /** The kubelet's setting, which some declared features depend on. */
   readonly cpuManagerPolicy?: string;
-  /** Entries of the Node's `status.allocatable`, as in `{ 'nvidia.com/gpu': '0' }`. They override those given to `join`. */
+  /**
+   * Entries of the Node's `status.allocatable`, as in `{ 'nvidia.com/gpu': '0' }`. They override
+   * those given to `join`.
+   */
   readonly allocatable?: Readonly<Record<string, string>>;
-  /** Node conditions besides `Ready`, as in `{ KernelDeadlock: true }`. One that is no longer listed keeps its last status. */
+  /**
+   * Node conditions besides `Ready`, as in `{ KernelDeadlock: true }`. One that is no longer listed
+   * keeps its last status.
+   */
   readonly conditions?: Readonly<Record<string, boolean>>;
   /** Taints that a health monitor keeps on the Node while they are listed. They evict no pods. */
   readonly taints?: readonly Taint[];
   /**
-   * How a pod runs on this host. `rejected` fails it with UnexpectedAdmissionError. `unready` fails its readiness probe. With
-   * `crash-looping` its containers exit with 1 every five minutes. With `completing` they exit with 0 every ten, and the pod stays
-   * ready. Default: `healthy`.
+   * How a pod runs on this host. `rejected` fails it with UnexpectedAdmissionError. `unready` fails
+   * its readiness probe. With `crash-looping` its containers exit with 1 every five minutes. With
+   * `completing` they exit with 0 every ten, and the pod stays ready. Default: `healthy`.
    */
   readonly podBehavior?: (
     pod: Pod,
@@ -37,7 +45,10 @@ export interface HostFacts {
 export interface Host {
   /** Reads the current state of the machine. */
   facts(): Promise<HostFacts>;
-  /** Subscribes to changes and returns a function that unsubscribes. Without it, call `Kubelets.restart` after a change. */
+  /**
+   * Subscribes to changes and returns a function that unsubscribes. Without it, call
+   * `Kubelets.restart` after a change.
+   */
   onChange?(listener: () => void): () => void;
 }
 
@@ -47,7 +58,10 @@ export interface Reboot {
   readonly milliseconds?: number;
   /** What has changed after the reboot. With `isUp: false` the host does not come back. */
   readonly facts?: Partial<Omit<HostFacts, 'bootID'>>;
-  /** What changes so many milliseconds after the reboot, unless the host reboots again first. Default: nothing. */
+  /**
+   * What changes so many milliseconds after the reboot, unless the host reboots again first.
+   * Default: nothing.
+   */
   readonly later?: {
     readonly milliseconds: number;
     readonly facts: Partial<Omit<HostFacts, 'bootID'>>;

@@ -31,17 +31,23 @@ export interface KubeletsOptions extends SimulationOptions {
   /** Maximum number of nodes processed at the same time. Default: 8. */
   readonly concurrency?: number;
   /**
-   * Whether a Node becomes not ready as soon as its host goes down. With `false`, `startNodeLifecycle` does that when the Lease
-   * expires. Default: true.
+   * Whether a Node becomes not ready as soon as its host goes down. With `false`,
+   * `startNodeLifecycle` does that when the Lease expires. Default: true.
    */
   readonly tellsDown?: boolean;
-  /** Renewal interval and duration of the node Leases, or `none`. Default: every 10 s, valid for 40 s. */
+  /**
+   * Renewal interval and duration of the node Leases, or `none`. Default: every 10 s, valid for 40
+   * s.
+   */
   readonly leases?: LeaseTimes | 'none';
 }
 
 /** Kubelets of many nodes over one pair of watches. */
 export interface Kubelets {
-  /** Registers a node (as a machine's first boot does) and keeps its status and pods going from then on. */
+  /**
+   * Registers a node (as a machine's first boot does) and keeps its status and pods going from then
+   * on.
+   */
   join(node: Node, host: Host): void;
   /** Looks at the host again now: it rebooted, or its kubelet was restarted. */
   restart(nodeName: string): void;
@@ -53,7 +59,10 @@ export interface Kubelets {
 
 /** {@link Kubelets} that also take a Node as a client provides it. */
 type StartedKubelets = Kubelets & {
-  /** Registers a node (as a machine's first boot does) and keeps its status and pods going from then on. */
+  /**
+   * Registers a node (as a machine's first boot does) and keeps its status and pods going from then
+   * on.
+   */
   join(node: Input<Node>, host: Host): void;
 };
 
@@ -70,8 +79,13 @@ interface Seat {
 }
 
 /**
- * Starts the simulated kubelets. Add nodes with `join`. A Node that is deleted registers again once its host is up.
- * @example startKubelets({ client, log }, signal).join(node, memoryHost({ osImage: 'Garden Linux 1592.1.0', kubeletVersion: '1.35.4' }));
+ * Starts the simulated kubelets. Add nodes with `join`. A Node that is deleted registers again once
+ * its host is up.
+ * @example
+ * startKubelets({ client, log }, signal).join(
+ *   node,
+ *   memoryHost({ osImage: 'Garden Linux 1592.1.0', kubeletVersion: '1.35.4' }),
+ * );
  */
 export function startKubelets(options: KubeletsOptions, signal: AbortSignal): StartedKubelets {
   demandGiven('startKubelets', options, { client: isClient, log: isLog }, signal);
@@ -129,7 +143,10 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
     );
   };
 
-  /** An API server without declared features drops them. They then count as reported, as for a real kubelet. */
+  /**
+   * An API server without declared features drops them. They then count as reported, as for a real
+   * kubelet.
+   */
   const report = async (
     seat: Seat,
     node: Node,

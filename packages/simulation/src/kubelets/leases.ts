@@ -18,7 +18,9 @@ export interface LeaseTimes {
   readonly durationSeconds: number;
 }
 
-/** @source Kubernetes, `nodeLeaseDurationSeconds` of the kubelet's configuration and its quarter. */
+/**
+ * @source Kubernetes, `nodeLeaseDurationSeconds` of the kubelet's configuration and its quarter.
+ */
 export const usualLeaseTimes: LeaseTimes = { renewMilliseconds: 10_000, durationSeconds: 40 };
 
 /** The part of a Lease that nodes use. */
@@ -43,7 +45,10 @@ export interface LeaseRenewal {
   readonly node: (name: string) => Node | undefined;
 }
 
-/** Renews the lease of every node that is up, again and again, until the signal aborts. One that fails is renewed in the next round. */
+/**
+ * Renews the lease of every node that is up, again and again, until the signal aborts. One that
+ * fails is renewed in the next round.
+ */
 export async function renewLeases(options: LeaseRenewal, signal: AbortSignal): Promise<void> {
   const { clock, times, concurrency, names, isUp, log } = options;
   while (!signal.aborted) {

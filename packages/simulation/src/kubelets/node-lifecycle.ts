@@ -7,7 +7,10 @@ import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
 /** How long `startNodeLifecycle` waits for a silent node. */
 export interface NodeLifecycleOptions extends SimulationOptions {
-  /** How long a Lease may go unrenewed before its node counts as unreachable. Default: 50, as in kube-controller-manager. */
+  /**
+   * How long a Lease may go unrenewed before its node counts as unreachable. Default: 50, as in
+   * kube-controller-manager.
+   */
   readonly graceSeconds?: number;
 }
 
@@ -16,9 +19,10 @@ const unreachable = 'node.kubernetes.io/unreachable';
 const quarantineMilliseconds = 40_000;
 
 /**
- * Simulates the node lifecycle controller. When a node's Lease expires, its readiness becomes Unknown, it is tainted as unreachable,
- * and its pods become not ready. Nodes without a Lease are ignored. The pods of a deleted Node are removed unless it is back within
- * 40 s. Not needed if kube-controller-manager runs.
+ * Simulates the node lifecycle controller. When a node's Lease expires, its readiness becomes
+ * Unknown, it is tainted as unreachable, and its pods become not ready. Nodes without a Lease are
+ * ignored. The pods of a deleted Node are removed unless it is back within 40 s. Not needed if
+ * kube-controller-manager runs.
  * @source Kubernetes, `--node-monitor-grace-period`
  */
 export function startNodeLifecycle(
@@ -32,7 +36,10 @@ export function startNodeLifecycle(
   const pods = createInformer<Pod>(client, resources.pods, {
     indexers: { node: (pod) => [pod.spec?.nodeName ?? ''] },
   });
-  /** When a kubelet was last seen to write, by our own clock: those of other machines are not to be trusted. */
+  /**
+   * When a kubelet was last seen to write, by our own clock: those of other machines are not to be
+   * trusted.
+   */
   const seen = new Map<
     string,
     {
@@ -43,7 +50,9 @@ export function startNodeLifecycle(
   >();
   const deletedAt = new Map<string, number>();
 
-  /** Since the lease was renewed, or the kubelet said that it is ready. Undefined without a lease. */
+  /**
+   * Since the lease was renewed, or the kubelet said that it is ready. Undefined without a lease.
+   */
   const quietMilliseconds = (name: string): number | undefined => {
     const lease = leases.get(`${leaseNamespace}/${name}`);
     if (lease === undefined) return undefined;

@@ -32,7 +32,10 @@ export interface Moment {
   readonly tellsDown: boolean;
 }
 
-/** The patch that a kubelet, or the node lifecycle controller for it, would send now. Undefined if the status is up to date. */
+/**
+ * The patch that a kubelet, or the node lifecycle controller for it, would send now. Undefined if
+ * the status is up to date.
+ */
 export function nodeStatus(
   node: Node,
   manifest: Node,
@@ -76,7 +79,10 @@ export function nodeStatus(
   };
 }
 
-/** The taints of a node whose host is up and has gone from the taints `earlier` to `wanted`. Undefined if the node has them. */
+/**
+ * The taints of a node whose host is up and has gone from the taints `earlier` to `wanted`.
+ * Undefined if the node has them.
+ */
 export function nodeTaints(
   node: Node,
   wanted: readonly Taint[],

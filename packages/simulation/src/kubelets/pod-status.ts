@@ -10,7 +10,9 @@ interface Exits {
   readonly reason: string;
 }
 
-/** The kubelet's back-off grows to five minutes, and is forgotten once a container has run for ten. */
+/**
+ * The kubelet's back-off grows to five minutes, and is forgotten once a container has run for ten.
+ */
 const exitsOf: Readonly<Partial<Record<Behavior, Exits>>> = {
   'crash-looping': { everyMilliseconds: 300_000, exitCode: 1, reason: 'Error' },
   completing: { everyMilliseconds: 600_000, exitCode: 0, reason: 'Completed' },
@@ -33,7 +35,10 @@ const conditions = (types: readonly string[], isTrue: boolean, now: number) =>
 
 const readiness = ['Ready', 'ContainersReady'];
 
-/** The strategic patch for a pod that the kubelet does not admit. After a reboot, that includes pods that ran before. */
+/**
+ * The strategic patch for a pod that the kubelet does not admit. After a reboot, that includes pods
+ * that ran before.
+ */
 export const rejectedStatus = (pod: Pod, now: number): object => ({
   phase: 'Failed',
   reason: 'UnexpectedAdmissionError',
@@ -42,7 +47,10 @@ export const rejectedStatus = (pod: Pod, now: number): object => ({
   ...(isReady(pod) && { conditions: conditions(readiness, false, now) }),
 });
 
-/** The strategic patch for an admitted pod or, if it needs none, the time until its containers exit next. */
+/**
+ * The strategic patch for an admitted pod or, if it needs none, the time until its containers exit
+ * next.
+ */
 export function runningStatus(
   pod: Pod,
   behavior: Behavior,

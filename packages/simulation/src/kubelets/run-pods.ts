@@ -19,7 +19,10 @@ export interface RunPods {
   readonly sightings: Sightings;
 }
 
-/** When a kubelet first saw its pods arriving or leaving: timestamps of the API have whole seconds only. */
+/**
+ * When a kubelet first saw its pods arriving or leaving: timestamps of the API have whole seconds
+ * only.
+ */
 export interface Sightings {
   firstSeen(uid: string, what: 'arriving' | 'leaving', now: number): number;
   /** Forgets all pods but these. */

@@ -22,7 +22,10 @@ import { demandGiven, isClient, isList, isLog, isText } from '../actor/demand-gi
 export interface Server {
   /** The Node it registers; its labels tell pool and zone. */
   readonly node: Node;
-  /** Boots it as this node, with the labels of its machine. A server that is booted already stays as it is. */
+  /**
+   * Boots it as this node, with the labels of its machine. A server that is booted already stays as
+   * it is.
+   */
   boot(node: Node): Promise<void>;
   /** Shuts the server down and wipes it, so that it can be booted as a new node. */
   release(): Promise<void>;
@@ -37,8 +40,9 @@ export interface MachineProviderOptions extends Omit<SimulationOptions, 'client'
   /** Namespace of the Machines and their MachineClasses. */
   readonly namespace: string;
   /**
-   * The available servers. A Machine gets one whose node has the same `worker.gardener.cloud/pool` label, so put that label on the machine
-   * template. If the MachineClass names a zone, the node must be in it.
+   * The available servers. A Machine gets one whose node has the same `worker.gardener.cloud/pool`
+   * label, so put that label on the machine template. If the MachineClass names a zone, the node
+   * must be in it.
    */
   readonly inventory: readonly Server[];
 }
@@ -53,8 +57,9 @@ interface MachineProviderInput extends Omit<MachineProviderOptions, 'inventory'>
 }
 
 /**
- * Stands in for the provider's half of machine-controller-manager: gives every Machine a server of its pool and zone, reports it running
- * once its node is ready, and takes the server back when the Machine goes. Machines that are being updated in place are left alone.
+ * Stands in for the provider's half of machine-controller-manager: gives every Machine a server of
+ * its pool and zone, reports it running once its node is ready, and takes the server back when the
+ * Machine goes. Machines that are being updated in place are left alone.
  */
 export function startMachineProvider(
   options: MachineProviderInput,
@@ -76,7 +81,10 @@ export function startMachineProvider(
   });
   const servers = new Map(inventory.map((server) => [server.node.metadata?.name, server]));
   const serverNamed = (name: string | undefined): ServerInput | undefined => servers.get(name);
-  /** Server of each Machine, by its key. Filled from what Machines and Nodes say, so a fresh process hands out none a second time. */
+  /**
+   * Server of each Machine, by its key. Filled from what Machines and Nodes say, so a fresh process
+   * hands out none a second time.
+   */
   const taken = new Map<string, ServerInput>();
   const remember = (machine: Machine): void => {
     const server = serverNamed(machine.metadata?.labels?.[marks.machineNode]);
@@ -217,7 +225,9 @@ function isMeantFor({ node }: ServerInput, machine: Machine, zone: string): bool
   );
 }
 
-/** Labels, annotations and taints that the machine's node template asks for, and the machine's name. */
+/**
+ * Labels, annotations and taints that the machine's node template asks for, and the machine's name.
+ */
 function withMachine({ metadata, spec, ...node }: Node, machine: Machine): Node {
   const template = machine.spec.nodeTemplate;
   const taints = [...(spec?.taints ?? []), ...(template?.spec?.taints ?? [])];

@@ -19,11 +19,20 @@ export interface PoolFigures {
   readonly waves: number;
   /** The highest number of nodes selected at the same time. */
   readonly mostAtOnce: number;
-  /** The longest time that a node was not ready or cordoned, including outages that are still going on. */
+  /**
+   * The longest time that a node was not ready or cordoned, including outages that are still going
+   * on.
+   */
   readonly longestUnavailableMilliseconds: number;
-  /** How often a pod that had to leave was evicted on average, with the pods that replaced it. At least 1; absent without evictions. */
+  /**
+   * How often a pod that had to leave was evicted on average, with the pods that replaced it. At
+   * least 1; absent without evictions.
+   */
   readonly evictionsPerPod?: number;
-  /** Writes to anything of the pool (nodes, machines, sets, records, status, evictions, events), by program. */
+  /**
+   * Writes to anything of the pool (nodes, machines, sets, records, status, evictions, events), by
+   * program.
+   */
   readonly writes: Readonly<Record<string, number>>;
 }
 

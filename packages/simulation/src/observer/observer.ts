@@ -51,7 +51,8 @@ export interface Observer {
 }
 
 /**
- * Creates an observer that checks each write against the invariants of a rollout, such as the budget of each pool.
+ * Creates an observer that checks each write against the invariants of a rollout, such as the
+ * budget of each pool.
  * @param judged for programs under names of their own
  * @throws TypeError if a pool has no name or budget, or a program name is not a valid user agent.
  * @example
@@ -82,7 +83,8 @@ export function createObserver(
       const table = tables.get(plural) ?? new Map<string, Observed>();
       tables.set(plural, table);
       const key = `${write.namespace ?? ''}/${write.name}`;
-      // What a server removes by itself is not told, so a new object may find an old one of its name here.
+      // What a server removes by itself is not told, so a new object may find an old one of its
+      // name here.
       const isNew = write.verb === 'create' && write.subresource === undefined;
       const before = isNew ? undefined : ((write.before as Observed | undefined) ?? table.get(key));
       const after = write.after as Observed | undefined;

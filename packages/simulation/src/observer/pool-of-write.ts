@@ -8,7 +8,10 @@ const plurals: Readonly<Record<string, string>> = {
   Pod: 'pods',
 };
 
-/** The pool that a write is about: by label, by the node of a pod, by owner, or by what an Event speaks of. */
+/**
+ * The pool that a write is about: by label, by the node of a pod, by owner, or by what an Event
+ * speaks of.
+ */
 export function poolOfWrite({ after, before }: ObservedWrite, world: World): string | undefined {
   const object = (after ?? before) as Observed | undefined;
   return poolOfObject(object, world) ?? poolOfObject(subjectOf(object, world), world);

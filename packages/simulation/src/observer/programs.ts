@@ -17,7 +17,9 @@ export interface Programs {
   isController(userAgent: string): boolean;
 }
 
-/** @throws TypeError for a name that no user agent can have: whoever bears it would never be judged. */
+/**
+ * @throws TypeError for a name that no user agent can have: whoever bears it would never be judged.
+ */
 export function programsNamed({
   controller = 'gardener-inplace-controller',
   nodeAgent = 'gardener-inplace-node-agent',

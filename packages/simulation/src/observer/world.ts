@@ -15,7 +15,9 @@ export interface ObservedWrite {
   readonly at: string;
 }
 
-/** Objects as the observer reads them: only what it looks at, nothing shared with those it watches. */
+/**
+ * Objects as the observer reads them: only what it looks at, nothing shared with those it watches.
+ */
 export interface Observed {
   readonly metadata?: {
     readonly name?: string;

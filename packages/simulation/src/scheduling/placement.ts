@@ -31,7 +31,10 @@ const tolerates = (
     ? operator === 'Exists'
     : key === taint.key && (operator === 'Exists' || value === (taint.value ?? '')));
 
-/** The nodes with the fewest `PreferNoSchedule` taints that the pod does not tolerate. In kube-scheduler, that outweighs the load too. */
+/**
+ * The nodes with the fewest `PreferNoSchedule` taints that the pod does not tolerate. In
+ * kube-scheduler, that outweighs the load too.
+ */
 export function preferred(nodes: readonly Node[], { spec }: Pod): readonly Node[] {
   const isAvoided = (taint: Taint): boolean =>
     !spec?.tolerations?.some((toleration) => tolerates(toleration, taint));

@@ -14,7 +14,10 @@ export interface SchedulerOptions extends SimulationOptions {
   readonly features: FeatureScheduler;
 }
 
-/** Binds pods to nodes that declare what they need: those without `PreferNoSchedule` taints first, then the least loaded. */
+/**
+ * Binds pods to nodes that declare what they need: those without `PreferNoSchedule` taints first,
+ * then the least loaded.
+ */
 export function startScheduler(
   options: SchedulerOptions,
   signal: AbortSignal,

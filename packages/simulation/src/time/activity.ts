@@ -6,11 +6,17 @@ export interface Activity {
   observe(client: KubeClient): KubeClient;
   /** Whether a call is under way. Watches always are, and do not count. */
   isBusy(): boolean;
-  /** Since the last call began or ended, or the last event came. Ask often: a long gap counts as a pause of this process. */
+  /**
+   * Since the last call began or ended, or the last event came. Ask often: a long gap counts as a
+   * pause of this process.
+   */
   silenceMilliseconds(): number;
 }
 
-/** A process that gets no CPU cannot read an answer, so such a pause does not show that the server is silent. */
+/**
+ * A process that gets no CPU cannot read an answer, so such a pause does not show that the server
+ * is silent.
+ */
 const longestGapMilliseconds = 20;
 
 export function createActivity(): Activity {

@@ -6,11 +6,16 @@ import { type Activity, createActivity } from './activity.js';
 export interface VirtualTimeOptions {
   /** Start time, in milliseconds since 1970. Default: now. */
   readonly now?: number;
-  /** Real time without requests or events after which the clock advances. Raise it for a remote server. Default: 2. */
+  /**
+   * Real time without requests or events after which the clock advances. Raise it for a remote
+   * server. Default: 2.
+   */
   readonly quietMilliseconds?: number;
   /** Real time after which a slow request stops holding the clock. Default: 1,000. */
   readonly stallMilliseconds?: number;
-  /** Smallest step of the clock, so that timers that are close together fire together. Default: 100. */
+  /**
+   * Smallest step of the clock, so that timers that are close together fire together. Default: 100.
+   */
   readonly stepMilliseconds?: number;
 }
 
@@ -22,7 +27,8 @@ export interface VirtualTime {
   observe(client: KubeClient): KubeClient;
   /**
    * Lets time pass, as fast as the work in it allows, until the condition holds.
-   * @throws Error when it does not within `limitMilliseconds` of virtual time (default: a day), or when nothing is left to happen.
+   * @throws Error when it does not within `limitMilliseconds` of virtual time (default: a day), or
+   *   when nothing is left to happen.
    */
   runUntil(
     condition: () => boolean,
@@ -34,8 +40,8 @@ export interface VirtualTime {
 const maximumIdleStalls = 30;
 
 /**
- * Creates a clock that waits while requests are in flight and otherwise skips to the next timer, so hours pass in seconds.
- * Connections use real time, so it works with any API server.
+ * Creates a clock that waits while requests are in flight and otherwise skips to the next timer, so
+ * hours pass in seconds. Connections use real time, so it works with any API server.
  * @example
  * const time = createVirtualTime();
  * const client = time.observe(connection);
@@ -57,7 +63,8 @@ export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime
   const quiet = async (): Promise<void> => {
     do {
       while (!isQuiet()) await realSleep(1);
-      // The process may have been paused while an event arrived. Two turns of the event loop read the sockets at least once.
+      // The process may have been paused while an event arrived. Two turns of the event loop read
+      // the sockets at least once.
       await nextTurn();
       await nextTurn();
     } while (!isQuiet());

@@ -1,7 +1,10 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { Clock } from '@gardener-inplace/kube-runtime';
 
-/** Delays the replacement of failed pods. Without that, a kubelet that rejects every pod would keep virtual time from moving. */
+/**
+ * Delays the replacement of failed pods. Without that, a kubelet that rejects every pod would keep
+ * virtual time from moving.
+ */
 export interface FailedPodBackoff {
   /** Milliseconds until a pod may be replaced; 0 if it may be now, or has not failed. */
   remaining(pod: Pod): number;

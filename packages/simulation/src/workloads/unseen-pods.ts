@@ -2,11 +2,17 @@ import { type Pod, resources } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import { unlessGone } from '../actor/actor.js';
 
-/** Pods that were created and that the cache has not shown yet: a cache that lags must not lead to a second pod. */
+/**
+ * Pods that were created and that the cache has not shown yet: a cache that lags must not lead to a
+ * second pod.
+ */
 export interface UnseenPods {
   /** Remembers the pod that a creation answers with, until it is seen. */
   track(owner: string, creation: Promise<Pod>): Promise<void>;
-  /** Whether an owner has pods that the cache will still show. One that stays away long is asked for: it may be gone again. */
+  /**
+   * Whether an owner has pods that the cache will still show. One that stays away long is asked
+   * for: it may be gone again.
+   */
   hasAny(owner: string, signal: AbortSignal): Promise<boolean>;
   /** The cache saw the pod go. */
   forget(uid: string): void;

@@ -39,7 +39,10 @@ export interface Workload {
 /** `startWorkloads` needs only the options that all components share. */
 export type WorkloadsOptions = SimulationOptions;
 
-/** Creates and replaces the pods of Deployments (without ReplicaSets) and DaemonSets. Repeated failures are backed off. */
+/**
+ * Creates and replaces the pods of Deployments (without ReplicaSets) and DaemonSets. Repeated
+ * failures are backed off.
+ */
 export function startWorkloads(
   options: WorkloadsOptions,
   signal: AbortSignal,

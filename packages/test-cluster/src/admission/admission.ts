@@ -16,5 +16,8 @@ export interface AdmissionSubject {
   readonly isDryRun: boolean;
 }
 
-/** Answers with the warnings of the hooks; undefined when nobody wants to be asked. Rejects with an `ApiError` when one refuses. */
+/**
+ * Answers with the warnings of the hooks; undefined when nobody wants to be asked. Rejects with an
+ * `ApiError` when one refuses.
+ */
 export type Admit = (subject: AdmissionSubject) => Promise<readonly string[]> | undefined;

@@ -5,7 +5,10 @@ import type { Webhook } from './webhook-rules.js';
 /** Where a `clientConfig` that names a Service is reached, by `namespace/name`. */
 export type WebhookServices = Readonly<Record<string, string>>;
 
-/** Posts an AdmissionReview; answers with the review's response. Rejects, with what went wrong, when there is no valid one. */
+/**
+ * Posts an AdmissionReview; answers with the review's response. Rejects, with what went wrong, when
+ * there is no valid one.
+ */
 export async function callWebhook(
   hook: Webhook,
   review: object,

@@ -12,7 +12,10 @@ export const everyone: Requester = {
   groups: ['system:masters', 'system:authenticated'],
 };
 
-/** Whom a request impersonates, which everyone may; else everyone. Node joins repeated headers by a comma. */
+/**
+ * Whom a request impersonates, which everyone may; else everyone. Node joins repeated headers by a
+ * comma.
+ */
 export function requesterOf({
   'impersonate-user': user,
   'impersonate-group': groups,

@@ -9,7 +9,10 @@ import type { AdmissionSubject, Admit } from './admission.js';
 import { callWebhook, type WebhookServices } from './call-webhook.js';
 import { labelsOf, wants, webhooksOf, type Webhook } from './webhook-rules.js';
 
-/** Asks the validating webhooks that are configured in the store, all at once; the first refusal in their order is the answer. */
+/**
+ * Asks the validating webhooks that are configured in the store, all at once; the first refusal in
+ * their order is the answer.
+ */
 export function webhookAdmission(
   served: ServedResources,
   store: StoreEngine,

@@ -28,7 +28,10 @@ export const webhooksOf = (configuration: JsonObject): readonly Webhook[] =>
       objectSelector: hook['objectSelector'] ?? {},
     }));
 
-/** Whether the webhook wants to be asked about a write. Match conditions are not evaluated: they count as met. */
+/**
+ * Whether the webhook wants to be asked about a write. Match conditions are not evaluated: they
+ * count as met.
+ */
 export const wants = (
   hook: Webhook,
   subject: AdmissionSubject,
@@ -61,7 +64,10 @@ function ruleMatches(
   );
 }
 
-/** A pattern names a resource, a resource and a subresource, or a star for either; a lone star means no subresources. */
+/**
+ * A pattern names a resource, a resource and a subresource, or a star for either; a lone star means
+ * no subresources.
+ */
 function resourceMatches(
   pattern: string,
   plural: string,

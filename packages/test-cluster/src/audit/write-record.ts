@@ -1,6 +1,9 @@
 import type { ResourceType } from '@gardener-inplace/api';
 
-/** One write that a client made and the server stored. What the server does by itself (budgets, garbage) is not recorded. */
+/**
+ * One write that a client made and the server stored. What the server does by itself (budgets,
+ * garbage) is not recorded.
+ */
 export interface WriteRecord {
   readonly verb: 'create' | 'update' | 'patch' | 'delete';
   readonly resource: ResourceType;

@@ -76,7 +76,10 @@ export function bindPod(context: ServerContext, request: ApiRequest): Answer {
   return answerStatus(success(undefined, 201));
 }
 
-/** The node that the binding names. What is wrong with it breaks the real server's answer (500) where it could be a 422. */
+/**
+ * The node that the binding names. What is wrong with it breaks the real server's answer (500)
+ * where it could be a 422.
+ */
 function targetOf(binding: JsonObject): string {
   const cannot = 'Binding in version "v1" cannot be handled as a Binding';
   demandTypes(binding, { target: isObject }, '', cannot);

@@ -9,8 +9,10 @@ import type { Store } from '../store/store.js';
 const root = '/openapi/v3';
 
 /**
- * The little of OpenAPI v3 that kubectl asks for: before it writes, that `dryRun` and `fieldValidation` are parameters of a patch, and for
- * `explain`, the schemas of CustomResourceDefinitions. No schema is applied, so unknown fields are neither reported nor dropped.
+ * The little of OpenAPI v3 that kubectl asks for: before it writes, that `dryRun` and
+ * `fieldValidation` are parameters of a patch, and for `explain`, the schemas of
+ * CustomResourceDefinitions. No schema is applied, so unknown fields are neither reported nor
+ * dropped.
  */
 export function openApi({ served, store }: ServerContext, path: string): object | undefined {
   if (path === root) {
@@ -46,7 +48,10 @@ export function hasNoSchemas({ served, store }: ServerContext, path: string): bo
   );
 }
 
-/** For `kubectl explain`, whose own words for a missing schema do not help. It prints plain text with this code, but no Status. */
+/**
+ * For `kubectl explain`, whose own words for a missing schema do not help. It prints plain text
+ * with this code, but no Status.
+ */
 export const noSchemas: Answer = {
   code: 406,
   body: 'this test server can explain only InPlacePools and the CustomResourceDefinitions that you apply; for other kinds, ask a real cluster',

@@ -8,7 +8,10 @@ import {
   type StatusDetails,
 } from './status.js';
 
-/** A refusal on its way to the client. Thrown inside the server only; callers over HTTP see the Status. */
+/**
+ * A refusal on its way to the client. Thrown inside the server only; callers over HTTP see the
+ * Status.
+ */
 export class ApiError extends Error {
   override readonly name = 'ApiError';
   readonly status: Status;

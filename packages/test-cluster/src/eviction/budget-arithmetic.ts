@@ -11,12 +11,16 @@ export interface BudgetStatus extends JsonObject {
 /** How many pods the controllers of some pods want, or why that cannot be said. */
 export type ExpectedScale = (pods: readonly KubeObject[]) => number | { readonly error: string };
 
-/** An evicted pod that is still there counts as disrupted so long; then it is taken to have survived. */
+/**
+ * An evicted pod that is still there counts as disrupted so long; then it is taken to have
+ * survived.
+ */
 const disruptedForMilliseconds = 2 * 60 * 1000;
 
 /**
- * The status of a budget over the pods that it selects. A whole number in `minAvailable` counts against the pods there are; everything
- * else against the pods that their controllers want, rounded up. When those cannot be told, nothing is allowed and all else stays as it was.
+ * The status of a budget over the pods that it selects. A whole number in `minAvailable` counts
+ * against the pods there are; everything else against the pods that their controllers want, rounded
+ * up. When those cannot be told, nothing is allowed and all else stays as it was.
  */
 export function budgetStatus(
   budget: KubeObject,

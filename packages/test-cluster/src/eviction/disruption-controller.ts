@@ -35,7 +35,10 @@ function selectorOf(budget: KubeObject) {
   return selector;
 }
 
-/** Keeps the status of every budget true to its pods, right after the turn in which something changed. Returns a function that ends it. */
+/**
+ * Keeps the status of every budget true to its pods, right after the turn in which something
+ * changed. Returns a function that ends it.
+ */
 export function runDisruptionController(
   served: ServedResources,
   store: StoreEngine,

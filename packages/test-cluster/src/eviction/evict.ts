@@ -56,7 +56,8 @@ export async function evict(context: ServerContext, request: ApiRequest): Promis
   const budget = isFree(before.object) ? undefined : budgetFor(context, before.object);
   if (budget && !passesUnhealthy(budget, before.object))
     takeDisruption(context, budget, name, isDry);
-  // Too late for the budget, as in the real server: what was taken is given back only once the pod is seen to have survived.
+  // Too late for the budget, as in the real server: what was taken is given back only once the pod
+  // is seen to have survived.
   checkPreconditions(resource, before, options);
   if (!isDry) markDisrupted(context, request, before.object);
   // Admission was asked about the eviction; the deletion behind it is nobody's business.
@@ -95,7 +96,9 @@ const budgetResource = (served: ServerContext['served']) =>
     namespaced: true,
   });
 
-/** A pod that is not ready takes nothing from a budget that is met; with `AlwaysAllow` from none. */
+/**
+ * A pod that is not ready takes nothing from a budget that is met; with `AlwaysAllow` from none.
+ */
 function passesUnhealthy(budget: KubeObject, pod: KubeObject): boolean {
   if (isReady(pod)) return false;
   if (objectAt(budget, 'spec')['unhealthyPodEvictionPolicy'] === 'AlwaysAllow') return true;

@@ -15,7 +15,10 @@ const scalable: ReadonlySet<string> = new Set([
   'MachineDeployment',
 ]);
 
-/** Sums what the controllers of the pods want; a ReplicaSet of a Deployment stands for the Deployment. Pods without a controller don't count. */
+/**
+ * Sums what the controllers of the pods want; a ReplicaSet of a Deployment stands for the
+ * Deployment. Pods without a controller don't count.
+ */
 export const expectedScaleFrom =
   (served: ServedResources, store: StoreEngine): ExpectedScale =>
   (pods) => {

@@ -27,7 +27,10 @@ export interface FaultMatch {
 export type FaultEffect =
   /** The request waits before it is carried out. */
   | { readonly type: 'latency'; readonly milliseconds: number }
-  /** Answered with a Status; with `afterWrite` the request was carried out anyway, and only writes are hit. */
+  /**
+   * Answered with a Status; with `afterWrite` the request was carried out anyway, and only writes
+   * are hit.
+   */
   | {
       readonly type: 'error';
       readonly code: number;
@@ -38,11 +41,17 @@ export type FaultEffect =
     }
   /** 409, as if someone else had written in between. */
   | { readonly type: 'conflict' }
-  /** The connection is reset instead of an answer; with `afterWrite` the request was carried out anyway, and only writes are hit. */
+  /**
+   * The connection is reset instead of an answer; with `afterWrite` the request was carried out
+   * anyway, and only writes are hit.
+   */
   | { readonly type: 'reset'; readonly afterWrite?: boolean }
   /** No answer ever comes; the connection stays open. */
   | { readonly type: 'hang' }
-  /** The response is sent in chunks of `bytes`, one every `everyMilliseconds`. Does not apply to watches. */
+  /**
+   * The response is sent in chunks of `bytes`, one every `everyMilliseconds`. Does not apply to
+   * watches.
+   */
   | { readonly type: 'drip'; readonly bytes: number; readonly everyMilliseconds: number }
   /** A list or get is answered from an older state. */
   | { readonly type: 'stale'; readonly resourceVersion: string }
@@ -50,7 +59,10 @@ export type FaultEffect =
   | { readonly type: 'behind' }
   /** Every event of a watch arrives this late. */
   | { readonly type: 'lag'; readonly milliseconds: number }
-  /** The watch answers 200, then: ends cleanly, is reset, is cut in the middle of a line, goes silent, or says 410 in the stream. */
+  /**
+   * The watch answers 200, then: ends cleanly, is reset, is cut in the middle of a line, goes
+   * silent, or says 410 in the stream.
+   */
   | {
       readonly type: 'watch';
       readonly end: 'close' | 'reset' | 'cut' | 'silence' | 'expired';

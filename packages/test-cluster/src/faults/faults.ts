@@ -1,12 +1,15 @@
 import { checkFault, matches } from './match.js';
 import type { FaultEffect, Fault, RequestFacts } from './fault.js';
 
-/** Fault injection. If several faults match a request, all latencies and the first other effect apply. */
+/**
+ * Fault injection. If several faults match a request, all latencies and the first other effect
+ * apply.
+ */
 export interface Faults {
   /**
    * Returns a function that takes the fault away.
-   * @throws TypeError when the fault can hit nothing, such as a `watch` that is to end although only lists are matched, or cannot be carried out, such as
-   * an error without a code of HTTP.
+   * @throws TypeError when the fault can hit nothing, such as a `watch` that is to end although
+   *   only lists are matched, or cannot be carried out, such as an error without a code of HTTP.
    */
   add(fault: Fault): () => void;
   clear(): void;

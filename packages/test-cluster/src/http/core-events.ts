@@ -1,4 +1,5 @@
-// Events as the core API shows them, which `kubectl describe` and `kubectl events` read. They are stored and written as events.k8s.io.
+// Events as the core API shows them, which `kubectl describe` and `kubectl events` read. They are
+// stored and written as events.k8s.io.
 import { objectsAt, type JsonObject } from '../json/json-object.js';
 import type { View } from './view.js';
 

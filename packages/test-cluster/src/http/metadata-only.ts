@@ -4,7 +4,10 @@ import type { Answer } from './api-request.js';
 const apiVersion = 'meta.k8s.io/v1';
 const parameters = ['application/json', 'as=PartialObjectMetadataList', 'g=meta.k8s.io', 'v=v1'];
 
-/** Cuts a list down to the metadata of its objects, if that is the first kind of JSON that the client accepts. */
+/**
+ * Cuts a list down to the metadata of its objects, if that is the first kind of JSON that the
+ * client accepts.
+ */
 export function withMetadataOnly(answer: Answer, accept = ''): Answer {
   const offers = accept.split(',').map((offer) => offer.split(';').map((part) => part.trim()));
   const wanted = offers.find(([type]) => type === 'application/json') ?? [];

@@ -36,7 +36,10 @@ export const certificateSigningRequestRules: KindRules = {
     spec: { ...objectAt(request, 'spec'), username, groups },
     status: {},
   }),
-  /** What was asked, and by whom, never changes; an approval changes conditions only, and no update a verdict that was given. */
+  /**
+   * What was asked, and by whom, never changes; an approval changes conditions only, and no update
+   * a verdict that was given.
+   */
   keep: (before, after, subresource) => {
     const status = objectAt(subresource === 'status' ? after : before, 'status');
     const conditions = conditionsOf(after).map((each) => {

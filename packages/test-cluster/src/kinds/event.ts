@@ -9,7 +9,10 @@ import { isMicroTime } from './micro-time.js';
 
 const longestNote = 1024;
 const longestName = 128;
-/** All but the series may not change once an Event is stored; errors name fields as the older API does. */
+/**
+ * All but the series may not change once an Event is stored; errors name fields as the older API
+ * does.
+ */
 const immutable: Readonly<Record<string, string>> = {
   regarding: 'involvedObject',
   reason: 'reason',
@@ -101,7 +104,9 @@ function seriesProblems(event: KubeObject): readonly FieldProblem[] {
   ];
 }
 
-/** Events about cluster-scoped objects live in `default`; of others the server demands no namespace. */
+/**
+ * Events about cluster-scoped objects live in `default`; of others the server demands no namespace.
+ */
 function wrongNamespace(event: KubeObject): readonly FieldProblem[] {
   const about = stringAt(objectAt(event, 'regarding'), 'namespace') ?? '';
   const own = event.metadata.namespace ?? '';

@@ -17,7 +17,10 @@ export interface KindRules {
     after: KubeObject,
     subresource: string | undefined,
   ) => KubeObject;
-  /** What the server's own types make of any object before it is stored: empty fields that appear, or go. */
+  /**
+   * What the server's own types make of any object before it is stored: empty fields that appear,
+   * or go.
+   */
   readonly settle?: (object: KubeObject, now: Date) => KubeObject;
   readonly validate?: (object: KubeObject) => readonly FieldProblem[];
   /** Only for new objects. */

@@ -2,7 +2,10 @@ import { compareQuantities } from '@gardener-inplace/api';
 import { arrayAt, isJsonObject, objectAt } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 
-/** Guaranteed: every container limits cpu and memory and asks for no less. BestEffort: none asks for anything. */
+/**
+ * Guaranteed: every container limits cpu and memory and asks for no less. BestEffort: none asks for
+ * anything.
+ */
 export function qosClassOf(pod: KubeObject): string {
   const spec = objectAt(pod, 'spec');
   const containers = [...arrayAt(spec, 'containers'), ...arrayAt(spec, 'initContainers')].filter(

@@ -6,7 +6,10 @@ import type { ServedResources } from '../served/served-resources.js';
 import type { StoreEngine } from '../store/store.js';
 import type { NamespaceController } from './namespace-checks.js';
 
-/** `created`: writing into a namespace that is not there creates it. `required`: it is refused (404), as on a real cluster. */
+/**
+ * `created`: writing into a namespace that is not there creates it. `required`: it is refused
+ * (404), as on a real cluster.
+ */
 export type NamespacePolicy = 'created' | 'required';
 
 const noOptions = {
@@ -48,7 +51,10 @@ export function runNamespaceController(
         store.entries(resource, name).map(({ object }) => ({ resource, object })),
       );
 
-  /** Deletes what is there, as a client would; the namespace follows once nothing holds out any more. */
+  /**
+   * Deletes what is there, as a client would; the namespace follows once nothing holds out any
+   * more.
+   */
   const empty = (name: string) => {
     const namespace = store.entry(namespaces, { name });
     if (namespace && !namespace.object.metadata.deletionTimestamp) {

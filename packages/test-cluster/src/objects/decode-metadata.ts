@@ -4,7 +4,10 @@ import { metadataTypes } from './metadata-types.js';
 import { withoutRepeated } from './owner-problems.js';
 import { demandTypes } from './type-checks.js';
 
-/** Metadata as the server's own type reads it. Throws a 400 that begins with `cannot` for what it can't read. */
+/**
+ * Metadata as the server's own type reads it. Throws a 400 that begins with `cannot` for what it
+ * can't read.
+ */
 export function decodeMetadata(metadata: JsonObject, cannot: string): JsonObject {
   demandTypes(metadata, metadataTypes, 'metadata.', cannot);
   if (

@@ -33,7 +33,10 @@ export function parseBody({
   return value;
 }
 
-/** Checks that a value can be an object of the resource at all, and completes apiVersion and kind where they may be left out. */
+/**
+ * Checks that a value can be an object of the resource at all, and completes apiVersion and kind
+ * where they may be left out.
+ */
 export function decodeObject(resource: ResourceDefinition, value: JsonObject): JsonObject {
   const { apiVersion, kind, metadata } = value;
   const expected = apiVersionOf(resource);

@@ -9,7 +9,10 @@ export interface DeleteOptions {
   readonly gracePeriodSeconds: number | undefined;
   /** Undefined leaves it to the finalizers that are there. */
   readonly propagationPolicy: 'Background' | 'Foreground' | 'Orphan' | undefined;
-  /** Whether the deprecated `orphanDependents: false` asked for it: a deletion that takes its time is then answered 202. */
+  /**
+   * Whether the deprecated `orphanDependents: false` asked for it: a deletion that takes its time
+   * is then answered 202.
+   */
   readonly saysAccepted?: boolean;
   readonly preconditions: {
     readonly uid: string | undefined;
@@ -98,7 +101,10 @@ function podGrace(pod: KubeObject, asked: number | undefined): number {
   return typeof own === 'number' ? own : defaultGracePeriodSeconds;
 }
 
-/** Foreground and Orphan are finalizers that the garbage collector works off; a policy replaces an earlier one. */
+/**
+ * Foreground and Orphan are finalizers that the garbage collector works off; a policy replaces an
+ * earlier one.
+ */
 function withPropagation(
   finalizers: readonly string[],
   policy: DeleteOptions['propagationPolicy'],

@@ -5,7 +5,10 @@ import { demandNamespace } from './demand-namespace.js';
 import { metadataTypes } from './metadata-types.js';
 import { demandTypes } from './type-checks.js';
 
-/** Throws a 400 for the body of a subresource that is of another kind, can't be read, or is about another object than the URL names. */
+/**
+ * Throws a 400 for the body of a subresource that is of another kind, can't be read, or is about
+ * another object than the URL names.
+ */
 export function demandAbout(
   body: JsonObject,
   request: ApiRequest,

@@ -33,7 +33,9 @@ const partProblems = (text: string): readonly string[] => [
       ]),
 ];
 
-/** What keeps a string from being the key of a label or an annotation, or the name of a finalizer. */
+/**
+ * What keeps a string from being the key of a label or an annotation, or the name of a finalizer.
+ */
 export function qualifiedNameProblems(text: string): readonly string[] {
   const parts = text.split('/');
   const [first = '', second] = parts;

@@ -36,12 +36,18 @@ export interface Update {
   /** The decoded object of a PUT, or the outcome of a patch. */
   readonly incoming: JsonObject;
   readonly subresource: string | undefined;
-  /** A PUT states its uid as a precondition (409); in a patch another uid is a change of an immutable field (422). */
+  /**
+   * A PUT states its uid as a precondition (409); in a patch another uid is a change of an
+   * immutable field (422).
+   */
   readonly isPatch: boolean;
   readonly now: Date;
 }
 
-/** The object as an update would store it; the current one itself when nothing changes. Throws what the server would answer instead. */
+/**
+ * The object as an update would store it; the current one itself when nothing changes. Throws what
+ * the server would answer instead.
+ */
 export function prepareUpdate({
   resource,
   current,
@@ -138,7 +144,10 @@ function keepServerOwned(current: Metadata, sent: JsonObject): Metadata {
   return { ...without(sent, ...serverOwned, 'managedFields'), ...kept } as Metadata;
 }
 
-/** Counts the generation when the desired state changed; hands back the current object when nothing did. */
+/**
+ * Counts the generation when the desired state changed; hands back the current object when nothing
+ * did.
+ */
 function settled(resource: ResourceDefinition, current: KubeObject, next: KubeObject): KubeObject {
   if (deepEqual(current, next)) return current;
   const desired = (object: KubeObject) =>

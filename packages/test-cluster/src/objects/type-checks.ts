@@ -31,7 +31,9 @@ export const isBytes: Check = (value) =>
   /^(?:[\w+/]{4})*(?:[\w+/]{2}==|[\w+/]{3}=)?$/.test(value.replaceAll(/[\r\n]/g, '')) &&
   !value.includes('_');
 
-/** Throws a 400 that begins with `cannot` for a field of another type. `null` is as good as nothing. */
+/**
+ * Throws a 400 that begins with `cannot` for a field of another type. `null` is as good as nothing.
+ */
 export function demandTypes(
   object: JsonObject,
   types: Readonly<Record<string, Check>>,

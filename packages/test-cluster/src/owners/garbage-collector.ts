@@ -13,8 +13,9 @@ export interface GarbageCollector {
 }
 
 /**
- * Deletes what lost its last owner, right after the turn in which the owner went; works off the finalizers of foreground and orphaning
- * deletions. An owner that was never seen is not taken to be gone, so objects with made-up owners stay.
+ * Deletes what lost its last owner, right after the turn in which the owner went; works off the
+ * finalizers of foreground and orphaning deletions. An owner that was never seen is not taken to be
+ * gone, so objects with made-up owners stay.
  */
 export function runGarbageCollector(
   served: ServedResources,

@@ -7,8 +7,8 @@ import { isJsonObject, type JsonObject } from '../json/json-object.js';
 const mostCopiedBytes = 3 * 1024 * 1024;
 
 /**
- * RFC 6902. A patch that does not fit the object, a failed `test` included, is refused as unprocessable (422); one that copies too much as too
- * large (413).
+ * RFC 6902. A patch that does not fit the object, a failed `test` included, is refused as
+ * unprocessable (422); one that copies too much as too large (413).
  */
 export function jsonPatch(target: JsonObject, operations: readonly unknown[]): JsonObject {
   if (!operations.every(isJsonObject))
@@ -46,7 +46,10 @@ interface PatchOperation {
   readonly value?: unknown;
 }
 
-/** What every object inherits, such as `toString`, is in none of them, though the library would find it. */
+/**
+ * What every object inherits, such as `toString`, is in none of them, though the library would find
+ * it.
+ */
 function demandPaths(document: JsonObject, { op, path, from }: PatchOperation): void {
   const parent = parentOf(path);
   const mayBeNew =

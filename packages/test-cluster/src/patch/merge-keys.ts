@@ -1,4 +1,7 @@
-/** How a field of a built-in kind merges, where it is not as usual (objects field by field, lists replaced). */
+/**
+ * How a field of a built-in kind merges, where it is not as usual (objects field by field, lists
+ * replaced).
+ */
 export type Strategy =
   /** A list of objects told apart by a field. */
   | { readonly type: 'by-key'; readonly key: string }
@@ -57,7 +60,10 @@ const exceptions: Readonly<Record<string, Strategy | undefined>> = {
   'CertificateSigningRequest:status.conditions': undefined,
 };
 
-/** The strategy of a field. `parent` is the field that holds its object; the root has the empty name. */
+/**
+ * The strategy of a field. `parent` is the field that holds its object; the root has the empty
+ * name.
+ */
 export function strategyOf(kind: string, parent: string, field: string): Strategy | undefined {
   const path = `${parent}.${field}`;
   const exception = `${kind}:${path}`;

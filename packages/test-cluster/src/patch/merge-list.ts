@@ -12,7 +12,9 @@ export interface ListMerge {
   readonly merge: (item: JsonObject, change: JsonObject) => JsonObject;
 }
 
-/** Merges a list element by element. `$patch: replace` in any element makes the others the new list. */
+/**
+ * Merges a list element by element. `$patch: replace` in any element makes the others the new list.
+ */
 export function mergeList({ live, changes, order, key, merge }: ListMerge): readonly unknown[] {
   const directives = changes.filter(
     (change): change is JsonObject => isJsonObject(change) && '$patch' in change,
@@ -54,8 +56,8 @@ function identityIn(item: unknown, key: string): unknown {
 }
 
 /**
- * Elements that the order names come in that order. The others keep their own order, each as late as it can be and still before every
- * named element that followed it in the live list.
+ * Elements that the order names come in that order. The others keep their own order, each as late
+ * as it can be and still before every named element that followed it in the live list.
  */
 function interleaved(
   merged: readonly unknown[],

@@ -12,8 +12,9 @@ import { strategyOf, type Strategy } from './merge-keys.js';
 import { mergeList } from './merge-list.js';
 
 /**
- * The merge patch of built-in kinds: as RFC 7396, but lists with a merge key merge element by element. Directives: `$patch: delete`
- * or `replace` in an object or a list element, `$retainKeys`, `$deleteFromPrimitiveList/FIELD`, `$setElementOrder/FIELD`.
+ * The merge patch of built-in kinds: as RFC 7396, but lists with a merge key merge element by
+ * element. Directives: `$patch: delete` or `replace` in an object or a list element, `$retainKeys`,
+ * `$deleteFromPrimitiveList/FIELD`, `$setElementOrder/FIELD`.
  */
 export const strategicMergePatch = (
   kind: string,

@@ -49,7 +49,10 @@ export interface FieldSelector {
   wanted(path: string): string | undefined;
 }
 
-/** Reads `metadata.name=a,status.phase!=Running`. A field that is absent counts as the empty string; unset booleans as `false`. */
+/**
+ * Reads `metadata.name=a,status.phase!=Running`. A field that is absent counts as the empty string;
+ * unset booleans as `false`.
+ */
 export function parseFieldSelector(text: string): FieldSelector {
   const terms = text
     // A comma in a value stands behind a backslash.

@@ -9,7 +9,10 @@ export interface LabelTerm {
   readonly values: readonly string[];
 }
 
-/** Reads the selector of a query string, such as `app=web,tier in (a,b),!legacy`. Throws a 400 for one that the server can't read. */
+/**
+ * Reads the selector of a query string, such as `app=web,tier in (a,b),!legacy`. Throws a 400 for
+ * one that the server can't read.
+ */
 export function labelTermsOf(text: string): readonly LabelTerm[] {
   const reader = readerOf(tokensOf(text));
   const terms: LabelTerm[] = [];

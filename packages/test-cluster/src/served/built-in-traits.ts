@@ -1,6 +1,9 @@
 import type { ResourceDefinition } from './resource-definition.js';
 
-/** What a built-in kind does differently from the plainest one (no status, no generation, unconditional updates allowed). */
+/**
+ * What a built-in kind does differently from the plainest one (no status, no generation,
+ * unconditional updates allowed).
+ */
 export interface Traits {
   readonly status?: boolean;
   readonly keepsStatusOnCreate?: boolean;

@@ -12,8 +12,8 @@ import type { CustomResource, ResourceDefinition } from './resource-definition.j
 import { customResourceDefinitions, type ServedResources } from './served-resources.js';
 
 /**
- * Shows every custom resource as a CustomResourceDefinition, and serves what a new one defines, in its storage version. Schemas are kept, not
- * applied. Returns a function that ends it.
+ * Shows every custom resource as a CustomResourceDefinition, and serves what a new one defines, in
+ * its storage version. Schemas are kept, not applied. Returns a function that ends it.
  */
 export function runCustomResourceDefinitions(
   served: ServedResources,
@@ -34,14 +34,20 @@ const definitionName = ({ plural, group }: ResourceType): string => `${plural}.$
 const versionIn = (spec: JsonObject, { version }: ResourceType): JsonObject =>
   objectsAt(spec, 'versions').find(({ name }) => name === version) ?? {};
 
-/** What the stored definition of a custom resource says about its version: schema and printer columns. Empty without a definition. */
+/**
+ * What the stored definition of a custom resource says about its version: schema and printer
+ * columns. Empty without a definition.
+ */
 export const definedVersionOf = (store: Store, resource: ResourceType): JsonObject =>
   versionIn(
     objectAt(store.get(customResourceDefinitions, { name: definitionName(resource) }), 'spec'),
     resource,
   );
 
-/** InPlacePools have the schema and the columns that the chart installs. As a copy, because the store freezes what it gets. */
+/**
+ * InPlacePools have the schema and the columns that the chart installs. As a copy, because the
+ * store freezes what it gets.
+ */
 function describedAs(resource: ResourceType): JsonObject {
   if (definitionName(resource) !== inPlacePoolDefinition.metadata.name)
     return {

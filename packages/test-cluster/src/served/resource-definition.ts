@@ -1,6 +1,9 @@
 import type { ResourceType } from '@gardener-inplace/api';
 
-/** A resource that a test wants served beyond the built-in table; it behaves as if its CRD were installed. */
+/**
+ * A resource that a test wants served beyond the built-in table; it behaves as if its CRD were
+ * installed.
+ */
 export interface CustomResource extends ResourceType {
   /** Whether `/status` is a subresource. Default true. */
   readonly hasStatus?: boolean;
@@ -9,10 +12,15 @@ export interface CustomResource extends ResourceType {
 
 /** How a resource behaves, beyond where it is served. */
 export interface ResourceDefinition extends ResourceType {
-  /** Known to the server's code: strategic merge patches work, list items come without apiVersion and kind. */
+  /**
+   * Known to the server's code: strategic merge patches work, list items come without apiVersion
+   * and kind.
+   */
   readonly isBuiltIn: boolean;
   readonly hasStatus: boolean;
-  /** Whether a create keeps the status that it brings (Node: the kubelet registers itself with one). */
+  /**
+   * Whether a create keeps the status that it brings (Node: the kubelet registers itself with one).
+   */
   readonly keepsStatusOnCreate: boolean;
   /** Whether `metadata.generation` counts changes of the desired state. */
   readonly countsGeneration: boolean;
@@ -30,7 +38,9 @@ export interface ResourceDefinition extends ResourceType {
 export const apiVersionOf = ({ group, version }: Pick<ResourceType, 'group' | 'version'>): string =>
   group ? `${group}/${version}` : version;
 
-/** The kind that errors about an object's content name: Events are those of the older API inside. */
+/**
+ * The kind that errors about an object's content name: Events are those of the older API inside.
+ */
 export const internalKindOf = <T extends Pick<ResourceType, 'group' | 'plural'>>(resource: T): T =>
   storageKeyOf(resource) === 'events.k8s.io/events' ? { ...resource, group: '' } : resource;
 

@@ -31,7 +31,10 @@ export interface ServedResources {
   find(group: string, version: string, plural: string): ResourceDefinition | undefined;
   /** By apiVersion and kind, as an owner reference names it. */
   findKind(apiVersion: string, kind: string): ResourceDefinition | undefined;
-  /** The definition behind a resource that a caller of the in-process interface names; unknown ones throw. */
+  /**
+   * The definition behind a resource that a caller of the in-process interface names; unknown ones
+   * throw.
+   */
   definitionOf(resource: ResourceType): ResourceDefinition;
   /** Whether a custom resource can be served: its path and its kind are no built-in one's. */
   isFree(resource: CustomResource): boolean;

@@ -10,7 +10,10 @@ export interface Collection {
   list(namespace?: string): readonly Stored[];
 }
 
-/** Entries by key with their sorted list, which is put in order again when it is read after an entry came or went. */
+/**
+ * Entries by key with their sorted list, which is put in order again when it is read after an entry
+ * came or went.
+ */
 interface Bucket {
   readonly byKey: Map<string, Stored>;
   sorted: Stored[] | undefined;

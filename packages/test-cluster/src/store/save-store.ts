@@ -21,7 +21,10 @@ export function saveStore(served: ServedResources, store: StoreEngine): string {
   );
 }
 
-/** Replaces the whole state. Throws, and leaves the store as it was, when the text is no saved state. */
+/**
+ * Replaces the whole state. Throws, and leaves the store as it was, when the text is no saved
+ * state.
+ */
 export function loadStore(served: ServedResources, store: StoreEngine, yaml: string): void {
   // Aliases can make cycles; a saved state has none.
   const list: unknown = load(yaml, { maxAliases: 0, maxDepth: 1000 });

@@ -13,7 +13,10 @@ import { createHistory, type Change, type History } from './history.js';
 import { stored, type Stored } from './stored.js';
 import { undo } from './undo.js';
 
-/** The cluster's objects, reachable from the test process without HTTP, validation or admission. Objects are frozen. */
+/**
+ * The cluster's objects, reachable from the test process without HTTP, validation or admission.
+ * Objects are frozen.
+ */
 export interface Store {
   /** Version of the latest write, as a string. */
   readonly resourceVersion: string;
@@ -21,8 +24,9 @@ export interface Store {
   /** In the order of namespace and name; all namespaces when none is given. */
   list(resource: ResourceType, namespace?: string): readonly KubeObject[];
   /**
-   * Creates or replaces; uid, creationTimestamp, apiVersion and kind are filled in where absent. Watches see it.
-   * An object that is put again with the same uid keeps its creationTimestamp, unless it states one.
+   * Creates or replaces; uid, creationTimestamp, apiVersion and kind are filled in where absent.
+   * Watches see it. An object that is put again with the same uid keeps its creationTimestamp,
+   * unless it states one.
    */
   put<T extends Input<SeedObject>>(resource: ResourceType, object: T): KubeObject;
   /** Removes at once, finalizers or not. */

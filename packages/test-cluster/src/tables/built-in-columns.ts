@@ -126,7 +126,10 @@ const budgetColumns: readonly Column[] = [
   ageColumn,
 ];
 
-/** By `group/plural`. A kind that is not here is never sent as a table, so kubectl prints its name and age. */
+/**
+ * By `group/plural`. A kind that is not here is never sent as a table, so kubectl prints its name
+ * and age.
+ */
 export const builtInColumns: Readonly<Record<string, readonly Column[]>> = {
   '/nodes': nodeColumns,
   '/pods': podColumns,

@@ -1,4 +1,5 @@
-// The printer columns of a CustomResourceDefinition. They follow apiextensions-apiserver, pkg/registry/customresource/tableconvertor.
+// The printer columns of a CustomResourceDefinition. They follow apiextensions-apiserver,
+// pkg/registry/customresource/tableconvertor.
 import {
   isJsonObject,
   numberAt,
@@ -9,7 +10,10 @@ import {
 } from '../json/json-object.js';
 import { ageColumn, ageOf, type Cell, type Column, nameColumn } from './column.js';
 
-/** The columns of one version of a definition. It shows the age only if it has no columns of its own. */
+/**
+ * The columns of one version of a definition. It shows the age only if it has no columns of its
+ * own.
+ */
 export function customColumns(version: JsonObject): readonly Column[] {
   const stated = objectsAt(version, 'additionalPrinterColumns').map((column): Column => {
     const type = stringAt(column, 'type') ?? '';
@@ -44,7 +48,9 @@ const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? 
 const memberOf = (value: unknown, key: string): readonly unknown[] =>
   isJsonObject(value) && Object.hasOwn(value, key) ? [value[key]] : [];
 
-/** The part of JSONPath that columns use: `.a`, `.a\.b`, `[0]`, `[*]` and `[?(@.type=="Ready")]`. */
+/**
+ * The part of JSONPath that columns use: `.a`, `.a\.b`, `[0]`, `[*]` and `[?(@.type=="Ready")]`.
+ */
 const steps: readonly Step[] = [
   {
     pattern: /^\.((?:\\.|[^.[\\])+)/,

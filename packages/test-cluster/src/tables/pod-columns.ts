@@ -1,4 +1,5 @@
-// The columns of pods. They follow Kubernetes, `printPod` in pkg/printers/internalversion/printers.go.
+// The columns of pods. They follow Kubernetes, `printPod` in
+// pkg/printers/internalversion/printers.go.
 import {
   isJsonObject,
   numberAt,

@@ -1,4 +1,5 @@
-// Reads as a meta.k8s.io Table, which `kubectl get` asks for. Follows apiserver, `asTable` in pkg/endpoints/handlers/response.go.
+// Reads as a meta.k8s.io Table, which `kubectl get` asks for. Follows apiserver, `asTable` in
+// pkg/endpoints/handlers/response.go.
 import { badRequest } from '../errors/api-error.js';
 import type { ApiRequest } from '../http/api-request.js';
 import type { View } from '../http/view.js';

@@ -21,8 +21,9 @@ export interface Write<P extends Plan> {
 }
 
 /**
- * Plans a write, asks admission, commits. Hooks take time: when the object changed meanwhile, the write is planned again from the new state.
- * The commit runs in the same turn as that check, so that nothing is overwritten unseen.
+ * Plans a write, asks admission, commits. Hooks take time: when the object changed meanwhile, the
+ * write is planned again from the new state. The commit runs in the same turn as that check, so
+ * that nothing is overwritten unseen.
  */
 export async function admitted<P extends Plan>(
   context: ServerContext,

@@ -16,7 +16,10 @@ const kinds: Readonly<Record<string, string>> = {
   patch: 'PatchOptions',
 };
 
-/** Refuses the parameters of a write that can't be meant, before anybody looks for its object. Those of a deletion are elsewhere. */
+/**
+ * Refuses the parameters of a write that can't be meant, before anybody looks for its object. Those
+ * of a deletion are elsewhere.
+ */
 export function checkWriteOptions({
   verb,
   query,

@@ -15,7 +15,10 @@ const policies = ['Background', 'Foreground', 'Orphan'] as const;
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isFlag = (value: unknown): value is boolean => typeof value === 'boolean';
 
-/** Options as JSON. One that can't be read is refused: the deletion would otherwise be another one than was asked for. */
+/**
+ * Options as JSON. One that can't be read is refused: the deletion would otherwise be another one
+ * than was asked for.
+ */
 export function readDeleteOptions(sent: JsonObject): DeleteOptions {
   const { gracePeriodSeconds: grace, propagationPolicy: policy, orphanDependents: orphans } = sent;
   const preconditions = objectAt(sent, 'preconditions');

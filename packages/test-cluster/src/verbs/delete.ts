@@ -66,7 +66,10 @@ export async function removeWith(
   });
 }
 
-/** Takes an object away. With a `last` state, as a pod has one without any time left, that is written before. */
+/**
+ * Takes an object away. With a `last` state, as a pod has one without any time left, that is
+ * written before.
+ */
 function erase(
   context: ServerContext,
   request: ApiRequest,
@@ -92,7 +95,10 @@ const goneStatus = ({ group, plural }: ResourceDefinition, { object: { metadata 
     ...(metadata.uid && { uid: metadata.uid }),
   });
 
-/** DELETE of a collection: every object of the list that a GET would answer, which is also the answer here. */
+/**
+ * DELETE of a collection: every object of the list that a GET would answer, which is also the
+ * answer here.
+ */
 export async function removeCollection(context: ServerContext, asked: ApiRequest): Promise<Answer> {
   const listOptions = readListOptions(asked);
   const { request, options } = deletionAsked(asked);

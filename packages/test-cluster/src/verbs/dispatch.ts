@@ -12,7 +12,9 @@ import { patch } from './patch.js';
 import { scale } from './scale.js';
 import { update } from './update.js';
 
-/** Carries out every verb but watch. `staleAt` is an older revision to answer reads from (a fault). */
+/**
+ * Carries out every verb but watch. `staleAt` is an older revision to answer reads from (a fault).
+ */
 export async function dispatch(
   context: ServerContext,
   request: ApiRequest,

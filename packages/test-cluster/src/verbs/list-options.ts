@@ -27,7 +27,10 @@ export interface ListOptions {
   readonly timeoutSeconds: number;
 }
 
-/** Refuses in the order of the real server: what can't be read, what doesn't go together, then fields that nobody can select by. */
+/**
+ * Refuses in the order of the real server: what can't be read, what doesn't go together, then
+ * fields that nobody can select by.
+ */
 export function readListOptions(request: ApiRequest): ListOptions {
   const { query, resource, verb } = request;
   const limit = wholeNumberAt(query, 'limit') ?? 0;

@@ -38,7 +38,8 @@ export function pageOf(
   checkVersionReached(context, version);
   const position = token ? decodeContinue(token, context.store.revision) : undefined;
   const match = query.get('resourceVersionMatch');
-  // Unsaid, a version means exactly that one as soon as there is a limit; a deletion goes page by page anyway.
+  // Unsaid, a version means exactly that one as soon as there is a limit; a deletion goes page by
+  // page anyway.
   const isInPages = limit > 0 || request.verb === 'deletecollection';
   const isExact =
     match === 'Exact' || (!match && isInPages && !token && Boolean(version) && version !== '0');
@@ -115,7 +116,9 @@ function positionAfter(entries: readonly Stored[], key: string): number {
   return entries[position]?.key === key ? position + 1 : position;
 }
 
-/** In a continue token: whatever there is now, even if that is not what the first page was part of. */
+/**
+ * In a continue token: whatever there is now, even if that is not what the first page was part of.
+ */
 const latest = -1;
 
 interface Position {

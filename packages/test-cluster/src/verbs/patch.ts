@@ -26,7 +26,10 @@ export async function patch(context: ServerContext, request: ApiRequest): Promis
   });
 }
 
-/** A patch that makes something unreadable of the object is unprocessable, though as a whole object that would be a bad request. */
+/**
+ * A patch that makes something unreadable of the object is unprocessable, though as a whole object
+ * that would be a bad request.
+ */
 function outcomeOf(resource: ResourceDefinition, patched: JsonObject): JsonObject {
   try {
     return decodeObject(resource, patched);
@@ -38,7 +41,9 @@ function outcomeOf(resource: ResourceDefinition, patched: JsonObject): JsonObjec
   }
 }
 
-/** What is no JSON is refused at once; whether it is a patch is asked only once there is an object. */
+/**
+ * What is no JSON is refused at once; whether it is a patch is asked only once there is an object.
+ */
 export function patcherOf({ resource, contentType, body }: ApiRequest): Patcher {
   switch (contentType) {
     case 'application/json-patch+json': {

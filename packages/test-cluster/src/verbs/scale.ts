@@ -1,4 +1,5 @@
-// The subresource that `kubectl scale` writes. Follows `ScaleREST` in pkg/registry/apps/deployment/storage/storage.go.
+// The subresource that `kubectl scale` writes. Follows `ScaleREST` in
+// pkg/registry/apps/deployment/storage/storage.go.
 import { invalid, invalidValue } from '../errors/api-error.js';
 import type { Answer, ApiRequest } from '../http/api-request.js';
 import { objectAt, type JsonObject } from '../json/json-object.js';
@@ -24,7 +25,10 @@ function scaleOf(workload: JsonObject): JsonObject {
   };
 }
 
-/** The workload with the Scale's replicas. The Scale's name, uid and resourceVersion remain preconditions. */
+/**
+ * The workload with the Scale's replicas. The Scale's name, uid and resourceVersion remain
+ * preconditions.
+ */
 function withScale(
   workload: JsonObject,
   scale: JsonObject,

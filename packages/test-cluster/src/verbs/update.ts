@@ -35,7 +35,10 @@ export async function update(context: ServerContext, request: ApiRequest): Promi
   return storeUpdate(context, request, { verb: 'update', incoming: () => decoded });
 }
 
-/** The second half of PUT and PATCH: works the update out from the current object, asks admission, stores. */
+/**
+ * The second half of PUT and PATCH: works the update out from the current object, asks admission,
+ * stores.
+ */
 export async function storeUpdate(
   context: ServerContext,
   request: ApiRequest,

@@ -20,8 +20,8 @@ export interface WatchWiring {
 }
 
 /**
- * Streams what happens to a collection. Without a resourceVersion, or with "0", the objects there are come first as ADDED; from a version
- * that is forgotten the stream says 410 and ends.
+ * Streams what happens to a collection. Without a resourceVersion, or with "0", the objects there
+ * are come first as ADDED; from a version that is forgotten the stream says 410 and ends.
  */
 export function openWatch(
   context: ServerContext,

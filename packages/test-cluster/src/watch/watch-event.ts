@@ -16,8 +16,8 @@ export function eventLine(type: Change['type'], entry: Stored): string {
 }
 
 /**
- * What a change looks like through a selection: an object that stops matching is deleted for this watcher, one that starts to match is
- * added. Undefined when it shows nothing.
+ * What a change looks like through a selection: an object that stops matching is deleted for this
+ * watcher, one that starts to match is added. Undefined when it shows nothing.
  */
 export function lineFor(change: Change, { matches, isNarrow }: Selection): string | undefined {
   const { type, before, after } = change;

@@ -24,7 +24,8 @@ export interface WatchHub {
   close(): void;
 }
 
-// Thousands of kubelets each watch one node and its pods: such watches are found by the value they want, not asked one by one.
+// Thousands of kubelets each watch one node and its pods: such watches are found by the value they
+// want, not asked one by one.
 const nodeName = ({ object }: Stored): string =>
   stringAt(objectAt(object, 'spec'), 'nodeName') ?? '';
 const name = ({ object }: Stored): string => object.metadata.name;

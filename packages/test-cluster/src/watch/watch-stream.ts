@@ -23,7 +23,9 @@ export function lagging(sink: WatchSink, milliseconds: number): WatchSink {
   };
 }
 
-/** A sink that lets a fault play out once its number of events has passed. Bookmarks are not events. */
+/**
+ * A sink that lets a fault play out once its number of events has passed. Bookmarks are not events.
+ */
 export interface WatchStream {
   event(line: string): void;
   bookmark(line: string): void;
@@ -64,7 +66,8 @@ export function createWatchStream(
     }
   };
 
-  // A cut needs a line to cut: it waits for the event after the last whole one, unless none is wanted at all.
+  // A cut needs a line to cut: it waits for the event after the last whole one, unless none is
+  // wanted at all.
   if (eventsLeft === 0) strike();
   return {
     event: (line) => {

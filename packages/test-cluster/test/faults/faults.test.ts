@@ -214,7 +214,8 @@ describe('§12.1 slow and broken connections', () => {
   it('a hanging request is never answered', async () => {
     const server = await cluster();
     server.faults.add({ times: 1, effect: { type: 'hang' } });
-    // The time counts from the arrival: a request that is given up before would leave the fault to the next one.
+    // The time counts from the arrival: a request that is given up before would leave the fault to
+    // the next one.
     const caller = new AbortController();
     server.onRequest(() => void setTimeout(() => caller.abort(), 50));
     await expect(fetch(server.url + nodes, { signal: caller.signal })).rejects.toThrow();

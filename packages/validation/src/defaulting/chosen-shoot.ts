@@ -2,7 +2,8 @@ import { withValueAt } from './edits.js';
 import { memberAt, membersOf } from '../model/input.js';
 import { indexByName, type Pool, type ShootView } from '../model/shoot.js';
 
-// Each function gives what `readShoot` would read after the change, at a fraction of the cost. The stored Shoot must have no defects.
+// Each function gives what `readShoot` would read after the change, at a fraction of the cost. The
+// stored Shoot must have no defects.
 
 const withPools = (
   stored: ShootView,

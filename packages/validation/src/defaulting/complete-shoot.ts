@@ -29,8 +29,9 @@ export interface CompletedShoot {
   /** Why the server would refuse the Shoot before it validates it: no image or version fits. */
   readonly errors: readonly FieldError[];
   /**
-   * Paths of fields that the server fills in from a CloudProfile that was not given. Errors at or under them are not certain.
-   * A version whose beginning differs from the stored version is not listed: the rules can judge that step as it is.
+   * Paths of fields that the server fills in from a CloudProfile that was not given. Errors at or
+   * under them are not certain. A version whose beginning differs from the stored version is not
+   * listed: the rules can judge that step as it is.
    */
   readonly unresolved: readonly string[];
 }
@@ -52,11 +53,12 @@ function mutate(shoot: unknown, sources: Sources): Required<Completion> {
 }
 
 /**
- * Fills in what Gardener's API server fills in before it validates, as far as nodes are concerned: the API's defaults, Kubernetes
- * versions, architectures, images and reserved resources.
+ * Fills in what Gardener's API server fills in before it validates, as far as nodes are concerned:
+ * the API's defaults, Kubernetes versions, architectures, images and reserved resources.
  *
- * Of `old` it keeps the status, the server's own metadata and images that the Shoot leaves out. Anything else that is left out is a change.
- * Pass an `old` that may be a manifest through {@link completeStoredShoot} first.
+ * Of `old` it keeps the status, the server's own metadata and images that the Shoot leaves out.
+ * Anything else that is left out is a change. Pass an `old` that may be a manifest through
+ * {@link completeStoredShoot} first.
  */
 export function completeShoot(
   request: {
@@ -83,8 +85,9 @@ export function completeShoot(
 }
 
 /**
- * What a garden would hold for an old Shoot that may itself be a manifest, such as the previous commit of a file. Complete versions and
- * the status stay as they are. What the manifest leaves open is completed as if it had been applied just now.
+ * What a garden would hold for an old Shoot that may itself be a manifest, such as the previous
+ * commit of a file. Complete versions and the status stay as they are. What the manifest leaves
+ * open is completed as if it had been applied just now.
  */
 export function completeStoredShoot(
   old: Shoot,
@@ -95,7 +98,8 @@ export function completeStoredShoot(
   if (!isMembers(memberAt(old, 'spec'))) return old;
   const shoot = withApiDefaults(old);
   const sent = readShoot(shoot, settings.vocabulary);
-  // An image version such as 15.4 is complete if a server stored it, even when the profile no longer lists it.
+  // An image version such as 15.4 is complete if a server stored it, even when the profile no
+  // longer lists it.
   const { value } = mutate(shoot, {
     sent,
     old: isFromServer(sent) ? sent : undefined,
@@ -149,8 +153,9 @@ const startsReconciliation = (shoot: unknown, old: unknown): boolean =>
     : !semanticallyEqual(memberAt(shoot, 'spec'), memberAt(old, 'spec'));
 
 /**
- * Unless the spec starts a reconciliation anyway, the server consumes `reconcile` and `retry` and drops operations that would do
- * nothing. Validation never sees them. Gardener: `mustIncreaseGeneration`.
+ * Unless the spec starts a reconciliation anyway, the server consumes `reconcile` and `retry` and
+ * drops operations that would do nothing. Validation never sees them. Gardener:
+ * `mustIncreaseGeneration`.
  */
 function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
   const last = memberAt(old, 'status', 'lastOperation');
@@ -175,7 +180,10 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
   );
 }
 
-/** Aligns `cloudProfile` with the older `cloudProfileName`, which ends with Kubernetes 1.34. Gardener: `SyncCloudProfileFields`. */
+/**
+ * Aligns `cloudProfile` with the older `cloudProfileName`, which ends with Kubernetes 1.34.
+ * Gardener: `SyncCloudProfileFields`.
+ */
 function withProfileReference(shoot: unknown, old: unknown): unknown {
   if (memberAt(shoot, ...deletionPath) !== undefined) return shoot;
   const since134 = comparisonResult(
@@ -224,7 +232,10 @@ function withGeneration(shoot: unknown, old: unknown, increases: boolean): unkno
 const asksToReconcile = (shoot: unknown): boolean =>
   /\b(reconcile|retry)\b/.test(textOf(memberAt(shoot, ...operationPath)) ?? '');
 
-/** The last changes before validation. A client can neither set the status nor undo a deletion. Gardener: `PrepareForCreate`, `PrepareForUpdate`. */
+/**
+ * The last changes before validation. A client can neither set the status nor undo a deletion.
+ * Gardener: `PrepareForCreate`, `PrepareForUpdate`.
+ */
 function prepareForStorage(sent: unknown, old: unknown): unknown {
   const shoot = withValueAt(sent, ['status'], memberAt(old, 'status'));
   if (old === undefined) return withProfileReference(shoot, old);

@@ -35,8 +35,9 @@ function strategyDefaults(pool: Members, defaultStrategy: string): Members {
 }
 
 /**
- * Applies a pool's defaults: update strategy, surge and unavailability limits, health timeout and system components. Values that are set
- * are kept, including 0 and false. A manual pool gets no limits. For all pools, use `defaultShoot`.
+ * Applies a pool's defaults: update strategy, surge and unavailability limits, health timeout and
+ * system components. Values that are set are kept, including 0 and false. A manual pool gets no
+ * limits. For all pools, use `defaultShoot`.
  *
  * @source Gardener, `SetDefaults_Worker`
  */
@@ -54,8 +55,9 @@ const swapDefaults = (kubelet: unknown): Members =>
     : { failSwapOn: true };
 
 /**
- * Applies the API's defaults to every pool. Call it before validating, because rules only see the values that are present. Malformed
- * entries are left unchanged. `judgeShoot` does this for you, and returns the result as `shoot`.
+ * Applies the API's defaults to every pool. Call it before validating, because rules only see the
+ * values that are present. Malformed entries are left unchanged. `judgeShoot` does this for you,
+ * and returns the result as `shoot`.
  *
  * ```ts
  * validateShootCreate(defaultShoot(shoot), { featureGates: { InPlaceNodeUpdates: true } });
@@ -79,7 +81,10 @@ function withPoolDefaults(shoot: Shoot): Shoot {
   }) as Shoot;
 }
 
-/** Only the Shoot's kubelet section gets all of these; a pool's own section gets the swap defaults alone. */
+/**
+ * Only the Shoot's kubelet section gets all of these; a pool's own section gets the swap defaults
+ * alone.
+ */
 function kubeletDefaults(kubelet: unknown): Members {
   const parallelPulls = memberAt(kubelet, 'maxParallelImagePulls');
   return {
@@ -93,8 +98,8 @@ function kubeletDefaults(kubelet: unknown): Members {
 }
 
 /**
- * A new Shoot gets two addresses per pod. The size can't change later, and `kubectl apply` leaves it in the object that it sends,
- * so a manifest that omits it is given the stored size.
+ * A new Shoot gets two addresses per pod. The size can't change later, and `kubectl apply` leaves
+ * it in the object that it sends, so a manifest that omits it is given the stored size.
  */
 function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
   const stored = memberAt(old, 'spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
@@ -113,7 +118,10 @@ function nodeRangeDefaults(shoot: unknown, old: unknown): Members {
     : {};
 }
 
-/** These do not affect nodes. They matter where whole specs are compared: in deletion, in migration, and to see that nothing changed. */
+/**
+ * These do not affect nodes. They matter where whole specs are compared: in deletion, in migration,
+ * and to see that nothing changed.
+ */
 const controlPlaneDefaults = {
   purpose: 'evaluation',
   schedulerName: 'default-scheduler',
@@ -127,7 +135,10 @@ const controlPlaneDefaults = {
   },
 };
 
-/** {@link defaultShoot}, and the API's defaults outside the pools. Left out: the random maintenance window, tolerations, and optional sections such as autoscalers. */
+/**
+ * {@link defaultShoot}, and the API's defaults outside the pools. Left out: the random maintenance
+ * window, tolerations, and optional sections such as autoscalers.
+ */
 export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
   const spec = memberAt(shoot, 'spec');
   const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', {

@@ -39,7 +39,10 @@ export interface Completion<Value = unknown> {
   readonly unresolved?: readonly string[];
 }
 
-/** A copy with the defaults wherever it has no value, at any depth. A value of the wrong type stays, for the rules to report. */
+/**
+ * A copy with the defaults wherever it has no value, at any depth. A value of the wrong type stays,
+ * for the rules to report.
+ */
 export function withDefaults(value: unknown, defaults: unknown): unknown {
   if (!isMembers(defaults)) return value ?? defaults;
   const given = value ?? {};
@@ -51,7 +54,10 @@ export function withDefaults(value: unknown, defaults: unknown): unknown {
   return { ...given, ...Object.fromEntries(filled) };
 }
 
-/** A copy with another value at a path; undefined removes it. A value of the wrong type on the way stays. */
+/**
+ * A copy with another value at a path; undefined removes it. A value of the wrong type on the way
+ * stays.
+ */
 export function withValueAt(root: unknown, path: readonly string[], value: unknown): unknown {
   const [name, ...rest] = path;
   if (name === undefined) return value;
@@ -86,7 +92,10 @@ export const gathered = (value: unknown, steps: readonly Completion[]): Required
   unresolved: steps.flatMap(({ unresolved = [] }) => unresolved),
 });
 
-/** Assigned once, by the scheduler or on creation. The server refuses, or picks again, if an update leaves them out. */
+/**
+ * Assigned once, by the scheduler or on creation. The server refuses, or picks again, if an update
+ * leaves them out.
+ */
 const assigned: readonly (readonly string[])[] = [
   ['seedName'],
   ['schedulerName'],
@@ -103,8 +112,9 @@ const assigned: readonly (readonly string[])[] = [
 ];
 
 /**
- * Turns a manifest into a request body that replaces the stored Shoot. It keeps the stored metadata and what Gardener assigned: seed,
- * domain, networks, maintenance window. Any other setting that the manifest omits is removed.
+ * Turns a manifest into a request body that replaces the stored Shoot. It keeps the stored metadata
+ * and what Gardener assigned: seed, domain, networks, maintenance window. Any other setting that
+ * the manifest omits is removed.
  *
  * ```ts
  * await client.replace(resources.shoots, asUpdateOf(stored, manifest), { dryRun: true });

@@ -32,11 +32,15 @@ function assumedVersion(
 ): Completion<string> {
   const unresolved = [path.toString()];
   if (stored === undefined || isTooOpen(stored)) return { value: version, unresolved };
-  // Another minor is a step forward, a skip or a step back whatever its patch, so the rules can judge it.
+  // Another minor is a step forward, a skip or a step back whatever its patch, so the rules can
+  // judge it.
   return beginsWith(stored, prefix) ? { value: stored, unresolved } : { value: version };
 }
 
-/** The highest supported version with that beginning, whatever is stored. Gardener: `defaultKubernetesVersion`. */
+/**
+ * The highest supported version with that beginning, whatever is stored. Gardener:
+ * `defaultKubernetesVersion`.
+ */
 export function completeVersion(
   field: VersionField,
   offers: readonly KubernetesOffer[],
@@ -60,7 +64,8 @@ export function completeVersion(
   const supported = highestVersion(
     candidates.filter((offer) => stageOf(offer, now) === 'supported'),
   );
-  // An old manifest was applied while its minor was still supported; the last patch is the likeliest.
+  // An old manifest was applied while its minor was still supported; the last patch is the
+  // likeliest.
   return supported === undefined
     ? { value: highestVersion(candidates) ?? version, errors: refusal('no-version') }
     : { value: supported };

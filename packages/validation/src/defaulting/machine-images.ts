@@ -57,8 +57,8 @@ const best = (versions: readonly ImageVersion[], now: number | undefined): strin
 };
 
 /**
- * Completes the image a pool asks for. Gardener: `getDefaultMachineImage`. Like the server, it may choose a version that has expired
- * or is out of reach, which the admission rules then refuse.
+ * Completes the image a pool asks for. Gardener: `getDefaultMachineImage`. Like the server, it may
+ * choose a version that has expired or is out of reach, which the admission rules then refuse.
  */
 export function chooseImage(
   pool: Pool,
@@ -69,7 +69,8 @@ export function chooseImage(
   const { name = '', version = '' } = pool.image ?? {};
   const hasArchitecture = (offer: ImageVersion): boolean =>
     isOfferedFor(offer, pool.architecture ?? 'amd64');
-  // Either is enough for the server. In a profile without capabilities, a known machine type therefore always gets the first image.
+  // Either is enough for the server. In a profile without capabilities, a known machine type
+  // therefore always gets the first image.
   const isDefault = ({ versions }: Image): boolean =>
     versions.some((offer) => hasArchitecture(offer) || type?.canRun(offer));
   const image = images.find((each) => (name === '' ? isDefault(each) : each.name === name));
@@ -91,7 +92,10 @@ export function chooseImage(
     : { ok: true, name: image.name, version: chosen };
 }
 
-/** A pool that omits its image or version gets one from the CloudProfile, and cannot be stored without it. */
+/**
+ * A pool that omits its image or version gets one from the CloudProfile, and cannot be stored
+ * without it.
+ */
 export const imageFits: CompletionRule = {
   id: 'M-01',
   sentence: 'Every pool finds a machine image that fits.',
@@ -118,7 +122,10 @@ export interface DefaultedImages {
   readonly errors: readonly FieldError[];
 }
 
-/** Where the profile lists no machine types, a pool that keeps its type keeps its architecture. Gardener: `defaultWorkerArchitectures`. */
+/**
+ * Where the profile lists no machine types, a pool that keeps its type keeps its architecture.
+ * Gardener: `defaultWorkerArchitectures`.
+ */
 const architectureOf = (
   pool: Pool,
   before: Pool | undefined,
@@ -179,7 +186,8 @@ function assumedImage(pool: Pool, before: Pool | undefined): Completion {
   if (!before?.image || (name !== '' && name !== before.image.name)) return { value, unresolved };
   const stored = { ...membersOf(value), name: before.image.name, version: before.image.version };
   if (beginsWith(stored.version, prefix)) return { value: stored, unresolved };
-  // A different prefix is an upgrade or a downgrade however it is completed, so the rules can judge it.
+  // A different prefix is an upgrade or a downgrade however it is completed, so the rules can judge
+  // it.
   return name === '' ? { value, unresolved } : { value };
 }
 
@@ -194,7 +202,8 @@ export function completeMachines(
   let images: readonly Image[] | undefined;
   const completeImage = (pool: Pool, before: Pool | undefined): Completion => {
     if (leavesImages) return { value: imageOf(pool) };
-    // Only unmanaged machines are stored without a version. Any other such pool comes from a manifest and has nothing to keep.
+    // Only unmanaged machines are stored without a version. Any other such pool comes from a
+    // manifest and has nothing to keep.
     const isKnown = before?.image?.name && !isTooOpen(before.image.version);
     const kept = isKnown || wasUnmanaged ? keptImage(pool, before) : undefined;
     if (kept || cloudProfile === undefined) return kept ?? assumedImage(pool, before);
@@ -221,9 +230,10 @@ export function completeMachines(
 }
 
 /**
- * Fills in each pool's architecture and machine image from the CloudProfile. It picks the newest suitable version, which for an in-place
- * pool must support in-place updates. With `old`, a pool that keeps its image keeps its version. A Shoot being deleted is left alone, and
- * so are the images of a self-hosted Shoot without managed infrastructure. `judgeShoot` does this for you.
+ * Fills in each pool's architecture and machine image from the CloudProfile. It picks the newest
+ * suitable version, which for an in-place pool must support in-place updates. With `old`, a pool
+ * that keeps its image keeps its version. A Shoot being deleted is left alone, and so are the
+ * images of a self-hosted Shoot without managed infrastructure. `judgeShoot` does this for you.
  *
  * The newest version may be unreachable from the current one; {@link admitShoot} reports that.
  *

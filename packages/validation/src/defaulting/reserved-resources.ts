@@ -26,7 +26,10 @@ export const isFromServer = ({ object }: ShootView): boolean =>
   (memberAt(object, 'metadata', 'uid') ?? memberAt(object, 'metadata', 'resourceVersion')) !==
   undefined;
 
-/** A garden's `useGKEFormula` setting shows in what it stores: amounts in every pool, and none for the Shoot. */
+/**
+ * A garden's `useGKEFormula` setting shows in what it stores: amounts in every pool, and none for
+ * the Shoot.
+ */
 const showsFormula = (old: ShootView): boolean =>
   isFromServer(old) &&
   reservedIn(old.spec) === undefined &&
@@ -43,7 +46,9 @@ const reservedMillicores = (cores: number): number =>
   5 * share(Math.floor(cores), 2, 4) +
   Math.floor(2.5 * share(Math.floor(cores), 4));
 
-/** From and to in GiB, and the fraction that is reserved. The server divides first and rounds down. */
+/**
+ * From and to in GiB, and the fraction that is reserved. The server divides first and rounds down.
+ */
 const memoryTiers = [
   { from: 0, to: 4, divisor: 4, factor: 1 },
   { from: 4, to: 8, divisor: 5, factor: 1 },
@@ -75,7 +80,10 @@ function amountsFor(machineType: unknown): Members | undefined {
   return { ...fixedAmounts, cpu: `${reservedMillicores(cores)}m`, memory };
 }
 
-/** Fills in `kubeReserved`, which the server does on every request. Gardener: plugin/pkg/shoot/resourcereservation. */
+/**
+ * Fills in `kubeReserved`, which the server does on every request. Gardener:
+ * plugin/pkg/shoot/resourcereservation.
+ */
 export function reserveResources(shoot: unknown, { sent, old, cloudProfile }: Sources): Completion {
   if (sent.isInDeletion || sent.pools.length === 0) return { value: shoot };
   if (!old || !showsFormula(old) || reservedIn(sent.spec) !== undefined)

@@ -5,7 +5,10 @@ import { isOnlyTooFar, type ChoiceReason } from './reasons.js';
 /** A version of the CloudProfile, and whether a new Shoot or one update may choose it. */
 export interface VersionChoice {
   readonly version: string;
-  /** Its stage at `now`: `preview`, `supported`, `deprecated`, `expired` or `unavailable`. Gardener allows some expired versions. */
+  /**
+   * Its stage at `now`: `preview`, `supported`, `deprecated`, `expired` or `unavailable`. Gardener
+   * allows some expired versions.
+   */
   readonly classification: string;
   /** The Shoot, or its draft, has this version already, so choosing it changes nothing. */
   readonly current: boolean;
@@ -13,13 +16,17 @@ export interface VersionChoice {
   /** Why it is not allowed; empty if it is. */
   readonly reasons: readonly ChoiceReason[];
   /**
-   * For a version that takes several updates: the versions to choose one after the other, ending with this one. Otherwise empty. The
-   * path changes no other field, never passes through a preview, and avoids expired versions if it can.
+   * For a version that takes several updates: the versions to choose one after the other, ending
+   * with this one. Otherwise empty. The path changes no other field, never passes through a
+   * preview, and avoids expired versions if it can.
    */
   readonly path: readonly string[];
 }
 
-/** One field of a Shoot with the versions on offer for it. `State` is the Shoot after an update of that field. */
+/**
+ * One field of a Shoot with the versions on offer for it. `State` is the Shoot after an update of
+ * that field.
+ */
 export interface ChoiceField<Offer extends { readonly version: string }, State> {
   readonly offers: readonly Offer[];
   /** The draft, if the Shoot is new. */
@@ -31,7 +38,10 @@ export interface ChoiceField<Offer extends { readonly version: string }, State> 
   readonly classify: (offer: Offer) => string;
   /** False for a new Shoot, which has no version that a path could start from. */
   readonly hasPaths: boolean;
-  /** A quick test that spares the rules most pairs. If it holds for a version, it holds for every higher one. */
+  /**
+   * A quick test that spares the rules most pairs. If it holds for a version, it holds for every
+   * higher one.
+   */
   readonly isNear: (from: string, to: Offer) => boolean;
 }
 
@@ -43,7 +53,10 @@ interface Stop<State> {
   readonly cost: number;
 }
 
-/** The cheapest stop, and among equals the highest, from which one update leads to the offer. `stops` are in ascending order. */
+/**
+ * The cheapest stop, and among equals the highest, from which one update leads to the offer.
+ * `stops` are in ascending order.
+ */
 function lastStop<Offer extends { readonly version: string }, State>(
   { judge, isNear }: ChoiceField<Offer, State>,
   stops: readonly Stop<State>[],
@@ -61,7 +74,10 @@ function lastStop<Offer extends { readonly version: string }, State>(
   return undefined;
 }
 
-/** Judges every offer, in the order given. Paths only lead upwards, so each is an earlier path with one more step. */
+/**
+ * Judges every offer, in the order given. Paths only lead upwards, so each is an earlier path with
+ * one more step.
+ */
 export function choicesOf<Offer extends { readonly version: string }, State>(
   field: ChoiceField<Offer, State>,
 ): readonly VersionChoice[] {

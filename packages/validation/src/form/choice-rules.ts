@@ -1,4 +1,5 @@
-// The rules of the verdict, run for hundreds of Shoots that differ in one version. Most rules give the same answer for all of them.
+// The rules of the verdict, run for hundreds of Shoots that differ in one version. Most rules give
+// the same answer for all of them.
 import { newestMinor } from '../model/feature-history.generated.js';
 import { minorOf } from '../model/versions.js';
 import { runRules, type Block, type Rule } from '../rule.js';
@@ -8,8 +9,9 @@ import { reasonOf, type ChoiceReason } from './reasons.js';
 export type Subject = 'image' | 'kubernetes';
 
 /**
- * The rules whose findings depend on each kind of version. A test accounts for all others. `minor` is for a rule that decides by the
- * minor of a Kubernetes version, and treats all minors alike that are newer than the known ones.
+ * The rules whose findings depend on each kind of version. A test accounts for all others. `minor`
+ * is for a rule that decides by the minor of a Kubernetes version, and treats all minors alike that
+ * are newer than the known ones.
  */
 export const dependentRules: Readonly<Record<Subject | 'minor', readonly string[]>> = {
   image: [
@@ -62,15 +64,19 @@ export const dependentRules: Readonly<Record<Subject | 'minor', readonly string[
   ],
 };
 
-/** Runs rules on a Shoot with this Kubernetes version in the field of a list. No version stands for the versions of the draft. */
+/**
+ * Runs rules on a Shoot with this Kubernetes version in the field of a list. No version stands for
+ * the versions of the draft.
+ */
 export type Runner<Context> = (
   version: string | undefined,
   context: Context,
 ) => readonly ChoiceReason[];
 
 /**
- * Does what `runBlocks` does, for the versions of one list. A rule that doesn't depend on their kind runs once, on the draft. One that
- * depends on the minor runs on the first version of each, unless its errors name that version.
+ * Does what `runBlocks` does, for the versions of one list. A rule that doesn't depend on their
+ * kind runs once, on the draft. One that depends on the minor runs on the first version of each,
+ * unless its errors name that version.
  */
 export function runnersOf<Context>(
   all: readonly Block<Context>[],

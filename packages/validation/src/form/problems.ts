@@ -41,7 +41,10 @@ export function problemOf(
   return detail === undefined ? undefined : { code: 'WRONG_PROFILE', detail };
 }
 
-/** An argument that is not of its kind. A profile that is still loading has none of the fields of one. */
+/**
+ * An argument that is not of its kind. A profile that is still loading has none of the fields of
+ * one.
+ */
 export function wrongKind(
   [error]: readonly FieldError[],
   profile: unknown,
@@ -54,7 +57,10 @@ export function wrongKind(
 
 const holdsVersions = /^spec\.(?:kubernetes|machineImages(?:\[\d+\])?)(?:\.versions)?$/;
 
-/** A mistyped field of the profile that hides a whole list of versions. A single entry that can't be read is just left out. */
+/**
+ * A mistyped field of the profile that hides a whole list of versions. A single entry that can't be
+ * read is just left out.
+ */
 export function unreadableOffers({
   defects,
 }: ImageCatalog): Problem<'PROFILE_UNREADABLE'> | undefined {
@@ -75,7 +81,10 @@ const ifOpen = (version: string, field: string): Problem<'VERSION_OPEN'> | undef
       }
     : undefined;
 
-/** For each list, the version that its choices are compared with, if a manifest leaves that to the server. */
+/**
+ * For each list, the version that its choices are compared with, if a manifest leaves that to the
+ * server.
+ */
 export function openVersionsOf(shoot: ShootView, pool: Pool | undefined) {
   const controlPlane = ifOpen(shoot.version, 'spec.kubernetes.version');
   if (pool === undefined) return { images: undefined, kubernetes: controlPlane, controlPlane };

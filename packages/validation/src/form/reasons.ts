@@ -1,6 +1,9 @@
 import type { FieldError } from '../rule.js';
 
-/** Why a version can't be chosen. Later releases may add codes, so show `detail` for those that you don't know. */
+/**
+ * Why a version can't be chosen. Later releases may add codes, so show `detail` for those that you
+ * don't know.
+ */
 export type ChoiceReasonCode =
   /** The version is lower than the current one. */
   | 'DOWNGRADE'
@@ -8,13 +11,17 @@ export type ChoiceReasonCode =
   | 'SKIPS_MINOR'
   /** The image version supports no in-place updates, or none from the current version. */
   | 'NOT_REACHABLE'
-  /** The version belongs to another image, and an in-place pool cannot change its operating system. */
+  /**
+   * The version belongs to another image, and an in-place pool cannot change its operating system.
+   */
   | 'OTHER_IMAGE'
   /** The version has expired in the CloudProfile. */
   | 'EXPIRED'
   /** The CloudProfile lists the version, but does not offer it yet. */
   | 'NOT_YET_AVAILABLE'
-  /** The image version is not built for the architecture or the capabilities of the machine type. */
+  /**
+   * The image version is not built for the architecture or the capabilities of the machine type.
+   */
   | 'MACHINE_UNSUPPORTED'
   /** The image version lacks a container runtime of the pool. */
   | 'RUNTIME_MISSING'
@@ -22,7 +29,10 @@ export type ChoiceReasonCode =
   | 'KUBELET_UNSUPPORTED'
   /** A pool would be newer than the control plane, or more than three minors older. */
   | 'VERSION_SKEW'
-  /** The Shoot has a setting, such as a feature gate, that does not work with this Kubernetes version. */
+  /**
+   * The Shoot has a setting, such as a feature gate, that does not work with this Kubernetes
+   * version.
+   */
   | 'SETTING_UNSUPPORTED'
   /** A pool that would change is still being updated in place. */
   | 'UPDATE_IN_PROGRESS'
@@ -30,7 +40,10 @@ export type ChoiceReasonCode =
   | 'SHOOT_DELETING'
   /** The Shoot's control plane is moving to another seed. */
   | 'SHOOT_MIGRATING'
-  /** Any other rule: one of your own, or for example a limit of the CloudProfile that the Shoot exceeds. */
+  /**
+   * Any other rule: one of your own, or for example a limit of the CloudProfile that the Shoot
+   * exceeds.
+   */
   | 'OTHER';
 
 /** An error that `judgeShoot` reports for a choice, with a code to select your own wording by. */

@@ -14,7 +14,10 @@ export interface Progress {
     | 'hibernated'
     | 'deleting'
     | 'done';
-  /** The cause of the state. Later releases may add codes, so show `detail` for those that you don't know. */
+  /**
+   * The cause of the state. Later releases may add codes, so show `detail` for those that you don't
+   * know.
+   */
   readonly code:
     | 'NO_STATUS'
     | 'STATUS_UNREADABLE'
@@ -46,7 +49,10 @@ export interface PoolProgress extends Progress {
 
 /** The progress of a Shoot and of each of its pools. */
 export interface UpdateProgress extends Progress {
-  /** From 0 to 100: how far Gardener's operation is, while one is running or has failed. 100 when done, otherwise undefined. */
+  /**
+   * From 0 to 100: how far Gardener's operation is, while one is running or has failed. 100 when
+   * done, otherwise undefined.
+   */
   readonly percent: number | undefined;
   /** In the order of the spec. */
   readonly pools: readonly PoolProgress[];
@@ -95,8 +101,9 @@ const statusAt = ({ object }: ShootView, ...names: readonly string[]): unknown =
   memberAt(object, 'status', ...names);
 
 /**
- * The names in every list of pending pools, in either spelling, or undefined if one is unreadable. `pendingWorkersOf` skips such lists
- * and those of a newer Gardener, which here would pass for a finished update.
+ * The names in every list of pending pools, in either spelling, or undefined if one is unreadable.
+ * `pendingWorkersOf` skips such lists and those of a newer Gardener, which here would pass for a
+ * finished update.
  */
 function pendingNames(shoot: ShootView): readonly unknown[] | undefined {
   const pending = statusAt(shoot, 'inPlaceUpdates', 'pendingWorkerUpdates') ?? {};
@@ -168,8 +175,9 @@ function listedCode(shoot: ShootView, { name, isManual }: Pool): Code | undefine
 }
 
 /**
- * Whether Gardener's health check found nodes behind the spec. It names no pool. This can follow an operation that has succeeded: with the
- * annotation skip-readiness, that does not wait for the nodes.
+ * Whether Gardener's health check found nodes behind the spec. It names no pool. This can follow an
+ * operation that has succeeded: with the annotation skip-readiness, that does not wait for the
+ * nodes.
  */
 const hasOutdatedNodes = (shoot: ShootView): boolean =>
   entriesOf(statusAt(shoot, 'conditions')).some(
@@ -209,12 +217,13 @@ function shootCode(
 }
 
 /**
- * Tells from a Shoot alone how far its update is, overall and for each pool. A status that is missing, unreadable or older than the spec
- * gives the state `unknown`. Accepts any value and never throws. For single nodes, see `explainNodePool` in
- * `@gardener-inplace/rollout`.
+ * Tells from a Shoot alone how far its update is, overall and for each pool. A status that is
+ * missing, unreadable or older than the spec gives the state `unknown`. Accepts any value and never
+ * throws. For single nodes, see `explainNodePool` in `@gardener-inplace/rollout`.
  *
  * ```ts
- * const { state, percent, pools } = updateProgress(shoot); // 'updating', 40, [{ name: 'workers', state: 'updating', … }]
+ * const { state, percent, pools } = updateProgress(shoot);
+ * // 'updating', 40, [{ name: 'workers', state: 'updating', … }]
  * ```
  */
 export function updateProgress(shoot: unknown): UpdateProgress {

@@ -43,11 +43,17 @@ export interface ImageVersionChoice extends VersionChoice {
 export interface VersionChoices {
   /** For the pool's `machine.image`. Empty if the request names no pool. */
   readonly images: readonly ImageVersionChoice[];
-  /** For the pool's own `kubernetes.version`, which is never ahead of the control plane. Empty if the request names no pool. */
+  /**
+   * For the pool's own `kubernetes.version`, which is never ahead of the control plane. Empty if
+   * the request names no pool.
+   */
   readonly kubernetes: readonly VersionChoice[];
   /** For `spec.kubernetes.version`, which also moves every pool that has no version of its own. */
   readonly controlPlane: readonly VersionChoice[];
-  /** Why choices are missing. With `VERSION_OPEN` and `PROFILE_UNREADABLE`, the lists keep what could be judged. Otherwise they are empty. */
+  /**
+   * Why choices are missing. With `VERSION_OPEN` and `PROFILE_UNREADABLE`, the lists keep what
+   * could be judged. Otherwise they are empty.
+   */
   readonly problem:
     | {
         readonly code:
@@ -70,7 +76,10 @@ type Options = Pick<
 /** Returns the reasons against changing `old` into `shoot`. */
 type Judge = (old: ShootView, shoot: ShootView) => readonly ChoiceReason[];
 
-/** Returns the judge for the versions of one field. `versionIn` reads that field if it is a Kubernetes version. */
+/**
+ * Returns the judge for the versions of one field. `versionIn` reads that field if it is a
+ * Kubernetes version.
+ */
 type Judges = (subject: Subject, versionIn: (shoot: ShootView) => string | undefined) => Judge;
 
 /** The defaults of a new Shoot depend on its versions, so each choice gets a verdict of its own. */
@@ -222,7 +231,10 @@ const lookalikes = {
   pool: /^(pool|worker|workerPool)(Name)?$/,
 };
 
-/** Throws for a mistake that would give a wrong answer. A component's other props may be among the keys, so only clear slips count. */
+/**
+ * Throws for a mistake that would give a wrong answer. A component's other props may be among the
+ * keys, so only clear slips count.
+ */
 function checkRequest(request: Parameters<typeof versionChoices>[0], options: Options): void {
   requireOptions('versionChoices', request, [], ['shoot', 'cloudProfile']);
   const { operation, old, pool } = request;
@@ -251,26 +263,39 @@ function checkRequest(request: Parameters<typeof versionChoices>[0], options: Op
 }
 
 /**
- * Lists every image and Kubernetes version of a CloudProfile for a Shoot and one of its pools: whether it may be chosen, why not, and the
- * path if it takes several updates. Each answer is that of `judgeShoot` with `{ unknownFields: 'ignore' }` for `shoot` with that one
- * field changed. The Shoot is not checked against its schema, and only a new Shoot gets the server's defaults.
+ * Lists every image and Kubernetes version of a CloudProfile for a Shoot and one of its pools:
+ * whether it may be chosen, why not, and the path if it takes several updates. Each answer is that
+ * of `judgeShoot` with `{ unknownFields: 'ignore' }` for `shoot` with that one field changed. The
+ * Shoot is not checked against its schema, and only a new Shoot gets the server's defaults.
  *
  * ```ts
  * const { images } = versionChoices({ shoot, pool: 'workers', cloudProfile }, { now: new Date() });
  * images.filter(({ allowed }) => allowed).map(({ name, version }) => `${name} ${version}`);
  *
- * const { controlPlane } = versionChoices({ operation: 'CREATE', shoot: draft, cloudProfile }, { now: new Date() });
+ * const { controlPlane } = versionChoices(
+ *   { operation: 'CREATE', shoot: draft, cloudProfile },
+ *   { now: new Date() },
+ * );
  * ```
- * @throws TypeError if `shoot`, `cloudProfile` or `now` is missing, a key or an option is misspelt, or a new Shoot comes with `old`.
- * Malformed objects never throw.
+ * @throws TypeError if `shoot`, `cloudProfile` or `now` is missing, a key or an option is misspelt,
+ *   or a new Shoot comes with `old`. Malformed objects never throw.
  */
 export function versionChoices(
   request: {
-    /** `CREATE` says that no Shoot is stored yet, and that `shoot` is the draft of a new one. Default: `UPDATE`. */
+    /**
+     * `CREATE` says that no Shoot is stored yet, and that `shoot` is the draft of a new one.
+     * Default: `UPDATE`.
+     */
     readonly operation?: 'CREATE' | 'UPDATE' | undefined;
-    /** The stored Shoot or, with `old` or `CREATE`, the form's draft. Undefined while it loads, which gives a `problem`. */
+    /**
+     * The stored Shoot or, with `old` or `CREATE`, the form's draft. Undefined while it loads,
+     * which gives a `problem`.
+     */
     readonly shoot: unknown;
-    /** The stored Shoot, if `shoot` is the draft of an update. Default: `shoot`, so pass no draft until this has loaded. */
+    /**
+     * The stored Shoot, if `shoot` is the draft of an update. Default: `shoot`, so pass no draft
+     * until this has loaded.
+     */
     readonly old?: unknown;
     /** The name of the pool. Without it, only `controlPlane` has choices. */
     readonly pool?: string | undefined;

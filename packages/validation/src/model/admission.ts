@@ -58,7 +58,10 @@ export interface AdmittedPool extends ImageChoice {
   readonly typeRefusal: TypeRefusal | undefined;
   /** Whether the image rules apply to it. */
   readonly choosesImage: boolean;
-  /** The first of three checks that fails. Like the server, later rules about the machine then stay silent. */
+  /**
+   * The first of three checks that fails. Like the server, later rules about the machine then stay
+   * silent.
+   */
   readonly refused: 'type' | 'image' | 'capabilities' | undefined;
 }
 
@@ -72,7 +75,10 @@ export interface ProfileAdmission extends ShootAdmission, Omit<Offers, 'findImag
 export const regionOf = (shoot: ShootView | undefined): string =>
   textOf(memberAt(shoot?.spec, 'region')) ?? '';
 
-/** A pool that keeps its image and architecture is not checked again, even if the profile withdrew support. */
+/**
+ * A pool that keeps its image and architecture is not checked again, even if the profile withdrew
+ * support.
+ */
 const keepsImage = (pool: Pool, before: Pool | undefined): boolean =>
   before !== undefined &&
   before.architecture === pool.architecture &&
@@ -195,7 +201,10 @@ const isStepBack = ({ pool, before }: ImageChoice): boolean => {
   return lower.ok && lower.value;
 };
 
-/** Why the image version is not offered to this pool. An existing pool may move up to an expired one, as forced updates do. */
+/**
+ * Why the image version is not offered to this pool. An existing pool may move up to an expired
+ * one, as forced updates do.
+ */
 export function unavailability(
   choice: ImageChoice,
   now: number | undefined,

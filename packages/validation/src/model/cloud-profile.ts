@@ -25,7 +25,10 @@ import { lifeCycleDefects, lifeCycleOf, meetsConstraint, type Expirable } from '
 /** Whether, and from where, an image version can be reached in place. */
 interface InPlaceSupport {
   readonly supported: boolean;
-  /** Lowest current version from which an update may start; undefined: only new pools may choose this version. */
+  /**
+   * Lowest current version from which an update may start; undefined: only new pools may choose
+   * this version.
+   */
   readonly minimum: string | undefined;
 }
 
@@ -120,7 +123,10 @@ export const runtimeTypesOf = (cri: unknown): readonly string[] =>
     (runtime) => textOf(memberAt(runtime, 'type')) ?? '',
   );
 
-/** The additional runtimes that a version has for a CRI; undefined if it lacks the CRI. A version that lists none has plain containerd. */
+/**
+ * The additional runtimes that a version has for a CRI; undefined if it lacks the CRI. A version
+ * that lists none has plain containerd.
+ */
 export function runtimesOf({ entry }: ImageVersion, name: string): readonly string[] | undefined {
   const listed = entriesOf(memberAt(entry, 'cri'));
   const cri = (listed.length === 0 ? [{ name: 'containerd' }] : listed).find(
@@ -133,8 +139,9 @@ export function runtimesOf({ entry }: ImageVersion, name: string): readonly stri
 export const isUsableInPlace = ({ inPlace }: ImageVersion): boolean => inPlace?.supported === true;
 
 /**
- * Whether an existing pool may move in place from `current` to this version. What can't be compared is refused. The current
- * version is the right side of the comparison, so a partial one (`1592.1`) stands for every version it covers.
+ * Whether an existing pool may move in place from `current` to this version. What can't be compared
+ * is refused. The current version is the right side of the comparison, so a partial one (`1592.1`)
+ * stands for every version it covers.
  */
 export function isReachableFrom({ inPlace }: ImageVersion, current: string): boolean {
   if (inPlace?.supported !== true || inPlace.minimum === undefined) return false;
@@ -258,8 +265,8 @@ const says = (entry: unknown, name: string, text: string): boolean => {
 };
 
 /**
- * The first entry of that name and version in a CloudProfile of any shape. Profiles list hundreds of versions where a Shoot
- * chooses a few: the others are not read.
+ * The first entry of that name and version in a CloudProfile of any shape. Profiles list hundreds
+ * of versions where a Shoot chooses a few: the others are not read.
  */
 export function findImageVersion(
   profile: unknown,
@@ -273,7 +280,8 @@ export function findImageVersion(
     const each = images[imageIndex];
     if (!says(each, 'name', image)) continue;
     const versions = entriesOf(memberAt(each, 'versions'));
-    // A load by a literal name rules out nearly all entries, and is much faster than one by a variable.
+    // A load by a literal name rules out nearly all entries, and is much faster than one by a
+    // variable.
     const index = versions.findIndex(
       (entry) =>
         (version === '' || (entry as Members | null)?.['version'] === version) &&

@@ -8,16 +8,25 @@ import { fieldPath, type FieldPath } from '../rule.js';
 
 /** The settings of the Gardener landscape that the rules are applied for, and the current time. */
 export interface ValidationOptions {
-  /** Gardener's feature gates. `InPlaceNodeUpdates` is alpha and off by default; it guards creation and new pools only. */
+  /**
+   * Gardener's feature gates. `InPlaceNodeUpdates` is alpha and off by default; it guards creation
+   * and new pools only.
+   */
   readonly featureGates?: { readonly InPlaceNodeUpdates?: boolean };
   /**
-   * The vocabulary of the server, used in error paths. `gep` also honors the GEP-0031 force annotation, which no Gardener release
-   * reads. Default `shipped`.
+   * The vocabulary of the server, used in error paths. `gep` also honors the GEP-0031 force
+   * annotation, which no Gardener release reads. Default `shipped`.
    */
   readonly vocabulary?: Vocabulary;
-  /** The current time, as a Date or in RFC 3339; any other value is a TypeError. Default: none, so no date has passed. */
+  /**
+   * The current time, as a Date or in RFC 3339; any other value is a TypeError. Default: none, so
+   * no date has passed.
+   */
   readonly now?: string | Date;
-  /** Also close the gaps that upstream leaves open: every rule whose id starts with `STRICT`. Default false. */
+  /**
+   * Also close the gaps that upstream leaves open: every rule whose id starts with `STRICT`.
+   * Default false.
+   */
   readonly strict?: boolean;
 }
 
@@ -57,7 +66,10 @@ export const isMembers = (value: unknown): value is Members =>
 /** The fields of an object; empty for any other value. */
 export const membersOf = (value: unknown): Members => (isMembers(value) ? value : nothing);
 
-/** Follows own members step by step. Inherited ones, such as those of a polluted prototype, don't count; `null` is absent. */
+/**
+ * Follows own members step by step. Inherited ones, such as those of a polluted prototype, don't
+ * count; `null` is absent.
+ */
 export function memberAt(value: unknown, ...names: readonly string[]): unknown {
   let current = value;
   for (const name of names) {
@@ -121,7 +133,8 @@ export function createReader(): Reader {
     return undefined;
   };
 
-  // Paths are only made for what is wrong: a good object has hundreds of members and not one defect.
+  // Paths are only made for what is wrong: a good object has hundreds of members and not one
+  // defect.
   const follow = <T>(
     parent: unknown,
     path: FieldPath,

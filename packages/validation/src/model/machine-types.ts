@@ -10,7 +10,10 @@ export function byName(list: unknown): ReadonlyMap<string, unknown> {
   return entries;
 }
 
-/** `spec.machineCapabilities`: every value of each capability. A machine type or image flavor that omits a capability has them all. */
+/**
+ * `spec.machineCapabilities`: every value of each capability. A machine type or image flavor that
+ * omits a capability has them all.
+ */
 export type Capabilities = ReadonlyMap<string, readonly string[]>;
 
 export const capabilitiesIn = (cloudProfile: unknown): Capabilities =>
@@ -24,7 +27,10 @@ export const capabilitiesIn = (cloudProfile: unknown): Capabilities =>
 const valuesOf = (holder: unknown, name: string, capabilities: Capabilities): readonly string[] =>
   textsOf(memberAt(holder, name) ?? capabilities.get(name));
 
-/** The architectures of an image version; `*` stands for all. Gardener: `GetArchitecturesFromImageVersion`, after the profile's defaults. */
+/**
+ * The architectures of an image version; `*` stands for all. Gardener:
+ * `GetArchitecturesFromImageVersion`, after the profile's defaults.
+ */
 export function imageArchitectures(entry: unknown, capabilities: Capabilities): readonly string[] {
   const flavors = entriesOf(memberAt(entry, 'capabilityFlavors'));
   const ofFlavors = flavors.flatMap((flavor) => textsOf(memberAt(flavor, 'architecture')));

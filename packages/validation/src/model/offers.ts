@@ -6,7 +6,10 @@ import { withProviderFlavors } from './provider-flavors.js';
 /** The zones of a region by name. */
 export type Zones = ReadonlyMap<string, unknown>;
 
-/** What a CloudProfile offers in one region. Each part is read once, however many pools and verdicts ask for it. */
+/**
+ * What a CloudProfile offers in one region. Each part is read once, however many pools and verdicts
+ * ask for it.
+ */
 export interface Offers {
   readonly cloudProfile: unknown;
   readonly machineTypes: MachineTypes;

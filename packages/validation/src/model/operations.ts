@@ -68,7 +68,10 @@ export function isEncryptionChanging(shoot: ShootView): boolean {
   return wanted.size !== actual.size || [...wanted].some((resource) => !actual.has(resource));
 }
 
-/** Names of pools behind `prefix=`. Without `=` the whole operation is taken for a name, as upstream does. */
+/**
+ * Names of pools behind `prefix=`. Without `=` the whole operation is taken for a name, as upstream
+ * does.
+ */
 export const poolNamesIn = (operation: string, prefix: string): readonly string[] =>
   (operation.startsWith(`${prefix}=`) ? operation.slice(prefix.length + 1) : operation).split(
     ',',
@@ -80,7 +83,10 @@ const bothForms = (operation: string): readonly string[] => [
   `${operation}-without-workers-rollout`,
 ];
 
-/** Starts of a rotation: which credentials they rotate, and whether pools have to follow. Both forms of a start behave alike. */
+/**
+ * Starts of a rotation: which credentials they rotate, and whether pools have to follow. Both forms
+ * of a start behave alike.
+ */
 export interface RotationStart {
   readonly what: string;
   readonly credentials: readonly string[];
@@ -168,7 +174,10 @@ export const retiredIn134: readonly string[] = [
   'rotate-etcd-encryption-key-complete',
 ];
 
-/** Operations that need the control plane: not while hibernated. Rotating certificate authorities alone does not. */
+/**
+ * Operations that need the control plane: not while hibernated. Rotating certificate authorities
+ * alone does not.
+ */
 export const needsRunningCluster = (operation: string): boolean =>
   namesPools(operation) ||
   [
@@ -182,7 +191,10 @@ export const reencrypts: readonly string[] = [
   'rotate-etcd-encryption-key-start',
 ];
 
-/** Operations that conflict within one annotation: variants of the same operation or of one of its parts. */
+/**
+ * Operations that conflict within one annotation: variants of the same operation or of one of its
+ * parts.
+ */
 export const incompatible: ReadonlyMap<string, readonly string[]> = new Map([
   [
     'rotate-credentials-start',

@@ -54,7 +54,10 @@ function mergeLifeCycle(inherited: Members, own: Members): Members {
   };
 }
 
-/** The fields of an entry that define an image version, rather than override the life cycle of the parent's. */
+/**
+ * The fields of an entry that define an image version, rather than override the life cycle of the
+ * parent's.
+ */
 export const definingFieldsOf = (entry: unknown): readonly string[] =>
   [
     'classification',
@@ -119,12 +122,16 @@ const mergers: Readonly<Record<string, (inherited: unknown, own: unknown) => unk
 };
 
 /**
- * Merges a NamespacedCloudProfile into its parent: expiration dates, life cycles, images, machine types, volume types and limits. The
- * result has the metadata of the NamespacedCloudProfile. `providerConfig`, which provider extensions merge, is the parent's. The
- * image flavors in the project's own `providerConfig` are copied to its image versions.
+ * Merges a NamespacedCloudProfile into its parent: expiration dates, life cycles, images, machine
+ * types, volume types and limits. The result has the metadata of the NamespacedCloudProfile.
+ * `providerConfig`, which provider extensions merge, is the parent's. The image flavors in the
+ * project's own `providerConfig` are copied to its image versions.
  *
  * ```ts
- * admitShoot({ operation: 'create', shoot, cloudProfile: mergeCloudProfile(parent, namespaced) }, { now });
+ * admitShoot(
+ *   { operation: 'create', shoot, cloudProfile: mergeCloudProfile(parent, namespaced) },
+ *   { now },
+ * );
  * ```
  * @source gardener-controller-manager, `MergeCloudProfiles`
  */

@@ -62,7 +62,10 @@ export interface VersionLists {
   /** What Shoots are offered: with a parent, the two merged. */
   readonly offered: ImageCatalog;
   readonly capabilities: Capabilities;
-  /** The update adds the first capabilities or removes the last. The server then derives the flavors, or drops them. */
+  /**
+   * The update adds the first capabilities or removes the last. The server then derives the
+   * flavors, or drops them.
+   */
   readonly isMigration: boolean;
   /** It has a `spec.type`. An excerpt without one may leave a list out. */
   readonly isWhole: boolean;
@@ -101,13 +104,18 @@ export const withoutLifeCycle = ({
   entry: { expirationDate: _date, lifecycle: _stages, ...entry },
 }: ImageVersion): object => entry;
 
-/** An override has only a version and its life cycle. An entry with more defines a version of its own. */
+/**
+ * An override has only a version and its life cycle. An entry with more defines a version of its
+ * own.
+ */
 const saysMore = (version: ImageVersion): boolean =>
   Object.entries(withoutLifeCycle(version)).some(
     ([name, value]) => name !== 'version' && !semanticallyEqual(value, undefined),
   );
 
-/** Not an override of the parent's. A version stays the project's if the parent has got it since. */
+/**
+ * Not an override of the parent's. A version stays the project's if the parent has got it since.
+ */
 export const isDefinedHere = (
   { image, version, entry }: ImageVersion,
   { parent, old }: Pick<VersionLists, 'parent' | 'old'>,

@@ -1,10 +1,14 @@
-// A profile in Git may name the flavors of its images only in providerConfig. The admission webhook of the provider's extension copies
-// them to spec.machineImages before Gardener validates. In the extensions: `mutateMachineImageCapabilityFlavors`.
+// A profile in Git may name the flavors of its images only in providerConfig. The admission webhook
+// of the provider's extension copies them to spec.machineImages before Gardener validates. In the
+// extensions: `mutateMachineImageCapabilityFlavors`.
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, membersOf, textOf } from './input.js';
 import { byName, capabilitiesIn } from './machine-types.js';
 
-/** The older form names one architecture for each image. The images of a version are in its regions, or the version is repeated. */
+/**
+ * The older form names one architecture for each image. The images of a version are in its regions,
+ * or the version is repeated.
+ */
 function olderFlavors(entries: readonly unknown[], type: unknown): readonly unknown[] {
   const images = entries.flatMap((entry) => {
     if (type === 'aws' || type === 'openstack') return entriesOf(memberAt(entry, 'regions'));

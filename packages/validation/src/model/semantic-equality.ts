@@ -59,13 +59,19 @@ const opaque = new Set([
 interface Pair {
   readonly left: unknown;
   readonly right: unknown;
-  /** Names of the enclosing field and its parent. Empty inside lists (except taints) and in an extension's content. */
+  /**
+   * Names of the enclosing field and its parent. Empty inside lists (except taints) and in an
+   * extension's content.
+   */
   readonly name: string;
   readonly parent: string;
   readonly isOpaque: boolean;
 }
 
-/** An extension may distinguish an empty list or `null` from an absent field. Only the section as a whole is normalized. */
+/**
+ * An extension may distinguish an empty list or `null` from an absent field. Only the section as a
+ * whole is normalized.
+ */
 const isEmpty = (value: unknown, { name, isOpaque }: Pair): boolean =>
   value === undefined ||
   (value === null && (!isOpaque || opaque.has(name))) ||
@@ -83,7 +89,10 @@ const sameDuration = (left: unknown, right: unknown): boolean => {
   return one.ok && other.ok && one.value === other.value;
 };
 
-/** A Date has lost its spelling, so it equals every spelling of its time. Two strings do so only in a member that holds a time. */
+/**
+ * A Date has lost its spelling, so it equals every spelling of its time. Two strings do so only in
+ * a member that holds a time.
+ */
 const sameTime = ({ left, right, name, parent, isOpaque }: Pair): boolean => {
   const holdsTime =
     !isOpaque && !maps.has(parent) && /(Time|Timestamp|Date|^timeAdded)$/.test(name);
@@ -158,12 +167,16 @@ const isSame = (left: unknown, right: unknown, looked: { count: number }): boole
 };
 
 /**
- * Compares two values as the Kubernetes API does. Absent and empty lists or maps are equal, but an absent section differs from an empty
- * one. Quantities, times and durations are compared by value, and provider configuration literally. Handles cyclic and deeply nested
- * input.
+ * Compares two values as the Kubernetes API does. Absent and empty lists or maps are equal, but an
+ * absent section differs from an empty one. Quantities, times and durations are compared by value,
+ * and provider configuration literally. Handles cyclic and deeply nested input.
  *
  * ```ts
- * semanticallyEqual({ kubeReserved: { memory: '1Gi' }, zones: [] }, { kubeReserved: { memory: '1024Mi' } }); // true
+ * semanticallyEqual(
+ *   { kubeReserved: { memory: '1Gi' }, zones: [] },
+ *   { kubeReserved: { memory: '1024Mi' } },
+ * );
+ * // true
  * semanticallyEqual({ kubernetes: {} }, {}); // false
  * ```
  * @source equality.Semantic.DeepEqual of apimachinery, on Gardener's types

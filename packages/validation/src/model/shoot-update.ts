@@ -101,11 +101,17 @@ export const controlPlaneChange = (
   isStepwise: true,
 });
 
-/** The change of each pool's version. A new pool is compared with itself or, if it inherits its version, with the old control plane. */
+/**
+ * The change of each pool's version. A new pool is compared with itself or, if it inherits its
+ * version, with the old control plane.
+ */
 export const poolChanges = (update: ShootUpdate): readonly VersionChange[] =>
   update.pairs.map((pair) => poolChange(update, pair));
 
-/** The changes other than a step forward by at most one minor. Most pools take the same step, which is compared only once. */
+/**
+ * The changes other than a step forward by at most one minor. Most pools take the same step, which
+ * is compared only once.
+ */
 export function unusualPoolChanges(update: ShootUpdate): readonly VersionChange[] {
   const unusual: VersionChange[] = [];
   let last: VersionChange | undefined;

@@ -63,8 +63,9 @@ interface Inherited {
   readonly kubelet: unknown;
 }
 
-// Reading pools is a large part of a verdict. Callers load `value` themselves, because a load by a literal name is much faster than
-// one by a variable, and the reader only sees values of the wrong type.
+// Reading pools is a large part of a verdict. Callers load `value` themselves, because a load by a
+// literal name is much faster than one by a variable, and the reader only sees values of the wrong
+// type.
 const text = (
   value: unknown,
   parent: Members,
@@ -206,7 +207,10 @@ const pendingOf = (root: unknown, pools: readonly Pool[]): Reading<PendingPools 
   } as unknown as Shoot);
 };
 
-/** GEP-0031's annotation counts only for a server that speaks that vocabulary: no released Gardener reads it. */
+/**
+ * GEP-0031's annotation counts only for a server that speaks that vocabulary: no released Gardener
+ * reads it.
+ */
 export const isForced = (root: unknown, vocabulary: Vocabulary): boolean => {
   const annotation = (name: string): string | undefined =>
     textOf(memberAt(root, 'metadata', 'annotations', name));
@@ -245,7 +249,10 @@ export const runsControlPlane = ({ worker }: Pool): boolean =>
 /** Whether the control plane runs on one of the Shoot's pools instead of a seed. */
 export const isSelfHosted = ({ pools }: ShootView): boolean => pools.some(runsControlPlane);
 
-/** Whether the Shoot is self-hosted on machines that Gardener does not create: it has no infrastructure credentials. */
+/**
+ * Whether the Shoot is self-hosted on machines that Gardener does not create: it has no
+ * infrastructure credentials.
+ */
 export const isUnmanaged = (shoot: ShootView): boolean =>
   isSelfHosted(shoot) &&
   memberAt(shoot.spec, 'credentialsBindingName') === undefined &&

@@ -9,7 +9,10 @@ import {
 import type { FieldPath } from '../rule.js';
 import { entriesOf, memberAt, textOf, type Defect } from './input.js';
 
-/** 34 for Kubernetes 1.34.2 and its pre-releases. NaN for an unreadable version, so that no comparison with it holds. */
+/**
+ * 34 for Kubernetes 1.34.2 and its pre-releases. NaN for an unreadable version, so that no
+ * comparison with it holds.
+ */
 export function minorOf(version: string): number {
   const parsed = parseVersion(version);
   if (!parsed.ok) return Number.NaN;
@@ -24,7 +27,10 @@ export type Prefix = readonly (number | undefined)[];
 
 const digits = /^\d{1,1000}$/;
 
-/** Three parts are complete and two name a minor. One names a major, and in Gardener so do four and more. An empty part names nothing. */
+/**
+ * Three parts are complete and two name a minor. One names a major, and in Gardener so do four and
+ * more. An empty part names nothing.
+ */
 export function prefixOf(version: string): Prefix | 'complete' | 'not-a-number' {
   const parts = version.split('.');
   if (parts.length === 3) return 'complete';
@@ -48,7 +54,10 @@ export function beginsWith(version: string, [major, minor]: Prefix): boolean {
   );
 }
 
-/** Sorts as semantic versioning orders pre-releases: numbers by value, then words, then the release itself. */
+/**
+ * Sorts as semantic versioning orders pre-releases: numbers by value, then words, then the release
+ * itself.
+ */
 const prereleaseKey = ({ prerelease }: Version): string =>
   prerelease === ''
     ? '2'
@@ -80,7 +89,10 @@ const comparisonPattern =
 
 const spellings: Readonly<Record<string, string>> = { '=>': '>=', '=<': '<=', '~>': '~' };
 
-/** One comparison. `numbers` with missing parts stand for a range: `[1, 26]` covers every 1.26, none at all every version. */
+/**
+ * One comparison. `numbers` with missing parts stand for a range: `[1, 26]` covers every 1.26, none
+ * at all every version.
+ */
 function isMet(version: string, operator: string, numbers: readonly number[]): boolean {
   const holds = (comparison: VersionOperator, parts = 3): boolean => {
     const result = comparisonResult(version, comparison, numbers.slice(0, parts).join('.'));
@@ -124,8 +136,8 @@ const allMet = (version: string, text: string): boolean | undefined => {
 };
 
 /**
- * Whether a kubelet version meets a constraint such as `>= 1.26, < 1.30 || ~1.32`. Suffixes are ignored. A version or a
- * constraint that can't be read is not met.
+ * Whether a kubelet version meets a constraint such as `>= 1.26, < 1.30 || ~1.32`. Suffixes are
+ * ignored. A version or a constraint that can't be read is not met.
  */
 export function meetsConstraint(kubelet: string, constraint: string): boolean {
   if (!parseVersion(kubelet).ok || constraint.length > 1000) return false;
@@ -136,7 +148,10 @@ export function meetsConstraint(kubelet: string, constraint: string): boolean {
 const strictComparison =
   /^(?:!=|[<>]=?|=[<>]?|~>?|\^)?v?(?:\d+|[xX*])(?:\.(?:\d+|[xX*])){0,2}(?:-[A-Za-z\d-]+(?:\.[A-Za-z\d-]+)*)?(?:\+[A-Za-z\d.-]+)?$/;
 
-/** Whether Gardener can read a constraint. Comparisons are separated by a comma or a space, and nothing is left over. */
+/**
+ * Whether Gardener can read a constraint. Comparisons are separated by a comma or a space, and
+ * nothing is left over.
+ */
 export const isConstraint = (text: string): boolean =>
   text.length <= 512 &&
   text
@@ -162,7 +177,10 @@ export const instantOf = (time: unknown): number => timeOf(time) ?? Number.NaN;
 const isUnreadable = (time: unknown): boolean =>
   time !== undefined && timeOf(textOf(time)) === undefined;
 
-/** A time as a string. A value that is not a time becomes an empty string, so that it is still there and still unreadable. */
+/**
+ * A time as a string. A value that is not a time becomes an empty string, so that it is still there
+ * and still unreadable.
+ */
 const timeAt = (parent: unknown, name: string): string | undefined => {
   const time = memberAt(parent, name);
   return time === undefined ? undefined : (textOf(time) ?? '');
@@ -211,10 +229,11 @@ export const expiryOf = ({ expirationDate, lifecycle }: Expirable): string | und
 const hasUnreadableExpiry = (version: Expirable): boolean => isUnreadable(expiryOf(version));
 
 /**
- * The stage a version is in: the last one that has begun, or `unavailable` before the first. Gardener: `CurrentLifecycleClassification`.
+ * The stage a version is in: the last one that has begun, or `unavailable` before the first.
+ * Gardener: `CurrentLifecycleClassification`.
  *
- * An unreadable time never works in the version's favor: such an expiry has passed, and any other such stage has not begun.
- * Apart from that, nothing is expired or unavailable without `now`.
+ * An unreadable time never works in the version's favor: such an expiry has passed, and any other
+ * such stage has not begun. Apart from that, nothing is expired or unavailable without `now`.
  */
 export function stageOf(version: Expirable, now: number | undefined): string {
   if (hasUnreadableExpiry(version)) return 'expired';

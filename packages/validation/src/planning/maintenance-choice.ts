@@ -7,7 +7,10 @@ export interface Offer extends Expirable {
   readonly version: string;
 }
 
-/** Why maintenance moves a version. `notOffered`: the profile doesn't list it, or not for this pool, which counts as expired. */
+/**
+ * Why maintenance moves a version. `notOffered`: the profile doesn't list it, or not for this pool,
+ * which counts as expired.
+ */
 export type MaintenanceReason = 'autoUpdate' | 'expired' | 'notOffered';
 
 /** `to` is undefined if the version must move and no other qualifies. */
@@ -39,7 +42,10 @@ function automatic(
   return highestAvoiding('deprecated', strategy === 'minor' ? sameMajor : active);
 }
 
-/** An expired version with no automatic update moves to the nearest line of releases, even if that has expired too. */
+/**
+ * An expired version with no automatic update moves to the nearest line of releases, even if that
+ * has expired too.
+ */
 function forced(
   higher: readonly Candidate[],
   current: Version,
@@ -56,13 +62,15 @@ function forced(
       ? current.minor + 1
       : beyond.reduce((lowest, each) => Math.min(lowest, each[part]), Infinity);
   const nearest = beyond.filter((each) => each[part] === line);
-  // After passing over a line, such as one of previews, Gardener no longer avoids expired versions: `getVersionForMachineImageForceUpdate`.
+  // After passing over a line, such as one of previews, Gardener no longer avoids expired versions:
+  // `getVersionForMachineImageForceUpdate`.
   const passesOver = listed.some((each) => each[part] > current[part] && each[part] < line);
   return passesOver ? highestVersion(nearest) : highestAvoiding('expired', nearest);
 }
 
 /**
- * Where maintenance moves a version at some time; undefined if it stays. Gardener: `DetermineVersionForStrategy`.
+ * Where maintenance moves a version at some time; undefined if it stays. Gardener:
+ * `DetermineVersionForStrategy`.
  *
  * @param strategy `kubernetes`, or the `updateStrategy` of a machine image
  */
@@ -120,7 +128,10 @@ function timeOfDay(value: unknown): number {
       );
 }
 
-/** The first maintenance window from some time on. Without a readable `timeWindow` the server picks one, so it is any time within a day. */
+/**
+ * The first maintenance window from some time on. Without a readable `timeWindow` the server picks
+ * one, so it is any time within a day.
+ */
 export function windowFrom(timeWindow: unknown, time: number): Window {
   const begin = timeOfDay(memberAt(timeWindow, 'begin'));
   const length = withinDay(timeOfDay(memberAt(timeWindow, 'end')) - begin);

@@ -1,4 +1,5 @@
-// What maintenance does with a Shoot's operations. Gardener: `maintainOperation`, pkg/controllermanager/controller/shoot/maintenance.
+// What maintenance does with a Shoot's operations. Gardener: `maintainOperation`,
+// pkg/controllermanager/controller/shoot/maintenance.
 import { operations } from '@gardener-inplace/api';
 import { withValueAt } from '../defaulting/edits.js';
 import { memberAt, membersOf } from '../model/input.js';
@@ -12,7 +13,10 @@ const scheduledPath = ['metadata', 'annotations', operations.maintenanceAnnotati
 const hasStatus = ({ object }: ShootView): boolean =>
   Object.keys(membersOf(memberAt(object, 'status'))).length > 0;
 
-/** Maintenance starts no operation on a Shoot that has failed, or has no last operation yet. A manifest counts as a running Shoot. */
+/**
+ * Maintenance starts no operation on a Shoot that has failed, or has no last operation yet. A
+ * manifest counts as a running Shoot.
+ */
 function startsOperations(shoot: ShootView): boolean {
   const lastOperation = memberAt(shoot.object, 'status', 'lastOperation');
   if (lastOperation === undefined) return !hasStatus(shoot);
@@ -20,8 +24,9 @@ function startsOperations(shoot: ShootView): boolean {
 }
 
 /**
- * The changed Shoot with the operations that the server validates. Maintenance replaces the immediate operations with the scheduled ones
- * and `reconcile`. They stay in the maintenance annotation here, so that an error names the annotation that the user has to edit.
+ * The changed Shoot with the operations that the server validates. Maintenance replaces the
+ * immediate operations with the scheduled ones and `reconcile`. They stay in the maintenance
+ * annotation here, so that an error names the annotation that the user has to edit.
  */
 export function withMaintenanceOperations(
   shoot: ShootView,
@@ -38,7 +43,8 @@ export function withMaintenanceOperations(
       .map(({ name }) => name)
       .filter(isKnown),
   );
-  // The server removes `reconcile` before it validates, unless the new spec starts a reconciliation anyway.
+  // The server removes `reconcile` before it validates, unless the new spec starts a reconciliation
+  // anyway.
   if (changesSpec && memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') !== true)
     names.add('reconcile');
   return withValueAt(
@@ -48,7 +54,10 @@ export function withMaintenanceOperations(
   );
 }
 
-/** Whether an error is about an operation, and holds for this Shoot. A manifest has no status that could show an operation's conditions. */
+/**
+ * Whether an error is about an operation, and holds for this Shoot. A manifest has no status that
+ * could show an operation's conditions.
+ */
 export function refusesOperation(shoot: ShootView, { field, rule, params }: FieldError): boolean {
   const isAboutOperation =
     field === 'metadata.annotations' || field.endsWith(`${operations.annotation}]`);
@@ -60,8 +69,9 @@ export function refusesOperation(shoot: ShootView, { field, rule, params }: Fiel
 }
 
 /**
- * The Shoot as a later window finds it. By then, an in-place update that runs today has ended. Operations that have not started are still
- * scheduled, and the rest of the status decides whether they are refused again.
+ * The Shoot as a later window finds it. By then, an in-place update that runs today has ended.
+ * Operations that have not started are still scheduled, and the rest of the status decides whether
+ * they are refused again.
  *
  * @param maintained the Shoot's object after this window
  */

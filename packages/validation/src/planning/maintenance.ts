@@ -45,14 +45,22 @@ import {
 
 /** What maintenance does to one version. */
 export interface MaintenanceUpdate {
-  /** Undefined if the version must move but no other qualifies: maintenance then reports a failure. */
+  /**
+   * Undefined if the version must move but no other qualifies: maintenance then reports a failure.
+   */
   readonly to: string | undefined;
   readonly reason: MaintenanceReason;
   /** The earliest window in which it happens, as RFC 3339 times. */
   readonly window: { readonly begin: string; readonly end: string };
-  /** Why the API server would refuse that window's updates or scheduled operations. They are one change, so none of them happens. */
+  /**
+   * Why the API server would refuse that window's updates or scheduled operations. They are one
+   * change, so none of them happens.
+   */
   readonly blockedBy: readonly FieldError[];
-  /** Set for a new image or Kubernetes minor of a pool, which drains its nodes. A patch only restarts the kubelets. */
+  /**
+   * Set for a new image or Kubernetes minor of a pool, which drains its nodes. A patch only
+   * restarts the kubelets.
+   */
   readonly drains?: true;
 }
 
@@ -66,9 +74,15 @@ export interface MaintainedVersion {
   readonly version: string;
   /** Absent if nothing in the CloudProfile ever moves it. */
   readonly next?: MaintenanceUpdate;
-  /** If `next` is a patch or fails: what follows it, up to the first new image or minor, or else the last failure. Absent without either. */
+  /**
+   * If `next` is a patch or fails: what follows it, up to the first new image or minor, or else the
+   * last failure. Absent without either.
+   */
   readonly later?: readonly MaintenanceUpdate[];
-  /** Set if an in-place pool can reach none of the newer versions of its image: the nearest one, and why the server refuses it. */
+  /**
+   * Set if an in-place pool can reach none of the newer versions of its image: the nearest one, and
+   * why the server refuses it.
+   */
   readonly unreachable?: { readonly version: string; readonly reasons: readonly FieldError[] };
 }
 
@@ -76,12 +90,20 @@ export interface MaintainedVersion {
 const maxWindows = 1000;
 
 /**
- * Which version will Gardener's maintenance move the control plane and each pool to, and when? Assumes that the Shoot and the
- * CloudProfile stay as they are.
+ * Which version will Gardener's maintenance move the control plane and each pool to, and when?
+ * Assumes that the Shoot and the CloudProfile stay as they are.
  *
  * ```ts
  * nextMaintenance({ shoot, cloudProfile, now: new Date() })[0];
- * // { version: '1.34.2', next: { to: '1.34.7', reason: 'autoUpdate', window: { begin: '2027-01-05T21:00:00Z', … }, blockedBy: [] } }
+ * // {
+ * //   version: '1.34.2',
+ * //   next: {
+ * //     to: '1.34.7',
+ * //     reason: 'autoUpdate',
+ * //     window: { begin: '2027-01-05T21:00:00Z', … },
+ * //     blockedBy: []
+ * //   }
+ * // }
  * ```
  * @throws TypeError if an option is missing, or `now` is not a time.
  */
@@ -182,7 +204,9 @@ function hasNodes({ spec, poolsByName }: ShootView, { pool }: MaintainedVersion)
 const isBeyondPatch = ({ image, version }: MaintainedVersion, to: string | undefined): boolean =>
   to !== undefined && (image !== undefined || minorOf(to) !== minorOf(version));
 
-/** Maintenance passes over versions that do not fit, so such a pool looks as if it were up to date. */
+/**
+ * Maintenance passes over versions that do not fit, so such a pool looks as if it were up to date.
+ */
 function unreachableImage(
   shoot: ShootView,
   pool: Pool,
@@ -240,7 +264,8 @@ function maintain(
   catalog: ImageCatalog,
   time: number,
 ) {
-  // In an autoUpdate section that is given, an omitted kubernetesVersion is false and an omitted machineImageVersion is true.
+  // In an autoUpdate section that is given, an omitted kubernetesVersion is false and an omitted
+  // machineImageVersion is true.
   const automatic = membersOf(memberAt(shoot.spec, 'maintenance', 'autoUpdate'));
   const [types, images] = [
     machineTypesIn(cloudProfile),

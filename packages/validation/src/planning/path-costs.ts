@@ -1,5 +1,6 @@
-// What the search expects each step to cost. There are too many pairs of versions to judge them all, so the validator is asked once
-// about each version, and the distance between two is measured as its rules measure it. Only its verdict allows a step.
+// What the search expects each step to cost. There are too many pairs of versions to judge them
+// all, so the validator is asked once about each version, and the distance between two is measured
+// as its rules measure it. Only its verdict allows a step.
 import { comparisonResult, minorSkipResult } from '@gardener-inplace/api';
 import { isReachableFrom } from '../model/cloud-profile.js';
 import { holds } from '../model/shoot-update.js';
@@ -15,7 +16,9 @@ import {
 } from './path-rules.js';
 import { weights, type Costs } from './path-search.js';
 
-/** The versions that a path may use. A change on the open axis was not asked for, so it costs extra. */
+/**
+ * The versions that a path may use. A change on the open axis was not asked for, so it costs extra.
+ */
 export interface Axes {
   readonly kubernetes: readonly string[];
   readonly images: readonly Image[];

@@ -39,7 +39,10 @@ export interface PathPools {
   readonly judge: (from: PoolVersions, to: PoolVersions) => readonly Broken[];
   /** Whether the pools could not have this image, however near they were. */
   readonly refusesImage: (image: Image) => boolean;
-  /** Whether something other than their image keeps the pools from this Kubernetes version, however near they were. */
+  /**
+   * Whether something other than their image keeps the pools from this Kubernetes version, however
+   * near they were.
+   */
   readonly refusesKubernetes: (version: string) => boolean;
   /** The version of the control plane while the pools run this one. */
   readonly controlPlaneAt: (version: string) => string;
@@ -171,7 +174,8 @@ export function shootPools(question: ShootQuestion, catalog: ImageCatalog): Path
     return withValueAt(withPools, ['spec', 'kubernetes', 'version'], controlPlaneAt(kubernetes));
   }
 
-  // Unknown fields show a server of another release, whose Shoots are judged as a webhook judges them.
+  // Unknown fields show a server of another release, whose Shoots are judged as a webhook judges
+  // them.
   const unknownFields =
     checkShootStructure(question.shoot, { unknownFields: 'error' }).length > 0 ? 'ignore' : 'error';
   const isOfMachine = ({ field }: FieldError): boolean =>

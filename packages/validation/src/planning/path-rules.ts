@@ -16,9 +16,15 @@ export interface UpdateStep extends PoolVersions {
   readonly changes: readonly ('kubernetes' | 'image')[];
   /** Ids of the rules the step breaks. Empty: it is allowed. */
   readonly rulesBroken: readonly string[];
-  /** Which of the step's new versions have expired. Existing pools may still use them. Absent if none has. */
+  /**
+   * Which of the step's new versions have expired. Existing pools may still use them. Absent if
+   * none has.
+   */
   readonly expired?: readonly ('kubernetes' | 'image')[];
-  /** The version that the control plane must get first, because a pool with a version of its own would pass it. Otherwise absent. */
+  /**
+   * The version that the control plane must get first, because a pool with a version of its own
+   * would pass it. Otherwise absent.
+   */
   readonly controlPlane?: string;
 }
 
@@ -27,7 +33,10 @@ export interface PathReason {
   /** Position in `steps`. */
   readonly step: number;
   readonly rule: string;
-  /** The field of the Shoot that is in the way. Absent without a Shoot, and for the rules `PATH-01` to `PATH-04`. */
+  /**
+   * The field of the Shoot that is in the way. Absent without a Shoot, and for the rules `PATH-01`
+   * to `PATH-04`.
+   */
   readonly field?: string;
   /** Human-readable description. */
   readonly detail: string;
@@ -37,15 +46,23 @@ export interface PathReason {
 export interface UpdatePath {
   /** Whether every step is allowed. */
   readonly possible: boolean;
-  /** In order; empty when there is nothing to do. When impossible: the chain that breaks the fewest rules. */
+  /**
+   * In order; empty when there is nothing to do. When impossible: the chain that breaks the fewest
+   * rules.
+   */
   readonly steps: readonly UpdateStep[];
   /** One entry for each rule that a step breaks; empty when possible. */
   readonly reasons: readonly PathReason[];
-  /** Why Gardener may still refuse a step. Absent if a stored Shoot and its own profile were given. */
+  /**
+   * Why Gardener may still refuse a step. Absent if a stored Shoot and its own profile were given.
+   */
   readonly warnings?: readonly string[];
 }
 
-/** The versions that a pool runs and should reach, and the CloudProfile that offers the steps between them. */
+/**
+ * The versions that a pool runs and should reach, and the CloudProfile that offers the steps
+ * between them.
+ */
 export interface UpdatePathRequest {
   /** The Kubernetes version and the image that the pool runs now. */
   readonly current: PoolVersions;
@@ -55,19 +72,31 @@ export interface UpdatePathRequest {
   readonly cloudProfile: CloudProfile;
   /** RFC 3339. Without it, no version counts as expired or as not available yet. */
   readonly now?: string;
-  /** Versions of every API server the nodes talk to; a kubelet is never newer than the oldest. Left out: not checked. */
+  /**
+   * Versions of every API server the nodes talk to; a kubelet is never newer than the oldest. Left
+   * out: not checked.
+   */
   readonly apiServers?: readonly string[];
 }
 
 /** The same for the pools of a Shoot, or with a part of the target left open. */
 export interface PathRequest extends Omit<UpdatePathRequest, 'current' | 'target'> {
-  /** The stored Shoot. With it, `judgeShoot` judges every step, and `now` is required. Default: only versions are checked. */
+  /**
+   * The stored Shoot. With it, `judgeShoot` judges every step, and `now` is required. Default: only
+   * versions are checked.
+   */
   readonly shoot?: Shoot;
-  /** The name of the Shoot's pool. Default: all its in-place pools, which must run the same versions. */
+  /**
+   * The name of the Shoot's pool. Default: all its in-place pools, which must run the same
+   * versions.
+   */
   readonly pool?: string;
   /** What the pool runs now. Default: what the Shoot says. */
   readonly current?: Partial<PoolVersions>;
-  /** The versions to reach. One that is left out stays as it is, unless the other cannot be reached that way. */
+  /**
+   * The versions to reach. One that is left out stays as it is, unless the other cannot be reached
+   * that way.
+   */
   readonly target: Partial<PoolVersions>;
 }
 
@@ -83,7 +112,10 @@ export const pathRules = [
       'Expired versions are offered to pools that exist; a path without them is preferred.',
     source: 'Gardener CloudProfile "kubernetes.versions"',
   },
-  /** Preview versions are not yet recommended for production, so a path uses one only if it is the target. */
+  /**
+   * Preview versions are not yet recommended for production, so a path uses one only if it is the
+   * target.
+   */
   {
     id: 'PATH-02',
     sentence: 'A path does not pass through a preview version.',
@@ -91,7 +123,10 @@ export const pathRules = [
     exceptions: 'The target.',
     source: 'Gardener CloudProfile "classification"',
   },
-  /** The API server rejects a pool whose image does not support its kubelet, even as an intermediate step. */
+  /**
+   * The API server rejects a pool whose image does not support its kubelet, even as an intermediate
+   * step.
+   */
   {
     id: 'PATH-03',
     sentence: 'Every image on the path supports its kubelet version.',

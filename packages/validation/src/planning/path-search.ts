@@ -1,6 +1,6 @@
 /**
- * Each weighs more than any number of the next. An obstacle is something else in the Shoot that has to change first, so a path is still
- * of use with it.
+ * Each weighs more than any number of the next. An obstacle is something else in the Shoot that has
+ * to change first, so a path is still of use with it.
  */
 export const weights = { rule: 2 ** 39, obstacle: 2 ** 26, expired: 2 ** 13, update: 1 } as const;
 
@@ -28,7 +28,10 @@ const table = (
   value: number,
 ): readonly Float64Array[] => rows.map(() => new Float64Array(columns.length).fill(value));
 
-/** Lowers what is known from each position on, and tells where it did. Loops without callbacks: they run some million times. */
+/**
+ * Lowers what is known from each position on, and tells where it did. Loops without callbacks: they
+ * run some million times.
+ */
 function lower(
   known: Float64Array,
   steps: Float64Array | undefined,
@@ -44,9 +47,9 @@ function lower(
 }
 
 /**
- * For each image and Kubernetes version, the cost of the best way from there to the last stop. It is found backwards, in waves:
- * each holds the stops that one update more has brought closer. A step changes Kubernetes first, then the image. Ways that cost
- * the limit or more are not followed.
+ * For each image and Kubernetes version, the cost of the best way from there to the last stop. It
+ * is found backwards, in waves: each holds the stops that one update more has brought closer. A
+ * step changes Kubernetes first, then the image. Ways that cost the limit or more are not followed.
  */
 function costsToTheEnd(
   { kubernetes, image, together, open }: Costs,
@@ -83,8 +86,8 @@ function costsToTheEnd(
 }
 
 /**
- * The stops of the cheapest way from the first stop of both axes to the last; undefined when it costs the limit or more. Among
- * equals it is the one that is on later versions sooner.
+ * The stops of the cheapest way from the first stop of both axes to the last; undefined when it
+ * costs the limit or more. Among equals it is the one that is on later versions sooner.
  */
 export function cheapestWay(
   costs: Costs,

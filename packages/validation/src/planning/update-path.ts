@@ -32,7 +32,10 @@ import { cheapestWay, weights } from './path-search.js';
 const between = (offers: readonly string[], ...ends: readonly string[]): readonly string[] =>
   [...new Set(offers)].filter((version) => !ends.includes(version)).sort(order);
 
-/** The Kubernetes versions that a path may use, from the current one to the target. Just one if they are equal, and the target is fixed. */
+/**
+ * The Kubernetes versions that a path may use, from the current one to the target. Just one if they
+ * are equal, and the target is fixed.
+ */
 function kubernetesStops(
   from: string,
   to: string,
@@ -48,7 +51,10 @@ function kubernetesStops(
   return [from, ...others, to];
 }
 
-/** The same for images. A third image is never used: changing the image twice breaks more rules than it can avoid. */
+/**
+ * The same for images. A third image is never used: changing the image twice breaks more rules than
+ * it can avoid.
+ */
 function imageStops(
   from: Image,
   to: Image,
@@ -91,7 +97,10 @@ function judgeStep(from: PoolVersions, to: PoolVersions, pools: PathPools, conte
   return { step, broken };
 }
 
-/** Only a path that can be taken, perhaps after another change of the Shoot, is worth changing a version that was not asked for. */
+/**
+ * Only a path that can be taken, perhaps after another change of the Shoot, is worth changing a
+ * version that was not asked for.
+ */
 function stopsOf(
   pools: PathPools,
   context: PathContext,
@@ -131,7 +140,9 @@ const missing = (name: string): TypeError =>
     `planUpdatePath: ${name} is required. Pass { current, target, cloudProfile }, with versions such as { kubernetes: '1.34.7', image: { name: 'gardenlinux', version: '1877.3.0' } }.`,
   );
 
-/** One end of the path. A leading `v` is dropped, unless the profile spells the version that way. */
+/**
+ * One end of the path. A leading `v` is dropped, unless the profile spells the version that way.
+ */
 function versionsOf(
   given: unknown,
   end: 'current' | 'target',
@@ -164,7 +175,10 @@ function versionsOf(
 
 const isShort = (version: string): boolean => /^\d{1,15}(\.\d{1,15})?$/.test(version);
 
-/** The server's choice, unless that is of no use to the pool. Then the highest version with that beginning stands in. */
+/**
+ * The server's choice, unless that is of no use to the pool. Then the highest version with that
+ * beginning stands in.
+ */
 function completedImage(
   image: Image,
   pools: PathPools,
@@ -213,21 +227,29 @@ function completedKubernetes(
 }
 
 /**
- * Finds the shortest sequence of in-place updates from one pair of Kubernetes and image versions to another. One step may change both.
- * Among equally short paths, the one that reaches newer versions sooner wins. Pass the stored Shoot, and every step is one that
- * `judgeShoot` accepts. A target such as `1.35` is completed as the server completes it, unless the pool cannot use that version.
+ * Finds the shortest sequence of in-place updates from one pair of Kubernetes and image versions to
+ * another. One step may change both. Among equally short paths, the one that reaches newer versions
+ * sooner wins. Pass the stored Shoot, and every step is one that `judgeShoot` accepts. A target
+ * such as `1.35` is completed as the server completes it, unless the pool cannot use that version.
  *
- * A preview version is used only as the target, and a version that is not yet available is never used. Expired versions are avoided
- * even if that makes the path longer; unavoidable ones are listed in `expired`. If no path is allowed, returns the one that comes
- * closest, with the reasons.
+ * A preview version is used only as the target, and a version that is not yet available is never
+ * used. Expired versions are avoided even if that makes the path longer; unavoidable ones are
+ * listed in `expired`. If no path is allowed, returns the one that comes closest, with the reasons.
  *
  * If no path exists, the search time is quadratic in the number of versions.
  *
  * ```ts
- * const path = planUpdatePath({ shoot, pool: 'workers', target: { kubernetes: '1.36' }, cloudProfile, now: new Date().toISOString() });
+ * const path = planUpdatePath({
+ *   shoot,
+ *   pool: 'workers',
+ *   target: { kubernetes: '1.36' },
+ *   cloudProfile,
+ *   now: new Date().toISOString(),
+ * });
  * path.steps.map(({ kubernetes, image }) => `${kubernetes} on ${image.version}`);
  * ```
- * @throws TypeError if `target`, `cloudProfile` or both `shoot` and `current` are missing, the Shoot lacks the pool, or `now` is not a time.
+ * @throws TypeError if `target`, `cloudProfile` or both `shoot` and `current` are missing, the
+ *   Shoot lacks the pool, or `now` is not a time.
  */
 export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   const given: Partial<typeof request> = request ?? {};

@@ -57,8 +57,9 @@ const describeAll = (): readonly RuleDescription[] => {
 export const ruleDescriptions: readonly RuleDescription[] = describeAll();
 
 /**
- * Every message of this package, keyed by `ID`, or by `ID/problem` where a rule has several. `{name}` is a parameter.
- * To reword or translate an error, look up its `rule` and `params.problem` in a table like this one.
+ * Every message of this package, keyed by `ID`, or by `ID/problem` where a rule has several.
+ * `{name}` is a parameter. To reword or translate an error, look up its `rule` and `params.problem`
+ * in a table like this one.
  */
 export const messages: Readonly<Record<string, string>> = Object.fromEntries(
   allRules().flatMap((rule) => Object.entries(rule.messages ?? {})),

@@ -37,7 +37,10 @@ import {
 const sectionPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
   version.child(vocabulary === 'gep' ? 'inPlaceUpdateConfig' : 'inPlaceUpdates');
 
-/** The minimum of an image version. Upstream's errors leave the section out and use a name of their own. */
+/**
+ * The minimum of an image version. Upstream's errors leave the section out and use a name of their
+ * own.
+ */
 const minimumPath = (version: FieldPath, vocabulary: Vocabulary): FieldPath =>
   vocabulary === 'gep'
     ? sectionPath(version, vocabulary).child('minVersionForUpdate')
@@ -133,7 +136,10 @@ function forbiddenFields(
   ];
 }
 
-/** The landscape's operator defines what an image supports; a project only decides how long it is offered. */
+/**
+ * The landscape's operator defines what an image supports; a project only decides how long it is
+ * offered.
+ */
 export const overrideOnlyExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-01',
   sentence:
@@ -209,7 +215,10 @@ export const overrideExpiration: Rule<NamespacedProfileState> = {
     ),
 };
 
-/** A version that a project added before its parent did may stay unchanged, because pools already use it. */
+/**
+ * A version that a project added before its parent did may stay unchanged, because pools already
+ * use it.
+ */
 export const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
   id: 'V-NCP-04',
   sentence:
@@ -233,7 +242,10 @@ export const overtakenVersionUnchanged: Rule<NamespacedProfileState> = {
       ),
 };
 
-/** The operator decides which Kubernetes versions Gardener runs. A project only decides how long they are offered. */
+/**
+ * The operator decides which Kubernetes versions Gardener runs. A project only decides how long
+ * they are offered.
+ */
 export const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverrides> = {
   id: 'V-NCP-05',
   sentence:
@@ -274,7 +286,9 @@ export const cloudProfileRules: readonly Block<ProfileState & VersionLists>[] = 
   listRules,
 ];
 
-/** A NamespacedCloudProfile against its parent; versions of its own are judged as in a CloudProfile. */
+/**
+ * A NamespacedCloudProfile against its parent; versions of its own are judged as in a CloudProfile.
+ */
 export const namespacedCloudProfileRules: readonly Block<
   NamespacedProfileState & KubernetesOverrides & VersionLists
 >[] = [

@@ -159,7 +159,10 @@ const poolFindings = (pool: unknown, index: number): readonly Finding[] => {
   ];
 };
 
-/** A provider extension needs these fields to create machines. In-place restrictions are enforced on the Shoot, not here. */
+/**
+ * A provider extension needs these fields to create machines. In-place restrictions are enforced on
+ * the Shoot, not here.
+ */
 export const workerFields: Rule<ExtensionState> = {
   id: 'V-EXT-02',
   sentence:
@@ -207,7 +210,10 @@ const statusFindings = ({ current: { object } }: ExtensionState): readonly Findi
   return missing(given, updatePath, ['command']);
 };
 
-/** A node that is given only one of its target versions would report success without reaching the other. */
+/**
+ * A node that is given only one of its target versions would report success without reaching the
+ * other.
+ */
 export const inPlaceSectionComplete: Rule<ExtensionState> = {
   id: 'V-EXT-01',
   sentence:

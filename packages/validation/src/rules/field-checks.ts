@@ -5,7 +5,10 @@ import { fieldPath, invalid, notSupported, type FieldPath, type Finding } from '
 
 export type Findings = readonly Finding[];
 
-/** The findings of all items. Unlike `flatMap`, it costs almost nothing when there are none, which is the usual case. */
+/**
+ * The findings of all items. Unlike `flatMap`, it costs almost nothing when there are none, which
+ * is the usual case.
+ */
 export function collect<T>(
   items: readonly T[],
   check: (item: T, index: number) => Findings,
@@ -63,8 +66,9 @@ export function numberAt(parent: unknown, name: string): number {
 }
 
 /**
- * Checks the kubelet settings of the Shoot and of each pool that has a `kubernetes` section. Such a pool may run an older version,
- * so the server checks the settings that it inherits again, at the pool.
+ * Checks the kubelet settings of the Shoot and of each pool that has a `kubernetes` section. Such a
+ * pool may run an older version, so the server checks the settings that it inherits again, at the
+ * pool.
  */
 export function inKubelets(
   shoot: ShootView,
@@ -80,7 +84,10 @@ export function inKubelets(
   return [...check(shared, fieldPath('spec', 'kubernetes', 'kubelet'), shoot.version), ...ofPools];
 }
 
-/** The range of a number, of a duration if its ends are strings, or of a quantity that must not be negative. */
+/**
+ * The range of a number, of a duration if its ends are strings, or of a quantity that must not be
+ * negative.
+ */
 export type Limit =
   | readonly [min: number, max?: number]
   | readonly [min: string, max?: string]
@@ -95,7 +102,10 @@ export function secondsOf(value: unknown): number {
   return duration.ok ? Number(duration.value) / 1e9 : Number.NaN;
 }
 
-/** Whether a value is a quantity of zero or more. The server reads one without digits, such as `Mi`, as zero. */
+/**
+ * Whether a value is a quantity of zero or more. The server reads one without digits, such as `Mi`,
+ * as zero.
+ */
 export function isAmount(value: unknown): boolean {
   if (
     typeof value === 'string' &&
@@ -131,7 +141,10 @@ const problemOf = (value: unknown, limit: Limit): string | undefined => {
       : undefined;
 };
 
-/** Gardener's errors spell some kubelet settings differently than its manifests do. Ours name the same paths as the server. */
+/**
+ * Gardener's errors spell some kubelet settings differently than its manifests do. Ours name the
+ * same paths as the server.
+ */
 export const spelledInErrors = (field: string): string =>
   field.replace('FS', 'fs').replace('Pids', 'PIDs');
 
@@ -168,8 +181,9 @@ export function boundOf(given: unknown): Bound {
 const leadingNumber = /^[+-]?\d{1,15}$/;
 
 /**
- * Whether a bound lets nothing happen. Upstream reads a string that is neither number nor percentage as 0, so an unreadable bound
- * is reported twice: for its form, and as one half of a pair of zeros.
+ * Whether a bound lets nothing happen. Upstream reads a string that is neither number nor
+ * percentage as 0, so an unreadable bound is reported twice: for its form, and as one half of a
+ * pair of zeros.
  */
 export function isZero(given: unknown): boolean {
   const bound = boundOf(given);
@@ -178,7 +192,8 @@ export function isZero(given: unknown): boolean {
   return bound.kind === 'absent' || bound.value === 0;
 }
 
-// Formats of strings in the Kubernetes API. Lengths are tested first, so that no pattern runs over a huge string.
+// Formats of strings in the Kubernetes API. Lengths are tested first, so that no pattern runs over
+// a huge string.
 
 /** A DNS label of RFC 1123: `cpu-worker`. */
 export const isDnsLabel = (text: string): boolean =>
@@ -212,7 +227,10 @@ export function byteLength(text: string): number {
   return bytes;
 }
 
-/** A kernel parameter: `net.core.somaxconn`, with `*` for any part but the last. Each part is a file name below /proc/sys. */
+/**
+ * A kernel parameter: `net.core.somaxconn`, with `*` for any part but the last. Each part is a file
+ * name below /proc/sys.
+ */
 export const isSysctlKey = (text: string): boolean =>
   text.length <= 4086 &&
   text
@@ -235,7 +253,10 @@ export function isImageName(text: string): boolean {
 
 const base64 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
-/** Whether the first PEM block is a certificate that is as long as it declares. Its fields are not decoded. */
+/**
+ * Whether the first PEM block is a certificate that is as long as it declares. Its fields are not
+ * decoded.
+ */
 export function isPemCertificate(text: string): boolean {
   // The length of a certificate is read from two bytes, so a longer block can't match.
   const block = text.slice(text.search(/^-----BEGIN /m)).slice(0, 200_000);

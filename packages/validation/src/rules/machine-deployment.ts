@@ -26,7 +26,10 @@ export interface MachineDeploymentState extends InputProblems {
   /** Empty when absent. */
   readonly strategy: string;
   readonly isInPlace: boolean;
-  /** Whether the strategy's own section, `rollingUpdate` or `inPlaceUpdate`, is absent. The bounds are read from it. */
+  /**
+   * Whether the strategy's own section, `rollingUpdate` or `inPlaceUpdate`, is absent. The bounds
+   * are read from it.
+   */
   readonly lacksSection?: boolean;
   readonly maxSurge: unknown;
   readonly maxUnavailable: unknown;
@@ -220,8 +223,8 @@ export const machineClass: Rule<MachineDeploymentState> = {
 };
 
 /**
- * machine-controller-manager accepts a negative bound, and then selects no node. Two zeros and more than 100% are valid: Gardener writes
- * both when it distributes a pool's bounds over its zones.
+ * machine-controller-manager accepts a negative bound, and then selects no node. Two zeros and more
+ * than 100% are valid: Gardener writes both when it distributes a pool's bounds over its zones.
  */
 export const boundsMakeSense: Rule<MachineDeploymentState> = {
   id: 'STRICT-06',

@@ -158,7 +158,10 @@ const settingRules: Block<ShootState> = [
   workerlessFields,
 ];
 
-/** Rules that compare the new spec with the old. The block ends early for a Shoot that is being deleted, or gains or loses all workers. */
+/**
+ * Rules that compare the new spec with the old. The block ends early for a Shoot that is being
+ * deleted, or gains or loses all workers.
+ */
 const specUpdateRules: Block<ShootUpdate> = [
   noChangeInDeletion,
   bindingStays,

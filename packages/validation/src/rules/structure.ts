@@ -22,7 +22,10 @@ export const readable: Rule<{ readonly defects: readonly Defect[] }> = {
     defects.map(({ path, value, expected }) => invalid(path, value, { expected })),
 };
 
-/** GEP-0031 and Gardener's releases name some fields differently. If both names are set and disagree, the intent is unclear. */
+/**
+ * GEP-0031 and Gardener's releases name some fields differently. If both names are set and
+ * disagree, the intent is unclear.
+ */
 export const oneVocabulary: Rule<{ readonly contradictions: readonly Contradiction[] }> = {
   id: 'VOCABULARY-01',
   sentence: 'The two spellings of a field do not contradict each other.',
@@ -41,9 +44,9 @@ export type StructureKind = Exclude<keyof typeof schemas, 'InPlacePool'>;
 /** Whether a field that this package does not know is an error. */
 export interface StructureOptions {
   /**
-   * `error` (default) is for files that people write: it refuses unknown fields, as `kubectl apply` does. `ignore` is for objects
-   * from a server that may be newer: it accepts unknown fields, and in Shoots and profiles also new enum values and fields that
-   * became optional.
+   * `error` (default) is for files that people write: it refuses unknown fields, as `kubectl apply`
+   * does. `ignore` is for objects from a server that may be newer: it accepts unknown fields, and
+   * in Shoots and profiles also new enum values and fields that became optional.
    */
   readonly unknownFields?: 'error' | 'ignore';
 }
@@ -167,7 +170,10 @@ export const kindError = (field: string, expected: string): FieldError => ({
   params: { problem: 'type', expected },
 });
 
-/** A schema takes a promise for an empty object. Its own errors about the whole object or its `kind` say enough. */
+/**
+ * A schema takes a promise for an empty object. Its own errors about the whole object or its `kind`
+ * say enough.
+ */
 function toErrors(
   kind: string,
   object: unknown,
@@ -181,13 +187,15 @@ function toErrors(
 }
 
 /**
- * Checks that an object has the fields and types of its kind, as of Gardener v1.155. Call it before the rules, which treat a field of the
- * wrong type as absent. Times may be Dates. Returns at most 1000 errors; an error about the whole object has the kind as its `field`. For a
- * Shoot, `judgeShoot` does this for you.
+ * Checks that an object has the fields and types of its kind, as of Gardener v1.155. Call it before
+ * the rules, which treat a field of the wrong type as absent. Times may be Dates. Returns at most
+ * 1000 errors; an error about the whole object has the kind as its `field`. For a Shoot,
+ * `judgeShoot` does this for you.
  *
  * ```ts
  * checkStructure('Shoot', { spec: { kubernetes: { version: 1.3 }, provider: {} } })[0];
- * // { type: 'Invalid', field: 'spec.kubernetes.version', detail: 'must be a string: put it in quotes', … }
+ * // { type: 'Invalid', field: 'spec.kubernetes.version', detail: 'must be a string: put it in
+ * //   quotes', … }
  * ```
  */
 export function checkStructure(

@@ -1,4 +1,5 @@
-// The lists of Kubernetes and image versions, in both kinds of profile. Gardener: pkg/api/core/validation, cloudprofile.go and utils.go.
+// The lists of Kubernetes and image versions, in both kinds of profile. Gardener:
+// pkg/api/core/validation, cloudprofile.go and utils.go.
 import { parseVersion } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { ImageCatalog, ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';

@@ -21,7 +21,10 @@ type Case = typeof storedCases extends fc.Arbitrary<infer Value> ? Value : never
 const inPool = (shoot: unknown, path: readonly string[], value: unknown): unknown =>
   mapPools(shoot, (pool) => (pool['name'] === 'a' ? withValueAt(pool, path, value) : pool));
 
-/** A choice, the choices for the same field and image, and the edit that a form makes for one of their versions. */
+/**
+ * A choice, the choices for the same field and image, and the edit that a form makes for one of
+ * their versions.
+ */
 type Field = readonly [
   VersionChoice,
   readonly VersionChoice[],
@@ -203,7 +206,8 @@ describe('the choices of a form', () => {
   it('have a path wherever one update leads on from a version that can be reached', () => {
     const property = fc.property(storedCases, (given) => {
       for (const [{ version, allowed, current, path, reasons }, others, edit] of fieldsIn(given)) {
-        // A rolled pool could reach an expired image by going further back first. Paths take no such detour.
+        // A rolled pool could reach an expired image by going further back first. Paths take no
+        // such detour.
         if (allowed || current || path.length > 0 || reasons.some(({ code }) => code === 'EXPIRED'))
           continue;
         const stops = others.filter(
@@ -220,7 +224,9 @@ describe('the choices of a form', () => {
   });
 });
 
-/** A new rule belongs in `dependentRules`, unless no version of the new Shoot changes what it finds. */
+/**
+ * A new rule belongs in `dependentRules`, unless no version of the new Shoot changes what it finds.
+ */
 const independent = `
   SHAPE-01 V-ADM-09 V-ADM-11 V-ADM-13 V-ADM-14 V-ADM-15 V-ADM-17 V-PROV-01 V-PROV-02 V-PROV-03 V-PROV-04 V-SHOOT-01 V-SHOOT-03
   V-SHOOT-04 V-SHOOT-05 V-SHOOT-06 V-SHOOT-08 V-SHOOT-09 V-SHOOT-17 V-SHOOT-21 V-SHOOT-22 V-SHOOT-23 V-SHOOT-24 V-SHOOT-25

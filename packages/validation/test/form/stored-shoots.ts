@@ -271,7 +271,10 @@ const withdrawn: Rule<ShootUpdate> = {
       .map(({ pool }) => forbidden(pool.path)),
 };
 
-/** A Shoot with a pool `a`, its profile and the options. Some break rules already, as those of other Gardener releases do. */
+/**
+ * A Shoot with a pool `a`, its profile and the options. Some break rules already, as those of other
+ * Gardener releases do.
+ */
 export const storedCases = fc.record({
   shoot: storedShoot,
   cloudProfile: profile,

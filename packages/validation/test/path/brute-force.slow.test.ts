@@ -3,8 +3,9 @@ import { describe, expect, it } from '@jest/globals';
 import { planUpdatePath } from '../../src/index.js';
 
 /**
- * The same question asked the plain way: try every sequence of different stops, judge each step by the rules as a person would
- * read them. Small enough to try everything, and written apart from the planner.
+ * The same question asked the plain way: try every sequence of different stops, judge each step by
+ * the rules as a person would read them. Small enough to try everything, and written apart from the
+ * planner.
  */
 interface Model {
   readonly kubernetes: readonly {
@@ -73,7 +74,10 @@ const broken = (model: Model, a: Stop, b: Stop, target: Stop): number => {
   return count;
 };
 
-/** Fewest broken rules, then fewest expired versions, then fewest steps, over every chain of at most four steps. */
+/**
+ * Fewest broken rules, then fewest expired versions, then fewest steps, over every chain of at most
+ * four steps.
+ */
 const best = (model: Model, start: Stop, target: Stop): readonly [rules: number, steps: number] => {
   if (start.k === target.k && start.i === target.i) return [0, 0];
   const versions = new Set([start.k, target.k, ...model.kubernetes.map(({ version }) => version)]);

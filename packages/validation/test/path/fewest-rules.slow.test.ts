@@ -112,7 +112,10 @@ const costsOf = (
   );
 };
 
-/** Least cost, then fewest updates from the first stop to the last, whatever lies between: one update more as long as that helps. */
+/**
+ * Least cost, then fewest updates from the first stop to the last, whatever lies between: one
+ * update more as long as that helps.
+ */
 const leastOver = (
   costs: readonly (readonly number[])[],
 ): readonly [cost: number, updates: number] => {
@@ -157,7 +160,8 @@ describe('planUpdatePath against every chain of what is offered, in every direct
           );
           const target = { kubernetes: minor, image: images[picked] ?? elsewhere };
           fc.pre(!isSame(current, target));
-          // The beginning of a version that is not offered as such would be completed to another target.
+          // The beginning of a version that is not offered as such would be completed to another
+          // target.
           fc.pre(minor !== '1.32' || kubernetes.some(({ version }) => version === minor));
           fc.pre(images.includes(target.image) || !['1', '1.2'].includes(target.image.version));
           const context = {

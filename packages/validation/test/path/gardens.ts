@@ -1,4 +1,5 @@
-// Seeded CloudProfiles with several architectures and `-inplace` twins, and Shoots that a server would have stored.
+// Seeded CloudProfiles with several architectures and `-inplace` twins, and Shoots that a server
+// would have stored.
 import type { CloudProfile, Shoot } from '@gardener-inplace/api';
 import fc from 'fast-check';
 import { mapPools, withValueAt } from '../../src/defaulting/edits.js';

@@ -20,7 +20,10 @@ const problemsOf = (object: { readonly kind?: unknown }): readonly FieldError[] 
   return [];
 };
 
-/** What is wrong with the manifests in some files, one line each; a CI job prints them and fails unless there are none. */
+/**
+ * What is wrong with the manifests in some files, one line each; a CI job prints them and fails
+ * unless there are none.
+ */
 export const checkManifests = (files: readonly string[]): readonly string[] =>
   files.flatMap((file) =>
     parseAllDocuments(readFileSync(file, 'utf8')).flatMap((document) => {

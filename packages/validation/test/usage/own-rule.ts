@@ -8,7 +8,10 @@ import {
 } from '@gardener-inplace/validation';
 import type { Shoot } from '@gardener-inplace/api';
 
-/** A rule of one's own looks like a built-in one. `pairs` are the pools of the new Shoot, each with the old one of its name. */
+/**
+ * A rule of one's own looks like a built-in one. `pairs` are the pools of the new Shoot, each with
+ * the old one of its name.
+ */
 const onePoolAtATime: Rule<ShootUpdate> = {
   id: 'OURS-01',
   sentence: 'only one pool may move to another machine image in one update',

@@ -7,7 +7,10 @@ export interface Choice {
   readonly hint: string;
 }
 
-/** What a form offers: image versions that can be reached in place, with the way there, and why the others cannot. */
+/**
+ * What a form offers: image versions that can be reached in place, with the way there, and why the
+ * others cannot.
+ */
 export function imageChoices(
   current: PoolVersions,
   cloudProfile: CloudProfile,

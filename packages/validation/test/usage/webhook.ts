@@ -8,7 +8,10 @@ interface Review {
   readonly object: Shoot;
 }
 
-/** The answer of a validating webhook: structure first, then rules, then what the CloudProfile allows. */
+/**
+ * The answer of a validating webhook: structure first, then rules, then what the CloudProfile
+ * allows.
+ */
 export function review(
   { uid, name, oldObject, object }: Review,
   cloudProfile: CloudProfile,

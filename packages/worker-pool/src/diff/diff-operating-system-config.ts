@@ -18,7 +18,9 @@ export interface OperatingSystemConfigChanges {
   readonly timing: 'nothing' | 'atOnce' | 'whenReady';
   /** Which of the changes need a drain: operating system, kubelet or credentials. */
   readonly flags: InPlaceFlags;
-  /** The running OS version differs from the desired one, although the desired one has not changed. */
+  /**
+   * The running OS version differs from the desired one, although the desired one has not changed.
+   */
   readonly osDrifted: boolean;
   /** The files to write and to delete. */
   readonly files: FileChanges;
@@ -27,15 +29,19 @@ export interface OperatingSystemConfigChanges {
 }
 
 /**
- * Computes the changes from the applied configuration to the desired one, and whether they need a drain. On first boot, with no applied
- * configuration, everything is applied immediately.
+ * Computes the changes from the applied configuration to the desired one, and whether they need a
+ * drain. On first boot, with no applied configuration, everything is applied immediately.
  *
  * ```ts
- * const changes = diffOperatingSystemConfig(applied, desired, { runningOsVersion: '1592.6', hostName: 'node-1' });
+ * const changes = diffOperatingSystemConfig(applied, desired, {
+ *   runningOsVersion: '1592.6',
+ *   hostName: 'node-1',
+ * });
  * if (changes.ok && changes.value.timing === 'whenReady') waitForReadyMark();
  * ```
- * Errors: `OS_VERSION_UNKNOWN`, `OS_VERSION_INCOMPARABLE`, `VERSION_UNPARSABLE`, `KUBELET_CONFIG_MISSING`,
- * `KUBELET_CONFIG_UNREADABLE`, or a reserved resource that is not a quantity.
+ * Errors: `OS_VERSION_UNKNOWN`, `OS_VERSION_INCOMPARABLE`, `VERSION_UNPARSABLE`,
+ * `KUBELET_CONFIG_MISSING`, `KUBELET_CONFIG_UNREADABLE`, or a reserved resource that is not a
+ * quantity.
  *
  * @source gardener-node-agent, `computeOperatingSystemConfigChanges`
  */

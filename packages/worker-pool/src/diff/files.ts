@@ -2,7 +2,8 @@ import { toPlain, type File, type Input, type OperatingSystemConfig } from '@gar
 import { listOf, sameContent } from '../values.js';
 
 /**
- * Lists a node's files: the control plane's, then the OS extension's. Files meant for other hosts are left out.
+ * Lists a node's files: the control plane's, then the OS extension's. Files meant for other hosts
+ * are left out.
  *
  * ```ts
  * collectFiles(osc, 'node-1').map(({ path }) => path);
@@ -30,8 +31,8 @@ export interface FileChanges {
 }
 
 /**
- * Computes the files to write and delete. If a path occurs twice, the last entry wins. For whole configurations, use
- * `diffOperatingSystemConfig`.
+ * Computes the files to write and delete. If a path occurs twice, the last entry wins. For whole
+ * configurations, use `diffOperatingSystemConfig`.
  *
  * ```ts
  * const { changed, deleted } = diffFiles(collectFiles(applied, host), collectFiles(desired, host));

@@ -35,11 +35,15 @@ export interface NodeFacts {
   readonly runningOsVersion?: string | undefined;
   /** Files meant for another host are left out. */
   readonly hostName?: string | undefined;
-  /** Reads the text of the kubelet's configuration. Default `JSON.parse`; pass a YAML parser where it may be YAML. */
+  /**
+   * Reads the text of the kubelet's configuration. Default `JSON.parse`; pass a YAML parser where
+   * it may be YAML.
+   */
   readonly parse?: ((text: string) => unknown) | undefined;
   /**
-   * What to do if the running OS version differs from an unchanged desired version: `report` the drift, or `update` as Gardener does.
-   * Default `report`, because no drain would be scheduled for such an update, and it would block all other changes.
+   * What to do if the running OS version differs from an unchanged desired version: `report` the
+   * drift, or `update` as Gardener does. Default `report`, because no drain would be scheduled for
+   * such an update, and it would block all other changes.
    */
   readonly osDrift?: 'report' | 'update' | undefined;
   /** See `osMatchResult`. */
@@ -55,7 +59,8 @@ export const noFlags: InPlaceFlags = {
 };
 
 /**
- * Whether any change needs a drain. A missing flag counts as set, since an unnecessary drain is safer than updating under running pods.
+ * Whether any change needs a drain. A missing flag counts as set, since an unnecessary drain is
+ * safer than updating under running pods.
  *
  * ```ts
  * needsEmptyNode(noFlags); // false
@@ -88,8 +93,8 @@ export interface Classification {
 }
 
 /**
- * Only a node whose applied and desired configurations both say what to reach is updated in place: on the first boot, and
- * for rolled pools, everything is applied at once.
+ * Only a node whose applied and desired configurations both say what to reach is updated in place:
+ * on the first boot, and for rolled pools, everything is applied at once.
  *
  * @internal
  */

@@ -2,7 +2,10 @@ import { parseQuantity, type ValueError } from '@gardener-inplace/api';
 import { isAbsent } from '../values.js';
 import { stableJson } from '../encoding.js';
 
-/** The fields of a `KubeletConfiguration` (kubelet.config.k8s.io) that need a drain when they change. */
+/**
+ * The fields of a `KubeletConfiguration` (kubelet.config.k8s.io) that need a drain when they
+ * change.
+ */
 export interface KubeletConfiguration {
   readonly evictionHard?: Readonly<Record<string, string | undefined>> | null | undefined;
   readonly kubeReserved?: Readonly<Record<string, string | number | undefined>> | null | undefined;
@@ -29,8 +32,8 @@ const evictionSignals = [
 const reservedResources = ['cpu', 'memory', 'ephemeral-storage', 'pid'];
 
 /**
- * Finds the kubelet configuration changes that need a drain. Values are compared as strings, as they appear in the file on the node. For
- * whole configurations, use `diffOperatingSystemConfig`.
+ * Finds the kubelet configuration changes that need a drain. Values are compared as strings, as
+ * they appear in the file on the node. For whole configurations, use `diffOperatingSystemConfig`.
  *
  * ```ts
  * compareKubeletConfig({ cpuManagerPolicy: 'none' }, { cpuManagerPolicy: 'static' });

@@ -2,7 +2,8 @@ import { parseVersion, type Result } from '@gardener-inplace/api';
 import { ok } from '../result.js';
 
 /**
- * Whether a kubelet update changes the minor version and so needs a drain. The major version is ignored.
+ * Whether a kubelet update changes the minor version and so needs a drain. The major version is
+ * ignored.
  *
  * ```ts
  * minorUpdateResult('1.31.1', '1.31.9'); // { ok: true, value: false }

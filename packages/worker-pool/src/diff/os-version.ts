@@ -9,14 +9,18 @@ import {
 import { fail, ok } from '../result.js';
 import { shown } from '../values.js';
 
-/** Characters of the longest name or version that is read: a pattern that repeats a group runs out of stack on megabytes. */
+/**
+ * Characters of the longest name or version that is read: a pattern that repeats a group runs out
+ * of stack on megabytes.
+ */
 const longest = 1_000;
 
 /**
  * The version of the running operating system: the first version in the value of `PRETTY_NAME`.
  *
- * Unlike upstream, the key must start its line (a comment or `OLD_PRETTY_NAME` doesn't count), and a leading `v` belongs to the version
- * (`v3815.2.0` is 3815.2.0, not 2.0). A service pack (`15 SP5`) is not read.
+ * Unlike upstream, the key must start its line (a comment or `OLD_PRETTY_NAME` doesn't count), and
+ * a leading `v` belongs to the version (`v3815.2.0` is 3815.2.0, not 2.0). A service pack
+ * (`15 SP5`) is not read.
  *
  * ```ts
  * detectOsVersion('PRETTY_NAME="Garden Linux 1592.6"'); // { ok: true, value: '1592.6' }
@@ -44,8 +48,8 @@ export function detectOsVersion(osRelease: string | null | undefined): Result<st
 }
 
 /**
- * Returns the running OS version, or undefined for a node that is not updated in place. Errors: see {@link detectOsVersion}. To read
- * os-release on any node, use `detectOsVersion`.
+ * Returns the running OS version, or undefined for a node that is not updated in place. Errors: see
+ * {@link detectOsVersion}. To read os-release on any node, use `detectOsVersion`.
  *
  * ```ts
  * const running = runningOsVersionFor(desired, osRelease);
@@ -62,8 +66,9 @@ export const runningOsVersionFor = (
 /** How strictly `osMatchResult` compares. */
 export interface CompareOsVersions {
   /**
-   * Compare all version parts, and the suffix (`-102`) if both sides have one. Default false: a desired version with one or two parts
-   * matches its whole release line, suffixes are ignored, and four parts are an error.
+   * Compare all version parts, and the suffix (`-102`) if both sides have one. Default false: a
+   * desired version with one or two parts matches its whole release line, suffixes are ignored, and
+   * four parts are an error.
    */
   readonly exact?: boolean | undefined;
 }

@@ -13,9 +13,9 @@ export interface RotationChanges {
 }
 
 /**
- * Finds the credentials that were rotated between two configurations. If the applied one has no rotation section, any new time counts.
- * Otherwise any change of the time counts, provided that both configurations list the credential. For all changes, use
- * `diffOperatingSystemConfig`.
+ * Finds the credentials that were rotated between two configurations. If the applied one has no
+ * rotation section, any new time counts. Otherwise any change of the time counts, provided that
+ * both configurations list the credential. For all changes, use `diffOperatingSystemConfig`.
  *
  * ```ts
  * rotationChanges(applied.spec.inPlaceUpdates, desired.spec.inPlaceUpdates).serviceAccountKey;

@@ -29,11 +29,14 @@ export interface UnitChanges {
 }
 
 /**
- * Merges the OS extension's units into the control plane's, by name. The extension's fields win, except that drop-ins and file paths are
- * appended.
+ * Merges the OS extension's units into the control plane's, by name. The extension's fields win,
+ * except that drop-ins and file paths are appended.
  *
  * ```ts
- * mergeUnits({ spec: { units: [{ name: 'a', enable: true }] }, status: { extensionUnits: [{ name: 'a', content: '#' }] } });
+ * mergeUnits({
+ *   spec: { units: [{ name: 'a', enable: true }] },
+ *   status: { extensionUnits: [{ name: 'a', content: '#' }] },
+ * });
  * // [{ name: 'a', enable: true, content: '#' }]
  * ```
  * @source gardener-node-agent, `mergeUnits`
@@ -61,8 +64,9 @@ const mergeUnit = (base: Unit, extension: Unit): Unit => {
 };
 
 /**
- * Computes the unit changes. A changed unit is restarted, or stopped if disabled. It is never just started, because a running unit would
- * keep its old files. For whole configurations, use `diffOperatingSystemConfig`.
+ * Computes the unit changes. A changed unit is restarted, or stopped if disabled. It is never just
+ * started, because a running unit would keep its old files. For whole configurations, use
+ * `diffOperatingSystemConfig`.
  *
  * ```ts
  * const files = diffFiles(collectFiles(applied, host), collectFiles(desired, host));

@@ -15,11 +15,16 @@ export interface GenerationChange {
 const startsReconciliation = /^(?:rotate-|rollout-workers)/;
 
 /**
- * Decides whether a write to a Shoot triggers a reconciliation. A spec change, a deletion and operations that need a reconciliation do;
- * `force-in-place-update` does not. After a failed operation, `retry` is the only operation that counts.
+ * Decides whether a write to a Shoot triggers a reconciliation. A spec change, a deletion and
+ * operations that need a reconciliation do; `force-in-place-update` does not. After a failed
+ * operation, `retry` is the only operation that counts.
  *
  * ```ts
- * generationChange(old, { ...old, metadata: { annotations: { 'gardener.cloud/operation': 'reconcile' } } }).increased; // true
+ * generationChange(old, {
+ *   ...old,
+ *   metadata: { annotations: { 'gardener.cloud/operation': 'reconcile' } },
+ * }).increased;
+ * // true
  * ```
  * @source Gardener, `mustIncreaseGeneration`
  */

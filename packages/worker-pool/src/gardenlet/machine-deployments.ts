@@ -37,7 +37,10 @@ export interface BuildMachineDeployments {
   readonly technicalID: string;
   /** `Shoot.status.credentials`: a rotation is a reason to update in place. */
   readonly credentials?: Credentials | undefined;
-  /** Provider-specific hash inputs. A change replaces the nodes, or updates them in an in-place pool. */
+  /**
+   * Provider-specific hash inputs. A change replaces the nodes, or updates them in an in-place
+   * pool.
+   */
   readonly additionalData?: readonly string[] | undefined;
   /** Provider-specific hash inputs that count only for in-place pools. */
   readonly additionalDataInPlace?: readonly string[] | undefined;
@@ -58,12 +61,16 @@ export interface MachineDeployments {
 }
 
 /**
- * Builds a MachineDeployment `<technicalID>-<pool>-z<n>` and its MachineClass `<deployment>-<pool hash>` for each zone of a pool, as a
- * provider extension does. A pool without zones gets one deployment. Bounds and budgets are distributed over the zones. Errors: those of
- * {@link workerPoolHash}; a size or a budget that can't be distributed (`COUNT_EXPECTED`, `BUDGET_EXPECTED`).
+ * Builds a MachineDeployment `<technicalID>-<pool>-z<n>` and its MachineClass
+ * `<deployment>-<pool hash>` for each zone of a pool, as a provider extension does. A pool without
+ * zones gets one deployment. Bounds and budgets are distributed over the zones. Errors: those of
+ * {@link workerPoolHash}; a size or a budget that can't be distributed (`COUNT_EXPECTED`,
+ * `BUDGET_EXPECTED`).
  *
  * ```ts
- * const built = worker.spec.pools.map((pool) => buildMachineDeployments({ worker, pool, technicalID: 'shoot--dev--a' }));
+ * const built = worker.spec.pools.map((pool) =>
+ *   buildMachineDeployments({ worker, pool, technicalID: 'shoot--dev--a' }),
+ * );
  * ```
  * @source Gardener, `GenerateMachineDeployments` of a provider extension
  */
@@ -155,7 +162,10 @@ function buildZone(
   };
 }
 
-/** The Worker's name on a machine lets its owner notice when a machine leaves the candidate state; rolled machines don't. */
+/**
+ * The Worker's name on a machine lets its owner notice when a machine leaves the candidate state;
+ * rolled machines don't.
+ */
 const templateLabels = (
   name: string,
   worker: Worker,

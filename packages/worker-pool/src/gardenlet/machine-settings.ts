@@ -51,8 +51,8 @@ const budgetOf = (value: IntOrString | null | undefined): Result<IntOrString> =>
 };
 
 /**
- * The strategy of one zone's MachineDeployment, without `orchestrationType` (its spelling depends on the vocabulary).
- * A pool whose nodes a person selects has no budget: both limits are 0.
+ * The strategy of one zone's MachineDeployment, without `orchestrationType` (its spelling depends
+ * on the vocabulary). A pool whose nodes a person selects has no budget: both limits are 0.
  *
  * @internal
  */
@@ -73,7 +73,8 @@ export function machineStrategy(
 }
 
 /**
- * A pool's machine settings as inlined in a machine template. Changing them is copied down to machines and never starts an update.
+ * A pool's machine settings as inlined in a machine template. Changing them is copied down to
+ * machines and never starts an update.
  *
  * @internal
  */
@@ -96,7 +97,8 @@ export const machineConfiguration = (
   });
 
 /**
- * The recipe for the machines of one pool in one zone. `providerSpec` is the provider's own and only passed through.
+ * The recipe for the machines of one pool in one zone. `providerSpec` is the provider's own and
+ * only passed through.
  *
  * @internal
  */

@@ -9,25 +9,28 @@ import {
 } from '@gardener-inplace/api';
 import { isAbsent, listOf } from '../values.js';
 
-/** The image versions that maintenance may choose from, and whether it must leave the current one. */
+/**
+ * The image versions that maintenance may choose from, and whether it must leave the current one.
+ */
 export interface MaintenanceVersions {
   /** In the order they were given. */
   readonly versions: readonly MachineImageVersion[];
   /**
-   * The pool's version is not among them and therefore counts as expired: an update is attempted even where automatic
-   * updates are switched off. Never true with `strict`.
+   * The pool's version is not among them and therefore counts as expired: an update is attempted
+   * even where automatic updates are switched off. Never true with `strict`.
    */
   readonly currentCountsAsExpired: boolean;
 }
 
 /**
- * Lists the image versions that maintenance may choose for a pool. For an in-place pool, these support in-place updates from its
- * current version. Lower versions are not filtered out.
+ * Lists the image versions that maintenance may choose for a pool. For an in-place pool, these
+ * support in-place updates from its current version. Lower versions are not filtered out.
  *
  * ```ts
  * maintenanceVersions(pool, image.versions).versions.map(({ version }) => version);
  * ```
- * @param options `strict`: a current version that was filtered out is left alone instead of being replaced
+ * @param options `strict`: a current version that was filtered out is left alone instead of being
+ *   replaced
  * @source Gardener, `filterForInPlaceUpdateConstraint`
  */
 export function maintenanceVersions(

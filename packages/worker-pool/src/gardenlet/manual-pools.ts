@@ -33,11 +33,13 @@ export interface ReleaseManualPools {
 }
 
 /**
- * Removes pools, manual or automatic, from the pending list once the Worker has recorded their desired hash. If a credential rotation
- * was waiting for the last manual pool, also requests a reconciliation. Returns an error if a hash cannot be computed.
+ * Removes pools, manual or automatic, from the pending list once the Worker has recorded their
+ * desired hash. If a credential rotation was waiting for the last manual pool, also requests a
+ * reconciliation. Returns an error if a hash cannot be computed.
  *
  * ```ts
- * if (wakesShootStatus({ event: 'update', old, worker })) shoot = releaseManualPools(shoot, worker);
+ * if (wakesShootStatus({ event: 'update', old, worker }))
+ *   shoot = releaseManualPools(shoot, worker);
  * ```
  * @source Gardener v1.155, pkg/gardenlet/controller/shoot/status/reconciler.go
  */
@@ -107,7 +109,8 @@ export interface WorkerEvent {
 }
 
 /**
- * Whether a Worker event added or changed recorded hashes, so that the Shoot's pending pools need to be checked.
+ * Whether a Worker event added or changed recorded hashes, so that the Shoot's pending pools need
+ * to be checked.
  *
  * ```ts
  * wakesShootStatus({ event: 'update', old, worker });
@@ -134,8 +137,9 @@ export interface ManualConstraint {
 }
 
 /**
- * Builds the constraint that lists manual pools with nodes still to be selected. Undefined if there are none or the Shoot has no nodes.
- * Its status is `Progressing` while an operation is running without errors.
+ * Builds the constraint that lists manual pools with nodes still to be selected. Undefined if there
+ * are none or the Shoot has no nodes. Its status is `Progressing` while an operation is running
+ * without errors.
  *
  * ```ts
  * manualConstraint(shoot)?.message;

@@ -33,7 +33,10 @@ import {
 import { all, map, ok } from '../result.js';
 import { given, listOf, shown } from '../values.js';
 
-/** The pool that `buildOperatingSystemConfig` builds for, and the units and files to add to the kubelet's. */
+/**
+ * The pool that `buildOperatingSystemConfig` builds for, and the units and files to add to the
+ * kubelet's.
+ */
 export interface BuildOperatingSystemConfig {
   /** Supplies the versions, kubelet settings and credential rotations that the pool inherits. */
   readonly shoot: Shoot;
@@ -45,9 +48,15 @@ export interface BuildOperatingSystemConfig {
   readonly type?: string | undefined;
   /** Namespace of the result. Default: none. */
   readonly namespace?: string | undefined;
-  /** Text of the kubelet's configuration, YAML or JSON. Default: rendered from the pool's effective settings. */
+  /**
+   * Text of the kubelet's configuration, YAML or JSON. Default: rendered from the pool's effective
+   * settings.
+   */
   readonly kubeletConfig?: string | undefined;
-  /** Image that carries the kubelet at `/kubelet`; its tag should follow the pool's version. Without it no binary is installed. */
+  /**
+   * Image that carries the kubelet at `/kubelet`; its tag should follow the pool's version. Without
+   * it no binary is installed.
+   */
   readonly kubeletImage?: string | undefined;
   /** Further units and files, after the kubelet's. */
   readonly units?: readonly Unit[] | undefined;
@@ -62,9 +71,9 @@ export interface BuildOperatingSystemConfig {
 }
 
 /**
- * Builds a pool's OperatingSystemConfig. For `reconcile`, it has the kubelet's unit and configuration, and an in-place pool's target state.
- * For `provision`, it has only the given units and files, for a machine's first boot. Errors: a version, time or quantity that can't be
- * parsed.
+ * Builds a pool's OperatingSystemConfig. For `reconcile`, it has the kubelet's unit and
+ * configuration, and an in-place pool's target state. For `provision`, it has only the given units
+ * and files, for a machine's first boot. Errors: a version, time or quantity that can't be parsed.
  *
  * It renders only the kubelet's systemd unit, and does not load files that have a `secretRef`.
  *
@@ -132,11 +141,13 @@ function kubeletParts({
 }
 
 /**
- * Builds `spec.inPlaceUpdates` of an OperatingSystemConfig. Undefined unless the pool is updated in place and the purpose is
- * `reconcile`. If either credential was rotated, both are listed, so that the node agent can detect a first rotation of the other.
+ * Builds `spec.inPlaceUpdates` of an OperatingSystemConfig. Undefined unless the pool is updated in
+ * place and the purpose is `reconcile`. If either credential was rotated, both are listed, so that
+ * the node agent can detect a first rotation of the other.
  *
  * ```ts
- * inPlaceSectionOf(shoot, pool, 'reconcile'); // { operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' }
+ * inPlaceSectionOf(shoot, pool, 'reconcile');
+ * // { operatingSystemVersion: '1592.1.0', kubelet: '1.32.3' }
  * inPlaceSectionOf(shoot, pool, 'provision'); // undefined
  * ```
  * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go

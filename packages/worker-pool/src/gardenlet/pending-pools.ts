@@ -71,8 +71,9 @@ export const recordedHashesOf = (
 export const noPools: PendingWorkers = { auto: [], manual: [] };
 
 /**
- * Adds in-place pools to the pending list unless the Worker has recorded their desired hash. Call it before updating the Worker. In a
- * new cluster, all of them are pending. Returns an error if a hash cannot be computed.
+ * Adds in-place pools to the pending list unless the Worker has recorded their desired hash. Call
+ * it before updating the Worker. In a new cluster, all of them are pending. Returns an error if a
+ * hash cannot be computed.
  *
  * ```ts
  * const pending = addPendingPools(shoot, worker);
@@ -119,8 +120,9 @@ const union = (names: readonly string[], more: readonly string[]): readonly stri
 ];
 
 /**
- * Removes automatic pools from the pending list. Call it when the Worker is ready. Once nothing is pending, also removes the force
- * annotation. Shoots without a Worker (workerless, or self-hosted on unmanaged machines) are left unchanged.
+ * Removes automatic pools from the pending list. Call it when the Worker is ready. Once nothing is
+ * pending, also removes the force annotation. Shoots without a Worker (workerless, or self-hosted
+ * on unmanaged machines) are left unchanged.
  *
  * ```ts
  * if (isReady(worker)) shoot = clearPendingAfterWorkerReady(shoot);
@@ -160,10 +162,13 @@ export function withdrawForceWhenDone(shoot: Shoot, vocabulary: Vocabulary): Sho
 }
 
 /**
- * Removes deleted pools from the pending and deferred lists, or all pools if the Shoot is hibernated. Call it when an operation starts.
+ * Removes deleted pools from the pending and deferred lists, or all pools if the Shoot is
+ * hibernated. Call it when an operation starts.
  *
  * ```ts
- * prunePendingPools({ ...shoot, spec: { ...shoot.spec, hibernation: { enabled: true } } }).status?.inPlaceUpdates; // undefined
+ * prunePendingPools({ ...shoot, spec: { ...shoot.spec, hibernation: { enabled: true } } }).status
+ *   ?.inPlaceUpdates;
+ * // undefined
  * ```
  * @source Gardener, `removeNonExistentPoolsFromPendingWorkersRollouts`
  */

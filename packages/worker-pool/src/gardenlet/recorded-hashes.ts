@@ -16,7 +16,9 @@ import { inPlaceHash } from '../hash/in-place-hash.js';
 import { all, map, ok } from '../result.js';
 import { countOf, entryOf, listOf, textOf } from '../values.js';
 
-/** Input of `recordedHashes`: a Worker's pools, their deployments and the hashes recorded so far. */
+/**
+ * Input of `recordedHashes`: a Worker's pools, their deployments and the hashes recorded so far.
+ */
 export interface RecordedHashes {
   readonly pools: readonly WorkerPool[];
   readonly machineDeployments: readonly MachineDeployment[];
@@ -27,11 +29,16 @@ export interface RecordedHashes {
 }
 
 /**
- * Computes the hashes that a Worker records for its in-place pools after a successful reconciliation. A manual pool keeps its previous
- * entry, if any, until all its deployments are updated. Returns an error if the options are missing or a hash cannot be computed.
+ * Computes the hashes that a Worker records for its in-place pools after a successful
+ * reconciliation. A manual pool keeps its previous entry, if any, until all its deployments are
+ * updated. Returns an error if the options are missing or a hash cannot be computed.
  *
  * ```ts
- * const workerPoolToHashMap = recordedHashes({ pools: worker.spec.pools, machineDeployments, current });
+ * const workerPoolToHashMap = recordedHashes({
+ *   pools: worker.spec.pools,
+ *   machineDeployments,
+ *   current,
+ * });
  * ```
  * @source Gardener, `updateWorkerStatusInPlaceUpdateWorkerPoolHash`
  */

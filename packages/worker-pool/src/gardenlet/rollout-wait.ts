@@ -12,7 +12,10 @@ import {
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { countOf, isAbsent, listOf, shown } from '../values.js';
 
-/** A MachineDeployment with the sets and machines that show how far its rollout is, for `rolloutAnswer`. */
+/**
+ * A MachineDeployment with the sets and machines that show how far its rollout is, for
+ * `rolloutAnswer`.
+ */
 export interface DeploymentRollout {
   readonly machineDeployment: MachineDeployment;
   /** The deployment's MachineSets. If omitted, the existence of the new set is not checked. */
@@ -46,11 +49,13 @@ export interface RolloutAnswer {
 }
 
 /**
- * Whether a Worker's deployments have finished rolling out. Old machines of manual pools are not waited for unless one is being
- * updated.
+ * Whether a Worker's deployments have finished rolling out. Old machines of manual pools are not
+ * waited for unless one is being updated.
  *
  * ```ts
- * rolloutAnswer([{ machineDeployment, machineSets, oldMachines }]).waitsFor.map(({ detail }) => detail);
+ * rolloutAnswer([{ machineDeployment, machineSets, oldMachines }]).waitsFor.map(
+ *   ({ detail }) => detail,
+ * );
  * ```
  * @source Gardener, `waitUntilWantedMachineDeploymentsAvailable`
  */
@@ -175,8 +180,8 @@ const expectations = [
 ] as const satisfies readonly (readonly [string, Condition['status'], boolean])[];
 
 /**
- * Whether a MachineDeployment is healthy, by its conditions. Machine counts are ignored, so a manual pool is healthy while some of its
- * machines still wait.
+ * Whether a MachineDeployment is healthy, by its conditions. Machine counts are ignored, so a
+ * manual pool is healthy while some of its machines still wait.
  *
  * ```ts
  * machineDeploymentHealth(deployment).problems; // ['condition Available is missing']

@@ -9,8 +9,8 @@ import {
 import { listOf, plainShoot } from '../values.js';
 
 /**
- * Advances credential rotations after a successful operation. A rotation becomes `Prepared` only when no pool is deferred and no manual
- * pool is pending.
+ * Advances credential rotations after a successful operation. A rotation becomes `Prepared` only
+ * when no pool is deferred and no manual pool is pending.
  *
  * ```ts
  * const shoot = advanceRotations(current, '2025-01-01T00:00:00Z');

@@ -28,7 +28,10 @@ import { given, listOf } from '../values.js';
 export interface BuildWorker {
   /** A Shoot with defaults applied. */
   readonly shoot: Shoot;
-  /** Namespace of the Worker: the Shoot's control plane namespace. Default: `shoot.status.technicalID`, else the Shoot's namespace. */
+  /**
+   * Namespace of the Worker: the Shoot's control plane namespace. Default:
+   * `shoot.status.technicalID`, else the Shoot's namespace.
+   */
   readonly namespace?: string | undefined;
   /** Credentials of the infrastructure. Default: the Secret `cloudprovider` in that namespace. */
   readonly secretRef?: SecretReference | undefined;
@@ -49,8 +52,8 @@ export interface BuildWorker {
 }
 
 /**
- * Builds the Worker for a Shoot's pools, with inherited values filled in. Returns an error if the Shoot is missing, or if a rolling
- * pool has a version, time or quantity that cannot be parsed.
+ * Builds the Worker for a Shoot's pools, with inherited values filled in. Returns an error if the
+ * Shoot is missing, or if a rolling pool has a version, time or quantity that cannot be parsed.
  *
  * ```ts
  * const worker = buildWorker({ shoot, namespace: 'shoot--dev--a' });
@@ -163,7 +166,10 @@ function buildPool(
   return kubelet === undefined ? built : writeKubeletConfig(built, kubelet, vocabulary);
 }
 
-/** Pools whose nodes a person selects have no budget; others get the defaults of `SetDefaults_Worker` where nothing is set. */
+/**
+ * Pools whose nodes a person selects have no budget; others get the defaults of
+ * `SetDefaults_Worker` where nothing is set.
+ */
 function budgetOf({
   updateStrategy,
   maxSurge,

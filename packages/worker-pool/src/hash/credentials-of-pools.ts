@@ -3,8 +3,9 @@ import { listOf } from '../values.js';
 import type { Credentials } from './hash-item.js';
 
 /**
- * The credentials as they matter to one pool after the other: of the pools deferred from a rotation each sees only itself. A list that is
- * searched for every pool takes time in the square of their number.
+ * The credentials as they matter to one pool after the other: of the pools deferred from a rotation
+ * each sees only itself. A list that is searched for every pool takes time in the square of their
+ * number.
  *
  * @internal
  */

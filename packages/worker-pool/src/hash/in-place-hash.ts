@@ -32,11 +32,13 @@ export interface InPlaceHashInput {
 }
 
 /**
- * The inputs of {@link inPlaceHash} by name, in the order in which they are hashed. Returns the same errors.
+ * The inputs of {@link inPlaceHash} by name, in the order in which they are hashed. Returns the
+ * same errors.
  *
  * ```ts
  * inPlaceHashItems({ poolName: 'a', kubernetesVersion: '1.32.0' });
- * // { ok: true, value: [{ name: 'kubernetesMinor', text: '1.32' }, { name: 'machineImageVersion', text: '' }] }
+ * // { ok: true, value: [{ name: 'kubernetesMinor', text: '1.32' }, { name: 'machineImageVersion',
+ * //   text: '' }] }
  * ```
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */
@@ -59,12 +61,14 @@ export function inPlaceHashItems(
 }
 
 /**
- * The hash that tells whether a pool's nodes must be updated in place: 16 hexadecimal digits, equal to what Gardener records in
- * `Worker.status.inPlaceUpdates.workerPoolToHashMap`. Errors: no input; a version, time or quantity that can't be parsed; a non-string in a
- * string field. If you have the Shoot, use `desiredHashOf`.
+ * The hash that tells whether a pool's nodes must be updated in place: 16 hexadecimal digits, equal
+ * to what Gardener records in `Worker.status.inPlaceUpdates.workerPoolToHashMap`. Errors: no input;
+ * a version, time or quantity that can't be parsed; a non-string in a string field. If you have the
+ * Shoot, use `desiredHashOf`.
  *
  * ```ts
- * inPlaceHash({ poolName: 'a', kubernetesVersion: '1.32.0' }); // { ok: true, value: '89e7871a154fd3d0' }
+ * inPlaceHash({ poolName: 'a', kubernetesVersion: '1.32.0' });
+ * // { ok: true, value: '89e7871a154fd3d0' }
  * ```
  * @source Gardener, `CalculateWorkerPoolHashForInPlaceUpdate`
  */

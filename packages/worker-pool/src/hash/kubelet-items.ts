@@ -10,8 +10,9 @@ import { isAbsent, textOf } from '../values.js';
 import type { HashItem } from './hash-item.js';
 
 /**
- * What a hash takes from kubelet settings: reserved resources, hard eviction thresholds and the CPU manager policy,
- * each only if set. Reserved resources count by value (`1Gi` and `1024Mi` are the same), thresholds by their text.
+ * What a hash takes from kubelet settings: reserved resources, hard eviction thresholds and the CPU
+ * manager policy, each only if set. Reserved resources count by value (`1Gi` and `1024Mi` are the
+ * same), thresholds by their text.
  *
  * @internal
  */

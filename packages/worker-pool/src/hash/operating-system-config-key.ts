@@ -42,12 +42,13 @@ export interface OperatingSystemConfigKeyInput {
 }
 
 /**
- * The inputs of a rolled pool's key by name, in the order in which they are hashed: a change of any of them replaces nodes.
- * Errors: no input; a version, time or quantity that can't be parsed.
+ * The inputs of a rolled pool's key by name, in the order in which they are hashed: a change of any
+ * of them replaces nodes. Errors: no input; a version, time or quantity that can't be parsed.
  *
  * ```ts
  * rollingHashItems({ poolName: 'a', kubernetesVersion: '1.32.0', machineType: 'large' });
- * // { ok: true, value: [{ name: 'kubernetesMinor', text: '1.32' }, { name: 'machineType', text: 'large' }] }
+ * // { ok: true, value: [{ name: 'kubernetesMinor', text: '1.32' }, { name: 'machineType', text:
+ * //   'large' }] }
  * ```
  * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go
  */
@@ -84,7 +85,9 @@ const named = (name: HashItem['name'], text: string): readonly HashItem[] => [{ 
 const item = (name: HashItem['name'], text: unknown): Result<readonly HashItem[]> =>
   isAbsent(text) ? ok([]) : map(textOf(text), (found) => named(name, found));
 
-/** From Kubernetes 1.34 on, node-local DNS changes the node only if kube-proxy runs in IPVS mode. */
+/**
+ * From Kubernetes 1.34 on, node-local DNS changes the node only if kube-proxy runs in IPVS mode.
+ */
 function nodeLocalDNSItems({
   nodeLocalDNS,
   kubernetesVersion,
@@ -98,11 +101,16 @@ function nodeLocalDNSItems({
 }
 
 /**
- * Name of the OperatingSystemConfig and of the node agent's Secret. For an in-place pool it depends only on the pool's name, so nodes keep
- * their Secret. For a rolling pool, any changed input renames it, which forces new nodes. If you have the Shoot, use `agentSecretNameOf`.
+ * Name of the OperatingSystemConfig and of the node agent's Secret. For an in-place pool it depends
+ * only on the pool's name, so nodes keep their Secret. For a rolling pool, any changed input
+ * renames it, which forces new nodes. If you have the Shoot, use `agentSecretNameOf`.
  *
  * ```ts
- * operatingSystemConfigKey({ poolName: 'a', updateStrategy: 'AutoInPlaceUpdate', kubernetesVersion: '1.32.0' });
+ * operatingSystemConfigKey({
+ *   poolName: 'a',
+ *   updateStrategy: 'AutoInPlaceUpdate',
+ *   kubernetesVersion: '1.32.0',
+ * });
  * // { ok: true, value: 'gardener-node-agent-a' }
  * ```
  * @source Gardener, pkg/component/extensions/operatingsystemconfig/operatingsystemconfig.go

@@ -3,11 +3,15 @@ import { listOf } from '../values.js';
 import { fail, ok } from '../result.js';
 
 /**
- * Returns the start of the last credential rotation that applies to a pool. A pool whose rollout is deferred keeps its earlier time, if
- * any.
+ * Returns the start of the last credential rotation that applies to a pool. A pool whose rollout is
+ * deferred keeps its earlier time, if any.
  *
  * ```ts
- * lastInitiationTime({ lastInitiationTime: '2024-05-01T10:00:00Z', pendingWorkersRollouts: [{ name: 'a' }] }, 'a'); // undefined
+ * lastInitiationTime(
+ *   { lastInitiationTime: '2024-05-01T10:00:00Z', pendingWorkersRollouts: [{ name: 'a' }] },
+ *   'a',
+ * );
+ * // undefined
  * ```
  * @source Gardener, `LastInitiationTimeForWorkerPool`
  */

@@ -7,8 +7,9 @@ import { fail, ok } from '../result.js';
 export const sha256Hex = (text: string): string => bytesToHex(sha256(utf8ToBytes(text)));
 
 /**
- * Hash over a list: each item is hashed, the hex strings are joined and hashed again, `length` digits are kept.
- * Items carry no name, so two lists that differ only in what an item means hash alike (an upstream property).
+ * Hash over a list: each item is hashed, the hex strings are joined and hashed again, `length`
+ * digits are kept. Items carry no name, so two lists that differ only in what an item means hash
+ * alike (an upstream property).
  *
  * Errors: `TEXT_EXPECTED`, for a number that YAML made of an unquoted version.
  *

@@ -22,19 +22,25 @@ export interface WorkerPoolHashInput extends InPlaceHashInput {
 }
 
 /**
- * Suffix of a pool's machine class: 5 hexadecimal digits. A new suffix starts an update. Errors: missing input or agent Secret name;
- * additional data that is not a list of strings; for in-place pools, also those of {@link inPlaceHash}. `buildMachineDeployments` computes
- * it for you. For the hash that Gardener records, use `desiredHashOf`.
+ * Suffix of a pool's machine class: 5 hexadecimal digits. A new suffix starts an update. Errors:
+ * missing input or agent Secret name; additional data that is not a list of strings; for in-place
+ * pools, also those of {@link inPlaceHash}. `buildMachineDeployments` computes it for you. For the
+ * hash that Gardener records, use `desiredHashOf`.
  *
  * ```ts
- * workerPoolHash({ poolName: 'a', kubernetesVersion: '1.32.0', nodeAgentSecretName: 'gardener-node-agent-a-0011223344556677' });
+ * workerPoolHash({
+ *   poolName: 'a',
+ *   kubernetesVersion: '1.32.0',
+ *   nodeAgentSecretName: 'gardener-node-agent-a-0011223344556677',
+ * });
  * ```
  * @source Gardener, `WorkerPoolHash`
  */
 export function workerPoolHash(
   input: InputOptions<WorkerPoolHashInput, 'credentials' | 'kubelet'>,
 ): Result<string> {
-  // The hash of a rolling pool needs the name of the Secret only, and its absence is an error about the pool.
+  // The hash of a rolling pool needs the name of the Secret only, and its absence is an error about
+  // the pool.
   if (input?.nodeAgentSecretName === undefined)
     requireOptions('workerPoolHash', input, [], ['poolName']);
   const { poolName, nodeAgentSecretName, updateStrategy } = input;

@@ -9,7 +9,10 @@ import { trigger, type Trigger } from './trigger.js';
 /** @internal */
 export const hashedSettings = ['kubeReserved', 'evictionHard', 'cpuManagerPolicy'];
 
-/** The API server fills these in for the Shoot only, and gardenlet for a pool with its own settings. Gardener: `setConfigDefaults`. */
+/**
+ * The API server fills these in for the Shoot only, and gardenlet for a pool with its own settings.
+ * Gardener: `setConfigDefaults`.
+ */
 const defaults = {
   imageMinimumGCAge: '2m0s',
   imageMaximumGCAge: '0s',
@@ -18,7 +21,10 @@ const defaults = {
   serializeImagePulls: true,
 };
 
-/** Changes that reach running nodes without emptying them: a patch of the kubelet and its other settings. @internal */
+/**
+ * Changes that reach running nodes without emptying them: a patch of the kubelet and its other
+ * settings. @internal
+ */
 export function atOnceChanges(before: PlacedPool, after: PlacedPool): readonly Trigger[] {
   const versions = [before, after].map(({ shoot, pool }) =>
     effectiveKubernetesVersion(shoot, pool),

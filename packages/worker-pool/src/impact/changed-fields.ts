@@ -100,7 +100,8 @@ function noteOf({ field, was, is }: Change, before: PlacedPool, after: PlacedPoo
 /**
  * A note for each changed field of the pool, and each of `shared`, that is not named yet.
  *
- * @param named paths that the effect names already. They must include each effective change of the version and the kubelet settings.
+ * @param named paths that the effect names already. They must include each effective change of the
+ *   version and the kubelet settings.
  * @internal
  */
 export function fieldNotes(

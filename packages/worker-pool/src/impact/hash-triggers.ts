@@ -17,8 +17,8 @@ export interface PlacedPool {
 }
 
 /**
- * The inputs of the pool's hash that differ. The hash of the new strategy counts: it is the one whose change makes
- * machines move.
+ * The inputs of the pool's hash that differ. The hash of the new strategy counts: it is the one
+ * whose change makes machines move.
  *
  * @internal
  */
@@ -26,10 +26,12 @@ export const hashTriggers = (before: PlacedPool, after: PlacedPool): Result<read
   differences(before, after, isInPlace(after.pool.updateStrategy) ? inPlaceItems : rollingItems);
 
 /**
- * Changes of a pool that is updated in place which its nodes never get: what they were made with. Validation forbids
- * most of them, but a switch between the two ways of updating in place lets them pass.
+ * Changes of a pool that is updated in place which its nodes never get: what they were made with.
+ * Validation forbids most of them, but a switch between the two ways of updating in place lets them
+ * pass.
  *
- * @source Gardener, `ValidateProviderUpdate`, which skips these fields when the strategy changes too
+ * @source Gardener, `ValidateProviderUpdate`, which skips these fields when the strategy changes
+ *   too
  * @internal
  */
 export const unreachedChanges = (

@@ -11,7 +11,10 @@ const inPool: Partial<Record<HashItemName, string>> = {
   cri: 'cri.name',
 };
 
-/** The field of the Shoot that an input of a pool's hash is read from: the pool's own, or the one it inherits. @internal */
+/**
+ * The field of the Shoot that an input of a pool's hash is read from: the pool's own, or the one it
+ * inherits. @internal
+ */
 export function pathOfItem(name: HashItemName, pool: ShootWorker, poolPath: string): string {
   const own = inPool[name];
   if (own !== undefined) return `${poolPath}.${own}`;

@@ -1,6 +1,12 @@
-/** What a changed field or a new operation does to a pool, beyond what the other members of its effect say. */
+/**
+ * What a changed field or a new operation does to a pool, beyond what the other members of its
+ * effect say.
+ */
 export interface ImpactNote {
-  /** `unknown`: the effect was not checked. `other`: it is known, and needs no warning. The list may grow. */
+  /**
+   * `unknown`: the effect was not checked. `other`: it is known, and needs no warning. The list may
+   * grow.
+   */
   readonly code: 'neverFinishes' | 'deletesMachines' | 'evictsPods' | 'unknown' | 'other';
   /** Path of the field or annotation in the Shoot. */
   readonly path: string;

@@ -20,7 +20,10 @@ const startedRotations: Readonly<Record<string, readonly Credential[]>> = {
   'rotate-serviceaccount-key-start': ['serviceAccountKey'],
 };
 
-/** A rotation that is started without rolling out workers parks every pool, and so does nothing to nodes until a pool is released. */
+/**
+ * A rotation that is started without rolling out workers parks every pool, and so does nothing to
+ * nodes until a pool is released.
+ */
 const knownOperations = [
   /^rotate-(credentials|ca|serviceaccount-key)-(start|start-without-workers-rollout|complete)$/,
   /^rotate-(etcd-encryption-key(-start|-complete)?|observability-credentials|ssh-keypair)$/,

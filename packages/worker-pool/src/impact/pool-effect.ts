@@ -16,7 +16,9 @@ import { sameValueNotes } from './same-values.js';
 import { isHibernated, shrinkingChanges, surgeNotes } from './shrinking.js';
 import { trigger, type Trigger } from './trigger.js';
 
-/** What happens to a pool. `undecided` if a version, time or quantity can't be parsed for its hash. */
+/**
+ * What happens to a pool. `undecided` if a version, time or quantity can't be parsed for its hash.
+ */
 export type PoolFate =
   | 'untouched'
   | 'rolled'
@@ -33,21 +35,38 @@ export interface PoolEffect {
   readonly triggers: readonly Trigger[];
   /** Changes of the kubelet that are applied to existing nodes without a drain. */
   readonly atOnce: readonly Trigger[];
-  /** Changes that only new machines get, because updating in place doesn't change what a machine was made with. */
+  /**
+   * Changes that only new machines get, because updating in place doesn't change what a machine was
+   * made with.
+   */
   readonly unreached: readonly Trigger[];
-  /** Paths of changed fields whose effect depends on the provider extension, which may replace the machines. Absent if there are none. */
+  /**
+   * Paths of changed fields whose effect depends on the provider extension, which may replace the
+   * machines. Absent if there are none.
+   */
   readonly providerDecides?: readonly string[];
-  /** Paths of fields that delete machines: a lower maximum, other zones, hibernation, `maxSurge` in place. Absent if there are none. */
+  /**
+   * Paths of fields that delete machines: a lower maximum, other zones, hibernation, `maxSurge` in
+   * place. Absent if there are none.
+   */
   readonly shrinks?: readonly string[];
-  /** Warnings, every new operation, and every changed field that no list above names. Absent if there are none. */
+  /**
+   * Warnings, every new operation, and every changed field that no list above names. Absent if
+   * there are none.
+   */
   readonly notes?: readonly ImpactNote[];
-  /** Whether machines will be drained for the update; of an `inPlaceManual` pool, once a person selects them. */
+  /**
+   * Whether machines will be drained for the update; of an `inPlaceManual` pool, once a person
+   * selects them.
+   */
   readonly drains: boolean;
   /** Only with `undecided`. */
   readonly error?: ValueError;
 }
 
-/** Provider-specific strings, such as for data volumes. A change replaces a rolling pool's nodes. */
+/**
+ * Provider-specific strings, such as for data volumes. A change replaces a rolling pool's nodes.
+ */
 export type ProviderData = (pool: ShootWorker, shoot: Shoot) => readonly string[];
 
 const quiet = { triggers: [], atOnce: [], unreached: [], drains: false } as const;
@@ -117,7 +136,8 @@ export function changedPool(
     ? sameValueNotes(before, after, firstTriggers, cloudProfile)
     : [];
   const surge = updatesMachines ? surgeNotes(after) : [];
-  // These two replace machines without a new node config, so the old machines get the change meanwhile.
+  // These two replace machines without a new node config, so the old machines get the change
+  // meanwhile.
   const isAtOnce =
     sameValues.length > 0 ||
     firstTriggers.every(({ item }) => item === 'rollout' || item === 'providerData');
@@ -152,7 +172,10 @@ export function changedPool(
   };
 }
 
-/** Fields that Gardener leaves out of a pool's hash and extensions add to it; for AWS see `ComputeAdditionalHashDataV2`. */
+/**
+ * Fields that Gardener leaves out of a pool's hash and extensions add to it; for AWS see
+ * `ComputeAdditionalHashDataV2`.
+ */
 const providerFields: Readonly<Record<string, (pool: ShootWorker) => object>> = {
   providerConfig: ({ providerConfig }) => ({ providerConfig }),
   'machine.image.providerConfig': ({ machine }) => ({
@@ -193,7 +216,9 @@ function providerTriggers(
   return was === is ? [] : [trigger('providerData', after.path, was, is)];
 }
 
-/** A size that is not a number is unknown, and a report that nothing is drained must be reliable. */
+/**
+ * A size that is not a number is unknown, and a report that nothing is drained must be reliable.
+ */
 const hasMachines = ({ maximum, minimum }: ShootWorker): boolean => {
   const most: unknown = maximum ?? minimum;
   return typeof most !== 'number' || most > 0;

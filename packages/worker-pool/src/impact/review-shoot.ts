@@ -15,7 +15,10 @@ import { impactOf, type ShootImpact } from './shoot-impact.js';
 export interface ReviewShootOptions<
   Custom extends ShootRule = Rule<ShootUpdate>,
 > extends JudgeShootOptions<Custom> {
-  /** What the provider extension adds to a pool's hash. Default: unknown, so such changes are listed under `providerDecides`. */
+  /**
+   * What the provider extension adds to a pool's hash. Default: unknown, so such changes are listed
+   * under `providerDecides`.
+   */
   readonly providerData?: ProviderData | undefined;
 }
 
@@ -30,10 +33,14 @@ export interface ShootReview extends ShootJudgement {
 }
 
 /**
- * The verdict of `judgeShoot`, and the effect of the change on each pool. If you need only the verdict, use `judgeShoot`.
+ * The verdict of `judgeShoot`, and the effect of the change on each pool. If you need only the
+ * verdict, use `judgeShoot`.
  *
  * ```ts
- * const { allowed, errors, impact } = reviewShoot({ old, shoot, cloudProfile }, { now: new Date() });
+ * const { allowed, errors, impact } = reviewShoot(
+ *   { old, shoot, cloudProfile },
+ *   { now: new Date() },
+ * );
  * impact().pools[0]?.fate; // 'inPlaceAuto'
  * ```
  * @throws TypeError as `judgeShoot` does. Malformed objects never throw.

@@ -1,5 +1,6 @@
-// A pool's hash is made of what the Shoot says, but gardener-node-agent compares what gardenlet renders. If only the hash changes, the
-// agent applies the config at once and ignores the order that follows the drain. The interop scene `same-values` shows that.
+// A pool's hash is made of what the Shoot says, but gardener-node-agent compares what gardenlet
+// renders. If only the hash changes, the agent applies the config at once and ignores the order
+// that follows the drain. The interop scene `same-values` shows that.
 import { compareQuantities, effectiveKubelet, normalizeVersion } from '@gardener-inplace/api';
 import { osMatchResult } from '../diff/os-version.js';
 import { kubeletItems } from '../hash/kubelet-items.js';
@@ -32,7 +33,10 @@ function valuesOnNode({ shoot, pool }: PlacedPool, thresholdOfMachine: string) {
   });
 }
 
-/** Both candidates if the machine's memory is unknown. Gardener: `setDefaultEvictionMemoryAvailable`. */
+/**
+ * Both candidates if the machine's memory is unknown. Gardener:
+ * `setDefaultEvictionMemoryAvailable`.
+ */
 function memoryThresholds({ pool }: PlacedPool, cloudProfile: unknown): readonly string[] {
   const types = valueAt(cloudProfile, 'spec', 'machineTypes');
   const machineType: unknown =
@@ -53,7 +57,10 @@ const detail =
   "the pool's hash changes, but the values on the nodes do not. gardener-node-agent never reports such an update, so it times out " +
   'after the drain and the pool stays locked. Write out the old value, even if it was inherited, or combine the change with a real update';
 
-/** A note for each trigger of an in-place update, if none of them changes a value on the nodes. @internal */
+/**
+ * A note for each trigger of an in-place update, if none of them changes a value on the
+ * nodes. @internal
+ */
 export function sameValueNotes(
   before: PlacedPool,
   after: PlacedPool,

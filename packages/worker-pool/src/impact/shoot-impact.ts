@@ -52,15 +52,20 @@ export interface ShootImpactOptions extends ValidationOptions {
 }
 
 /**
- * Reports the effect of a Shoot change on each pool, and whether it is allowed. Newly requested operations are included. If the new
- * Shoot has no status, the old status is used.
+ * Reports the effect of a Shoot change on each pool, and whether it is allowed. Newly requested
+ * operations are included. If the new Shoot has no status, the old status is used.
  *
  * ```ts
- * const { pools } = shootImpact(old, { ...old, spec: { ...old.spec, kubernetes: { version: '1.33.0' } } }, cloudProfile);
+ * const { pools } = shootImpact(
+ *   old,
+ *   { ...old, spec: { ...old.spec, kubernetes: { version: '1.33.0' } } },
+ *   cloudProfile,
+ * );
  * pools[0]?.fate; // 'inPlaceAuto'
  * ```
  * @param cloudProfile without it, versions and images are not looked up
- * @deprecated Use `reviewShoot`, which also checks the structure and the provider's rules, and doesn't count the server's defaults as changes.
+ * @deprecated Use `reviewShoot`, which also checks the structure and the provider's rules, and
+ *   doesn't count the server's defaults as changes.
  */
 export function shootImpact(
   stored: Input<Shoot>,

@@ -9,7 +9,10 @@ import { type ImpactNote, note } from './note.js';
 export const isHibernated = ({ shoot }: PlacedPool): boolean =>
   shoot.spec.hibernation?.enabled === true;
 
-/** Paths of changes that leave less room for the machines of a pool, whatever its update strategy. @internal */
+/**
+ * Paths of changes that leave less room for the machines of a pool, whatever its update
+ * strategy. @internal
+ */
 export function shrinkingChanges(before: PlacedPool, after: PlacedPool): readonly string[] {
   if (isHibernated(before)) return [];
   if (isHibernated(after)) return ['spec.hibernation.enabled'];
@@ -27,8 +30,8 @@ export function shrinkingChanges(before: PlacedPool, after: PlacedPool): readonl
 }
 
 /**
- * The machines that an in-place update deletes because of `maxSurge`. Each zone rounds up by itself. A Shoot does not say how many machines
- * run, so the count is for a pool at its maximum.
+ * The machines that an in-place update deletes because of `maxSurge`. Each zone rounds up by
+ * itself. A Shoot does not say how many machines run, so the count is for a pool at its maximum.
  *
  * @source machine-controller-manager, `NewISNewReplicas`
  * @internal

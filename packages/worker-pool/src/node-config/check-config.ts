@@ -24,7 +24,10 @@ const mode = fits(
   modeHelp,
 );
 
-/** What systemd takes for a name; without a suffix it means a service. A leading hyphen would be an option. */
+/**
+ * What systemd takes for a name; without a suffix it means a service. A leading hyphen would be an
+ * option.
+ */
 const isSystemdName = (value: unknown): boolean =>
   typeof value === 'string' &&
   value.length < 256 &&
@@ -219,15 +222,16 @@ export interface NodeConfigFindings {
 }
 
 /**
- * The node agent's check of a config on arrival. It ignores the fields that the agent does not use; for a config that a person wrote,
- * call `reviewNodeConfig`.
+ * The node agent's check of a config on arrival. It ignores the fields that the agent does not use;
+ * for a config that a person wrote, call `reviewNodeConfig`.
  *
  * ```ts
- * checkNodeConfig({ spec: { files: {} } }).errors; // [{ field: 'spec.files', detail: 'must be a list', … }]
+ * checkNodeConfig({ spec: { files: {} } }).errors;
+ * // [{ field: 'spec.files', detail: 'must be a list', … }]
  * ```
- * Errors: `CONFIG_INVALID` for a wrong type, a name that systemd refuses, or content that cannot be decoded. Warnings:
- * `FILE_MODE_DECIMAL` for a mode that was probably meant as octal, such as 644, or `FILE_MODE_UNSAFE` if that makes the file
- * world-writable, setuid or setgid.
+ * Errors: `CONFIG_INVALID` for a wrong type, a name that systemd refuses, or content that cannot be
+ * decoded. Warnings: `FILE_MODE_DECIMAL` for a mode that was probably meant as octal, such as 644,
+ * or `FILE_MODE_UNSAFE` if that makes the file world-writable, setuid or setgid.
  */
 export function checkNodeConfig(config: unknown): NodeConfigFindings {
   const osc = toPlain<OperatingSystemConfig>(config as OperatingSystemConfig);

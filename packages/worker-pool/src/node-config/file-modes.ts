@@ -5,7 +5,10 @@ import type { NodeConfigProblem } from './shape.js';
 export const modeHelp =
   'write the mode in octal, with a leading zero and without quotes, such as 0644';
 
-/** As in the modes that people choose: who may write may also read, the group may do no more than the owner, others no more than the group. */
+/**
+ * As in the modes that people choose: who may write may also read, the group may do no more than
+ * the owner, others no more than the group.
+ */
 function isOrdinary(mode: number): boolean {
   const [owner, group, others] = [(mode >> 6) & 7, (mode >> 3) & 7, mode & 7];
   const writesOnly = (bits: number): boolean => (bits & 6) === 2;
@@ -20,12 +23,15 @@ function isOrdinary(mode: number): boolean {
 
 const hasOctalDigits = (mode: number): boolean => /^[0-7]{3,4}$/.test(String(mode));
 
-/** Whether a number makes more sense as octal digits: 755 is mode 1363, whereas 420 is mode 0644. */
+/**
+ * Whether a number makes more sense as octal digits: 755 is mode 1363, whereas 420 is mode 0644.
+ */
 function looksOctal(mode: number): boolean {
   // Both readings of 500 are ordinary, but 0500 is far more common than 0764.
   if (mode === 500) return true;
   if (!Number.isInteger(mode) || isOrdinary(mode)) return false;
-  // These numbers set the sticky bit, which has no effect on a file. They include typos: YAML reads 0758 as decimal.
+  // These numbers set the sticky bit, which has no effect on a file. They include typos: YAML reads
+  // 0758 as decimal.
   if (mode >= 0o1000 && mode <= 999) return true;
   return hasOctalDigits(mode) && isOrdinary(Number.parseInt(String(mode), 8));
 }

@@ -15,9 +15,11 @@ export const kubeletConfigPath = '/var/lib/kubelet/config/kubelet';
 const kubeletPath = '/opt/bin/kubelet';
 
 /**
- * Renders effective settings as a kubelet configuration (`kubelet.config.k8s.io/v1beta1`) with a stable key order. Unlike gardenlet,
- * it writes no defaults. Otherwise, writing out a default would change the pool's hash but not the file, and nodes would be drained
- * for an update that never comes. So the result does not predict a node under gardenlet: `reviewShoot` notes that case as `neverFinishes`.
+ * Renders effective settings as a kubelet configuration (`kubelet.config.k8s.io/v1beta1`) with a
+ * stable key order. Unlike gardenlet, it writes no defaults. Otherwise, writing out a default would
+ * change the pool's hash but not the file, and nodes would be drained for an update that never
+ * comes. So the result does not predict a node under gardenlet: `reviewShoot` notes that case as
+ * `neverFinishes`.
  *
  * ```ts
  * renderKubeletConfig({ cpuManagerPolicy: 'static' });
@@ -56,7 +58,10 @@ export function renderKubeletConfig(kubelet?: KubeletConfig | null): Result<stri
   );
 }
 
-/** Quantities in canonical form: the hash knows them by value, the node agent by text, and both must agree. */
+/**
+ * Quantities in canonical form: the hash knows them by value, the node agent by text, and both must
+ * agree.
+ */
 function reservedMap(
   reserved: object | undefined,
 ): Result<Readonly<Record<string, string>> | undefined> {
@@ -73,7 +78,9 @@ function reservedMap(
   return map(all(written), Object.fromEntries<string>);
 }
 
-/** A Shoot may give a quantity as a number. The kubelet's configuration only takes strings there. */
+/**
+ * A Shoot may give a quantity as a number. The kubelet's configuration only takes strings there.
+ */
 const asString = (quantity: unknown): unknown =>
   typeof quantity === 'number' ? String(quantity) : quantity;
 

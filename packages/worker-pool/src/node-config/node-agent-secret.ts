@@ -25,11 +25,17 @@ export interface NodeAgentSecret {
   readonly pool?: string | undefined;
   /** Default `kube-system`. */
   readonly namespace?: string | undefined;
-  /** Content of `osc.yaml`, for example your own YAML of {@link reducedOperatingSystemConfig}. Default: its JSON with sorted keys. */
+  /**
+   * Content of `osc.yaml`, for example your own YAML of {@link reducedOperatingSystemConfig}.
+   * Default: its JSON with sorted keys.
+   */
   readonly text?: string | undefined;
   /** Default `shipped`. */
   readonly vocabulary?: Vocabulary | undefined;
-  /** Called for each file mode that was probably meant as octal, such as 755. The mode is kept as given. Default: `console.warn`. */
+  /**
+   * Called for each file mode that was probably meant as octal, such as 755. The mode is kept as
+   * given. Default: `console.warn`.
+   */
   readonly onWarning?: ((warning: NodeConfigProblem) => void) | undefined;
 }
 
@@ -37,11 +43,13 @@ const printWarning = ({ code, field, detail, help }: NodeConfigProblem): void =>
   console.warn(`nodeAgentSecretOf: ${field}: ${detail}; ${help} (${code})`);
 
 /**
- * The part of an OperatingSystemConfig that a node agent sees: the desired units, files, container runtime and in-place section, and the OS
- * extension's additions. Everything else stays with the control plane.
+ * The part of an OperatingSystemConfig that a node agent sees: the desired units, files, container
+ * runtime and in-place section, and the OS extension's additions. Everything else stays with the
+ * control plane.
  *
  * ```ts
- * const secret = nodeAgentSecretOf(osc, { text: stringify(reducedOperatingSystemConfig(osc)) }); // your own YAML
+ * const secret = nodeAgentSecretOf(osc, { text: stringify(reducedOperatingSystemConfig(osc)) });
+ * // your own YAML
  * ```
  * @source Gardener, `OperatingSystemConfigSecret`
  */
@@ -64,10 +72,11 @@ export function reducedOperatingSystemConfig(
 }
 
 /**
- * The Secret from which a pool's node agents read their config. The checksum annotation is the SHA-256 of the bytes under `osc.yaml`; a
- * node reports it once it has applied them.
+ * The Secret from which a pool's node agents read their config. The checksum annotation is the
+ * SHA-256 of the bytes under `osc.yaml`; a node reports it once it has applied them.
  *
- * It warns about file modes, and checks nothing else: see `reviewNodeConfig`. Most YAML parsers read `0755` as decimal, unlike Gardener.
+ * It warns about file modes, and checks nothing else: see `reviewNodeConfig`. Most YAML parsers
+ * read `0755` as decimal, unlike Gardener.
  *
  * ```ts
  * const secret = nodeAgentSecretOf(osc);

@@ -14,14 +14,17 @@ import { kubeletConfigPath } from './kubelet-files.js';
 import { invalid, type NodeConfigProblem } from './shape.js';
 
 /**
- * Checks a node config that a person wrote. Beyond {@link checkNodeConfig}, it refuses unknown fields, unsafe file modes that were
- * probably meant as octal, and what an agent would apply once but hold back at the next change, such as a missing kubelet config.
+ * Checks a node config that a person wrote. Beyond {@link checkNodeConfig}, it refuses unknown
+ * fields, unsafe file modes that were probably meant as octal, and what an agent would apply once
+ * but hold back at the next change, such as a missing kubelet config.
  *
  * ```ts
- * reviewNodeConfig({ spec: { unit: [] } }).errors; // [{ field: 'spec.unit', help: 'did you mean units?', … }]
+ * reviewNodeConfig({ spec: { unit: [] } }).errors;
+ * // [{ field: 'spec.unit', help: 'did you mean units?', … }]
  * ```
- * @param parse Reads the text of the kubelet's configuration. Default `JSON.parse`; pass a YAML parser where it may be YAML. The first
- * line of its error is reported, so that should not quote the text.
+ * @param parse Reads the text of the kubelet's configuration. Default `JSON.parse`; pass a YAML
+ *   parser where it may be YAML. The first line of its error is reported, so that should not quote
+ *   the text.
  */
 export function reviewNodeConfig(
   config: unknown,
@@ -86,7 +89,10 @@ function ignoredParts(config: OperatingSystemConfig): readonly NodeConfigProblem
   return problems;
 }
 
-/** An agent compares nothing on its first run. These mistakes would show only at the next change, and block every later one. */
+/**
+ * An agent compares nothing on its first run. These mistakes would show only at the next change,
+ * and block every later one.
+ */
 function laterRefusals(
   config: OperatingSystemConfig,
   parse: NodeFacts['parse'],

@@ -1,11 +1,16 @@
 import { isRecord } from '@gardener-inplace/api';
 import { isAbsent } from '../values.js';
 
-/** Something that is wrong, or probably wrong, in a node config. It never quotes the content of a file. */
+/**
+ * Something that is wrong, or probably wrong, in a node config. It never quotes the content of a
+ * file.
+ */
 export interface NodeConfigProblem {
   /** Stable, for example `CONFIG_INVALID` or `FILE_MODE_DECIMAL`. */
   readonly code: string;
-  /** Path of the field, for example `spec.files[0].permissions`. Empty for the config as a whole. */
+  /**
+   * Path of the field, for example `spec.files[0].permissions`. Empty for the config as a whole.
+   */
   readonly field: string;
   /** What is wrong with the field, for example `must be a list`. */
   readonly detail: string;

@@ -38,7 +38,10 @@ const kubeReserved = { cpu: '80m', memory: '1Gi', pid: '20k' };
 const valueAt = (schema: unknown, ...path: readonly string[]): unknown =>
   path.reduce((value, name) => (isRecord(value) ? value[name] : undefined), schema);
 
-/** Each leaf of a schema, with two patches that give it different values. A free-form object differs in its member `a`. */
+/**
+ * Each leaf of a schema, with two patches that give it different values. A free-form object differs
+ * in its member `a`.
+ */
 function leavesOf(schema: unknown, path: string): readonly (readonly [string, unknown, unknown])[] {
   const reference = valueAt(schema, '$ref');
   if (typeof reference === 'string')

@@ -4,7 +4,10 @@ import type { Comparison } from '../row.js';
 
 const features = forVersion('latest').names;
 
-/** Nodes of a fleet that is halfway through updates: most declare everything, the rest one of a few shorter lists. */
+/**
+ * Nodes of a fleet that is halfway through updates: most declare everything, the rest one of a few
+ * shorter lists.
+ */
 const fleet = (count: number): readonly Node[] =>
   Array.from({ length: count }, (_, index) => ({
     metadata: { name: `node-${index}` },
@@ -13,7 +16,10 @@ const fleet = (count: number): readonly Node[] =>
     },
   }));
 
-/** The nodes where a pod can run, from the index that a scheduler keeps, against looking at every node. */
+/**
+ * The nodes where a pod can run, from the index that a scheduler keeps, against looking at every
+ * node.
+ */
 export const feasibleNodes = (): Comparison => {
   const nodes = fleet(5_000);
   const index = createNodeFeatureIndex(nodes);

@@ -1,6 +1,9 @@
 import type { Node } from '@gardener-inplace/api';
 
-/** Nodes that declare every combination of some features equally often, and what pods require of them. */
+/**
+ * Nodes that declare every combination of some features equally often, and what pods require of
+ * them.
+ */
 export interface Fleet {
   readonly nodes: readonly Node[];
   /** Names of the features, in byte order. */

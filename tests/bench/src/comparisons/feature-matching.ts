@@ -30,7 +30,10 @@ const inTurn = (
   };
 };
 
-/** What fits, asked in three ways, against upstream's loop over the nodes with their feature sets kept. */
+/**
+ * What fits, asked in three ways, against upstream's loop over the nodes with their feature sets
+ * kept.
+ */
 export function* featureMatching(
   { nodes: count, signatures }: Size,
   library: Library | undefined,

@@ -11,7 +11,10 @@ const podsPerNode = 10;
 interface Case {
   readonly input: string;
   readonly policy: PoolPolicy;
-  /** The replicas of each workload with a disruption budget, by the size of the pool. Default: no pods. */
+  /**
+   * The replicas of each workload with a disruption budget, by the size of the pool. Default: no
+   * pods.
+   */
   readonly replicas?: (nodes: number) => number;
 }
 
@@ -97,7 +100,10 @@ function forecastsOf(size: number, { policy, replicas }: Case) {
   };
 }
 
-/** The forecast of a pool in three zones: with Machines against the same pool seen from its nodes alone, and against a tenth of the pool. */
+/**
+ * The forecast of a pool in three zones: with Machines against the same pool seen from its nodes
+ * alone, and against a tenth of the pool.
+ */
 export function* poolForecast(): Generator<Comparison> {
   for (const each of cases) {
     const { withMachines: ours, fromNodes } = forecastsOf(1_000, each);

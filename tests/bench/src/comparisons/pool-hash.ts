@@ -15,7 +15,10 @@ const pool = {
 
 const native = (text: string): string => createHash('sha256').update(text).digest('hex');
 
-/** The hash that tells whether a pool is up to date, against hashing the same texts with Node's own SHA-256. */
+/**
+ * The hash that tells whether a pool is up to date, against hashing the same texts with Node's own
+ * SHA-256.
+ */
 export const poolHash = (): Comparison => {
   const items = inPlaceHashItems(pool);
   const texts = items.ok ? items.value.map(({ text }) => text) : [];

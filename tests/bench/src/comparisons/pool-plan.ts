@@ -11,8 +11,9 @@ export const decisionsOn = (snapshot: PoolSnapshot) => (): unknown =>
 export const planRow = 'next decisions of a pool';
 
 /**
- * The next decisions for a large pool whose nodes all become candidates: against parsing the objects that they are made from, and
- * against a pass that only reads every mark. How they grow is measured apart.
+ * The next decisions for a large pool whose nodes all become candidates: against parsing the
+ * objects that they are made from, and against a pass that only reads every mark. How they grow is
+ * measured apart.
  */
 export function* poolPlan(): Generator<Comparison> {
   const snapshot = poolOf(size);

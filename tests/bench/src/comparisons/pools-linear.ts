@@ -15,7 +15,10 @@ const tenTimes =
   () =>
     Array.from({ length: 10 }, work);
 
-/** Whether the time of a verdict grows with the number of pools and no faster: ten times the pools against ten times the work. */
+/**
+ * Whether the time of a verdict grows with the number of pools and no faster: ten times the pools
+ * against ten times the work.
+ */
 export const poolsLinear = (): readonly Comparison[] =>
   [100, 1_000].map((pools) => ({
     name: `verdict on ${pools} pools`,

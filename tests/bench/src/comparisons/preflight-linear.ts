@@ -29,7 +29,10 @@ const downgradeOf = (nodesAsked: number, podsAsked: number): (() => unknown) => 
   return () => preflight({ nodes, pods, change, controlPlaneVersion: '1.36.4' });
 };
 
-/** What a kubelet downgrade does to a large cluster, and that its time grows with the cluster and no faster. */
+/**
+ * What a kubelet downgrade does to a large cluster, and that its time grows with the cluster and no
+ * faster.
+ */
 export const preflightLinear = (): Comparison => {
   const tenth = downgradeOf(nodeCount / 10, podCount / 10);
   return {

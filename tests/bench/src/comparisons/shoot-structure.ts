@@ -4,7 +4,10 @@ import { shootOf } from './shoot-update.js';
 
 const options = { featureGates: { InPlaceNodeUpdates: true } };
 
-/** The strict structure check of a Shoot against the static rules for its update, without those that need a CloudProfile. */
+/**
+ * The strict structure check of a Shoot against the static rules for its update, without those that
+ * need a CloudProfile.
+ */
 export const shootStructure = (): Comparison => {
   const [old, shoot] = [shootOf(10, '1.33.4', '1877.10.0'), shootOf(10, '1.34.1', '1877.12.0')];
   const ours = () => checkStructure('Shoot', shoot);

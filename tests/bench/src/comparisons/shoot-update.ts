@@ -38,7 +38,10 @@ export const shootOf = (pools: number, kubernetes: string, image: string): Shoot
   },
 });
 
-/** A CloudProfile of 5 images with 40 versions each; every version can be reached from the three before it. */
+/**
+ * A CloudProfile of 5 images with 40 versions each; every version can be reached from the three
+ * before it.
+ */
 export const cloudProfile: CloudProfile = {
   apiVersion: 'core.gardener.cloud/v1beta1',
   kind: 'CloudProfile',
@@ -73,8 +76,9 @@ const options = {
 } as const;
 
 /**
- * The whole verdict on an update, with structure, rules and CloudProfile, against the structural check that ajv compiles for the
- * same three objects. Like the verdict it tells every error and looks at own members only.
+ * The whole verdict on an update, with structure, rules and CloudProfile, against the structural
+ * check that ajv compiles for the same three objects. Like the verdict it tells every error and
+ * looks at own members only.
  */
 export const shootUpdate = (isShort: boolean): Comparison => {
   const [old, shoot] = [shootOf(10, '1.33.4', '1877.10.0'), shootOf(10, '1.34.1', '1877.12.0')];
@@ -88,7 +92,8 @@ export const shootUpdate = (isShort: boolean): Comparison => {
     name: 'verdict on a Shoot update',
     input:
       'an allowed update of 10 pools, against a CloudProfile of 5 images with 40 versions each',
-    // The figure comes near its goal, for which a short run is too short: it tells only what is far off.
+    // The figure comes near its goal, for which a short run is too short: it tells only what is far
+    // off.
     goal: isShort ? 3 : 2,
     warmUpMs: 2_500,
     ours: () => reviewShoot({ old, shoot, cloudProfile }, options),

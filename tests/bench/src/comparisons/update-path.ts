@@ -36,7 +36,10 @@ const at = (kubernetesVersion: string, image: string) => ({
   image: { name: 'gardenlinux', version: image },
 });
 
-/** The way over five minors and 199 images, against parsing the versions of every pair where the way could stop. */
+/**
+ * The way over five minors and 199 images, against parsing the versions of every pair where the way
+ * could stop.
+ */
 export const updatePath = (): Comparison => {
   const request = {
     cloudProfile,
@@ -49,7 +52,8 @@ export const updatePath = (): Comparison => {
   return {
     name: 'way to a far version',
     input: `${kubernetes.length} minors × ${images.length} image versions, ${steps.length} steps`,
-    // Every pair of images is held against the rules. People wait for the answer, and it takes far less than 0.2 s.
+    // Every pair of images is held against the rules. People wait for the answer, and it takes far
+    // less than 0.2 s.
     goal: 400,
     warmUpMs: 2_000,
     ours: () => planUpdatePath(request),

@@ -37,7 +37,9 @@ export const versionChoicesOfPool = (): Comparison => {
   };
 };
 
-/** The slowest shape: most versions are downgrades, and each of those has a reason for every pool. */
+/**
+ * The slowest shape: most versions are downgrades, and each of those has a reason for every pool.
+ */
 export const kubernetesChoicesOfManyPools = (): Comparison => {
   const versions = Array.from({ length: 198 }, (_, index) => ({
     version: `1.${30 + (index % 8)}.${Math.floor(index / 8)}`,

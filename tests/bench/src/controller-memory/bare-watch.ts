@@ -1,4 +1,5 @@
-// The least that any program pays for a watch: it receives each event from the URL in its argument, and parses it.
+// The least that any program pays for a watch: it receives each event from the URL in its argument,
+// and parses it.
 import { get } from 'node:http';
 
 get(process.argv[2]!, (response) => {

@@ -1,4 +1,5 @@
-// The memory table in docs/reference/performance.md. The chart's limit lets the heap grow further than a tight one does.
+// The memory table in docs/reference/performance.md. The chart's limit lets the heap grow further
+// than a tight one does.
 import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';

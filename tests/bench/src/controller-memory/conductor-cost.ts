@@ -71,8 +71,9 @@ async function requestsDuringChanges(cluster: LargeCluster): Promise<Row> {
 }
 
 /**
- * The conductor receives and parses an event, as the bare process does. It may spend as much again to check, trim and store the pod, and
- * as much again to collect the garbage. That leaves nothing for a plan.
+ * The conductor receives and parses an event, as the bare process does. It may spend as much again
+ * to check, trim and store the pod, and as much again to collect the garbage. That leaves nothing
+ * for a plan.
  */
 const goalRatio = 3;
 const warmUpRounds = 10;
@@ -81,10 +82,12 @@ const measuredRounds = 31;
 const changesPerRound = 100;
 
 /**
- * Compares the conductor with a bare process that gets the same events at the same time. Both wake up for each event with cold caches,
- * which costs several times as much as parsing in a loop, and depends on the machine's load.
+ * Compares the conductor with a bare process that gets the same events at the same time. Both wake
+ * up for each event with cold caches, which costs several times as much as parsing in a loop, and
+ * depends on the machine's load.
  *
- * The median round counts. A few rounds contain the plan that is due every 30 seconds, or a collection of the whole heap.
+ * The median round counts. A few rounds contain the plan that is due every 30 seconds, or a
+ * collection of the whole heap.
  */
 export async function conductorTime(): Promise<Row> {
   const pods = 10_000;

@@ -23,7 +23,10 @@ export function nodeOptions(mebibytes: number): string {
   return /"NODE_OPTIONS","value":"([^"]*)"/.exec(JSON.stringify(manifests))![1]!;
 }
 
-/** Runs the real program through a first list, a wave of drains, 20,000 pod changes and two more lists. Reads /proc, so it needs Linux. */
+/**
+ * Runs the real program through a first list, a wave of drains, 20,000 pod changes and two more
+ * lists. Reads /proc, so it needs Linux.
+ */
 export async function* controllerMemory(): AsyncGenerator<Row> {
   const cluster = await startLargeCluster(nodes, pods, 4500);
   const folder = mkdtempSync(join(tmpdir(), 'controller-memory-'));

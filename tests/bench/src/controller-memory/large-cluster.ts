@@ -6,7 +6,10 @@ import { type Pod, resources } from '@gardener-inplace/api';
 import { startTestCluster, type TestCluster } from '@gardener-inplace/test-cluster';
 import { nodeAt, podAt } from '../informer/objects.js';
 
-/** A test cluster with one pool to roll. Its pods are generated for each request, because storing them would take gigabytes. */
+/**
+ * A test cluster with one pool to roll. Its pods are generated for each request, because storing
+ * them would take gigabytes.
+ */
 export interface LargeCluster {
   readonly store: TestCluster['store'];
   readonly onWrite: TestCluster['onWrite'];
@@ -19,7 +22,10 @@ export interface LargeCluster {
   requests(): number;
   /** Makes a pod unready. */
   changePod(index: number): Promise<void>;
-  /** Ends the pod watch with 410, which forces a new list. That list's continue token expires once, on the last page. */
+  /**
+   * Ends the pod watch with 410, which forces a new list. That list's continue token expires once,
+   * on the last page.
+   */
   expire(): void;
   stop(): Promise<void>;
 }

@@ -5,7 +5,10 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Row } from '../row.js';
 import { createMemoryLimit } from './memory-limit.js';
 
-/** A program that runs under a memory limit, as in its container. It is measured through /proc, so it needs Linux. */
+/**
+ * A program that runs under a memory limit, as in its container. It is measured through /proc, so
+ * it needs Linux.
+ */
 export interface LimitedProgram {
   readonly exited: Promise<unknown>;
   /** Rejects if the program ends first, or after ten minutes. */

@@ -2,7 +2,9 @@ import { randomUUID } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, rmdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** A cgroup in which the kernel kills a program that exceeds the limit, as it does in a container. */
+/**
+ * A cgroup in which the kernel kills a program that exceeds the limit, as it does in a container.
+ */
 export interface MemoryLimit {
   /** Runs the command that follows it inside the cgroup, under the same process id. */
   readonly prefix: readonly string[];
@@ -10,7 +12,10 @@ export interface MemoryLimit {
   remove(): void;
 }
 
-/** Creates a cgroup without swap below this process's own. Undefined without cgroup version 1 or the permission to write there. */
+/**
+ * Creates a cgroup without swap below this process's own. Undefined without cgroup version 1 or the
+ * permission to write there.
+ */
 export function createMemoryLimit(bytes: number): MemoryLimit | undefined {
   const own = /^\d+:memory:(.*)$/m.exec(readFileSync('/proc/self/cgroup', 'utf8'))?.[1];
   if (own === undefined) return undefined;
@@ -25,7 +30,8 @@ export function createMemoryLimit(bytes: number): MemoryLimit | undefined {
   const withSwap = join(group, 'memory.memsw.limit_in_bytes');
   if (existsSync(withSwap)) writeFileSync(withSwap, String(bytes));
   return {
-    // The program has to start inside: memory that it allocated earlier would stay charged to the parent.
+    // The program has to start inside: memory that it allocated earlier would stay charged to the
+    // parent.
     prefix: ['/bin/sh', '-c', 'echo 0 >"$0" && exec "$@"', join(group, 'cgroup.procs')],
     remove: () => rmdirSync(group),
   };

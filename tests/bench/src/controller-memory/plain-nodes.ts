@@ -25,7 +25,10 @@ export const plainNodeRows = {
 
 const mostWrites = 12;
 
-/** The status is written at the start, when the staging begins and at the end, however many nodes are updated. */
+/**
+ * The status is written at the start, when the staging begins and at the end, however many nodes
+ * are updated.
+ */
 const writesPerRollout = 3;
 
 /** The record is written for each wave, so one node at a time costs the most. */
@@ -99,7 +102,10 @@ function startAgents({ store, onWrite }: LargeCluster) {
   };
 }
 
-/** Runs the real program over one pool of all nodes: a first list, two rollouts, and another list. Reads /proc, so it needs Linux. */
+/**
+ * Runs the real program over one pool of all nodes: a first list, two rollouts, and another list.
+ * Reads /proc, so it needs Linux.
+ */
 export async function* plainNodes(
   nodes = 5000,
   pods = 100_000,

@@ -54,7 +54,9 @@ async function rowOf(
   };
 }
 
-/** How often a rollout evicts each pod in the simulation, whose scheduler leaves nothing to chance. */
+/**
+ * How often a rollout evicts each pod in the simulation, whose scheduler leaves nothing to chance.
+ */
 export const simulatedEvictions = (): Promise<Row> =>
   rowOf(evictionRows.simulated, 1, async (variant) => {
     const cluster = await startTestCluster();
@@ -75,7 +77,10 @@ export const simulatedEvictions = (): Promise<Row> =>
     }
   });
 
-/** The same with kube-scheduler, which chooses between equal nodes at random. The profiles need a control plane of our own. */
+/**
+ * The same with kube-scheduler, which chooses between equal nodes at random. The profiles need a
+ * control plane of our own.
+ */
 export async function* realEvictions(): AsyncGenerator<Row> {
   if (findControlPlane().from !== 'binaries') {
     console.error(

@@ -62,8 +62,8 @@ async function update(client: KubeClient, node: Node, variant: Variant): Promise
 }
 
 /**
- * Updates a new pool one node at a time, and returns how often a pod was evicted on average. The cluster needs a scheduler and a
- * controller for Deployments.
+ * Updates a new pool one node at a time, and returns how often a pod was evicted on average. The
+ * cluster needs a scheduler and a controller for Deployments.
  */
 export async function evictionsPerPod(
   client: KubeClient,

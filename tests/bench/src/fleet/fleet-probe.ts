@@ -18,7 +18,9 @@ import {
 } from '@gardener-inplace/simulation';
 import { startTestCluster } from '@gardener-inplace/test-cluster';
 
-/** What a fleet in one process took: API server, kubelets, machines, agents and controller together. */
+/**
+ * What a fleet in one process took: API server, kubelets, machines, agents and controller together.
+ */
 export interface FleetFinding {
   /** From the first Machine to the last node that is ready. */
   readonly startSeconds: number;

@@ -14,11 +14,15 @@ export const idleAgentRow = 'idle node agent';
 const limitMegabytes = 90;
 const [settleSeconds, idleSeconds] = [35, 60];
 
-/** Measures the single executable after its first config, and the same process after an update. Reads /proc, so it needs Linux. */
+/**
+ * Measures the single executable after its first config, and the same process after an update.
+ * Reads /proc, so it needs Linux.
+ */
 export async function* idleAgent(): AsyncGenerator<Row> {
   const { path } = await buildAgentBinary();
   const { cluster, root, config, stop } = await startMachine();
-  // As on a node. The builder's own file may be cached in huge pages, of which the kernel maps far more than the agent uses.
+  // As on a node. The builder's own file may be cached in huge pages, of which the kernel maps far
+  // more than the agent uses.
   execFileSync(path, ['install', '--root', root, '--config', config]);
   cluster.store.put(resources.nodes, {
     metadata: { name: nodeName, labels: { [marks.nodeAgentSecretName]: secretName } },

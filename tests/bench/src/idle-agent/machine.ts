@@ -21,7 +21,10 @@ esac; done`,
   'update-os': String.raw`echo "PRETTY_NAME=\"Linux $1\"" > "$INPLACE_ROOT/etc/os-release"; echo "boot-$1" > "$INPLACE_ROOT/run/boot-id"`,
 };
 
-/** A config with 200 kB in 40 files, 10 units and a kubelet of 90 MB. Every file depends on the versions. */
+/**
+ * A config with 200 kB in 40 files, 10 units and a kubelet of 90 MB. Every file depends on the
+ * versions.
+ */
 export function poolSecret(os: string, kubelet: string): Secret {
   const file = (path: string, data: string) => ({
     path,
@@ -59,7 +62,10 @@ export function poolSecret(os: string, kubelet: string): Secret {
   });
 }
 
-/** A folder that stands for a node, and its API server. That uses TLS, which accounts for several MB of the agent's memory. */
+/**
+ * A folder that stands for a node, and its API server. That uses TLS, which accounts for several MB
+ * of the agent's memory.
+ */
 export async function startMachine(): Promise<{
   cluster: TestCluster;
   root: string;

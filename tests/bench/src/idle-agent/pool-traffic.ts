@@ -33,7 +33,10 @@ const pool: InPlacePool = {
   },
 };
 
-/** What the agent of an updated node receives, headers included, while the other nodes of its pool are in a rollout. */
+/**
+ * What the agent of an updated node receives, headers included, while the other nodes of its pool
+ * are in a rollout.
+ */
 export async function poolTraffic(): Promise<Row> {
   const small = await measure(30);
   const large = await measure(3000);

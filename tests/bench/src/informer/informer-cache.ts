@@ -12,7 +12,10 @@ const rounds = 3;
 const start = (file: string, args: readonly string[]): ChildProcess =>
   fork(join(import.meta.dirname, file), args, { stdio: 'inherit' });
 
-/** What an informer costs beside the objects it holds, and beside parsing them. Each way runs in a process of its own. */
+/**
+ * What an informer costs beside the objects it holds, and beside parsing them. Each way runs in a
+ * process of its own.
+ */
 export async function* informerCache(isShort: boolean): AsyncGenerator<Row> {
   const server = start('page-server.js', [String(nodes), String(pods)]);
   try {

@@ -1,6 +1,9 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 
-/** Objects as a server of a large cluster sends them: with managedFields, images and everything that a cache then leaves out. */
+/**
+ * Objects as a server of a large cluster sends them: with managedFields, images and everything that
+ * a cache then leaves out.
+ */
 const managedFields = (manager: string) => [
   {
     manager,

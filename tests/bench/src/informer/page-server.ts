@@ -2,7 +2,8 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { nodeAt, podAt } from './objects.js';
 
-// A process of its own: serves lists whose pages were made to text once, and streams whose events tell when they were written.
+// A process of its own: serves lists whose pages were made to text once, and streams whose events
+// tell when they were written.
 
 const [nodes = 0, pods = 0] = process.argv.slice(2).map(Number);
 const pageSize = 500;

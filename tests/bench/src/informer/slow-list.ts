@@ -26,7 +26,10 @@ const podAt = (index: number, state = 'old') => ({
   spec: { containers: [{ name: 'main' }] },
 });
 
-/** The requests that a slow first list needs until the cache equals the server, beside those of a quick one. */
+/**
+ * The requests that a slow first list needs until the cache equals the server, beside those of a
+ * quick one.
+ */
 export async function slowList(): Promise<Row> {
   const [quick, slow] = [await requestsUntilCurrent(0), await requestsUntilCurrent(pageSeconds)];
   const input = `${pods / pageSize} pages of ${pageSeconds} s, a history of ${historySeconds} s, pods that change meanwhile`;

@@ -5,9 +5,10 @@ import { messageFrom } from '../message-from.js';
 import type { Row } from '../row.js';
 
 /**
- * Ten times the nodes against the time of one tenth, each time in a process of its own. The first one's young generation holds what a plan
- * of either size makes, so that plans are compared, and not how often V8 copies one of them while it is made. The second informs what V8
- * does by default: there the small plan stays in the processor's caches, garbage and all.
+ * Ten times the nodes against the time of one tenth, each time in a process of its own. The first
+ * one's young generation holds what a plan of either size makes, so that plans are compared, and
+ * not how often V8 copies one of them while it is made. The second informs what V8 does by default:
+ * there the small plan stays in the processor's caches, garbage and all.
  */
 export async function* planGrowth(effort: Effort, goal: number | undefined): AsyncGenerator<Row> {
   const roomy = ['--min-semi-space-size=128', '--max-semi-space-size=128'];

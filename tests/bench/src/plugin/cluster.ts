@@ -2,7 +2,8 @@ import { createHash } from 'node:crypto';
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { nodeAt, podAt } from '../informer/objects.js';
 
-// A cluster whose objects compress about as well as real ones. A pod has 8 kB, five pods are a Deployment, and every tenth has a budget.
+// A cluster whose objects compress about as well as real ones. A pod has 8 kB, five pods are a
+// Deployment, and every tenth has a budget.
 
 export const podsPerNode = 30;
 const [replicas, namespaces] = [5, 40];
@@ -85,7 +86,10 @@ export function namespaceBudgets(nodes: number): readonly object[] {
 const sample = podAt(0, 1) as Pod;
 const containers = ['main', 'proxy', 'logs', 'metrics', 'config'];
 
-/** A pod with words in capitals where `podText` fills in. Encoding each of 150,000 pods would take longer than what is measured. */
+/**
+ * A pod with words in capitals where `podText` fills in. Encoding each of 150,000 pods would take
+ * longer than what is measured.
+ */
 export const podTemplate = {
   apiVersion: 'v1',
   kind: 'Pod',

@@ -14,7 +14,9 @@ const plugin = fileURLToPath(
 );
 const quickstart = fileURLToPath(new URL('../../../../examples/quickstart/', import.meta.url));
 
-/** The built plugin is all that npm installs. scripts/check-packages.mjs weighs a real installation. */
+/**
+ * The built plugin is all that npm installs. scripts/check-packages.mjs weighs a real installation.
+ */
 export function installedSize(): Row {
   const { dependencies } = JSON.parse(readFileSync(join(plugin, 'package.json'), 'utf8')) as {
     readonly dependencies?: object;
@@ -59,7 +61,10 @@ function timesOf(args: readonly string[]): Times {
   return { wall, processor: user + system };
 }
 
-/** `validate` against a Node that does nothing. The best of 20 runs counts, in wall or processor time, whichever compares worse. */
+/**
+ * `validate` against a Node that does nothing. The best of 20 runs counts, in wall or processor
+ * time, whichever compares worse.
+ */
 export function validateStart(): Row {
   const files = [
     '-f',
@@ -80,7 +85,8 @@ export function validateStart(): Row {
   };
   const [wall, processor] = [best('wall'), best('processor')];
   const { clock, ...worse } = wall.ratio > processor.ratio ? wall : processor;
-  // Node 20 reads these certificates at every start, which more than doubles the floor. The goal of 2.5 was set with them.
+  // Node 20 reads these certificates at every start, which more than doubles the floor. The goal of
+  // 2.5 was set with them.
   const certificates = process.env['NODE_EXTRA_CA_CERTS'] ? ', with NODE_EXTRA_CA_CERTS' : '';
   const input = `a Shoot and its CloudProfile against node -e 0, ${clock} time${certificates}`;
   const goal = certificates === '' ? 5 : 2.5;

@@ -12,8 +12,9 @@ export const readRows = {
 const sizeOf = (nodes: number): string => `${nodes} nodes and ${nodes * podsPerNode} pods of 8 kB`;
 
 /**
- * What a command downloads, against the compressed nodes, budgets, pods of the nodes in question and their workloads' other pods.
- * A cluster of about 30 nodes or fewer can miss the goal, because its lists are too short for the API server to compress.
+ * What a command downloads, against the compressed nodes, budgets, pods of the nodes in question
+ * and their workloads' other pods. A cluster of about 30 nodes or fewer can miss the goal, because
+ * its lists are too short for the API server to compress.
  */
 export async function* downloadedBytes(): AsyncGenerator<Row> {
   const nodes = 500;

@@ -17,7 +17,10 @@ const program = fileURLToPath(
   new URL('dist/bin.js', import.meta.resolve('@gardener-inplace/cli/package.json')),
 );
 
-/** Runs the built plugin, against a server if its address is given. A watch is interrupted after its first answer. */
+/**
+ * Runs the built plugin, against a server if its address is given. A watch is interrupted after its
+ * first answer.
+ */
 export async function runPlugin(command: string, server?: string): Promise<Usage> {
   const folder = mkdtempSync(join(tmpdir(), 'bench-'));
   const kubeconfig = join(folder, 'kubeconfig');

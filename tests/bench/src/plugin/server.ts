@@ -16,12 +16,18 @@ import {
   templateHashOf,
 } from './cluster.js';
 
-/** An API server that pages, selects and compresses as kube-apiserver does. Its pods are generated for each request. */
+/**
+ * An API server that pages, selects and compresses as kube-apiserver does. Its pods are generated
+ * for each request.
+ */
 export interface Server {
   readonly url: string;
   /** The bytes of all bodies sent so far. */
   bytes(): number;
-  /** The compressed size of all nodes and budgets, the pods on these nodes and their workloads' other pods. */
+  /**
+   * The compressed size of all nodes and budgets, the pods on these nodes and their workloads'
+   * other pods.
+   */
   necessaryBytes(isAsked: (node: number) => boolean): number;
   stop(): void;
 }

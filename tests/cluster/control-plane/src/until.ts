@@ -8,18 +8,25 @@ export interface Patience {
   readonly pauseMilliseconds?: number;
   /** An error of the condition means "not yet", as when it asks a server that restarts. */
   readonly mayThrow?: boolean;
-  /** Called for each pause, which ends early when the result resolves. For states that last less than a pause. */
+  /**
+   * Called for each pause, which ends early when the result resolves. For states that last less
+   * than a pause.
+   */
   readonly wakeUp?: () => Promise<unknown>;
   readonly signal?: AbortSignal;
 }
 
-/** What `until` throws when the time is over. Its cause is the last error of the condition, if there was one. */
+/**
+ * What `until` throws when the time is over. Its cause is the last error of the condition, if there
+ * was one.
+ */
 export class TimedOut extends Error {
   override readonly name = 'TimedOut';
 }
 
 /**
- * Asks again and again until the condition holds. Every tool that waits for a state does it with this function.
+ * Asks again and again until the condition holds. Every tool that waits for a state does it with
+ * this function.
  * @throws TimedOut naming `what`
  */
 export async function until(
@@ -44,7 +51,10 @@ export async function until(
   }
 }
 
-/** For `until(…).then(() => true, falseIfLate)`, where the caller has more to say about a wait in vain. */
+/**
+ * For `until(…).then(() => true, falseIfLate)`, where the caller has more to say about a wait in
+ * vain.
+ */
 export function falseIfLate(error: unknown): false {
   if (error instanceof TimedOut) return false;
   throw error;

@@ -55,7 +55,10 @@ interface Attempt {
   readonly errors: string;
 }
 
-/** The bad image must have reached one node, and the plugin must have said why it stopped. Returns that node's name and the others. */
+/**
+ * The bad image must have reached one node, and the plugin must have said why it stopped. Returns
+ * that node's name and the others.
+ */
 export function checkStopped(
   { observer, views }: Stage,
   { before, cordoned, code, errors }: Attempt,

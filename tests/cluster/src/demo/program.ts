@@ -23,7 +23,10 @@ type Story = (context: {
   readonly undo: Undo;
 }) => Promise<void>;
 
-/** Runs the story until it ends, fails or is interrupted. Then it undoes what the story started, and exits the process. */
+/**
+ * Runs the story until it ends, fails or is interrupted. Then it undoes what the story started, and
+ * exits the process.
+ */
 export async function runDemo(story: Story): Promise<never> {
   process.exit(await play(story).catch(report));
 }
@@ -43,7 +46,8 @@ async function play(story: Story): Promise<number> {
   }
   const undo = createUndo();
   const playing = story({ options, screen: createScreen(process.stdout), undo }).then(() => 0);
-  // After an interruption the story fails as its cluster goes away. The race is over by then, so that is not reported.
+  // After an interruption the story fails as its cluster goes away. The race is over by then, so
+  // that is not reported.
   const code = await Promise.race([playing, interruption()]).catch(report);
   await undo.run();
   return code;

@@ -3,7 +3,10 @@ export interface Screen {
   /** A heading with the time since the start. */
   act(title: string): void;
   line(text: string): void;
-  /** What stands now; in a terminal the previous picture is replaced, elsewhere only changes are printed. */
+  /**
+   * What stands now; in a terminal the previous picture is replaced, elsewhere only changes are
+   * printed.
+   */
   live(lines: readonly string[]): void;
   /** The time since the start, with one decimal. */
   seconds(): string;

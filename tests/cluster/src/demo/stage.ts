@@ -62,7 +62,10 @@ export async function startStage({
   };
 }
 
-/** A machine that cannot join has no Node to fail, and its agent retries for ever. So each logged error is shown, once. */
+/**
+ * A machine that cannot join has no Node to fail, and its agent retries for ever. So each logged
+ * error is shown, once.
+ */
 function showErrors(screen: Screen): (log: string, line: string) => void {
   const shown = new Set<string>();
   return (log, line) => {

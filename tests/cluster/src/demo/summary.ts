@@ -11,7 +11,9 @@ const agentProgram = 'gardener-inplace-node-agent';
 const perNode = (writes: number, nodes: number): string =>
   nodes === 0 ? '-' : (writes / nodes).toFixed(1);
 
-/** Prints the figures of the run and the observer's verdicts. Fails if an invariant was violated. */
+/**
+ * Prints the figures of the run and the observer's verdicts. Fails if an invariant was violated.
+ */
 export function showSummary({
   observer,
   landscape: { controller },

@@ -12,7 +12,10 @@ interface Change {
   readonly from: string;
 }
 
-/** Records from now on when each node changes its phase. `limit` is how many nodes of the pool may be unavailable. */
+/**
+ * Records from now on when each node changes its phase. `limit` is how many nodes of the pool may
+ * be unavailable.
+ */
 export function recordPhases(cluster: TestCluster): {
   timeline(pool: string, limit?: number): Timeline;
 } {
@@ -51,7 +54,10 @@ const phasesOf = (changes: readonly Change[]): readonly TimelinePhase[] =>
       : [{ phase, from, to: changes[index + 1]?.from ?? from }],
   );
 
-/** The user's cache folder, so that each run replaces the last page. A user without a writable home gets a temporary folder. */
+/**
+ * The user's cache folder, so that each run replaces the last page. A user without a writable home
+ * gets a temporary folder.
+ */
 function defaultFolder(env: NodeJS.ProcessEnv): Promise<string> {
   const folder = join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'gardener-inplace');
   return mkdir(folder, { recursive: true }).then(

@@ -26,7 +26,10 @@ interface Display {
   readonly logs: string;
 }
 
-/** Resolves when the condition holds. It is asked again after every stored write, since some states last only a moment. */
+/**
+ * Resolves when the condition holds. It is asked again after every stored write, since some states
+ * last only a moment.
+ */
 export async function waitUntil(
   cluster: Pick<TestCluster, 'onWrite'>,
   what: string,
@@ -68,7 +71,10 @@ export async function waitUntil(
   }
 }
 
-/** Each wait fails at once if a node fails or a program crashes, and after ten minutes without progress. */
+/**
+ * Each wait fails at once if a node fails or a program crashes, and after ten minutes without
+ * progress.
+ */
 export interface Waits {
   /** `show` names the pools whose progress is shown meanwhile. */
   until(
@@ -80,7 +86,10 @@ export interface Waits {
   forNodes(): Promise<number>;
   /** Until every workload has all its pods running. */
   forWorkloads(): Promise<void>;
-  /** Until a command of the plugin ends. Its output counts as progress, and it is interrupted if the wait fails. */
+  /**
+   * Until a command of the plugin ends. Its output counts as progress, and it is interrupted if the
+   * wait fails.
+   */
   forCommand(
     name: string,
     start: (io: Parameters<typeof run>[1]) => Promise<number>,

@@ -9,7 +9,10 @@ export interface ControllerProcess {
   readonly starts: number;
 }
 
-/** The controller as a process of its own. A single process is certain here, so no lease is waited for. */
+/**
+ * The controller as a process of its own. A single process is certain here, so no lease is waited
+ * for.
+ */
 export async function startController(
   directory: string,
   kubeconfig: string,

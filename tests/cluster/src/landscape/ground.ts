@@ -4,7 +4,10 @@ import type { KubeClientOptions } from '@gardener-inplace/kube-runtime';
 export interface Ground {
   /** As text: of an administrator, or of one of the programs that run with rights of their own. */
   kubeconfig(program?: 'controller' | 'node-agent'): string;
-  /** URL, where the server asks nobody who they are: many processes then start without reading a kubeconfig. */
+  /**
+   * URL, where the server asks nobody who they are: many processes then start without reading a
+   * kubeconfig.
+   */
   readonly server?: string | undefined;
 }
 

@@ -89,8 +89,9 @@ export const operatingSystem: OperatingSystemExtension = (osc, pool, shoot) => (
 });
 
 /**
- * Starts webhook, controller, machines and stand-ins, and creates the CloudProfile. What is to be undone is added step by step;
- * where the start fails, everything that was started is ended before the call rejects.
+ * Starts webhook, controller, machines and stand-ins, and creates the CloudProfile. What is to be
+ * undone is added step by step; where the start fails, everything that was started is ended before
+ * the call rejects.
  */
 export async function startLandscape(options: LandscapeOptions): Promise<Landscape> {
   try {

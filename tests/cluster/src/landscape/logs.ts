@@ -11,7 +11,10 @@ export function copyLogs(temporary: string, target: string | undefined): void {
     cpSync(join(temporary, file), join(target, basename(temporary), file.replaceAll('/', '-')));
 }
 
-/** Follows no links, since those of a machine may lead anywhere. A script that outlives its agent may still remove a directory. */
+/**
+ * Follows no links, since those of a machine may lead anywhere. A script that outlives its agent
+ * may still remove a directory.
+ */
 function logsBelow(home: string, directory = ''): readonly string[] {
   try {
     return readdirSync(join(home, directory), { withFileTypes: true }).flatMap((entry) => {

@@ -18,7 +18,9 @@ export function programOf(name: 'controller' | 'node-agent' | 'admission' | 'cli
 /** A process that was started. */
 export interface Program {
   readonly pid: number | undefined;
-  /** Resolves when it has ended and its log is written, or it could not be started. Never rejects. */
+  /**
+   * Resolves when it has ended and its log is written, or it could not be started. Never rejects.
+   */
   readonly ended: Promise<void>;
   /** Ends it, as a rule without a chance to say goodbye. */
   kill(signal?: 'SIGKILL' | 'SIGTERM'): void;
@@ -51,7 +53,9 @@ export interface Programs {
     program: string,
     args: readonly string[],
   ): Promise<{ readonly code: number | null; readonly output: string }>;
-  /** The first crash of a program from `start`. An end that we asked for with `kill` does not count. */
+  /**
+   * The first crash of a program from `start`. An end that we asked for with `kill` does not count.
+   */
   firstCrash(): Crash | undefined;
   /** Kills what is left and lets nothing start any more. */
   stop(): Promise<void>;
@@ -70,7 +74,10 @@ function recordOutput(child: ChildProcess): () => string {
   return () => output.trim();
 }
 
-/** SIGKILL leaves no time to end others. The pipe to each breaks then, and what is loaded before the program ends it. */
+/**
+ * SIGKILL leaves no time to end others. The pipe to each breaks then, and what is loaded before the
+ * program ends it.
+ */
 const untilPipeBreaks =
   'data:text/javascript,process.stdin.once("close",()=>process.exit(1)).resume().unref()';
 

@@ -18,8 +18,8 @@ async function onceAnswered<T>(write: () => Promise<T>): Promise<T> {
 }
 
 /**
- * The API server gives a webhook five seconds, which a busy machine can exceed. It has stored nothing then, so this client sends the write
- * again, as a person would.
+ * The API server gives a webhook five seconds, which a busy machine can exceed. It has stored
+ * nothing then, so this client sends the write again, as a person would.
  */
 export const repeatingUnansweredWrites = <Client extends KubeClient>(client: Client): Client => ({
   ...client,

@@ -6,7 +6,9 @@ import type { MachineOptions } from './machine-options.js';
 export interface Machine extends Server, Host {
   /** Whether the kubelet would answer its health probe. */
   isHealthy(): boolean;
-  /** Stops the agent with SIGTERM and resolves when it has exited. The machine then starts it again. */
+  /**
+   * Stops the agent with SIGTERM and resolves when it has exited. The machine then starts it again.
+   */
   restartAgent(): Promise<void>;
   /** Ends what runs on it; resolves when nothing does any more. */
   stop(): Promise<void>;
@@ -14,7 +16,10 @@ export interface Machine extends Server, Host {
 
 const off: HostFacts = { isUp: false, bootID: '', osImage: '', kubeletVersion: '' };
 
-/** A machine that is off. Booted once, further boots change nothing; released, it can be booted again as if it were new. */
+/**
+ * A machine that is off. Booted once, further boots change nothing; released, it can be booted
+ * again as if it were new.
+ */
 export function createMachine(options: MachineOptions): Machine {
   let life: Life | undefined;
   const facts = (): HostFacts => life?.facts() ?? off;

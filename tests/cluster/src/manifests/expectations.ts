@@ -6,8 +6,9 @@ import { poolsOf } from './pools.js';
 const annotationOf = (pool: string): string => `quickstart.example.com/budget-${pool}`;
 
 /**
- * What the observer expects of every pool. The budget stands in the manifest as a number that a person wrote: were it computed from
- * maxUnavailable here, a mistake in the arithmetic would excuse itself.
+ * What the observer expects of every pool. The budget stands in the manifest as a number that a
+ * person wrote: were it computed from maxUnavailable here, a mistake in the arithmetic would excuse
+ * itself.
  */
 export const expectationsOf = (manifests: Pick<Manifests, 'shoot'>): readonly PoolExpectation[] =>
   poolsOf(manifests).map(({ name, updateStrategy }) => ({
@@ -16,7 +17,10 @@ export const expectationsOf = (manifests: Pick<Manifests, 'shoot'>): readonly Po
     budget: Number(manifests.shoot.metadata?.annotations?.[annotationOf(name)] ?? 0),
   }));
 
-/** @throws ClusterProblem MANIFEST_MISSING where a pool that is updated automatically states no budget */
+/**
+ * @throws ClusterProblem MANIFEST_MISSING where a pool that is updated automatically states no
+ *   budget
+ */
 export function checkBudgets(manifests: Pick<Manifests, 'shoot'>, where: string): void {
   const lacking = expectationsOf(manifests).find(
     ({ isManual, budget }) => !isManual && !(Number.isInteger(budget) && budget > 0),

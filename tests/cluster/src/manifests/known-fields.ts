@@ -40,7 +40,10 @@ const workload = (fields: string): Table => ({
   ...below('spec.template.spec', podSpec),
 });
 
-/** Where schemas are open, because an API has many more fields than matter to updates, a person's slip must be told all the same. */
+/**
+ * Where schemas are open, because an API has many more fields than matter to updates, a person's
+ * slip must be told all the same.
+ */
 const tables: Readonly<Record<string, Table>> = {
   Deployment: workload('replicas strategy paused progressDeadlineSeconds'),
   DaemonSet: workload('updateStrategy'),

@@ -20,7 +20,10 @@ const codes: Readonly<Record<string, ClusterProblem['code']>> = {
   NO_OBJECT: 'MANIFEST_MISSING',
 };
 
-/** The objects of a file: at least one, each of one of the kinds, well-formed, and none of a name twice. */
+/**
+ * The objects of a file: at least one, each of one of the kinds, well-formed, and none of a name
+ * twice.
+ */
 export async function readObjects(
   path: string,
   kinds: readonly string[],

@@ -8,10 +8,16 @@ import { sampleManifests } from '../../src/files.js';
 /** Without Linux's /proc, no process is found. */
 export const hasProc = existsSync('/proc/sys');
 
-/** The built quickstart as a process of its own, with a directory for temporary files that nobody else uses. */
+/**
+ * The built quickstart as a process of its own, with a directory for temporary files that nobody
+ * else uses.
+ */
 export interface QuickstartProcess {
   readonly child: ChildProcess;
-  /** Resolves once the output holds the text. Rejects with what the process said if it ends without it. */
+  /**
+   * Resolves once the output holds the text. Rejects with what the process said if it ends without
+   * it.
+   */
   said(text: string): Promise<void>;
   readonly ended: Promise<{
     readonly code: number | null;
@@ -63,7 +69,8 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
     dispose: async () => {
       child.kill('SIGKILL');
       await ended;
-      // The scripts of an agent outlive it and may still write. Only their environment names the directory.
+      // The scripts of an agent outlive it and may still write. Only their environment names the
+      // directory.
       await until(
         'the end of its scripts',
         () => processesNaming(directory, 'environ').length === 0,

@@ -1,4 +1,5 @@
-// Each node costs a process, and these tests are not about their number. FULL_MATRIX=1 takes all 15; see docs/maintainers/testing.md.
+// Each node costs a process, and these tests are not about their number. FULL_MATRIX=1 takes all
+// 15; see docs/maintainers/testing.md.
 import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

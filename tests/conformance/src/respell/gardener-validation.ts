@@ -56,7 +56,9 @@ const respellExpectation = (expect: unknown): unknown =>
       }
     : expect;
 
-/** The case as GEP-0031 spells it: the same verdict is expected, with error paths in that spelling. */
+/**
+ * The case as GEP-0031 spells it: the same verdict is expected, with error paths in that spelling.
+ */
 export const respell = ({ input, expect, releases }: Case): Respelled => {
   const note = { rewritten: new Set<string>(), kept: new Set<string>() };
   const write: Readonly<Record<string, (object: unknown) => unknown>> = {

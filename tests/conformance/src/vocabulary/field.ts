@@ -17,7 +17,10 @@ export interface FieldWithoutCounterpart<T> {
   isIn(object: T): boolean;
 }
 
-/** The case in the words of GEP-0031, with the names of the fields that were put into them and of those that stayed. */
+/**
+ * The case in the words of GEP-0031, with the names of the fields that were put into them and of
+ * those that stayed.
+ */
 export interface Respelled {
   readonly test: Case;
   readonly rewritten: readonly string[];

@@ -9,7 +9,10 @@ const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
 beforeEach(() => void warn.mockClear());
 afterAll(() => warn.mockRestore());
 
-/** A copy as a client with new classes makes it. They lack the field `dropped`, and have every other. */
+/**
+ * A copy as a client with new classes makes it. They lack the field `dropped`, and have every
+ * other.
+ */
 function throughClient<T>(value: T, dropped: string): T {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value))
@@ -30,7 +33,10 @@ function throughClient<T>(value: T, dropped: string): T {
 
 const container = (fields: object): PodSpec => ({ containers: [{ name: 'c', ...fields }] });
 
-/** A pod for each feature that a pod can need to run, with the field that says so if that is no older than declared features. */
+/**
+ * A pod for each feature that a pod can need to run, with the field that says so if that is no
+ * older than declared features.
+ */
 const needs: readonly (readonly [feature: string, field: string | undefined, pod: Pod])[] = [
   [
     'CgroupNamespacesSupport',

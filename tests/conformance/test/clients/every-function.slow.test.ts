@@ -89,7 +89,10 @@ function* damaged(value: unknown, path: string): Generator<readonly [unknown, st
       ];
 }
 
-/** Every fourth damage, which gives each place three or four of the 13 kinds of junk. FULL_MATRIX=1 tries all. */
+/**
+ * Every fourth damage, which gives each place three or four of the 13 kinds of junk. FULL_MATRIX=1
+ * tries all.
+ */
 const sampleOf = <Damage>(all: Iterable<Damage>): Damage[] =>
   [...all].filter((_, index) => process.env['FULL_MATRIX'] === '1' || index % 4 === 0);
 

@@ -1,5 +1,6 @@
-// Never run. It compiles only if every function that takes a node or a pod takes those of client-node without a cast.
-// The suite newer-node also compiles it against the tarballs, with both majors of client-node.
+// Never run. It compiles only if every function that takes a node or a pod takes those of
+// client-node without a cast. The suite newer-node also compiles it against the tarballs, with both
+// majors of client-node.
 import * as handlers from '@gardener-inplace/admission-handlers';
 import {
   annotationsOf,

@@ -1,4 +1,5 @@
-// Every function at a package's root that judges or matches a Shoot, a profile, a node or a pod, once for each such argument.
+// Every function at a package's root that judges or matches a Shoot, a profile, a node or a pod,
+// once for each such argument.
 import * as handlers from '@gardener-inplace/admission-handlers';
 import * as api from '@gardener-inplace/api';
 import * as features from '@gardener-inplace/declared-features';
@@ -34,7 +35,10 @@ export const rightObjects = {
   Pod: pod,
 };
 
-/** `saysYes` is true for "allowed", "fits" and "no effect". `throws` marks functions that document a TypeError for such an argument. */
+/**
+ * `saysYes` is true for "allowed", "fits" and "no effect". `throws` marks functions that document a
+ * TypeError for such an argument.
+ */
 export type Judge = readonly [
   call: string,
   kind: keyof typeof rightObjects,

@@ -1,5 +1,6 @@
-// A user's program, which the suite newer-node runs with each major of client-node against a real kube-apiserver.
-// Its argument is `lists` or `informers`. It prints each answer beside the one for raw JSON, with the warnings that came with it.
+// A user's program, which the suite newer-node runs with each major of client-node against a real
+// kube-apiserver. Its argument is `lists` or `informers`. It prints each answer beside the one for
+// raw JSON, with the warnings that came with it.
 import { setTimeout } from 'node:timers/promises';
 import { answerReview, declaredFeaturesHandler } from '@gardener-inplace/admission-handlers';
 import { type Input, marks, type Node, type Pod, resources } from '@gardener-inplace/api';
@@ -26,7 +27,8 @@ const restarting = 'RestartAllContainersOnContainerExits';
 const config = new KubeConfig();
 config.loadFromDefault();
 const core = config.makeApiClient(CoreV1Api);
-// The typed API drops unknown fields from what it sends too, so this client also creates the objects.
+// The typed API drops unknown fields from what it sends too, so this client also creates the
+// objects.
 const raw = await createKubeClient({ kubeconfig: config, userAgent: 'user/1.0' });
 
 const nameOf = ({ metadata }: Input<Node | Pod>): string => metadata?.name ?? '';
@@ -34,7 +36,10 @@ const nameOf = ({ metadata }: Input<Node | Pod>): string => metadata?.name ?? ''
 const warnings: string[] = [];
 console.warn = (warning: unknown) => void warnings.push(String(warning));
 
-/** Creates `PREFIX-new`, which declares features, `PREFIX-old`, which does not, and two pods that need features. */
+/**
+ * Creates `PREFIX-new`, which declares features, `PREFIX-old`, which does not, and two pods that
+ * need features.
+ */
 async function createObjects(prefix: string): Promise<void> {
   const conditions = [{ type: 'Ready', status: 'True', lastTransitionTime: now }];
   const declaredFeatures = [resizing, restarting, 'VolumeBindMountOptions'];
@@ -99,7 +104,8 @@ async function mayResize(nodes: Objects['nodes'], nodeName: string): Promise<boo
 
 const questions: Readonly<Record<string, (objects: Objects) => unknown>> = {
   decodeNode: ({ nodes }) => nodes.map((node) => decodeNode(node)),
-  // The patched node in the result holds only what the client gave, and the items of its lists have no kind.
+  // The patched node in the result holds only what the client gave, and the items of its lists have
+  // no kind.
   transitionNode: ({ nodes }) =>
     nodes.map((node) => ({
       ...transitionNode(node, 'slot-granted', { now, target: 'v2' }),

@@ -1,4 +1,5 @@
-// The functions that get nodes and pods from a lookup, a callback or a port, and those for agents, answer for Dates as for strings.
+// The functions that get nodes and pods from a lookup, a callback or a port, and those for agents,
+// answer for Dates as for strings.
 import { extenderRoute } from '@gardener-inplace/admission-handlers';
 import { type InPlacePool, marks, resources } from '@gardener-inplace/api';
 import { assignmentOf, hostReportOf, poolView } from '@gardener-inplace/node-state/agent';

@@ -59,7 +59,10 @@ export const snapshotOf = ({ deployment, set, newSet, machine, node, pod, budget
   budgets: [budget],
 });
 
-/** The objects before each plan of the node's update. After its eviction the pod is shown as terminating. */
+/**
+ * The objects before each plan of the node's update. After its eviction the pod is shown as
+ * terminating.
+ */
 export function rollout(): readonly Objects[] {
   const world = rehearse(snapshotOf(plain));
   const [running] = world.snapshot().pods ?? [];
@@ -105,7 +108,10 @@ export const fromYaml = (objects: Objects): Objects =>
 const deserialized = <T extends { kind?: string }>(object: T): T =>
   ObjectSerializer.deserialize(object, `V1${object.kind}`, '') as T;
 
-/** As client-node provides them: built-in kinds are class instances with Dates and undefined members. */
+/**
+ * As client-node provides them: built-in kinds are class instances with Dates and undefined
+ * members.
+ */
 export const fromClient = (objects: Objects): Objects => ({
   ...objects,
   node: deserialized(objects.node),

@@ -1,4 +1,5 @@
-// Written as a user of client-node would write it. The suite newer-node also compiles and runs this file with client-node 2.
+// Written as a user of client-node would write it. The suite newer-node also compiles and runs this
+// file with client-node 2.
 import { type Machine, marks, resources, type Shoot, toPlain } from '@gardener-inplace/api';
 import {
   sendWrites,
@@ -86,7 +87,10 @@ export async function conduct(
     .map(({ metadata }) => metadata?.name);
 }
 
-/** Plans a new deployment from informers until it has a Machine. Returns the Machine's class and whether its time is a string. */
+/**
+ * Plans a new deployment from informers until it has a Machine. Returns the Machine's class and
+ * whether its time is a string.
+ */
 export async function createMachine(
   config: KubeConfig,
   { store }: TestCluster,

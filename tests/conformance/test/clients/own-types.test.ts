@@ -1,4 +1,5 @@
-// These programs compile only if a caller's own types come back without a cast, and if the types of older programs still do.
+// These programs compile only if a caller's own types come back without a cast, and if the types of
+// older programs still do.
 import type { Node, Pod } from '@gardener-inplace/api';
 import { runNodeRollout } from '@gardener-inplace/controller';
 import {

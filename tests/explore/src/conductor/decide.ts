@@ -36,7 +36,10 @@ export interface Memory {
 
 export type Decide = (world: World, read: LeaseRead, memory: Memory) => Decided;
 
-/** Decides as `roll` does: with pods from the cache, then again with the live pods of the nodes that the plan relies on. */
+/**
+ * Decides as `roll` does: with pods from the cache, then again with the live pods of the nodes that
+ * the plan relies on.
+ */
 export function createDecider(
   { planConductor }: Subject,
   configuration: ConductorConfiguration,
@@ -199,7 +202,10 @@ function nodeObject(node: ModelNode, index: number): Node | [] {
   };
 }
 
-/** Each node runs one pod of a DaemonSet. The pods of the `live` nodes come from the server, the others from the cache. */
+/**
+ * Each node runs one pod of a DaemonSet. The pods of the `live` nodes come from the server, the
+ * others from the cache.
+ */
 const podObjects = ({ nodes, period }: World, live: readonly string[]): readonly Pod[] =>
   nodes.flatMap(({ stage, isCrashing, isCacheStale, crashedOn }, index): Pod | [] => {
     if (stage === 'gone') return [];

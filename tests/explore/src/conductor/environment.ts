@@ -174,7 +174,10 @@ export function* personSteps(world: World, subject: Subject): Iterable<Step> {
   yield* verdictSteps(world, subject);
 }
 
-/** A person sets a node aside once the record misses it: as gone for good, or as it is if it has registered again. */
+/**
+ * A person sets a node aside once the record misses it: as gone for good, or as it is if it has
+ * registered again.
+ */
 function* lossSteps(world: World, subject: Subject): Iterable<Step> {
   for (const { name } of missedIn(world)) {
     const index = world.nodes.findIndex((_, at) => nodeName(at) === name);
@@ -191,7 +194,10 @@ function* lossSteps(world: World, subject: Subject): Iterable<Step> {
   }
 }
 
-/** A person accepts a workload only when no updated node is left on which it could run again. Its crashes then no longer count. */
+/**
+ * A person accepts a workload only when no updated node is left on which it could run again. Its
+ * crashes then no longer count.
+ */
 function* verdictSteps(world: World, subject: Subject): Iterable<Step> {
   if (world.nodes.some((node) => healthOf(node) !== null)) return;
   for (const { name, stands } of recordIn(world.lease).failedWorkloads ?? []) {
@@ -201,7 +207,9 @@ function* verdictSteps(world: World, subject: Subject): Iterable<Step> {
   }
 }
 
-/** A soak or a timeout begins only with the rollout or after a disturbance, so the periods are few. */
+/**
+ * A soak or a timeout begins only with the rollout or after a disturbance, so the periods are few.
+ */
 export function* periodSteps(world: World): Iterable<Step> {
   const { soakingSince, soakedAt, failedWorkloads = [] } = recordIn(world.lease);
   const now = timeOn(world.period);

@@ -58,7 +58,10 @@ export const isClean = (node: ModelNode): boolean =>
 export const healthOf = ({ stage, role, isDown, isCrashing }: ModelNode): Health | null =>
   stage !== 'done' || role === undefined ? null : isDown || isCrashing ? 'ill' : 'well';
 
-/** What a deletion means. A node that falls ill and disappears between two reads cannot be told from a healthy one. */
+/**
+ * What a deletion means. A node that falls ill and disappears between two reads cannot be told from
+ * a healthy one.
+ */
 export function lossOf(
   node: ModelNode,
   { disturbances }: ConductorConfiguration,
@@ -69,7 +72,10 @@ export function lossOf(
   return node.seen === 'well' ? 'excused' : undefined;
 }
 
-/** A node is the canary if the rollout has touched no other that still exists. Otherwise the checker cannot know which one is. */
+/**
+ * A node is the canary if the rollout has touched no other that still exists. Otherwise the checker
+ * cannot know which one is.
+ */
 export const roleOf = (
   { nodes }: World,
   name: string,
@@ -97,7 +103,10 @@ const chosenBy = ({ requests }: Decided): readonly string[] =>
     .filter(({ selects, cordons, annotations }) => cordons ?? (selects && !annotations))
     .map(({ object }) => object);
 
-/** A window that closes, or a cordon on another node, cannot stop a request that is on its way. They count when it is decided. */
+/**
+ * A window that closes, or a cordon on another node, cannot stop a request that is on its way. They
+ * count when it is decided.
+ */
 export function judgeDecision(
   world: World,
   decided: Decided,
@@ -156,7 +165,10 @@ export function judgeEvidence(
   return doubt && `done: the canary ${doubt}`;
 }
 
-/** Nothing is written to a node that is named as unwritable. The others go on without it, but the rollout does not end without it. */
+/**
+ * Nothing is written to a node that is named as unwritable. The others go on without it, but the
+ * rollout does not end without it.
+ */
 export function judgeUnwritable(
   world: World,
   decided: Decided,

@@ -58,7 +58,10 @@ const withConductor = (world: World, index: number, conductor: ModelConductor): 
   conductors: world.conductors.with(index, conductor),
 });
 
-/** Each decision may name any nodes as unwritable. That covers all that a conductor could remember, forget or disagree about. */
+/**
+ * Each decision may name any nodes as unwritable. That covers all that a conductor could remember,
+ * forget or disagree about.
+ */
 const subsetsOf = ([first, ...others]: readonly string[]): readonly (readonly string[])[] =>
   first === undefined ? [[]] : subsetsOf(others).flatMap((subset) => [subset, [first, ...subset]]);
 

@@ -7,7 +7,10 @@ export interface ConductorConfiguration {
   readonly canary: number;
   /** Whether the canary soaks. Only a pool with one canary does. */
   readonly soak: boolean;
-  /** Whether writes to nodes may fail, and conductors may name nodes as unwritable. Neither counts as a disturbance. */
+  /**
+   * Whether writes to nodes may fail, and conductors may name nodes as unwritable. Neither counts
+   * as a disturbance.
+   */
   readonly unwritable: boolean;
   /** Whether conductors cordon a node first, and select it with a later plan. */
   readonly drains: boolean;
@@ -62,7 +65,10 @@ export interface ModelNode {
   readonly hasSoaked?: boolean;
   /** Its health when the stored record was decided, if that is still its health. */
   readonly seen?: Health | undefined;
-  /** `lost` must keep its slot, `lost after a gap` must if no conductor was running, and `excused` must not. */
+  /**
+   * `lost` must keep its slot, `lost after a gap` must if no conductor was running, and `excused`
+   * must not.
+   */
   readonly loss?: 'lost' | 'lost after a gap' | 'excused' | undefined;
 }
 
@@ -96,10 +102,15 @@ export interface World {
   /** The annotations of the Lease, or null before it is created. */
   readonly lease: Readonly<Record<string, string>> | null;
   readonly conductors: readonly ModelConductor[];
-  /** Requests that timed out, or whose conductors crashed. They arrive at any later time, or never. */
+  /**
+   * Requests that timed out, or whose conductors crashed. They arrive at any later time, or never.
+   */
   readonly orphans: readonly Request[];
   readonly window: keyof typeof times;
-  /** A period outlasts the soak and every timeout. It passes only while the record waits for one of them. */
+  /**
+   * A period outlasts the soak and every timeout. It passes only while the record waits for one of
+   * them.
+   */
   readonly period: number;
   readonly faults: number;
   /** A person has accepted the workload of the pods, so they crash no more. */
@@ -113,7 +124,10 @@ export const times = {
 } as const;
 export const window = { start: '10:10', end: '10:05' } as const;
 
-/** A run has to stay within 24 hours of its updates. A node that goes down later stops nothing, and the invariants make no such exception. */
+/**
+ * A run has to stay within 24 hours of its updates. A node that goes down later stops nothing, and
+ * the invariants make no such exception.
+ */
 const periodMilliseconds = 90 * 60_000;
 
 export const timeOn = (period: number, time: string = times.open): string =>
@@ -138,7 +152,10 @@ export const initialWorld = ({ nodes, conductors, faults }: ConductorConfigurati
 
 export const nodeName = (index: number): string => `node-${index}`;
 
-/** Versions are only compared for equality, so two are enough: the current one and `outdated`. That keeps the states finite. */
+/**
+ * Versions are only compared for equality, so two are enough: the current one and `outdated`. That
+ * keeps the states finite.
+ */
 export const currentVersion = (object: string): string => `${object}@current`;
 const outdated = 'outdated';
 
@@ -148,7 +165,10 @@ export const touch = (world: World, object: string): World =>
     JSON.parse(JSON.stringify(world).replaceAll(currentVersion(object), outdated)) as World,
   );
 
-/** A request with an outdated version will be refused, and its conductor then drops the rest of its plan. */
+/**
+ * A request with an outdated version will be refused, and its conductor then drops the rest of its
+ * plan.
+ */
 export function dropRefused(world: World): World {
   const conductors = world.conductors.map((conductor) => {
     const refused = conductor.requests.findIndex(({ version }) => version === outdated);
@@ -163,7 +183,9 @@ export function dropRefused(world: World): World {
   };
 }
 
-/** Of two equal requests at most one has an effect, so one is kept. Their order makes no new state. */
+/**
+ * Of two equal requests at most one has an effect, so one is kept. Their order makes no new state.
+ */
 export function withOrphan(world: World, request: Request): World {
   const texts = new Set([...world.orphans, request].map((each) => JSON.stringify(each)));
   return { ...world, orphans: [...texts].sort().map((text) => JSON.parse(text) as Request) };

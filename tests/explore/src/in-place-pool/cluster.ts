@@ -1,4 +1,5 @@
-// Kubelets, agents and the scheduler. They turn the ground truth into the objects that the planner sees.
+// Kubelets, agents and the scheduler. They turn the ground truth into the objects that the planner
+// sees.
 import { type InPlacePool, marks, type Node, type Pod } from '@gardener-inplace/api';
 import { merge } from '../store/merge.js';
 import {
@@ -110,7 +111,10 @@ export function join(model: Model, world: World, kernel: number): World {
 const podNameOf = ({ host, createdAt }: Replica, index: number): string =>
   `shop-${index}-${host}-${Math.max(0, createdAt)}`;
 
-/** The replacement starts at once. The scheduler prefers nodes without a taint, and then those with the fewest pods. */
+/**
+ * The replacement starts at once. The scheduler prefers nodes without a taint, and then those with
+ * the fewest pods.
+ */
 export function evict(model: Model, world: World, pod: string): World {
   const taintsOn = ({ node }: Host): number => node.spec?.taints?.length ?? 0;
   const podsOn = ({ name }: Host): number =>

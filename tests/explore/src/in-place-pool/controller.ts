@@ -1,4 +1,5 @@
-// One controller with current caches. Stale views and lost leads are explored under `planNodes`, which has the same driver.
+// One controller with current caches. Stale views and lost leads are explored under `planNodes`,
+// which has the same driver.
 import type { Decision } from '@gardener-inplace/state-machine';
 import { isCheck, preconditionOf } from '../store/perform.js';
 import { withoutStall } from '../store/stall.js';
@@ -9,7 +10,10 @@ import { hostNamed, type Model, type World } from './world.js';
 const maximumPlans = 30;
 const review = { errors: [], refusals: {} };
 
-/** @param seen what the plan was made from. A write with a precondition fails if its node has changed since. */
+/**
+ * @param seen what the plan was made from. A write with a precondition fails if its node has
+ *   changed since.
+ */
 function carryOut(model: Model, seen: World, start: World, { writes }: Decision): World {
   let world = start;
   for (const write of writes.filter((each) => !isCheck(each))) {

@@ -1,4 +1,5 @@
-// The oracle. It reads the ground truth, the cordons, the ready marks and the condition Complete, and never the pool's record.
+// The oracle. It reads the ground truth, the cordons, the ready marks and the condition Complete,
+// and never the pool's record.
 import { readyMark } from '../model/agents.js';
 import {
   type Host,
@@ -21,7 +22,8 @@ const crashesOn = ({ replicas }: World, { name }: Host): readonly Replica[] =>
   );
 
 function isIll(world: World, host: Host): boolean {
-  // Once a host asks for the next kernel it is an old node, and a failure there says nothing about that kernel.
+  // Once a host asks for the next kernel it is an old node, and a failure there says nothing about
+  // that kernel.
   if (host.updatedIn !== world.round) return false;
   return (
     host.isDown === true ||
@@ -29,7 +31,10 @@ function isIll(world: World, host: Host): boolean {
   );
 }
 
-/** Whether the pod has run on this round's kernel for so long that its failure says nothing about that kernel. */
+/**
+ * Whether the pod has run on this round's kernel for so long that its failure says nothing about
+ * that kernel.
+ */
 export function isProven(world: World, { host, since, isCrashing }: Replica): boolean {
   const { updatedIn, kernel } = hostNamed(world, host);
   const hasVersion = updatedIn === world.round && kernel === world.round;
@@ -61,7 +66,10 @@ function judgeStart(model: Model, world: World, host: Host): World {
   return broken(world, `${doubt.after}: ${host.name} starts before ${doubt.first} ${awaited}`);
 }
 
-/** A node starts when it gets the ready mark. Until then, its drain may be a trial that gives it back. */
+/**
+ * A node starts when it gets the ready mark. Until then, its drain may be a trial that gives it
+ * back.
+ */
 export function judgeWrite(model: Model, before: World, world: World, name: string): World {
   const host = hostNamed(world, name);
   const former = hostNamed(before, name);

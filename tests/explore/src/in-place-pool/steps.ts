@@ -19,7 +19,10 @@ import {
 
 type Move = readonly [words: string, next: World];
 
-/** The minutes after which a waiting controller plans again. The last is beyond every timer that ends a wait. */
+/**
+ * The minutes after which a waiting controller plans again. The last is beyond every timer that
+ * ends a wait.
+ */
 const waits = [1, 5, 7, 11, 40];
 /** No run takes this long, so reports never expire and updated nodes are watched to the end. */
 const lastMinute = 23 * 60;
@@ -67,7 +70,10 @@ function update(model: Model, world: World, { name, node }: Host): Move {
   return [`the agent of ${name} boots kernel ${world.round}`, patchNode(booted, name, result)];
 }
 
-/** Time passes until the controller or the oracle notices something. Undefined if the pool is at rest. */
+/**
+ * Time passes until the controller or the oracle notices something. Undefined if the pool is at
+ * rest.
+ */
 function wait(model: Model, world: World): Move | undefined {
   for (const minutes of waits) {
     const next = after(model, world, minutes);
@@ -165,7 +171,10 @@ const disturbances: Readonly<Record<Disturbance, (model: Model, world: World) =>
       }),
   };
 
-/** These alone must finish both rounds. A person is needed only where the kernel crashes the application and the pool has stopped. */
+/**
+ * These alone must finish both rounds. A person is needed only where the kernel crashes the
+ * application and the pool has stopped.
+ */
 function usualMoves(model: Model, world: World): readonly Move[] {
   const updates = world.hosts.filter(hasOrder).map((host) => update(model, world, host));
   const returns = world.hosts

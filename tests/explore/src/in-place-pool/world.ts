@@ -1,4 +1,5 @@
-// The ground truth of a pool that reboots its hosts. Hosts begin with kernel 0, and round N brings kernel N. Times are minutes.
+// The ground truth of a pool that reboots its hosts. Hosts begin with kernel 0, and round N brings
+// kernel N. Times are minutes.
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import type { Subject } from '../subject.js';
 

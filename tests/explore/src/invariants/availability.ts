@@ -6,8 +6,10 @@ import { isAvailable, machinesOf, poolFacts, recordIn, slotsOf } from './facts.j
 import { type Invariant, isOurs } from './invariant.js';
 
 /**
- * 1. After the deletions of a plan enough machines work that hold no slot, as far as its orchestrator could know: a surplus machine that
- * covers for a node is not spent a second time, neither for another slot nor by another deployment. Judged where a plan is begun.
+ * 1. After the deletions of a plan enough machines work that hold no slot, as far as its
+ *    orchestrator could know: a surplus machine that
+ * covers for a node is not spent a second time, neither for another slot nor by another deployment.
+ * Judged where a plan is begun.
  */
 export const availability: Invariant = (before, step) => {
   const { seen } = step;

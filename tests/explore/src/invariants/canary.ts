@@ -3,7 +3,10 @@ import { begunPlan, grantedBy } from './availability.js';
 import { nodeNamed, poolFacts } from './facts.js';
 import type { Invariant } from './invariant.js';
 
-/** 11. No slot is granted while a pod crashes on the canary, whatever the caches show. Judged where a plan is begun. */
+/**
+ * 11. No slot is granted while a pod crashes on the canary, whatever the caches show. Judged where
+ *     a plan is begun.
+ */
 export const canaryHealth: Invariant = (before, step, { configuration }) => {
   if (configuration.soak !== true) return [];
   const { canaries, recorded } = poolFacts(before);

@@ -188,10 +188,16 @@ const poolIn = once((control: Version): PoolFacts => {
   };
 });
 
-/** Of all deployments together; the record is on the one whose name sorts first, or without any in a ConfigMap. */
+/**
+ * Of all deployments together; the record is on the one whose name sorts first, or without any in a
+ * ConfigMap.
+ */
 export const poolFacts = ({ control }: Pick<Stores, 'control'>): PoolFacts => poolIn(control);
 
-/** Tracked nodes that no longer exist, and those that have registered again and are still held to be lost. */
+/**
+ * Tracked nodes that no longer exist, and those that have registered again and are still held to be
+ * lost.
+ */
 export const missedNodes = (stores: Stores): readonly Tracked[] =>
   poolFacts(stores).tracked.filter(({ name, uid, state }) => {
     const isFirstRegistration = uid === `uid-${name}`;
@@ -218,8 +224,9 @@ const slotsIn = once((control: Version) =>
 );
 
 /**
- * Who holds a slot: record ∪ marks, whatever the target. A record entry whose node remembers it as finished holds none, nor does a
- * node whose machine is gone or on its way out: it comes back no more.
+ * Who holds a slot: record ∪ marks, whatever the target. A record entry whose node remembers it as
+ * finished holds none, nor does a node whose machine is gone or on its way out: it comes back no
+ * more.
  */
 export const slotsOf = ({ control, target }: Stores): ReadonlySet<string> =>
   slotsIn(control)(target);

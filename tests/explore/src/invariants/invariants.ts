@@ -6,7 +6,10 @@ import { conservation, tieToTarget } from './machines.js';
 import { cordonOwnership, foreignMarks, labels, order, wantedTarget } from './node.js';
 import { budget, consent, halt } from './selection.js';
 
-/** The architecture's invariants that a single step can break; `judge` and `search/progress` examine progress and restart. */
+/**
+ * The architecture's invariants that a single step can break; `judge` and `search/progress` examine
+ * progress and restart.
+ */
 export const invariants: readonly Invariant[] = [
   budget,
   availability,

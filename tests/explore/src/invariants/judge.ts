@@ -126,7 +126,8 @@ export const reasons: Reasons = {
   FAILURE_BUDGET_SPENT: (state) => nodesOf(state).some(({ result }) => result === 'failed'),
   WAITING_FOR_SURGE: (state) =>
     nodesOf(state).some(({ isCordoned, result }) => isCordoned || result === 'failed'),
-  // An agent that records nothing does not act twice on one ready mark; the deadline, where it passes, ends the wait.
+  // An agent that records nothing does not act twice on one ready mark; the deadline, where it
+  // passes, ends the wait.
   AGENT: (state, { node }, { configuration }) =>
     configuration.deadlines !== true && state.hosts.byNode[node]?.hasSeenReady === true,
   UNCONFIRMED: (state, { node }) => state.hosts.byNode[node]?.system !== wantedClass(state, node),

@@ -23,7 +23,10 @@ export const tieToTarget: Invariant = (before, step) => {
   });
 };
 
-/** 5. Every machine has exactly one owning set; machines come and go only by decision, and never too many of either. */
+/**
+ * 5. Every machine has exactly one owning set; machines come and go only by decision, and never too
+ *    many of either.
+ */
 export const conservation: Invariant = (before, step) => {
   const { next } = step;
   if (before.control === next.control) return [];

@@ -8,7 +8,9 @@ import { begunPlan } from './availability.js';
 import { nodeNamed, type NodeFacts, nodesOf } from './facts.js';
 import { type Invariant, isOurs } from './invariant.js';
 
-/** 2. No ready mark before the drain finished, no update before the ready mark, one run at a time. */
+/**
+ * 2. No ready mark before the drain finished, no update before the ready mark, one run at a time.
+ */
 export const order: Invariant = (before, { actor, begins, next }) => {
   const problems: string[] = [];
   if (actor !== 'agent' && before.target !== next.target) {
@@ -30,7 +32,8 @@ export const order: Invariant = (before, { actor, begins, next }) => {
 };
 
 /**
- * 4. No ready mark for a claim whose target the same view shows to be no longer wanted. Judged where a plan is begun: once the plan is in
+ * 4. No ready mark for a claim whose target the same view shows to be no longer wanted. Judged
+ *    where a plan is begun: once the plan is in
  * hand, the state is the same as if the target had changed just after the decision.
  */
 export const wantedTarget: Invariant = (before, step, { classOf }) => {
@@ -50,7 +53,8 @@ const setsReadyMark = (write: Write): boolean =>
   write.verb === 'patch' && write.resource.kind === 'Node' && readyMark(write.body as Node);
 
 /**
- * 2. Of an automatic pool only ready nodes bear the label that a person sets in a manual one: a provider's machine controller drains every
+ * 2. Of an automatic pool only ready nodes bear the label that a person sets in a manual one: a
+ *    provider's machine controller drains every
  * other candidate that bears it.
  */
 export const labels: Invariant = (before, { actor, next, seen }) => {

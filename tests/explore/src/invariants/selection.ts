@@ -17,7 +17,8 @@ const granted = (before: Stores, after: Stores): readonly string[] => {
 };
 
 /**
- * 1. Selected nodes never outnumber the budget, under any leader; a selection needs room in what its orchestrator had seen.
+ * 1. Selected nodes never outnumber the budget, under any leader; a selection needs room in what
+ *    its orchestrator had seen.
  * 10. A node that was deleted during its update counts as selected.
  */
 export const budget: Invariant = (before, step) => {
@@ -63,7 +64,10 @@ export const budget: Invariant = (before, step) => {
   return problems;
 };
 
-/** 7. A manual pool never selects by itself; once a pause is stored where selections are written to, none is. */
+/**
+ * 7. A manual pool never selects by itself; once a pause is stored where selections are written to,
+ *    none is.
+ */
 export const consent: Invariant = (before, step) => {
   const { next } = step;
   if (!isOurs(step) || before.control === next.control) return [];
@@ -75,7 +79,8 @@ export const consent: Invariant = (before, step) => {
   const grants = recorded.filter((name) => !had.has(name) && !isHeld(name));
   if (grants.length > 0 && isHolderPaused)
     return [`7 pause: ${grants.join(', ')} was selected in a paused pool`];
-  // What a former orchestrator has in hand was examined as a choice of the leader when it was decided.
+  // What a former orchestrator has in hand was examined as a choice of the leader when it was
+  // decided.
   if (isAuto || step.actor === 'former orchestrator') return [];
   const chosen = new Set(
     [
@@ -91,7 +96,10 @@ export const consent: Invariant = (before, step) => {
     .map((name) => `7 manual: nobody selected ${name}`);
 };
 
-/** 6. A failed node keeps its slot until a person or another template gives it another run; a spent failure budget stops selections. */
+/**
+ * 6. A failed node keeps its slot until a person or another template gives it another run; a spent
+ *    failure budget stops selections.
+ */
 export const halt: Invariant = (before, step, { configuration: { failureBudget } }) => {
   const { next, seen } = step;
   if (!isOurs(step) || step.write === undefined) return [];
@@ -103,7 +111,8 @@ export const halt: Invariant = (before, step, { configuration: { failureBudget }
   });
   const problems = freed.map(({ name }) => `6 halt: ${name} failed and was given back`);
   if (failureBudget === undefined || seen === undefined || !poolFacts(next).isAuto) return problems;
-  // A stale view may show the claim of a node that is gone. To record that claim again selects nothing.
+  // A stale view may show the claim of a node that is gone. To record that claim again selects
+  // nothing.
   const isRecordedAgain = (name: string): boolean =>
     step.kind === 'record' && nodeNamed(seen, name)?.claim !== undefined;
   if (granted(before, next).every(isRecordedAgain)) return problems;

@@ -53,7 +53,10 @@ const readinessOf = once(({ subject }: Model) =>
   once(({ object }: Content) => subject.readiness(object as unknown as Node)),
 );
 
-/** Older views need no steps of their own: the attempt carries the version that was read, so on an older one it is refused. */
+/**
+ * Older views need no steps of their own: the attempt carries the version that was read, so on an
+ * older one it is refused.
+ */
 function begin(model: Model, state: State, content: Content, host: Host): readonly Deed[] {
   const node = content.object as unknown as Node;
   const name = content.object.metadata.name!;
@@ -81,7 +84,10 @@ function begin(model: Model, state: State, content: Content, host: Host): readon
       ];
 }
 
-/** An agent that records no attempt acts on the ready mark alone, once each time that it appears, and installs what is wanted now. */
+/**
+ * An agent that records no attempt acts on the ready mark alone, once each time that it appears,
+ * and installs what is wanted now.
+ */
 function beginUnseen(model: Model, state: State, { object }: Content, host: Host): readonly Deed[] {
   const name = object.metadata.name!;
   const isReady = readyMark(object as unknown as Node);

@@ -18,8 +18,9 @@ export const isCalledOff = (stores: Stores, name: string): boolean =>
   annotationOf(stores, name, holdAnnotation) === cancellingHold;
 
 /**
- * Like the plugin, the person holds a node only on a version of it that shows no order and no attempt. That is no fault, and happens at
- * most once to each node. To release it is a fault, so that the pool also has to come to rest with the hold.
+ * Like the plugin, the person holds a node only on a version of it that shows no order and no
+ * attempt. That is no fault, and happens at most once to each node. To release it is a fault, so
+ * that the pool also has to come to rest with the hold.
  */
 export function cancellations(
   { configuration }: Model,
@@ -45,7 +46,8 @@ export function cancellations(
       const hasBegun =
         isReadyMarked ||
         (result ?? annotationOf(state, name, 'inplace.gardener.cloud/attempt')) !== undefined;
-      // A Node that was deleted during a run shows its attempt only with the result. The hold then rightly yields to that attempt.
+      // A Node that was deleted during a run shows its attempt only with the result. The hold then
+      // rightly yields to that attempt.
       if (
         host === undefined ||
         host.run !== undefined ||
@@ -63,7 +65,10 @@ export function cancellations(
   );
 }
 
-/** 7. No update is ordered or begins under such a hold, nor on a node that was given back and has not been claimed again. */
+/**
+ * 7. No update is ordered or begins under such a hold, nor on a node that was given back and has
+ *    not been claimed again.
+ */
 export const calledOff: Invariant = (before, { begins, next }, { configuration }) =>
   (configuration.cancellations === true ? nodesOf(next) : []).flatMap(
     ({ name, isReadyMarked, claim }) => {

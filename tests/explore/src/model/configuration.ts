@@ -9,7 +9,10 @@ export interface Configuration {
   readonly maxUnavailable: number;
   readonly maxSurge: number;
   readonly agent: 'recording' | 'silent';
-  /** The pool is under `planNodes`, which knows an updated node by its own note or by the caller's `isUpdated`. */
+  /**
+   * The pool is under `planNodes`, which knows an updated node by its own note or by the caller's
+   * `isUpdated`.
+   */
   readonly withoutMachines?: 'by note' | 'by kubelet version';
   /** Attempts seem to end before their claims. With Machines they always do. */
   readonly isAgentClockBehind?: boolean;
@@ -28,7 +31,10 @@ export interface Configuration {
   readonly deadlines?: boolean;
   /** How the decisions of one plan are carried out; default `in order`, as the controller does. */
   readonly decisions?: 'in order' | 'in any order';
-  /** Also what is rarer: people scale and switch between Auto and Manual, a scheduler binds a pod late. */
+  /**
+   * Also what is rarer: people scale and switch between Auto and Manual, a scheduler binds a pod
+   * late.
+   */
   readonly rarities?: boolean;
   /** A person may call off the drain of each node once. */
   readonly cancellations?: boolean;

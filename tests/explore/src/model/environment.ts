@@ -37,7 +37,10 @@ const podsGo = (state: State): readonly Deed[] =>
       }),
     );
 
-/** Machines get their nodes, nodes deleted by hand register again, and machines on their way out go together with their nodes. */
+/**
+ * Machines get their nodes, nodes deleted by hand register again, and machines on their way out go
+ * together with their nodes.
+ */
 function machineDeeds(state: State): readonly Deed[] {
   return ofKind(state.control, 'Machine').flatMap(({ key, object }) => {
     const { name = '', labels, deletionTimestamp } = object.metadata;
@@ -66,8 +69,8 @@ function machineDeeds(state: State): readonly Deed[] {
 }
 
 /**
- * A scheduler that has not seen the cordon may still bind a pod, until the live list that precedes the ready mark: it is taken for
- * granted that a scheduler is not further behind than that.
+ * A scheduler that has not seen the cordon may still bind a pod, until the live list that precedes
+ * the ready mark: it is taken for granted that a scheduler is not further behind than that.
  */
 function lateBindings(state: State): readonly Deed[] {
   const isMarking = [...state.pending, ...state.ghost].some(({ kind }) => kind === 'mark-ready');

@@ -56,7 +56,8 @@ export function isAccountedFor(_: Model, state: State, name: string): boolean {
   if (isLiving(machine)) return isTrackedIn(state.target);
   // The result on a node that has registered again may be that of its predecessor's update.
   const isSuccessor = (state.hosts.byNode[name]?.registrations ?? 0) > 0;
-  // A machine that is deleted while no update shows on its node is removed on purpose. A view that lags may show it that way.
+  // A machine that is deleted while no update shows on its node is removed on purpose. A view that
+  // lags may show it that way.
   return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
     const seen = nodeNamed({ target }, name);
     return (

@@ -23,7 +23,10 @@ export interface Decided {
   readonly isComplete?: boolean;
 }
 
-/** What differs between pools with and without Machines. Orchestrators, agents, kubelets, time and edits of nodes are the same. */
+/**
+ * What differs between pools with and without Machines. Orchestrators, agents, kubelets, time and
+ * edits of nodes are the same.
+ */
 export interface World {
   readonly start: (model: Model) => State;
   readonly decide: (model: Model, seen: Stores, refusals: Refusals, clock: number) => Decided;
@@ -34,7 +37,10 @@ export interface World {
   readonly isLostIfDeleted: (model: Model, state: State, node: string) => boolean;
   readonly isAccountedFor: (model: Model, state: State, node: string) => boolean;
   readonly invariants: readonly ((before: State, step: Step, model: Model) => readonly string[])[];
-  /** What is wrong with a state that has no further steps; empty if it is fine. `isHelped`: a remedy comes next. */
+  /**
+   * What is wrong with a state that has no further steps; empty if it is fine. `isHelped`: a remedy
+   * comes next.
+   */
   readonly judge: (model: Model, state: State, isHelped: boolean) => readonly string[];
 }
 

@@ -8,9 +8,10 @@ import type { Change, State } from './state.js';
 import type { Deed } from './step.js';
 
 /**
- * What orchestrators can do: decide and write one object, or go on with what was decided; decisions of one plan are carried out in
- * order, as the controller does. A take-over (a fault) makes what the leader had in hand, or had just decided, that of a former
- * orchestrator: it may land at any later time or never. There is one former orchestrator at a time.
+ * What orchestrators can do: decide and write one object, or go on with what was decided; decisions
+ * of one plan are carried out in order, as the controller does. A take-over (a fault) makes what
+ * the leader had in hand, or had just decided, that of a former orchestrator: it may land at any
+ * later time or never. There is one former orchestrator at a time.
  */
 export function orchestratorDeeds(model: Model, state: State, faultsLeft: number): readonly Deed[] {
   const { pending, ghost } = state;
@@ -111,7 +112,10 @@ function carryOn(
   }));
 }
 
-/** An eviction may be refused: by a disruption budget (429), a conflict (409) or a server in trouble (500). A pod that is gone has left. */
+/**
+ * An eviction may be refused: by a disruption budget (429), a conflict (409) or a server in trouble
+ * (500). A pod that is gone has left.
+ */
 function answersTo(model: Model, state: State, write: Write): readonly Answer[] {
   const { control, target } = perform(state, write)!;
   const stores = { control, target };
@@ -145,8 +149,8 @@ const catchesUp: Deed = {
 };
 
 /**
- * What lands after its process died was right when it was decided: a deletion may leave one machine less than was wanted since, a
- * creation one more. Both are made good again.
+ * What lands after its process died was right when it was decided: a deletion may leave one machine
+ * less than was wanted since, a creation one more. Both are made good again.
  */
 function lateMachines({ wanted: { least, most } }: State, { resource, verb }: Write): Change {
   if (resource.kind !== 'Machine') return {};

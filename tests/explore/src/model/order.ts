@@ -42,8 +42,9 @@ export const renameOrder = (order: Order, names: ReadonlyMap<number, number>): O
   order.ticks.length === 0 ? order : orderFromText(renameTicks(order.text, names));
 
 /**
- * How many of the decision's writes can still be accepted: versions never come back, so a write decided on an older version of its
- * object is as good as lost, and the rest of its decision with it.
+ * How many of the decision's writes can still be accepted: versions never come back, so a write
+ * decided on an older version of its object is as good as lost, and the rest of its decision with
+ * it.
  */
 export function liveCount(writes: readonly Write[], now: Stores): number {
   const end = writes.findIndex((write) => {
@@ -66,7 +67,10 @@ export function afterChange(order: Order, changed: readonly string[]): Order | u
   return end === 0 ? undefined : orderOf(order.kind, order.writes, end);
 }
 
-/** Whether it stores the record of `planNodes`. Nothing else of the plan is sent before that, or if that fails. */
+/**
+ * Whether it stores the record of `planNodes`. Nothing else of the plan is sent before that, or if
+ * that fails.
+ */
 export const isPrerequisite = (order: Pick<Order, 'writes'> | undefined): boolean =>
   order?.writes[0]?.resource.kind === 'ConfigMap';
 

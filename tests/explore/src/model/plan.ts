@@ -50,7 +50,10 @@ const rememberedPlans = 100_000;
 export const ordersFor = (model: Model, state: State, seen: Stores): readonly Order[] =>
   liveOrders(planFor(model, seen, state.refusals, state.clock).decisions, state);
 
-/** The views with the nodes that a plan on them relies on, and their pods, read from the server: the controller then plans again. */
+/**
+ * The views with the nodes that a plan on them relies on, and their pods, read from the server: the
+ * controller then plans again.
+ */
 export function withLiveNodes(model: Model, state: State, cached: Stores): Stores {
   if (cached.target === state.target) return cached;
   const names = planFor(model, cached, state.refusals, state.clock).reliesOn;
@@ -91,7 +94,10 @@ const objects = (version: Version, kind: string): readonly Stored[] => {
   return found;
 };
 
-/** Ranks cannot measure how long pods were asked to leave, so every drain is shown as one that has been asking all the time. */
+/**
+ * Ranks cannot measure how long pods were asked to leave, so every drain is shown as one that has
+ * been asking all the time.
+ */
 const withoutGaps = once((node: Stored): Stored => {
   const { annotations = {} } = node.metadata;
   const since = annotations[marks.selectedSince];

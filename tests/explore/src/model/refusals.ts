@@ -1,4 +1,7 @@
-/** What the process that leads remembers of evictions that were refused, by the pod's uid. It is lost with the process. */
+/**
+ * What the process that leads remembers of evictions that were refused, by the pod's uid. It is
+ * lost with the process.
+ */
 export interface Refusals {
   readonly id: number;
   readonly byPod: Readonly<Record<string, Refusal>>;

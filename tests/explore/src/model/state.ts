@@ -12,7 +12,10 @@ export interface State extends Stores {
   /** Earlier versions that a view may still show, newest first. */
   readonly pastControl: readonly Version[];
   readonly pastTarget: readonly Version[];
-  /** An older version that the leader's view fell back to; it sees nothing newer until it has decided, or catches up. */
+  /**
+   * An older version that the leader's view fell back to; it sees nothing newer until it has
+   * decided, or catches up.
+   */
   readonly staleControl: Version | undefined;
   readonly staleTarget: Version | undefined;
   /** What the orchestrator that leads is in the middle of. */
@@ -21,7 +24,10 @@ export interface State extends Stores {
   readonly ghost: readonly Order[];
   readonly hosts: Hosts;
   readonly refusals: Refusals;
-  /** Nodes that a person deleted during their update, and that must keep their slots; for the checker. */
+  /**
+   * Nodes that a person deleted during their update, and that must keep their slots; for the
+   * checker.
+   */
   readonly lost: readonly string[];
   /** The moment that the next decision takes for now. */
   readonly clock: number;
@@ -50,8 +56,8 @@ const ids = (items: readonly { readonly id: number }[]): string => items.map(({ 
 export type Change = Partial<Omit<State, 'clock'>>;
 
 /**
- * The state after a change: histories grow, orders on older versions are lost, moments are put in order. With `isOver` so much time passes
- * that every deadline is over that ran.
+ * The state after a change: histories grow, orders on older versions are lost, moments are put in
+ * order. With `isOver` so much time passes that every deadline is over that ran.
  */
 export function after(state: State, change: Change, lag: number, isOver = false): State {
   const next = { ...state, ...change };
@@ -84,7 +90,9 @@ function past(
     .slice(0, lag);
 }
 
-/** Moments are renamed to 0, 1, 2 … in their order: decisions compare them, nothing measures them. */
+/**
+ * Moments are renamed to 0, 1, 2 … in their order: decisions compare them, nothing measures them.
+ */
 function inOrder(state: State, isOver: boolean): State {
   const { control, target, pastControl, pastTarget, staleControl, staleTarget, pending, ghost } =
     state;

@@ -45,7 +45,10 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
   });
 }
 
-/** The same deed, but the leader's view of a store that it changes falls back to the version before: a relist from a stale replica. */
+/**
+ * The same deed, but the leader's view of a store that it changes falls back to the version before:
+ * a relist from a stale replica.
+ */
 function staleViews(
   deed: Deed,
   { control, target, staleControl, staleTarget }: State,

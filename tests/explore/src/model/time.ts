@@ -4,7 +4,10 @@ import { askable } from './refusals.js';
 import type { State } from './state.js';
 import type { Deed } from './step.js';
 
-/** Time passes: until what was refused may be asked for again, or until every deadline that runs is over. */
+/**
+ * Time passes: until what was refused may be asked for again, or until every deadline that runs is
+ * over.
+ */
 export function timeDeeds({ configuration: { deadlines } }: Model, state: State): readonly Deed[] {
   const isWaiting = Object.values(state.refusals.byPod).some(({ isTooEarly }) => isTooEarly);
   const change = { refusals: askable(state.refusals) };

@@ -1,7 +1,9 @@
 import type { ConductorConfiguration } from '../conductor/world.js';
 import type { Configuration } from '../model/configuration.js';
 
-/** A mistake that a reviewer could miss, what it breaks, and a small configuration that shows it. */
+/**
+ * A mistake that a reviewer could miss, what it breaks, and a small configuration that shows it.
+ */
 export interface Mutation {
   readonly name: string;
   /** How the problem begins that must be reported. */

@@ -6,7 +6,10 @@ import { nodesMutations } from './nodes-mutations.js';
 
 export const allMutations = [...poolMutations, ...conductorMutations, ...nodesMutations];
 
-/** Shows that each mistake is found, by the invariant that it breaks. Says how, and answers how many were not. */
+/**
+ * Shows that each mistake is found, by the invariant that it breaks. Says how, and answers how many
+ * were not.
+ */
 export async function runMutations(only: string): Promise<number> {
   const mutations = allMutations.filter(({ name }) => name.includes(only));
   let survived = 0;

@@ -16,7 +16,10 @@ import type { Stores } from '../store/perform.js';
 import { withoutStall } from '../store/stall.js';
 import { timeOf } from '../store/time.js';
 
-/** What people tell the caller. The record is in another object, so a new target does not make a write of the record fail. */
+/**
+ * What people tell the caller. The record is in another object, so a new target does not make a
+ * write of the record fail.
+ */
 export const settingsKey = 'Pool/pool';
 const recordKey = 'ConfigMap/record';
 const recordAnnotation = 'inplace.gardener.cloud/pool-record';

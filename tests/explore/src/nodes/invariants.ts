@@ -27,8 +27,10 @@ const newlyClaimed = (before: Stores, after: Stores): readonly string[] =>
   claimed(after).filter((name) => !claimed(before).includes(name));
 
 /**
- * 1. Claimed nodes never outnumber the limit, and a new slot needs room in what the caller had seen. 10. A lost node counts as claimed.
- * A node that was ever set aside or outside the pool does not count: a person can bring it back at any moment.
+ * 1. Claimed nodes never outnumber the limit, and a new slot needs room in what the caller had
+ *    seen. 10. A lost node counts as claimed.
+ * A node that was ever set aside or outside the pool does not count: a person can bring it back at
+ * any moment.
  */
 export const limit: Invariant = (before, step, { configuration: { maxUnavailable } }) => {
   const { next, seen } = step;
@@ -53,7 +55,10 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
     : [];
 };
 
-/** 4. A target is noted on a node only if that system is on its disk. Only a claimed node may lose its note. */
+/**
+ * 4. A target is noted on a node only if that system is on its disk. Only a claimed node may lose
+ *    its note.
+ */
 export const tieToTarget: Invariant = (before, step) =>
   (isOurs(step) ? nodesOf(step.next) : [])
     .filter(({ reached, claim }) => reached !== undefined || claim === undefined)
@@ -67,7 +72,10 @@ export const tieToTarget: Invariant = (before, step) =>
         `4 target: ${name} is noted to have ${reached} but runs ${before.hosts.byNode[name]?.system}`,
     );
 
-/** 6. A failed node keeps its claim while it is in the pool, and a spent failure budget stops new slots. */
+/**
+ * 6. A failed node keeps its claim while it is in the pool, and a spent failure budget stops new
+ *    slots.
+ */
 export const halt: Invariant = (before, step, { configuration: { failureBudget = Infinity } }) => {
   const { next, seen } = step;
   if (!isOurs(step)) return [];
@@ -82,7 +90,10 @@ export const halt: Invariant = (before, step, { configuration: { failureBudget =
   return isGranted ? ['6 halt: a node got a slot although too many had failed'] : [];
 };
 
-/** 7. No update begins on a node that is held, gated or outside the pool, or that the caller had seen set aside. */
+/**
+ * 7. No update begins on a node that is held, gated or outside the pool, or that the caller had
+ *    seen set aside.
+ */
 export const consent: Invariant = (before, step) =>
   (isOurs(step) ? newlyClaimed(before, step.next) : []).flatMap((name) => {
     const mark = [holdAnnotation, backupLabel, leftLabel].find((each) => has(before, name, each));
@@ -92,7 +103,10 @@ export const consent: Invariant = (before, step) =>
       : [];
   });
 
-/** 9. On current objects, `isComplete` means that no node is lost, and that each runs the target and is back in service. */
+/**
+ * 9. On current objects, `isComplete` means that no node is lost, and that each runs the target and
+ *    is back in service.
+ */
 export const completion: Invariant = (_, { next }, model) => {
   const open = membersOf(next).filter(({ name, claim, cordonOwner }) => {
     const { system, run } = next.hosts.byNode[name] ?? {};
@@ -122,7 +136,10 @@ const ownReasons: Reasons = {
     reasons['UNCONFIRMED']!(state, report, model),
 };
 
-/** 9. At rest each node is updated and clean, or waits for a reason that holds. 10. A lost node is reported. */
+/**
+ * 9. At rest each node is updated and clean, or waits for a reason that holds. 10. A lost node is
+ *    reported.
+ */
 export function judge(model: Model, state: State, isHelped: boolean): readonly string[] {
   const { nodes, isComplete, requeueAfter } = planOf(model, state, state.refusals, state.clock);
   const isDone = ({ waitsFor }: NodeReport): boolean =>
@@ -130,7 +147,8 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
   const isReported = (name: string): boolean =>
     nodes.some(({ node, waitsFor }) => node === name && waitsFor === 'NODE_LOST');
   const isOpen = !isComplete && nodes.length > 0;
-  // A failed node stays cordoned when it leaves the pool. Unless it is set aside, the plan has to go on reporting it.
+  // A failed node stays cordoned when it leaves the pool. Unless it is set aside, the plan has to
+  // go on reporting it.
   const stays = (name: string): boolean =>
     nodesOf(state).some((each) => each.name === name && each.result === 'failed') &&
     has(state, name, leftLabel) &&

@@ -8,7 +8,10 @@ import { modelOf } from '../worlds.js';
 import type { Finding, Outcome } from './finding.js';
 import { neverRests, type Paths, restless } from './progress.js';
 
-/** A state that is still to be looked at, and how it was reached: by which of the steps from which state. */
+/**
+ * A state that is still to be looked at, and how it was reached: by which of the steps from which
+ * state.
+ */
 interface Found {
   readonly state: State;
   readonly parent: number;
@@ -23,8 +26,9 @@ interface Origins {
 }
 
 /**
- * Visits every state that is reachable with the faults allowed, those with fewer faults first: a state is looked at once, with the
- * most faults left that it can have, and a trace has the fewest faults and then the fewest steps.
+ * Visits every state that is reachable with the faults allowed, those with fewer faults first: a
+ * state is looked at once, with the most faults left that it can have, and a trace has the fewest
+ * faults and then the fewest steps.
  */
 export function explore(subject: Subject, configuration: Configuration): Outcome {
   const begun = performance.now();

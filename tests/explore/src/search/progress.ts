@@ -11,8 +11,8 @@ export interface Paths {
 }
 
 /**
- * The first of `count` states from which no way without a fault leads to rest: if everybody gets a turn again and again, all others
- * come to rest.
+ * The first of `count` states from which no way without a fault leads to rest: if everybody gets a
+ * turn again and again, all others come to rest.
  */
 export function restless({ from, to, rests }: Paths, count: number): number | undefined {
   const first = new Int32Array(count).fill(-1);
@@ -36,10 +36,16 @@ export function restless({ from, to, rests }: Paths, count: number): number | un
   return stuck < 0 ? undefined : stuck;
 }
 
-/** Turns after which a pool counts as restless: a hundred times what the longest rollout of the configurations takes. */
+/**
+ * Turns after which a pool counts as restless: a hundred times what the longest rollout of the
+ * configurations takes.
+ */
 const patience = 5000;
 
-/** Lets chance decide who goes on, without faults, until nobody has anything to do. Says what is wrong with the end. */
+/**
+ * Lets chance decide who goes on, without faults, until nobody has anything to do. Says what is
+ * wrong with the end.
+ */
 export function walkToRest(
   model: Model,
   start: State,

@@ -9,7 +9,10 @@ export interface Stored {
   readonly status?: Readonly<Record<string, unknown>>;
 }
 
-/** One version of one object; the same text is always the same value, so that comparing versions is comparing references. */
+/**
+ * One version of one object; the same text is always the same value, so that comparing versions is
+ * comparing references.
+ */
 export interface Content {
   readonly id: number;
   /** `Kind/name`. */
@@ -90,7 +93,8 @@ function plainStatus({ kind, status = {} }: Stored): Row {
   }
   if (kind === 'Machine') {
     const { type, state, description } = (status['lastOperation'] ?? {}) as Row;
-    // The decider reads whether an update is under way and for which claim. Writing that is what makes a former leader's move too late.
+    // The decider reads whether an update is under way and for which claim. Writing that is what
+    // makes a former leader's move too late.
     const operation =
       type === 'InPlaceUpdate' && state === 'Processing'
         ? { lastOperation: { type, state, description } }

@@ -11,7 +11,10 @@ export interface Stores {
   readonly target: Version;
 }
 
-/** Stands in a write for the version that the object has now: writes on older versions are dropped before they are performed. */
+/**
+ * Stands in a write for the version that the object has now: writes on older versions are dropped
+ * before they are performed.
+ */
 export const currentVersion = 'current';
 
 export const keyOf = ({ resource, object }: Write): string => `${resource.kind}/${object.name}`;

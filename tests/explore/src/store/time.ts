@@ -1,6 +1,6 @@
 /**
- * Times are ranks, as decisions only compare them. A tick from 0 on is a moment whose deadlines still run; a negative one lies so far
- * back that they all have passed.
+ * Times are ranks, as decisions only compare them. A tick from 0 on is a moment whose deadlines
+ * still run; a negative one lies so far back that they all have passed.
  */
 const aged = 32;
 const pattern = /202([56])-01-01T00:(\d\d):00Z/g;
@@ -44,8 +44,8 @@ export function areInOrder(ticks: ReadonlySet<number>): boolean {
 }
 
 /**
- * Names that put moments in order: 0, 1, 2 … for those whose deadlines run, -32, -31 … for older ones. With `isOver` every moment becomes
- * an old one.
+ * Names that put moments in order: 0, 1, 2 … for those whose deadlines run, -32, -31 … for older
+ * ones. With `isOver` every moment becomes an old one.
  */
 export function namesInOrder(
   ticks: ReadonlySet<number>,
@@ -63,6 +63,9 @@ export function nextTick(ticks: ReadonlySet<number>): number {
   return count;
 }
 
-/** Since when an agent is waited for is told by `someTime`, as it is compared with nothing but the deadline. */
+/**
+ * Since when an agent is waited for is told by `someTime`, as it is compared with nothing but the
+ * deadline.
+ */
 export const withWaitOver = (text: string): string =>
   text.replace(`ready-since":"${someTime}`, `ready-since":"${longAgo}`);

@@ -72,8 +72,9 @@ export class Hosts {
   }
 
   /**
-   * The nodes that have one pool's fix and another pool's bad package, if no update can get to them. A pool keeps its degraded node from
-   * the others. And if this happens to two pools, each takes its own fix for a bad version.
+   * The nodes that have one pool's fix and another pool's bad package, if no update can get to
+   * them. A pool keeps its degraded node from the others. And if this happens to two pools, each
+   * takes its own fix for a bad version.
    */
   beyondUpdates(): readonly string[] {
     const nodes = [...this.showingFault].filter(
@@ -133,7 +134,9 @@ export class Hosts {
     else world.revive(node);
   }
 
-  /** A bad kernel crashes the first application. The bad package of each pool crashes another one. */
+  /**
+   * A bad kernel crashes the first application. The bad package of each pool crashes another one.
+   */
   private troubleOf({ app }: ModelPod, node: string): Trouble | undefined {
     const { story } = this;
     if (app === 'network')

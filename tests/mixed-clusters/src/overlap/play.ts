@@ -1,4 +1,5 @@
-// Plays and judges a story about pools that share their nodes: they stop, get their fixes, and have to finish.
+// Plays and judges a story about pools that share their nodes: they stop, get their fixes, and have
+// to finish.
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { Chronicle, type Outcome, outcomeOf } from '../stories/chronicle.js';
 import { livePods } from '../stories/workloads.js';
@@ -112,7 +113,10 @@ class Performance {
     }
   }
 
-  /** The user also does what no update can: they bring dead hosts back, and retry the pool's failed nodes. */
+  /**
+   * The user also does what no update can: they bring dead hosts back, and retry the pool's failed
+   * nodes.
+   */
   private fix({ name, hasTarget }: PoolSpec): void {
     const { world, hosts } = this;
     this.chronicle.log(`${name} gets its fix`);
@@ -130,7 +134,10 @@ class Performance {
     }
   }
 
-  /** The user follows the status only where the pools cannot tell by themselves that they have a fix. */
+  /**
+   * The user follows the status only where the pools cannot tell by themselves that they have a
+   * fix.
+   */
   private answerCalls(plans: readonly Plan[]): void {
     const { world, hosts, chronicle } = this;
     for (const { poolStatus } of plans) {

@@ -1,4 +1,5 @@
-// What a seed stands for: InPlacePools that select the same nodes, and a fault that may stop them all. Times are minutes.
+// What a seed stands for: InPlacePools that select the same nodes, and a fault that may stop them
+// all. Times are minutes.
 import { picker } from '../world/picker.js';
 
 export const faults = [
@@ -25,14 +26,21 @@ export interface OverlapStory {
   /** In the order in which they plan, and in which they get their fix. */
   readonly pools: readonly PoolSpec[];
   readonly fault: Fault;
-  /** Any update boots the newest kernel. But only the pool that has installed a bad package can replace it. */
+  /**
+   * Any update boots the newest kernel. But only the pool that has installed a bad package can
+   * replace it.
+   */
   readonly cause: 'the kernel' | 'a package of each pool';
-  /** The fault stays hidden until this minute, so that several pools may have updated the same node. */
+  /**
+   * The fault stays hidden until this minute, so that several pools may have updated the same node.
+   */
   readonly showsAt: number;
   /** From the fix of one pool to that of the next. */
   readonly betweenFixes: number;
   readonly arePlansConcurrent: boolean;
-  /** A host that has booted the newest kernel for any pool no longer asks a pool without a target. */
+  /**
+   * A host that has booted the newest kernel for any pool no longer asks a pool without a target.
+   */
   readonly isAnyRebootEnough: boolean;
 }
 

@@ -1,4 +1,5 @@
-// Checks that a stop lasts until its reason is gone, and that the pool takes down no pod that works. It never reads the pool's record.
+// Checks that a stop lasts until its reason is gone, and that the pool takes down no pod that
+// works. It never reads the pool's record.
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import { noCircle } from '../world/circles.js';
 import type { ModelPod } from '../world/world.js';

@@ -1,4 +1,5 @@
-// When a verdict has to stand, and which updates it allows. This follows the page on health, and reads only pods and hosts.
+// When a verdict has to stand, and which updates it allows. This follows the page on health, and
+// reads only pods and hosts.
 import { verdictAfter } from '../stories/harm.js';
 import { hour, week } from '../world/calendar.js';
 import type { ModelPod, World } from '../world/world.js';
@@ -14,7 +15,10 @@ export interface Setting {
   readonly app: AffectedApp;
   /** Whether the pool can tell one version from the next without updating a host. */
   readonly seesVersion: () => boolean;
-  /** Whether the pool may update another host after seven days if it cannot. Under `roll`, a person has to act instead. */
+  /**
+   * Whether the pool may update another host after seven days if it cannot. Under `roll`, a person
+   * has to act instead.
+   */
   readonly triesOtherHost: boolean;
   /** Nodes that a person has deleted or set aside. */
   readonly takenAway: ReadonlySet<string>;

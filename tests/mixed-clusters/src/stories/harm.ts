@@ -6,7 +6,9 @@ import { isFaulty } from './hosts.js';
 import { troubleByVersion } from './kubelets.js';
 import { isByHand, type Story } from './story.js';
 
-/** Minutes of failure until the version is held to be bad. A pod that shows no error may be loading. */
+/**
+ * Minutes of failure until the version is held to be bad. A pod that shows no error may be loading.
+ */
 export const verdictAfter = { crashes: 5, unready: 30 } as const;
 /** Two hours, and ten minutes to spare. */
 const provenAfter = 130;
@@ -19,7 +21,9 @@ export const victims = (world: World, story: Story): ModelPod[] =>
     .filter((pod) => pod.goneAt === undefined && pod.container?.trouble !== undefined)
     .filter((pod) => pod.container?.trouble === troubleByVersion(story, pod));
 
-/** Whether a node that the pool has updated is down, or has a pod that has failed for long enough. */
+/**
+ * Whether a node that the pool has updated is down, or has a pod that has failed for long enough.
+ */
 export function hasIllNode(world: World, story: Story): boolean {
   function hasFailed({ node, container, landedAt = -Infinity }: ModelPod): boolean {
     const allowed = container?.trouble === 'crashes' ? verdictAfter.crashes : verdictAfter.unready;

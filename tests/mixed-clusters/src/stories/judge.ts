@@ -1,4 +1,5 @@
-// Checks the promises about versions against what happens in the world. It reads the pool's status, and never its record.
+// Checks the promises about versions against what happens in the world. It reads the pool's status,
+// and never its record.
 import { noCircle } from '../world/circles.js';
 import type { ModelPod, World } from '../world/world.js';
 import { hasIllNode, hasShopRunLong, orderedNodes, verdictAfter, victims } from './harm.js';
@@ -84,7 +85,10 @@ export class Judge {
     this.hold('a good version finishes', isFinished || isExplained || !doesLoopFinish(), call);
   }
 
-  /** The manual warns that the fault may never show while the application stays on a host without it. */
+  /**
+   * The manual warns that the fault may never show while the application stays on a host without
+   * it.
+   */
   private isFaultHidden(): boolean {
     const { world, story } = this;
     const hasShown = this.verdict !== undefined || victims(world, story).length > 0;
@@ -117,7 +121,9 @@ export class Judge {
     this.hold('a fault of the node stays on the canary', reached.length <= 1, reached.join(', '));
   }
 
-  /** After harm, earlier canaries vouch for nothing. An acceptance or a new version ends that doubt. */
+  /**
+   * After harm, earlier canaries vouch for nothing. An acceptance or a new version ends that doubt.
+   */
   private watchHarm(): void {
     const { world, story, deeds } = this;
     if (deeds.endedAt !== undefined && story.person?.ending !== 'repairs') return;
@@ -139,7 +145,8 @@ export class Judge {
 
   private watchVerdict(): void {
     const { world, story, deeds } = this;
-    // A mended host ends the verdict. A failure elsewhere brings a new one, however long the application has run on that host.
+    // A mended host ends the verdict. A failure elsewhere brings a new one, however long the
+    // application has run on that host.
     if (deeds.mended !== undefined && deeds.reactedAt === world.minute - 1) {
       this.failingSince = undefined;
       this.verdict = undefined;
@@ -171,7 +178,8 @@ export class Judge {
     const { world, story } = this;
     const trouble = story.fault === 'shop is never ready' ? 'unready' : 'crashes';
     const failing = this.failingPods();
-    // These pods have never run, so they have failed since they landed. A DaemonSet's pod was there before.
+    // These pods have never run, so they have failed since they landed. A DaemonSet's pod was there
+    // before.
     const since = Math.min(
       this.failingSince ?? world.minute,
       ...failing.map(({ node, landedAt = world.minute }) =>
@@ -208,7 +216,10 @@ export class Judge {
     );
   }
 
-  /** A fix may go to the nodes that have the bad version, and to one canary. The others wait until the application has run on it. */
+  /**
+   * A fix may go to the nodes that have the bad version, and to one canary. The others wait until
+   * the application has run on it.
+   */
   private watchFix(): void {
     const { world, story } = this;
     if (

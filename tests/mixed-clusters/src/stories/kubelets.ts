@@ -1,4 +1,5 @@
-// What becomes of pods and nodes in a mixed cluster: the story's fault, and the failures that have nothing to do with it.
+// What becomes of pods and nodes in a mixed cluster: the story's fault, and the failures that have
+// nothing to do with it.
 import type { ModelContainer, ModelPod, Trouble, World } from '../world/world.js';
 import { firstTarget, isFaulty } from './hosts.js';
 import type { Story } from './story.js';
@@ -48,7 +49,9 @@ function troubleOf(world: World, story: Story, pod: ModelPod, node: string): Tro
   return byVersion ?? troubleByIncident(world, story, pod) ?? usualTrouble(world, story, pod);
 }
 
-/** A container crashes twice in its first minute. The kubelet's back-off then grows to five minutes. */
+/**
+ * A container crashes twice in its first minute. The kubelet's back-off then grows to five minutes.
+ */
 function afterExits(
   { minute }: World,
   before: ModelContainer,

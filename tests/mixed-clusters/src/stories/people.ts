@@ -1,4 +1,5 @@
-// The person on call. They know the pool only by its status. They react once, think, accept or fix the version, and undo their reaction.
+// The person on call. They know the pool only by its status. They react once, think, accept or fix
+// the version, and undo their reaction.
 import { marks } from '@gardener-inplace/api';
 import type { Blocker, PoolStatus, SetAside } from '@gardener-inplace/rollout';
 import { cordon, hasLabel, label, leftAlone, select } from '../world/actors.js';
@@ -51,7 +52,9 @@ export class OnCall {
     this.person = person;
   }
 
-  /** A pool may be complete without a node that is set aside, and has to go on when that is undone. */
+  /**
+   * A pool may be complete without a node that is set aside, and has to go on when that is undone.
+   */
   get hasNodesToReturn(): boolean {
     return this.inRepair.size + this.cordoned.size > 0;
   }
@@ -160,7 +163,8 @@ export class OnCall {
     const { type, node, workload } = blocker?.action ?? {};
     if (type === 'give-up' && node !== undefined && !world.names.includes(node))
       this.setAside(node, { as: 'gone' });
-    // Kubernetes evicts no pod of a budget that is short of ready ones, so the failing pods have to be deleted.
+    // Kubernetes evicts no pod of a budget that is short of ready ones, so the failing pods have to
+    // be deleted.
     if (blocker?.detail.includes('unhealthyPodEvictionPolicy'))
       this.deleteUnready(livePods(world, 'shop'));
     if (type !== 'accept') return;

@@ -1,4 +1,5 @@
-// The kinds of pool in stories about a stop: the usual ones, one that cannot see its version, and two that share their nodes.
+// The kinds of pool in stories about a stop: the usual ones, one that cannot see its version, and
+// two that share their nodes.
 import { type Driver, kinds, type Pool } from '../world/drivers.js';
 import { InPlacePools, mostUrgent, type Plan, rebootPool } from '../world/in-place-pools.js';
 import type { World } from '../world/world.js';
@@ -7,7 +8,10 @@ const withoutTarget = 'InPlacePool without a target';
 export const twoPools = 'two InPlacePools';
 
 export interface StopPool extends Pool {
-  /** From now on, outdated hosts ask the second pool for a reboot too. That reboot brings the same version. */
+  /**
+   * From now on, outdated hosts ask the second pool for a reboot too. That reboot brings the same
+   * version.
+   */
   readonly askSecondPool?: () => void;
 }
 
@@ -47,6 +51,9 @@ export const stopKinds: Readonly<Record<string, Driver<StopPool>>> = {
   [twoPools]: inPlacePools('packages', 'reboot'),
 };
 
-/** A conductor sees a new version when a node that it has updated needs an update again, even if that node is set aside. */
+/**
+ * A conductor sees a new version when a node that it has updated needs an update again, even if
+ * that node is set aside.
+ */
 export const seesVersion = (world: World, kind: string): boolean =>
   kind === 'conductor' ? world.names.some(world.wasUpdatedByPool) : kind !== withoutTarget;

@@ -1,4 +1,5 @@
-// What a seed from 2000 on stands for: a version that breaks `shop`, and what happens while the pool is stopped. Times are minutes.
+// What a seed from 2000 on stands for: a version that breaks `shop`, and what happens while the
+// pool is stopped. Times are minutes.
 import type { Happening, Spell } from '../stops/happenings.js';
 import { type Picker, picker } from '../world/picker.js';
 import { stopKinds, twoPools } from './stop-pools.js';
@@ -39,7 +40,10 @@ export interface StopStory extends Story {
   readonly onlyPod?: string;
   /** The person's fix breaks `shop` too. A good version comes 15 days later. */
   readonly isFixBad: boolean;
-  /** Whether hosts ask the second pool for a reboot from the start, and not only after the first call. */
+  /**
+   * Whether hosts ask the second pool for a reboot from the start, and not only after the first
+   * call.
+   */
   readonly isSecondPoolEarly: boolean;
 }
 

@@ -1,4 +1,5 @@
-// What a seed stands for: a cluster, what goes wrong in it, and what a person does about that. Times are minutes.
+// What a seed stands for: a cluster, what goes wrong in it, and what a person does about that.
+// Times are minutes.
 import { kinds } from '../world/drivers.js';
 import { type Picker, picker } from '../world/picker.js';
 import type { Trouble } from '../world/world.js';
@@ -62,9 +63,15 @@ export interface Person {
   /** Reacts as soon as the pool offers to accept something, and not only when called. */
   readonly isWatching: boolean;
   readonly reaction: Reaction | 'waits';
-  /** From the reaction until they undo it, although nothing is fixed. Default: they wait for the ending. */
+  /**
+   * From the reaction until they undo it, although nothing is fixed. Default: they wait for the
+   * ending.
+   */
   readonly undoesAfter?: number;
-  /** They accept no failure for good. If `roll` cannot see their fix, they undo the acceptance once a node has it. */
+  /**
+   * They accept no failure for good. If `roll` cannot see their fix, they undo the acceptance once
+   * a node has it.
+   */
   readonly neverAccepts?: boolean;
   /** Pauses the pool right after the reaction. */
   readonly pauses?: boolean;
@@ -141,7 +148,10 @@ function personOf(pick: Picker, fault: Fault): Person {
   };
 }
 
-/** Adds nodes that join, a person who mends a single host, or an incident at the end of a long pause. */
+/**
+ * Adds nodes that join, a person who mends a single host, or an incident at the end of a long
+ * pause.
+ */
 function withMoves(pick: Picker, story: Story): Story {
   const { kind, person, incident } = story;
   // Only the hosts of an InPlacePool say for themselves whether they need the update.

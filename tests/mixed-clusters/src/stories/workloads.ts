@@ -18,7 +18,10 @@ export const livePods = (world: World, app: string): ModelPod[] =>
 const homeOf = ({ names }: World, { home }: Application, index: number): string =>
   names[(home + index) % names.length]!;
 
-/** A rolling update with a surge of one pod, and none unavailable. Each ReplicaSet replaces its own pods. */
+/**
+ * A rolling update with a surge of one pod, and none unavailable. Each ReplicaSet replaces its own
+ * pods.
+ */
 export function deployment(world: World, application: Application, spec: Spec): () => void {
   const { name: app, start } = application;
   const podsOf = (revision: string): ModelPod[] =>

@@ -1,4 +1,5 @@
-// Who acts on the nodes beside a planner: agents, machine-controller-manager, and a person who selects nodes.
+// Who acts on the nodes beside a planner: agents, machine-controller-manager, and a person who
+// selects nodes.
 import { marks } from '@gardener-inplace/api';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { clientOf } from './client.js';

@@ -3,7 +3,10 @@ import { cordon } from './actors.js';
 import { type Calendar, hour } from './calendar.js';
 import type { World } from './world.js';
 
-/** Removes a node two minutes after it has tainted it. It comes back later for one that is protected or cordoned. */
+/**
+ * Removes a node two minutes after it has tainted it. It comes back later for one that is protected
+ * or cordoned.
+ */
 export function scaleDown(world: World, calendar: Calendar, name: string): void {
   if (!world.names.includes(name)) return;
   const isProtected =

@@ -1,9 +1,13 @@
-// What workloads and their operators do during a drain. `homes` has the first node of each pod, and durations are minutes.
+// What workloads and their operators do during a drain. `homes` has the first node of each pod, and
+// durations are minutes.
 import type { ModelPod, PodTemplate, World } from './world.js';
 
 type Homes = readonly string[];
 
-/** A ReplicaSet replaces a pod as soon as it terminates. Other controllers reuse the name, so they wait until it is gone. */
+/**
+ * A ReplicaSet replaces a pod as soon as it terminates. Other controllers reuse the name, so they
+ * wait until it is gone.
+ */
 export function workload(
   world: World,
   template: PodTemplate,
@@ -37,7 +41,10 @@ function heldFor(world: World, minutes: number, holds: () => boolean): () => boo
   return () => world.minute - failedAt > minutes;
 }
 
-/** The primary's budget allows nothing. On a cordon, the role moves to another node once all instances are healthy. */
+/**
+ * The primary's budget allows nothing. On a cordon, the role moves to another node once all
+ * instances are healthy.
+ */
 export function opensOnCordon(world: World, template: PodTemplate, homes: Homes): void {
   const { app } = template;
   workload(world, { kind: 'Cluster', ...template }, homes);
@@ -63,7 +70,10 @@ export function opensOnCordon(world: World, template: PodTemplate, homes: Homes)
   });
 }
 
-/** Each node has a pod with a closed budget. It goes once the node is cordoned, the pods of `user` have left, and its data has another copy. */
+/**
+ * Each node has a pod with a closed budget. It goes once the node is cordoned, the pods of `user`
+ * have left, and its data has another copy.
+ */
 export function opensWhenLeft(
   world: World,
   template: PodTemplate,
@@ -92,7 +102,9 @@ export function opensWhenLeft(
   }
 }
 
-/** One pod may be away. After that, the budget is closed until all have been healthy for `recovery`. */
+/**
+ * One pod may be away. After that, the budget is closed until all have been healthy for `recovery`.
+ */
 export function opensAfterRecovery(
   world: World,
   template: PodTemplate,
@@ -113,7 +125,10 @@ export function opensAfterRecovery(
   );
 }
 
-/** The same for whole nodes: during the recovery, closed budgets for the other nodes replace the common one. */
+/**
+ * The same for whole nodes: during the recovery, closed budgets for the other nodes replace the
+ * common one.
+ */
 export function recoversByNode(
   world: World,
   template: PodTemplate,
@@ -149,7 +164,9 @@ export function recoversByNode(
   }
 }
 
-/** A webhook answers 429 and starts a copy of the pod. The original stops when the copy is ready. */
+/**
+ * A webhook answers 429 and starts a copy of the pod. The original stops when the copy is ready.
+ */
 export function migrates(world: World, template: PodTemplate, homes: Homes): void {
   const create = (home: string): ModelPod =>
     world.createPod({ kind: 'VirtualMachineInstance', runsOnce: true, ...template }, home);
@@ -169,7 +186,10 @@ export function migrates(world: World, template: PodTemplate, homes: Homes): voi
   }
 }
 
-/** A webhook answers 500. The operator restarts the pod itself, once all have been healthy for `catchUp`. */
+/**
+ * A webhook answers 500. The operator restarts the pod itself, once all have been healthy for
+ * `catchUp`.
+ */
 export function restartsItself(
   world: World,
   template: PodTemplate,

@@ -2,7 +2,9 @@ export const hour = 60;
 export const day = 24 * hour;
 export const week = 7 * day;
 
-/** What is going to happen, by minute. It lets a long story skip the hours in which nothing does. */
+/**
+ * What is going to happen, by minute. It lets a long story skip the hours in which nothing does.
+ */
 export class Calendar {
   private readonly entries = new Map<number, (() => void)[]>();
 

@@ -1,10 +1,14 @@
-// Notices writes that go round in a circle. It compares stored objects as text, so it understands neither marks nor records.
+// Notices writes that go round in a circle. It compares stored objects as text, so it understands
+// neither marks nor records.
 
 export const noCircle = 'no writes go round in a circle';
 
 /** How many of the last minutes count. Minutes that a story skips are not among them. */
 const rememberedMinutes = 60;
-/** Pods that come and go, or a drain that is tried again, also bring an object back to an earlier state, but less often. */
+/**
+ * Pods that come and go, or a drain that is tried again, also bring an object back to an earlier
+ * state, but less often.
+ */
 const mostReturns = 10;
 
 /** Each turn of a circle may have new times and versions. */

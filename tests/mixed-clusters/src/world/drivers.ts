@@ -34,7 +34,9 @@ import { machineIn, poolOf } from './machine-pool.js';
 import type { World } from './world.js';
 
 interface Rollout {
-  /** Acts for one minute, and says whether the rollout is complete. It follows the world's target. */
+  /**
+   * Acts for one minute, and says whether the rollout is complete. It follows the world's target.
+   */
   readonly act: () => boolean;
 }
 
@@ -72,7 +74,10 @@ export function settle(world: World, pass: () => boolean): void {
   world.circles.report('the planner does not stop writing');
 }
 
-/** Returns the pool with the status of a plan. Like the controller, it writes only a status that has changed. */
+/**
+ * Returns the pool with the status of a plan. Like the controller, it writes only a status that has
+ * changed.
+ */
 export function withStatus(
   world: World,
   pool: InPlacePool,
@@ -115,7 +120,10 @@ function addMachines({ store, names, versionOf, time }: World): void {
   }
 }
 
-/** Gardener passes a new version on to the MachineDeployment, whose replicas follow the nodes that come and go. */
+/**
+ * Gardener passes a new version on to the MachineDeployment, whose replicas follow the nodes that
+ * come and go.
+ */
 function followWorld({ store, names, target }: World): void {
   for (const { metadata } of store.list<Machine>('machines'))
     if (!names.includes(metadata!.labels!['node']!))

@@ -28,7 +28,10 @@ export const rebootPool = (name: string, policy: Policy): InPlacePool => ({
   spec: { nodeSelector: {}, upToDate: ['check'], reboot: 'Always', policy },
 });
 
-/** The status that a person would read first: that of a pool which an application has stopped, or else of one that is not done. */
+/**
+ * The status that a person would read first: that of a pool which an application has stopped, or
+ * else of one that is not done.
+ */
 export function mostUrgent(plans: readonly Plan[]): PoolStatus {
   const statuses = plans.map(({ poolStatus }) => poolStatus);
   const stopped = statuses.find(({ needsPerson }) => needsPerson?.action?.workload !== undefined);

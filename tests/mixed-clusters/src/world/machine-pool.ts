@@ -92,7 +92,10 @@ const node = (index: number): Node => ({
   status: { conditions: [{ type: 'Ready', status: 'True' }] },
 });
 
-/** Parsed, as a client hands objects out: how they lie in memory is a part of what reading them costs. */
+/**
+ * Parsed, as a client hands objects out: how they lie in memory is a part of what reading them
+ * costs.
+ */
 export const poolOf = (nodes: number): PoolSnapshot => {
   const each = Array.from({ length: nodes }, (_, index) => index);
   const [former, wanted] = [deployment('metal-v1', nodes), deployment('metal-v2', nodes)];

@@ -2,7 +2,10 @@ import * as behaviours from './behaviours.js';
 import { picker } from './picker.js';
 import { type PodTemplate, World } from './world.js';
 
-/** A cluster of two to four nodes with one to three behaviours. `recipe` lists them with their arguments. */
+/**
+ * A cluster of two to four nodes with one to three behaviours. `recipe` lists them with their
+ * arguments.
+ */
 export function randomWorld(seed: number): {
   readonly world: World;
   readonly recipe: readonly string[];

@@ -1,7 +1,10 @@
 import { type Driver, loop } from './drivers.js';
 import type { World } from './world.js';
 
-/** Plans take nearly all the processor time. So while nothing changes, a planner runs only this often. The loop runs every minute. */
+/**
+ * Plans take nearly all the processor time. So while nothing changes, a planner runs only this
+ * often. The loop runs every minute.
+ */
 const quietMinutes = 10;
 
 const stateOf = (world: World): string =>
@@ -11,7 +14,10 @@ const stateOf = (world: World): string =>
     world.currentBudgets().map(({ name, spec }) => [name, spec]),
   ]);
 
-/** Returns the minutes until every node is updated and back in service, or Infinity if that takes more than `limit`. */
+/**
+ * Returns the minutes until every node is updated and back in service, or Infinity if that takes
+ * more than `limit`.
+ */
 export function rollOut(world: World, driver: Driver, limit: number, maxUnavailable = 1): number {
   while (world.minute < 0) world.tick();
   const { act } = driver(world, maxUnavailable);

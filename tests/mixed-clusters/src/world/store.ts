@@ -3,7 +3,10 @@ import { mergePatch } from '@gardener-inplace/api/helpers';
 
 type Stored = Pick<Node, 'metadata' | 'status'>;
 
-/** The objects that planners write to, by plural and name. A write replaces the object, as in an informer's cache. */
+/**
+ * The objects that planners write to, by plural and name. A write replaces the object, as in an
+ * informer's cache.
+ */
 export class Store {
   private readonly tables: Record<string, Map<string, Stored>> = {};
   private version = 0;

@@ -1,4 +1,5 @@
-// A cluster in memory that advances by the minute: eviction API, disruption controller, scheduler and kubelets.
+// A cluster in memory that advances by the minute: eviction API, disruption controller, scheduler
+// and kubelets.
 import type { Node } from '@gardener-inplace/api';
 import { type EvictionOutcome, evictionOutcomeOf, KubeError } from '@gardener-inplace/kube-runtime';
 import { Circles } from './circles.js';
@@ -23,7 +24,10 @@ export interface PodTemplate {
   readonly revision?: string;
 }
 
-/** Why a pod is not ready. `stuck` is a sandbox that is never created, and `lost` a node that is down. */
+/**
+ * Why a pod is not ready. `stuck` is a sandbox that is never created, and `lost` a node that is
+ * down.
+ */
 export type Trouble = 'crashes' | 'no-image' | 'stuck' | 'unready' | 'lost';
 
 /** What a kubelet reports. Only worlds in which pods can fail have it. */
@@ -101,7 +105,10 @@ export class World {
   readonly killed: string[] = [];
   /** By node: its version, as far as the cluster can tell. */
   readonly versions = new Map<string, number>();
-  /** Hosts that escape the fault of that version until their next update: they are repaired, or really run an older one. */
+  /**
+   * Hosts that escape the fault of that version until their next update: they are repaired, or
+   * really run an older one.
+   */
   readonly spared = new Set<string>();
   /** The version no longer harms any host. */
   isFaultRepaired = false;

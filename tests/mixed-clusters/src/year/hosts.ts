@@ -1,4 +1,5 @@
-// Hosts that install each new kernel by themselves, and an InPlacePool without a target that reboots them.
+// Hosts that install each new kernel by themselves, and an InPlacePool without a target that
+// reboots them.
 import { InPlacePools, type Plan, type Policy, rebootPool } from '../world/in-place-pools.js';
 import type { World } from '../world/world.js';
 

@@ -7,10 +7,16 @@ import type { Plan } from '../world/in-place-pools.js';
 import type { Hosts } from './hosts.js';
 
 const longestAllowedWait = 21 * day;
-/** Several times what a round of this cluster needs. A record that gained an entry each week would pass it. */
+/**
+ * Several times what a round of this cluster needs. A record that gained an entry each week would
+ * pass it.
+ */
 const longestAllowedRecord = 8000;
 
-/** A preview for which the pool has stopped. It never runs again, so only time and a later kernel can end that. */
+/**
+ * A preview for which the pool has stopped. It never runs again, so only time and a later kernel
+ * can end that.
+ */
 interface Blame {
   readonly kernel: number;
   /** When it last had a pod on that kernel or a later one. The seven days count from then. */
@@ -25,7 +31,10 @@ export class YearJudge {
   private readonly world: World;
   private readonly hosts: Hosts;
   private readonly badKernels: ReadonlySet<number>;
-  /** By node: since when it waits, and for how many minutes of those the newest kernel was a good one. */
+  /**
+   * By node: since when it waits, and for how many minutes of those the newest kernel was a good
+   * one.
+   */
   private waits: ReadonlyMap<string, { readonly since: number; readonly minutes: number }> =
     new Map();
   private watchedAt = 0;

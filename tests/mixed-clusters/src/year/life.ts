@@ -1,4 +1,5 @@
-// What happens to a cluster in a year. No kernel is at fault for any of this. Every frequency is an assumption.
+// What happens to a cluster in a year. No kernel is at fault for any of this. Every frequency is an
+// assumption.
 import { runPods } from '../stories/kubelets.js';
 import type { Application } from '../stories/story.js';
 import { deployment, revisions, runApplication, type Spec } from '../stories/workloads.js';
@@ -128,7 +129,10 @@ export class Life {
     calendar.add(at + 10 * hour, () => scaleDown(world, calendar, name));
   }
 
-  /** A preview has one pod, and exists during the week's reboots. One preview in six breaks and is never repaired. */
+  /**
+   * A preview has one pod, and exists during the week's reboots. One preview in six breaks and is
+   * never repaired.
+   */
   private planPreview(name: string, at: number): void {
     const { calendar, world, pick } = this;
     const spec: Spec = { replicas: 1, revision: revisions.first, hasBudget: false };

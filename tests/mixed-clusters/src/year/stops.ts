@@ -1,4 +1,5 @@
-// From seed 2000 on, every fourth kernel crashes the application `search`, and life goes on while the pool is stopped.
+// From seed 2000 on, every fourth kernel crashes the application `search`, and life goes on while
+// the pool is stopped.
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import { AffectedApp } from '../stops/affected-app.js';
 import { happen, type Happening, type Stage } from '../stops/happenings.js';

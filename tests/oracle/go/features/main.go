@@ -1,4 +1,5 @@
-// Asks the library that the scheduler, the API server and the kubelet share which features a node declares and a pod needs.
+// Asks the library that the scheduler, the API server and the kubelet share which features a node
+// declares and a pod needs.
 package main
 
 import (
@@ -33,7 +34,8 @@ type reply struct {
 	Discovered []string `json:"discovered"`
 	Scheduling []string `json:"scheduling"`
 	Missing    []string `json:"missing"`
-	// MissingInOrder is the same for the declared names in byte order: the library loses names of a list out of order.
+	// MissingInOrder is the same for the declared names in byte order: the library loses names of a
+	// list out of order.
 	MissingInOrder []string `json:"missingInOrder"`
 	Update         []string `json:"update"`
 	// UpdatePanic says that the library crashed instead of answering.
@@ -41,7 +43,8 @@ type reply struct {
 	Ending      *ending `json:"ending"`
 }
 
-// ending is whether a feature with an end is still declared and required. None when its bound is no version.
+// ending is whether a feature with an end is still declared and required. None when its bound is no
+// version.
 type ending struct {
 	Unreadable bool `json:"unreadable"`
 	Declared   bool `json:"declared"`

@@ -103,7 +103,8 @@ func (w *workload) inference() float64 {
 // sink keeps results reachable.
 var sink int
 
-// best is the processor time of one call in the fastest round, as the other side of the benchmark measures it.
+// best is the processor time of one call in the fastest round, as the other side of the benchmark
+// measures it.
 func (w *workload) best(work func()) float64 {
 	fastest := 0.0
 	for range w.Rounds {

@@ -1,5 +1,5 @@
-// Package protocol is how an oracle is asked: one question per line of standard input, one answer per line of standard
-// output, both JSON.
+// Package protocol is how an oracle is asked: one question per line of standard input, one answer
+// per line of standard output, both JSON.
 package protocol
 
 import (

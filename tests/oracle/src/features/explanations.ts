@@ -1,13 +1,16 @@
 import type { Pod } from '@gardener-inplace/api';
 import type { Library } from './libraries.js';
 
-/** Upstream walks through declared names and registered ones side by side and loses those that come too late. */
+/**
+ * Upstream walks through declared names and registered ones side by side and loses those that come
+ * too late.
+ */
 export const isOutOfOrder = (names: readonly string[]): boolean =>
   names.some((name, index) => index > 0 && name < (names[index - 1] ?? ''));
 
 /**
- * Why upstream crashes on an update, by rule: it reads past the end of a list that became shorter, or follows a pointer to an
- * `emptyDir` that was none. Undefined when no rule of these applies.
+ * Why upstream crashes on an update, by rule: it reads past the end of a list that became shorter,
+ * or follows a pointer to an `emptyDir` that was none. Undefined when no rule of these applies.
  */
 export const crashesUpstream = (
   oldPod: Pod,

@@ -8,7 +8,10 @@ import { judge } from './judge.js';
 import { libraries, type Library } from './libraries.js';
 import { type Answer, ask, type Question } from './question.js';
 
-/** Compares `declared-features` with the library that upstream's components share, for every release. */
+/**
+ * Compares `declared-features` with the library that upstream's components share, for every
+ * release.
+ */
 export const features = (effort: Effort): readonly Outcome[] =>
   libraries.map((library) => compareWith(library, effort));
 

@@ -2,7 +2,10 @@ import type { Pod } from '@gardener-inplace/api';
 import { buildGoProgram } from '../harness/go-program.js';
 import { newest } from './libraries.js';
 
-/** What the library is timed on; see `go/features/measure.go`. Without nodes nothing is matched, without pods nothing inferred. */
+/**
+ * What the library is timed on; see `go/features/measure.go`. Without nodes nothing is matched,
+ * without pods nothing inferred.
+ */
 export interface Workload {
   /** Names of the features that nodes may declare. */
   readonly names: readonly string[];

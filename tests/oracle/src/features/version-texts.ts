@@ -18,7 +18,9 @@ const preReleases = [
   '-',
 ];
 
-/** Something like a version: most can be read, and many differ only in what comes after the numbers. */
+/**
+ * Something like a version: most can be read, and many differ only in what comes after the numbers.
+ */
 export const versionText = ({ pick, chance }: Random): string => {
   const major = chance(0.9) ? '1' : pick(numbers);
   const patch = chance(0.8) ? `.${pick(numbers)}` : '';

@@ -13,7 +13,10 @@ const failure = (code: number, reason: string, message = reason): Reply => [
   { kind: 'Status', code, reason, message },
 ];
 
-/** What Gardener's own defaulting, admission and validation answer to a creation or, with `old`, an update. */
+/**
+ * What Gardener's own defaulting, admission and validation answer to a creation or, with `old`, an
+ * update.
+ */
 export function askGardener(
   program: string,
   request: { old: Shoot | undefined; shoot: unknown; cloudProfile: CloudProfile },
@@ -32,7 +35,10 @@ export function askGardener(
     : [200, answer.shoot];
 }
 
-/** Serves one CloudProfile and at most one Shoot on loopback while `work` runs. It accepts only dry runs. */
+/**
+ * Serves one CloudProfile and at most one Shoot on loopback while `work` runs. It accepts only dry
+ * runs.
+ */
 export async function withStandIn<T>(
   program: string,
   { old, cloudProfile }: { readonly old: Shoot | undefined; readonly cloudProfile: CloudProfile },

@@ -31,7 +31,10 @@ export type Built =
   | { readonly ok: false; readonly reason: string };
 
 const sources = fileURLToPath(new URL('../../go/', import.meta.url));
-/** `auto` lets a Go from 1.21 on fetch the one that go.mod asks for. The control plane is built the same way, so both share what Go compiled. */
+/**
+ * `auto` lets a Go from 1.21 on fetch the one that go.mod asks for. The control plane is built the
+ * same way, so both share what Go compiled.
+ */
 const environment = { GOTOOLCHAIN: 'auto', GOFLAGS: '', GOWORK: 'off', CGO_ENABLED: '0' };
 
 /** Where programs are kept, for every clone on the machine: other sources are another folder. */
@@ -62,7 +65,8 @@ export function releaseOf(module: string): string {
 }
 
 /**
- * Builds a program once per machine. The first one takes minutes, since it compiles Gardener and Kubernetes' libraries.
+ * Builds a program once per machine. The first one takes minutes, since it compiles Gardener and
+ * Kubernetes' libraries.
  * @param report told what is going to take long
  */
 export function buildGardenerProgram(

@@ -33,7 +33,10 @@ export const whyNoGo = (): string | undefined => {
     : undefined;
 };
 
-/** Builds into `.cache/oracle`; a second time takes a moment. The first time of a large module takes minutes. */
+/**
+ * Builds into `.cache/oracle`; a second time takes a moment. The first time of a large module takes
+ * minutes.
+ */
 export const buildGoProgram = ({ folder, name, moduleFile, tags }: GoSource): GoProgram => {
   const reason = whyNoGo();
   if (reason !== undefined) return { ok: false, reason };
@@ -43,7 +46,8 @@ export const buildGoProgram = ({ folder, name, moduleFile, tags }: GoSource): Go
     ...(moduleFile === undefined ? [] : [`-modfile=${moduleFile}`]),
     ...(tags === undefined ? [] : ['-tags', tags]),
   ];
-  // A new Kubernetes minor usually needs a newer Go than the installed one; `auto` fetches it through the module proxy.
+  // A new Kubernetes minor usually needs a newer Go than the installed one; `auto` fetches it
+  // through the module proxy.
   const env = { ...process.env, GOTOOLCHAIN: 'auto', GOWORK: 'off' };
   const built = spawnSync('go', ['build', ...options, '-o', target, '.'], {
     cwd: `${sources}${folder}`,

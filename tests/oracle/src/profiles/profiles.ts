@@ -25,7 +25,10 @@ function errorsOf({ profile, old, parent }: Change): readonly Complaint[] {
   return validateNamespacedCloudProfile(request, { now });
 }
 
-/** Errors that only repeat another: a list with an unreadable version has no latest one, and an unknown or missing architecture is in no flavor. */
+/**
+ * Errors that only repeat another: a list with an unreadable version has no latest one, and an
+ * unknown or missing architecture is in no flavor.
+ */
 const repetition = /^Invalid spec\.(kubernetes\.versions|machineImages)$/;
 const unknownArchitecture = /^NotSupported .*\.architectures\[\d+\]$/;
 
@@ -55,7 +58,9 @@ function distinct(complaints: readonly Complaint[], hasCapabilities: boolean): r
   ].sort();
 }
 
-/** The verdicts must be the same, and for a CloudProfile also the types and fields of the errors. */
+/**
+ * The verdicts must be the same, and for a CloudProfile also the types and fields of the errors.
+ */
 function judge(
   change: Change,
   { answer, panic }: Envelope<readonly Complaint[]>,
@@ -84,7 +89,10 @@ function judge(
   ];
 }
 
-/** Compares the verdicts on the versions of CloudProfiles and NamespacedCloudProfiles with Gardener's. */
+/**
+ * Compares the verdicts on the versions of CloudProfiles and NamespacedCloudProfiles with
+ * Gardener's.
+ */
 export const profiles = ({ count, seed }: Effort): readonly Outcome[] => {
   const built = buildGardenerProgram('validation', (line) => console.error(line));
   if (!built.ok) return [{ ok: false, lines: [built.reason] }];

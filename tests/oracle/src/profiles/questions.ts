@@ -1,4 +1,5 @@
-// Profiles that are sound but for a slip here and there, so that both verdicts are common and a slip is rarely hidden by another.
+// Profiles that are sound but for a slip here and there, so that both verdicts are common and a
+// slip is rarely hidden by another.
 import type { Random } from '../harness/random.js';
 import type { Json } from '../validation/json.js';
 import { anyVersion } from '../validation/version-texts.js';

@@ -46,7 +46,10 @@ function leaves(value: unknown, path: string): readonly string[] {
   return Object.entries(value).flatMap(([name, member]) => leaves(member, `${path}/${name}`));
 }
 
-/** One `path=value` for each field, so that a difference names its place. The server puts operations in a random order. */
+/**
+ * One `path=value` for each field, so that a difference names its place. The server puts operations
+ * in a random order.
+ */
 export function completedFields(shoot: unknown): readonly string[] {
   const operations = valueAt(shoot, 'metadata', 'annotations', 'gardener.cloud/operation');
   return [

@@ -89,7 +89,10 @@ function explainValidation(difference: Difference): string | undefined {
   return undefined;
 }
 
-/** Upstream stops at the first pool without a Kubernetes version, and after the first plugin that refuses. */
+/**
+ * Upstream stops at the first pool without a Kubernetes version, and after the first plugin that
+ * refuses.
+ */
 function explainMutation({ ours, theirs }: Difference): string | undefined {
   const more = ours.errors.filter((each) => !theirs.errors.includes(each));
   const stoppedAtPool = theirs.errors.some((each) => each.endsWith('].kubernetes.version'));

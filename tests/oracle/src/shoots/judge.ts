@@ -69,7 +69,10 @@ function ourAnswer({
   );
 }
 
-/** Our errors if the request also changed a label. An update that changes nothing is not checked against the profile. */
+/**
+ * Our errors if the request also changed a label. An update that changes nothing is not checked
+ * against the profile.
+ */
 function errorsIfChanged(request: ShootRequest): readonly string[] {
   const shoot = structuredClone(request.shoot);
   objectAt(shoot, 'metadata', 'labels')['changed'] = 'true';
@@ -98,7 +101,10 @@ function compareShoots(about: string, ours: unknown, theirs: unknown): Verdict {
     : different(about, onlyOurs, onlyTheirs);
 }
 
-/** Both sides must store the same fields, or refuse in the same step with errors of the same types at the same fields. */
+/**
+ * Both sides must store the same fields, or refuse in the same step with errors of the same types
+ * at the same fields.
+ */
 export function judgeRequest(
   { request }: { readonly request: ShootRequest },
   { answer, panic }: Envelope<ServerResponse>,

@@ -106,7 +106,10 @@ const zone = (name: string, random: Random): Json => ({
   unavailableVolumeTypes: random.some(['standard', 'fast'], 0.03),
 });
 
-/** A profile that offers most of what the Shoots ask for. It is never an excerpt: no required list is empty. */
+/**
+ * A profile that offers most of what the Shoots ask for. It is never an excerpt: no required list
+ * is empty.
+ */
 export const cloudProfile = (format: Format, random: Random): Json => ({
   metadata: { name: 'metal' },
   spec: {
@@ -163,7 +166,8 @@ export function namespacedProfile(
       ? { lifecycle: stages(random) }
       : { expirationDate: random.pick([past, future, future]) }),
   });
-  // A project's own version gets no defaults, so it must name its CRI and, where there is a choice, its architecture.
+  // A project's own version gets no defaults, so it must name its CRI and, where there is a choice,
+  // its architecture.
   const own = (version: string): Json => {
     const entry = imageVersion(version, format, random);
     return {

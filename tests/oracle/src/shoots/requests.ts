@@ -128,7 +128,10 @@ function edited(base: Json, random: Random): Json {
   return shoot;
 }
 
-/** Points both Shoots to a NamespacedCloudProfile, only the new one, or neither. Returns whether the new one has it. */
+/**
+ * Points both Shoots to a NamespacedCloudProfile, only the new one, or neither. Returns whether the
+ * new one has it.
+ */
 function chooseProfile(shoot: Json, old: Json | undefined, random: Random): boolean {
   const [spec, before] = [objectAt(shoot, 'spec'), objectAt(old ?? {}, 'spec')];
   put(spec, 'cloudProfileName', undefined);

@@ -7,7 +7,10 @@ import type { Effort, Outcome } from '../outcome.js';
 import { judgeRequest } from './judge.js';
 import { askServer } from './requests.js';
 
-/** Compares `judgeShoot` with the steps of Gardener's API server: defaults, mutation, validation and admission. */
+/**
+ * Compares `judgeShoot` with the steps of Gardener's API server: defaults, mutation, validation and
+ * admission.
+ */
 export function shoots({ count, seed }: Effort): readonly Outcome[] {
   const built = buildGardenerProgram('validation', (line) => console.error(line));
   if (!built.ok) return [{ ok: false, lines: [built.reason] }];

@@ -97,7 +97,10 @@ export function validManifest(random: Random): Json {
   return shoot;
 }
 
-/** What a garden holds for a valid manifest. Both sides add the API's defaults themselves, as when an object is read from storage. */
+/**
+ * What a garden holds for a valid manifest. Both sides add the API's defaults themselves, as when
+ * an object is read from storage.
+ */
 export function stored(manifest: Json, gkeFormula: boolean, random: Random): Json {
   const shoot = structuredClone(manifest);
   const pools = poolsOf(shoot);

@@ -14,7 +14,10 @@ const versionsOf = (shoot: Json): readonly unknown[] => {
   ].map((kubernetes) => kubernetes['version']);
 };
 
-/** Upstream's message for such a pool reads `systemComponents`, which the server would have filled in. */
+/**
+ * Upstream's message for such a pool reads `systemComponents`, which the server would have filled
+ * in.
+ */
 const lacksSystemComponents = (shoot: Json): boolean => {
   const pools = listAt(objectAt(structuredClone(shoot), 'spec', 'provider'), 'workers');
   const zonesOf = (pool: Json): readonly unknown[] =>
@@ -63,8 +66,8 @@ const notAsleep =
   /^rotate-(credentials-(start|complete)|serviceaccount-key-(start|complete)|etcd-encryption-key(-start|-complete)?)$/;
 
 /**
- * A maintenance operation that cannot run while hibernated is refused by V-SHOOT-31 at its annotation. Upstream says it a second time, at
- * the switch.
+ * A maintenance operation that cannot run while hibernated is refused by V-SHOOT-31 at its
+ * annotation. Upstream says it a second time, at the switch.
  */
 const withoutSecondSaying = (theirs: Complaints, current: Json): Complaints => {
   const annotation = objectAt(structuredClone(current), 'metadata', 'annotations')[
@@ -124,7 +127,10 @@ const keepsProfileName = ({ old, current }: Case): boolean => {
   );
 };
 
-/** Upstream refuses such a Shoot for the missing binding. We accept Shoots that leave it out, and treat their machines as managed. */
+/**
+ * Upstream refuses such a Shoot for the missing binding. We accept Shoots that leave it out, and
+ * treat their machines as managed.
+ */
 const lacksBinding = (shoot: Json, answer: readonly Complaint[]): boolean =>
   !Object.keys(objectAt(shoot, 'spec')).some((field) => field.endsWith('BindingName')) &&
   answer.some(
@@ -170,7 +176,10 @@ const explanations: Readonly<Record<string, (sides: Sides, asked: Case) => Sides
   ],
 };
 
-/** The last explanation that it takes to make both sides agree; undefined when all of them together do not. */
+/**
+ * The last explanation that it takes to make both sides agree; undefined when all of them together
+ * do not.
+ */
 export function explainDifference(
   ours: Complaints,
   theirs: Complaints,
@@ -192,5 +201,7 @@ export const isBeyondOurNumbers = (question: unknown): boolean =>
     (number) => !Number.isSafeInteger(Number(number)),
   );
 
-/** Upstream puts the right side into a constraint as it is, so that a list of constraints works too. */
+/**
+ * Upstream puts the right side into a constraint as it is, so that a list of constraints works too.
+ */
 export const isConstraintList = (right: string): boolean => /[\s,|<>=!~^]/.test(right.trim());

@@ -2,7 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The Kubernetes minors in which a feature gate, admission plugin or API was added, removed and locked; 0 for none. */
+/**
+ * The Kubernetes minors in which a feature gate, admission plugin or API was added, removed and
+ * locked; 0 for none.
+ */
 interface Feature {
   readonly name: string;
   readonly added: number;
@@ -32,7 +35,10 @@ const featuresIn = (source: string): readonly Feature[] =>
     };
   });
 
-/** Reads the history from the Gardener release that the oracle is built with. Gardener does not export it. Needs Go. */
+/**
+ * Reads the history from the Gardener release that the oracle is built with. Gardener does not
+ * export it. Needs Go.
+ */
 export function readFeatureHistory(): FeatureHistory {
   const module = execFileSync('go', ['mod', 'download', '-json', 'github.com/gardener/gardener'], {
     cwd: new URL('../../go/gardener', import.meta.url),
@@ -62,7 +68,10 @@ const knownMinors = ({ minors }: FeatureHistory) => ({
   newest: Math.max(...minors),
 });
 
-/** One row for all names with the same history. Names that every known minor accepts with any value are left out. */
+/**
+ * One row for all names with the same history. Names that every known minor accepts with any value
+ * are left out.
+ */
 function rowsOf(features: readonly Feature[], oldest: number): readonly string[] {
   const rows = new Map<string, string[]>();
   for (const { name, added, removed, locked, lockedTo } of features) {

@@ -92,7 +92,10 @@ const machine = (random: Random): Json => ({
   ...random.maybe(0.3, 'architecture', () => random.pick(['amd64', 'arm64'])),
 });
 
-/** What a pool may have besides, for the comparison of whole pools: much of it in several spellings of the same. */
+/**
+ * What a pool may have besides, for the comparison of whole pools: much of it in several spellings
+ * of the same.
+ */
 export const decoration = (random: Random): Json => ({
   ...random.maybe(0.2, 'labels', () => random.pick<object>([{}, { tier: 'a' }, { tier: 'b' }])),
   ...random.maybe(0.1, 'annotations', () => random.pick<object>([{}, { note: 'a' }])),

@@ -8,8 +8,8 @@ export interface Complaint {
 const pool = 'spec\\.provider\\.workers\\[\\d+\\]';
 
 /**
- * What our rules are about: the types and fields of their complaints. Upstream judges much else, and some of it at the same field but with
- * another type; that is left out.
+ * What our rules are about: the types and fields of their complaints. Upstream judges much else,
+ * and some of it at the same field but with another type; that is left out.
  */
 const scope: readonly (readonly [types: string, field: string])[] = [
   [
@@ -61,7 +61,10 @@ export const written = (complaints: readonly Complaint[]): readonly string[] =>
 export const isInScope = (complaint: string): boolean =>
   patterns.some((pattern) => pattern.test(complaint));
 
-/** Encryption at rest is ours only where a rotation locks it. Its other errors share type and field with ours. */
+/**
+ * Encryption at rest is ours only where a rotation locks it. Its other errors share type and field
+ * with ours.
+ */
 export const isAboutEncryption = ({ field, detail = '' }: Complaint): boolean =>
   field.includes('.encryptionConfig.')
     ? !detail.includes('.phase')

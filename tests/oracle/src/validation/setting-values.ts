@@ -233,7 +233,10 @@ export const specValues: Values = {
   ]),
 };
 
-/** The server always fills these in, so a Shoot and its update either both have them or both lack them. */
+/**
+ * The server always fills these in, so a Shoot and its update either both have them or both lack
+ * them.
+ */
 export const defaultedValues: Values = {
   'kubernetes.kubeControllerManager.nodeCIDRMaskSize': [23, 24, 24, 25, 26],
   'kubernetes.kubeAPIServer.encryptionConfig.provider.type': ['aescbc', 'secretbox'],

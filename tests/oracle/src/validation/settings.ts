@@ -38,7 +38,10 @@ const ofKubelet: Setting = (spec, random) => {
     set(kubelet, path, random.pick(choices));
 };
 
-/** Names come from Gardener's own tables, so a name that our generated table lacks shows as a difference. */
+/**
+ * Names come from Gardener's own tables, so a name that our generated table lacks shows as a
+ * difference.
+ */
 const setFeature = (spec: Json, random: Random, tables: Tables): void => {
   const table = random.pick([
     'featureGates',
@@ -66,7 +69,10 @@ const setFeature = (spec: Json, random: Random, tables: Tables): void => {
   }
 };
 
-/** Sets a few of the many fields that most Shoots leave out, to good or bad values. Changes and returns the Shoot. */
+/**
+ * Sets a few of the many fields that most Shoots leave out, to good or bad values. Changes and
+ * returns the Shoot.
+ */
 export function withSettings(shoot: Json, random: Random, tables?: Tables): Json {
   const spec = objectAt(shoot, 'spec');
   for (const setting of random.some([ofPool, ofPool, ofKubelet, ofSpec], 0.25))
@@ -79,7 +85,9 @@ export function withSettings(shoot: Json, random: Random, tables?: Tables): Json
   return shoot;
 }
 
-/** Sets fields that the server fills in, in all of these Shoots and nearly always to the same value. */
+/**
+ * Sets fields that the server fills in, in all of these Shoots and nearly always to the same value.
+ */
 export function setDefaulted(shoots: readonly Json[], random: Random): void {
   for (const [path, choices] of random.some(Object.entries(defaultedValues), 0.15)) {
     const usual = random.pick(choices);
@@ -88,7 +96,10 @@ export function setDefaulted(shoots: readonly Json[], random: Random): void {
   }
 }
 
-/** Makes one Shoot in eight self-hosted, mostly in the way that Gardener requires. Changes and returns the Shoot. */
+/**
+ * Makes one Shoot in eight self-hosted, mostly in the way that Gardener requires. Changes and
+ * returns the Shoot.
+ */
 export function sometimesSelfHosted(shoot: Json, random: Random): Json {
   if (!random.chance(1 / 8)) return shoot;
   const spec = objectAt(shoot, 'spec');

@@ -8,7 +8,10 @@ import { readFeatureHistory } from './feature-history.js';
 import { judgeCreation, judgeShoot, judgeVersions } from './judge.js';
 import { askCreation, askShoot, askVersions } from './questions.js';
 
-/** Compares `validation` with Gardener's own: updates and creations of Shoots, and how versions compare. */
+/**
+ * Compares `validation` with Gardener's own: updates and creations of Shoots, and how versions
+ * compare.
+ */
 export const validation = ({ count, seed }: Effort): readonly Outcome[] => {
   const built = buildGardenerProgram('validation', (line) => console.error(line));
   if (!built.ok) return [{ ok: false, lines: [built.reason] }];

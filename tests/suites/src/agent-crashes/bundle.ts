@@ -25,7 +25,10 @@ export async function bundleProbe(outfile: string): Promise<string> {
   return outfile;
 }
 
-/** Bundles the agent's `bin.ts` into one async function, because Node 20 has a code cache for scripts but not for modules. */
+/**
+ * Bundles the agent's `bin.ts` into one async function, because Node 20 has a code cache for
+ * scripts but not for modules.
+ */
 export async function bundleAgent(outfile: string, mutation?: Mutation): Promise<string> {
   const entry = join(agentSources, 'bin.ts');
   await build({

@@ -26,7 +26,10 @@ export interface RecordedCrash extends Crash {
   readonly world: string;
 }
 
-/** Returns a function that names points. A name has nothing in it that differs between runs or that a shell would need quoted. */
+/**
+ * Returns a function that names points. A name has nothing in it that differs between runs or that
+ * a shell would need quoted.
+ */
 export function createPointNamer(): (report: OperationReport) => string {
   const counts = new Map<string, number>();
   return ({ when, verb, args }) => {
@@ -61,7 +64,8 @@ export class Recorder {
     { disk, host }: Machine,
     hasSupervisor: boolean,
   ): void {
-    // Whether a run lasts until the next heartbeat differs from run to run. The Lease's creation stands for its renewals.
+    // Whether a run lasts until the next heartbeat differs from run to run. The Lease's creation
+    // stands for its renewals.
     if (report.verb === 'PATCH' && point.includes('/leases/')) return;
     const isChange = report.when === 'after' && report.changesNothing !== true;
     if (isChange && /^(POST|PUT|PATCH|DELETE|spawn|exit|command)$/.test(report.verb))
@@ -85,8 +89,8 @@ export class Recorder {
 }
 
 /**
- * A dead process leaves nothing but its effects, so crashes with the same ending and the same world are the same case. The first of them
- * is kept: it is the one at which the least has been synced.
+ * A dead process leaves nothing but its effects, so crashes with the same ending and the same world
+ * are the same case. The first of them is kept: it is the one at which the least has been synced.
  */
 export function distinct(crashes: readonly RecordedCrash[]): readonly RecordedCrash[] {
   const first = new Map<string, RecordedCrash>();

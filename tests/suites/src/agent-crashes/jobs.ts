@@ -11,8 +11,9 @@ export interface Baseline {
 }
 
 /**
- * systemd gets the jobs of the uninterrupted run. Each further job needs a reason: its step was interrupted, the update was ordered
- * again, or the machine booted, after which the agent may restore the old config and write the new one again.
+ * systemd gets the jobs of the uninterrupted run. Each further job needs a reason: its step was
+ * interrupted, the update was ordered again, or the machine booted, after which the agent may
+ * restore the old config and write the new one again.
  */
 export function jobDifferences(
   { uninterrupted, setupJobs, isConfigReplaced }: Baseline,

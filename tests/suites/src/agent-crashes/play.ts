@@ -46,7 +46,10 @@ export async function playWith(
   }
 }
 
-/** Serves one process at a time, while the others are blocked. The order of events does not depend on the scheduler. */
+/**
+ * Serves one process at a time, while the others are blocked. The order of events does not depend
+ * on the scheduler.
+ */
 class Play {
   #now = startTime;
   #nameOf = createPointNamer();
@@ -216,7 +219,10 @@ class Play {
     return { now: wakesAt };
   }
 
-  /** If the agent is killed meanwhile, the supervisor stays blocked until the next agent has seen it and waits for it. */
+  /**
+   * If the agent is killed meanwhile, the supervisor stays blocked until the next agent has seen it
+   * and waits for it.
+   */
   async #runSupervisor(supervisor: Supervisor, agent: AgentProcess): Promise<'killed' | 'ended'> {
     if (supervisor.isBlocked === true) supervisor.reply({});
     for (;;) {

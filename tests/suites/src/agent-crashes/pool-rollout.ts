@@ -28,12 +28,18 @@ const pool: InPlacePool = {
   },
 };
 
-/** Virtual milliseconds for which the drain, an outage after the boot, and the end last, so that a wrong action has time to happen. */
+/**
+ * Virtual milliseconds for which the drain, an outage after the boot, and the end last, so that a
+ * wrong action has time to happen.
+ */
 const pause = 10_000;
 
 /** Stands in for the controller of an InPlacePool, and records what happens to the node. */
 export class PoolRollout implements Driver {
-  /** Starts of commands, the ready mark, crashes with the journal's step, boots, the end of an outage and results, in order. */
+  /**
+   * Starts of commands, the ready mark, crashes with the journal's step, boots, the end of an
+   * outage and results, in order.
+   */
   readonly events: string[] = [];
   readonly problems: string[] = [];
   readonly stage = 0;
@@ -47,8 +53,9 @@ export class PoolRollout implements Driver {
   readonly #revision: string;
 
   /**
-   * @param twist `outage`: the API server is away from the start of `apply` until a while after the reboot. `quorum`: the agent has to ask
-   * before it reboots. `request`: the host is up to date, and the node has a request.
+   * @param twist `outage`: the API server is away from the start of `apply` until a while after the
+   *   reboot. `quorum`: the agent has to ask before it reboots. `request`: the host is up to date,
+   *   and the node has a request.
    */
   constructor(
     private readonly machine: Machine,

@@ -1,4 +1,7 @@
-/** What the probe in a process reports, one JSON line each. The process is blocked until it has the reply. */
+/**
+ * What the probe in a process reports, one JSON line each. The process is blocked until it has the
+ * reply.
+ */
 export type Report = OperationReport | IdleReport;
 
 export interface OperationReport {

@@ -68,7 +68,10 @@ export class Rollout {
     return this.#change.system ?? firstSystem;
   }
 
-  /** Follows the OS update command. Its end is known once the supervisor has had the chance to record it. */
+  /**
+   * Follows the OS update command. Its end is known once the supervisor has had the chance to
+   * record it.
+   */
   observe({ verb, args: [step, system = ''] }: OperationReport, now: number): void {
     if (verb === 'exit') this.#hasCommandEnded = true;
     if (verb !== 'command') return;
@@ -105,7 +108,10 @@ export class Rollout {
     this.#nextChange();
   }
 
-  /** Called when the agent is at rest. Tells whether the cluster was changed, the agent needs more time, or the scenario is over. */
+  /**
+   * Called when the agent is at rest. Tells whether the cluster was changed, the agent needs more
+   * time, or the scenario is over.
+   */
   proceed(now: number): 'changed' | 'waiting' | 'over' {
     const { cluster, disk, host } = this.#machine;
     const { isOrdered } = this.#scenario;
@@ -117,7 +123,8 @@ export class Rollout {
       return this.#nextChange() ? 'changed' : this.#order();
     }
     if (run?.finished === false || (isOrdered && result === undefined)) return 'waiting';
-    // A fall back to the old system is a real failure. The operator retries, and then the end must be the usual one.
+    // A fall back to the old system is a real failure. The operator retries, and then the end must
+    // be the usual one.
     if (this.#hasFallenBack && host.system !== this.#wantedSystem) {
       const reason = annotations[marks.updateFailedReason] ?? '';
       if (result === 'failed' && !reason.includes('OS_ROLLED_BACK'))

@@ -11,13 +11,19 @@ export interface Change {
   readonly rotatesCA?: boolean;
   readonly rotatesKey?: boolean;
   readonly sandboxImage?: string;
-  /** Name of a service with a unit, a drop-in and a file. Another name removes the first service and adds a new one. */
+  /**
+   * Name of a service with a unit, a drop-in and a file. Another name removes the first service and
+   * adds a new one.
+   */
   readonly service?: string;
 }
 
 export interface Scenario {
   readonly name: string;
-  /** The first is in the Secret at the start. The next one replaces it during a crash, or else once it has been applied. */
+  /**
+   * The first is in the Secret at the start. The next one replaces it during a crash, or else once
+   * it has been applied.
+   */
   readonly changes: readonly Change[];
   /** The changes need a drained node. */
   readonly isOrdered: boolean;

@@ -86,7 +86,10 @@ function repeatedEntries(value: unknown): readonly string[] {
   ];
 }
 
-/** These record how the machine got to its end. A machine that boots into the new system early never runs the command. */
+/**
+ * These record how the machine got to its end. A machine that boots into the new system early never
+ * runs the command.
+ */
 const records: readonly string[] = [
   paths.commandOutput,
   paths.commandSupervisor,

@@ -14,7 +14,10 @@ export interface Bundle {
 
 const evaluates = /\bnew Function\b|\bFunction\(|\beval\(|\bimport\(/;
 
-/** Bundles an ES module for a browser. A built-in of Node, or anything else that no browser has, is a problem. */
+/**
+ * Bundles an ES module for a browser. A built-in of Node, or anything else that no browser has, is
+ * a problem.
+ */
 export const bundle = async (lines: readonly string[]): Promise<Bundle> => {
   const { outputFiles, errors } = await build({
     stdin: { contents: lines.join('\n'), resolveDir: home },

@@ -9,7 +9,10 @@ export const dashboardWindows = [
 
 type Claim = (what: string, holds: boolean) => void;
 
-/** Takes the pools of the example through their updates as a user would, and returns what went wrong. */
+/**
+ * Takes the pools of the example through their updates as a user would, and returns what went
+ * wrong.
+ */
 export async function dashboardProblems(
   page: Page,
   { width, colorScheme }: (typeof dashboardWindows)[number],

@@ -34,7 +34,10 @@ export const serve = async (script: string): Promise<Site> => {
   };
 };
 
-/** The script of the page: asks the packages, tries whether text becomes code, and writes both into the title. */
+/**
+ * The script of the page: asks the packages, tries whether text becomes code, and writes both into
+ * the title.
+ */
 export const pageScript = (answersModule: string): readonly string[] => [
   `import { answers } from ${JSON.stringify(answersModule)};`,
   `const refused = (work) => { try { work(); return false; } catch { return true; } };`,

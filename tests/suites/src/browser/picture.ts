@@ -1,4 +1,5 @@
-// Takes the README's picture: the page that `kubectl inplace simulate -o html` prints for a sample pool.
+// Takes the README's picture: the page that `kubectl inplace simulate -o html` prints for a sample
+// pool.
 import { join } from 'node:path';
 import { findChromium } from './chromium.js';
 import { samplePage, samplePolicy } from './sample-rollout.js';

@@ -3,8 +3,8 @@ import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { run } from '@gardener-inplace/cli';
 
 /**
- * A manual pool in three zones whose nodes wait for an update. The fifth is held, and the ninth has failed if there is a `failure`. The
- * last is new, and has the target versions.
+ * A manual pool in three zones whose nodes wait for an update. The fifth is held, and the ninth has
+ * failed if there is a `failure`. The last is new, and has the target versions.
  */
 const sampleNodes = (count: number, prefix: string, failure: string | undefined): readonly Node[] =>
   Array.from({ length: count }, (_, index) => {
@@ -43,7 +43,10 @@ const sampleNodes = (count: number, prefix: string, failure: string | undefined)
     } as Node;
   });
 
-/** A replica of one application on each node. Without pods, a forecast has no trial after the canary. */
+/**
+ * A replica of one application on each node. Without pods, a forecast has no trial after the
+ * canary.
+ */
 const samplePod = ({ metadata }: Node): Pod => ({
   apiVersion: 'v1',
   kind: 'Pod',

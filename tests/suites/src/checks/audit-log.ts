@@ -33,7 +33,10 @@ export const auditRulesFor = (users: readonly string[]): readonly object[] => [
   { level: 'None' },
 ];
 
-/** All calls, in the order in which they were answered. A line that is being written is left for the next time. */
+/**
+ * All calls, in the order in which they were answered. A line that is being written is left for the
+ * next time.
+ */
 export async function readAuditLog(file: string): Promise<readonly AuditedCall[]> {
   const lines = (await readFile(file, 'utf8')).split('\n').slice(0, -1);
   return lines

@@ -17,10 +17,16 @@ export interface StoryContext {
   readonly report: (line: string) => void;
 }
 
-/** One jest test of e2e or interop. It yields each check as soon as it is known, and decides itself whether to go on after a failure. */
+/**
+ * One jest test of e2e or interop. It yields each check as soon as it is known, and decides itself
+ * whether to go on after a failure.
+ */
 export type Story = (context: StoryContext) => AsyncIterable<Check>;
 
-/** Thrown by a test that can't run on this machine, with the reason in one line. The test counts as skipped. */
+/**
+ * Thrown by a test that can't run on this machine, with the reason in one line. The test counts as
+ * skipped.
+ */
 export class Unavailable extends Error {
   override readonly name = 'Unavailable';
 }

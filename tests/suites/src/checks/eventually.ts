@@ -5,7 +5,9 @@ import type { Check } from './check.js';
 /** What was found so far. */
 export type Finding = Omit<Check, 'title'>;
 
-/** Looks again and again until nothing is wrong; after the limit, what is still wrong is the answer. */
+/**
+ * Looks again and again until nothing is wrong; after the limit, what is still wrong is the answer.
+ */
 export async function eventually(
   title: string,
   look: () => Promise<Finding>,

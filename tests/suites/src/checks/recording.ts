@@ -6,7 +6,10 @@ import {
   type Resource,
 } from '@gardener-inplace/kube-runtime';
 
-/** A change as a watch reported it. etcd numbers the changes of all kinds in one sequence, so versions give their order. */
+/**
+ * A change as a watch reported it. etcd numbers the changes of all kinds in one sequence, so
+ * versions give their order.
+ */
 export interface StoredChange {
   readonly plural: string;
   readonly type: 'ADDED' | 'MODIFIED' | 'DELETED';
@@ -16,7 +19,10 @@ export interface StoredChange {
 
 /** Follows kinds that have no objects yet. */
 export interface Recording {
-  /** In the order in which they were stored. Each kind has its own watch, so the latest ones may have gaps. */
+  /**
+   * In the order in which they were stored. Each kind has its own watch, so the latest ones may
+   * have gaps.
+   */
   changes(): readonly StoredChange[];
   /** The changes without gaps, if they lead to exactly what the server holds now. */
   settled(): Promise<readonly StoredChange[] | undefined>;

@@ -1,4 +1,5 @@
-// A model of Longhorn's instance managers: each has a budget that allows no disruption until the rest of its node is drained.
+// A model of Longhorn's instance managers: each has a budget that allows no disruption until the
+// rest of its node is drained.
 import { type Node, type Pod, type PodDisruptionBudget, resources } from '@gardener-inplace/api';
 import {
   type KubeClient,
@@ -14,7 +15,10 @@ const namespace = 'default';
 /** The name of the storage pod on a node, and of its budget. */
 export const storageOn = (node: string): string => `storage-${node}`;
 
-/** A conductor leaves its own pod to machine-controller-manager. That pod has no volume, so the storage does not wait for it. */
+/**
+ * A conductor leaves its own pod to machine-controller-manager. That pod has no volume, so the
+ * storage does not wait for it.
+ */
 export const isConductorPod = (name: string): boolean => name.startsWith('inplace-conductor-');
 
 /** The sorted names of the pods on a node, without a conductor's. */
@@ -28,7 +32,10 @@ export async function podsOn(client: KubeClient, node: string): Promise<readonly
     .sort();
 }
 
-/** A pod of an operator, which is not replaced. A ConfigMap stands in for the custom resource that owns it. */
+/**
+ * A pod of an operator, which is not replaced. A ConfigMap stands in for the custom resource that
+ * owns it.
+ */
 export async function createOperatedPod(
   client: KubeClient,
   name: string,

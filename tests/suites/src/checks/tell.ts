@@ -23,7 +23,10 @@ const linesOf = ({ title, figures, problems }: Check): readonly string[] => [
   ...(problems.length > mostProblems ? [`    and ${problems.length - mostProblems} more`] : []),
 ];
 
-/** The body of a story's test. It prints each check as it comes, and fails at the end with all that did not hold. */
+/**
+ * The body of a story's test. It prints each check as it comes, and fails at the end with all that
+ * did not hold.
+ */
 export async function tell(name: string, story: Story): Promise<void> {
   if (isInterrupted) await interrupted;
   const begun = performance.now();

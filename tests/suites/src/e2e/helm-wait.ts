@@ -1,4 +1,5 @@
-// Helm 4 waits for any object by the rules of kstatus, as Flux does. Here the object is an InPlacePool under the real controller.
+// Helm 4 waits for any object by the rules of kstatus, as Flux does. Here the object is an
+// InPlacePool under the real controller.
 import { mkdir, mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -12,7 +12,10 @@ export interface Cluster {
   readonly client: ClosableKubeClient;
 }
 
-/** Kubernetes without controllers, for as long as it is used: nothing happens there but what the test does. */
+/**
+ * Kubernetes without controllers, for as long as it is used: nothing happens there but what the
+ * test does.
+ */
 export const inCluster = async <T>(
   options: ControlPlaneOptions,
   use: (cluster: Cluster) => Promise<T>,

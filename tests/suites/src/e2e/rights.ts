@@ -11,7 +11,10 @@ const resourceOf = (kind: string): Resource => ({
   namespaced: kind.startsWith('Role'),
 });
 
-/** A Role in the namespace, or a ClusterRole, of exactly these rules, bound to the user or group of that name. */
+/**
+ * A Role in the namespace, or a ClusterRole, of exactly these rules, bound to the user or group of
+ * that name.
+ */
 export async function grant(
   client: KubeClient,
   subject: { readonly kind: 'User' | 'Group'; readonly name: string },
@@ -50,7 +53,10 @@ export async function grantAgents(
     await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
 }
 
-/** The Roles of the controller's manifests as they are, for these pools. Answers with the user that they are bound to. */
+/**
+ * The Roles of the controller's manifests as they are, for these pools. Answers with the user that
+ * they are bound to.
+ */
 export async function grantController(
   client: KubeClient,
   namespace: string,

@@ -1,4 +1,5 @@
-// The protocol of GEP-0031 between `runNodeRollout` and an agent that knows none of our packages: a shell script around kubectl.
+// The protocol of GEP-0031 between `runNodeRollout` and an agent that knows none of our packages: a
+// shell script around kubectl.
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { mkdtemp, readFile, rm, symlink, writeFile } from 'node:fs/promises';
@@ -70,7 +71,9 @@ async function* rollIn(
   running.catch((error: unknown) => report(String(error)));
   await undo.add(() => (stopping.abort(), running));
 
-  /** Waits for the phases of the nodes, the calls of the update so far, and the state of the pool. */
+  /**
+   * Waits for the phases of the nodes, the calls of the update so far, and the state of the pool.
+   */
   function reaches(title: string, wanted: string): Promise<Check> {
     async function look() {
       const { items } = await client.list<Node>(resources.nodes, {

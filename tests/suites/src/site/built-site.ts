@@ -6,7 +6,10 @@ export const repository = join(import.meta.dirname, '../../../..');
 
 const output = join(repository, 'site/dist');
 
-/** GitHub Pages serves a site below the repository's name, where a link that ignores the base breaks. */
+/**
+ * GitHub Pages serves a site below the repository's name, where a link that ignores the base
+ * breaks.
+ */
 const base = '/manual/';
 
 /** Builds the site and serves it. */
@@ -38,7 +41,10 @@ export function readPages(): Map<string, string> {
   return new Map(paths.map((path) => [path, readFileSync(join(output, path), 'utf8')]));
 }
 
-/** Each link within the site, and whether its file and its anchor exist. VitePress checks no anchors. */
+/**
+ * Each link within the site, and whether its file and its anchor exist. VitePress checks no
+ * anchors.
+ */
 export function followLinks(): {
   readonly page: string;
   readonly href: string;

@@ -25,7 +25,10 @@ export interface Reader {
 export const screenshotPath = (name: string, width: number): string =>
   join(repository, '.cache/site-screenshots', `${name}-${width}.png`);
 
-/** Uses the site in Chromium. Fails if the console shows an error, or if the browser asks for anything but a file of the site. */
+/**
+ * Uses the site in Chromium. Fails if the console shows an error, or if the browser asks for
+ * anything but a file of the site.
+ */
 export async function readSite(
   url: string,
   { width, colorScheme }: Screen,

@@ -107,7 +107,10 @@ describe.each([desktop, phone])('at $width pixels', (screen) => {
 const manualPages = (): string[] =>
   [...readPages().keys()].filter((path) => !/^(repository\/|404)/.test(path));
 
-/** Runs in the browser: the samples that scroll sideways, and the rows of tables or drawings that are wrapped. */
+/**
+ * Runs in the browser: the samples that scroll sideways, and the rows of tables or drawings that
+ * are wrapped.
+ */
 const findBrokenSamples = String.raw`[
   ...[...document.querySelectorAll('.vp-doc pre.shiki')].filter((sample) => sample.scrollWidth > sample.clientWidth),
   ...[...document.querySelectorAll('.vp-doc pre .line')]
@@ -161,7 +164,8 @@ describe.each([
       });
       if (form === 'menu') await menu.click();
       const link = page.locator('.outline-link:visible', { hasText: 'Unhealthy nodes' });
-      // A trial click waits until the menu has opened. A picture of the full page would close it again.
+      // A trial click waits until the menu has opened. A picture of the full page would close it
+      // again.
       await link.click({ trial: true });
       await page.screenshot({ path: screenshotPath('outline', width) });
       await link.click();

@@ -9,7 +9,10 @@ import { startTestCluster, type TestCluster } from '@gardener-inplace/test-clust
 import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { agentExampleFile } from '../../src/e2e/shell-agent.js';
 
-/** A reboot kills its command, and then the agent. The version `broken` does not boot, and `missing` cannot be installed. */
+/**
+ * A reboot kills its command, and then the agent. The version `broken` does not boot, and `missing`
+ * cannot be installed.
+ */
 const osTool = `#!/bin/sh
 case $1 in
   version) cat running ;;
@@ -56,7 +59,9 @@ function order(
   }
 }
 
-/** Starts the agent, and again after each reboot, until the condition holds at one of its requests. */
+/**
+ * Starts the agent, and again after each reboot, until the condition holds at one of its requests.
+ */
 async function runUntil(isOver: () => boolean): Promise<void> {
   const args = [
     agentExampleFile('dist/main.js'),

@@ -1,4 +1,5 @@
-// The parts of the Helm chart that no value changes: the CRD, the roles, the webhook's registration, the alerts and the dashboard.
+// The parts of the Helm chart that no value changes: the CRD, the roles, the webhook's
+// registration, the alerts and the dashboard.
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { rootCertificates } from 'node:tls';
@@ -18,7 +19,10 @@ const unlessTurnedOff = '{{- if dig "enabled" true (.Values.crd | default dict) 
 const isAccess = ({ kind = '' }: Manifest): boolean => /Role(Binding)?$/.test(kind);
 const isAdmission = ({ kind = '' }: Manifest): boolean => kind.startsWith('Validating');
 
-/** Every object gets the chart's labels. A registration gets its authority from the values, or from cert-manager. */
+/**
+ * Every object gets the chart's labels. A registration gets its authority from the values, or from
+ * cert-manager.
+ */
 const textOf = (objects: readonly Manifest[], program: string): string =>
   objects
     .map((object) => ({ ...object, metadata: { ...object.metadata, labels: 'LABELS' } }))

@@ -1,4 +1,5 @@
-// Compares the page of codes with the sources. Every upper-case string counts as a code, so that no way of reporting one is overlooked.
+// Compares the page of codes with the sources. Every upper-case string counts as a code, so that no
+// way of reporting one is overlooked.
 import type { Source } from './package-sources.js';
 
 const notCodes = {
@@ -20,7 +21,10 @@ const notCodes = {
 
 const ignored = new Set(Object.values(notCodes).flatMap((words) => words.split(/\s+/)));
 
-/** A whole string, the start of a message such as `CODE: cause`, or a reason of the Kubernetes client. */
+/**
+ * A whole string, the start of a message such as `CODE: cause`, or a reason of the Kubernetes
+ * client.
+ */
 const codePattern =
   /(?<=['"`])[A-Z][A-Z\d_]{3,}(?=: )|(?<=')(?:[A-Z][A-Z\d_]{3,}|Client[A-Z]\w+)(?=')/g;
 

@@ -16,7 +16,10 @@ export type CodeRow = readonly [code: string, description: Description];
 
 type BlockerCode = keyof typeof blockerCodes;
 
-/** The plugin prints a blocker's `help` next to the cause and a command. These replace the ones that are unclear on their own. */
+/**
+ * The plugin prints a blocker's `help` next to the cause and a command. These replace the ones that
+ * are unclear on their own.
+ */
 const fixes: Readonly<Record<string, string>> = {
   AGENT_TOO_OLD: 'Upgrade the agent, or remove the key or variable from the pool.',
   BLOCKED: 'Remove the cause that `kubectl inplace explain` names.',
@@ -114,7 +117,10 @@ export async function codeTables(): Promise<Readonly<Record<string, readonly Cod
   };
 }
 
-/** The members of a file's union types that have a doc comment: `Meaning.` or `Meaning. Fix: What to do.` */
+/**
+ * The members of a file's union types that have a doc comment: `Meaning.` or
+ * `Meaning. Fix: What to do.`
+ */
 export const unionMembers = (path: string): CodeRow[] =>
   documentedStrings(readSource(path), /\|/).map(({ value, comment }) => {
     const [meaning = '', fix] = comment.split(' Fix: ');

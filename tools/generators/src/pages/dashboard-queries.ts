@@ -1,4 +1,5 @@
-// The queries of the dashboard. Two leaders may report a pool for a moment, so each query first reduces them to one.
+// The queries of the dashboard. Two leaders may report a pool for a moment, so each query first
+// reduces them to one.
 
 const pools = 'namespace=~"$namespace", pool=~"$pool"';
 const programs = 'namespace=~"$namespace", job=~"gardener-inplace-.+|inplace-conductor-.+"';
@@ -14,7 +15,9 @@ const current = (name: string, label: string): string =>
 const nodesWithReason = (states: string): string =>
   `max by (${perPool}, node, state, reason) (${metric('node_reason', `state=~"${states}"`)} == 1)`;
 
-/** Gives each pool of `rows` the label that `source` has for it. A pool without one keeps its row. */
+/**
+ * Gives each pool of `rows` the label that `source` has for it. A pool without one keeps its row.
+ */
 const withLabel = (rows: string, label: string, source: string): string =>
   `(${rows}) * on (${perPool}) group_left (${label}) (${source} or on (${perPool}) group by (${perPool}) (${metric('rollout_state')}))`;
 
@@ -27,7 +30,10 @@ const states = withLabel(
   current('pool_blocker', 'reason'),
 );
 
-/** 1 for each controller that leads and each program that reports a pool. 0 for any other that was scraped in the last day. */
+/**
+ * 1 for each controller that leads and each program that reports a pool. 0 for any other that was
+ * scraped in the last day.
+ */
 const running = [
   'max by (namespace, job) (leader_election_master_status{namespace=~"$namespace", name="gardener-inplace-controller"} == 1)',
   'max by (namespace, job) (gardener_inplace_rollout_state{namespace=~"$namespace"} == 1)',

@@ -4,7 +4,10 @@ import { queries } from './dashboard-queries.js';
 
 const datasource = { type: 'prometheus', uid: '${datasource}' };
 
-/** Each colour has one meaning in all panels. Without a fixed one, Grafana would colour series by their order. */
+/**
+ * Each colour has one meaning in all panels. Without a fixed one, Grafana would colour series by
+ * their order.
+ */
 const colors = {
   good: 'green',
   busy: 'blue',

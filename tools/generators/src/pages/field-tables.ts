@@ -34,7 +34,8 @@ function typeOf({ type, title, enum: values, items }: FieldSchema): string {
   if (values) return codeList(values.map(String));
   if (items?.enum) return `list of ${typeOf(items)}`;
   if (type === 'boolean') return type;
-  // A title is written for an error message. Some examples would repeat in every row, and VitePress reads bare braces as attributes.
+  // A title is written for an error message. Some examples would repeat in every row, and VitePress
+  // reads bare braces as attributes.
   if (title !== undefined)
     return title
       .replace(/^an? /, '')

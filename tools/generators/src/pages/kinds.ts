@@ -3,7 +3,10 @@ import { join } from 'node:path';
 import { blocks, codeList, page, prose, table } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 
-/** The stories beside this file fail unless each row is true, and every difference that they show has a row. */
+/**
+ * The stories beside this file fail unless each row is true, and every difference that they show
+ * has a row.
+ */
 const source = 'packages/rollout/test/stories/differences.json';
 
 interface Difference {

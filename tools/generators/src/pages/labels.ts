@@ -11,7 +11,10 @@ interface Label {
   readonly meaning: string;
 }
 
-/** The constants and properties with a doc comment such as `Node label, set by the controller. The node needs an update.` */
+/**
+ * The constants and properties with a doc comment such as `Node label, set by the controller. The
+ * node needs an update.`
+ */
 const labelsIn = (source: Source): Label[] =>
   documentedStrings(source, /\w+:|(?:export )?const \w+ =/).flatMap(({ value, comment }) => {
     const [, kind, setBy = '', meaning = ''] =

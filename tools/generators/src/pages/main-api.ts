@@ -5,7 +5,10 @@ import { type Generated, root } from '../output.js';
 
 const limit = 15;
 
-/** The names that the first comment of a package's `index.ts` links to. The site's build checks that the package exports them. */
+/**
+ * The names that the first comment of a package's `index.ts` links to. The site's build checks that
+ * the package exports them.
+ */
 function mainApiOf(folder: string): string[] {
   const source = readFileSync(join(root, 'packages', folder, 'src/index.ts'), 'utf8');
   const [comment = ''] = /^\/\*\*.*?\*\//s.exec(source) ?? [];

@@ -3,7 +3,10 @@ import { blocks, codeList, page, prose, table } from '../markdown.js';
 import type { Generated } from '../output.js';
 import { packageSources, type Source } from './package-sources.js';
 
-/** `gauge(name, help, labels)` or `counter(...)`. The programs register these while they run, so they are read from the text. */
+/**
+ * `gauge(name, help, labels)` or `counter(...)`. The programs register these while they run, so
+ * they are read from the text.
+ */
 const registration =
   /(\.?)(gauge|counter|histogram)\(\s*'(gardener_inplace_\w+)',\s*(?:(['"])(.+?)\4)?([^)]*)\)/g;
 

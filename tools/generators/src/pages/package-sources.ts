@@ -1,4 +1,5 @@
-// The source text of the packages, for facts that a built package does not have, such as doc comments.
+// The source text of the packages, for facts that a built package does not have, such as doc
+// comments.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
 import { root } from '../output.js';
@@ -30,7 +31,10 @@ export const packageSources = (): Source[] =>
     .sort()
     .map(readSource);
 
-/** The strings that directly follow a doc comment and `lead`, each with its comment as one line. `lead` must capture nothing. */
+/**
+ * The strings that directly follow a doc comment and `lead`, each with its comment as one line.
+ * `lead` must capture nothing.
+ */
 export function documentedStrings(
   { text }: Source,
   lead: RegExp,

@@ -4,7 +4,10 @@ import { messages, type RuleDescription, ruleDescriptions } from '@gardener-inpl
 import { escapeHtml, page, plainItem as item, prose, wrap } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 
-/** What only the source of a rule shows. The reason is a doc comment, so editors display it and bundles don't carry it. */
+/**
+ * What only the source of a rule shows. The reason is a doc comment, so editors display it and
+ * bundles don't carry it.
+ */
 interface Definition {
   readonly file: string;
   readonly reason: string;

@@ -12,7 +12,10 @@ import { conditionReasonOf } from '@gardener-inplace/node-state/marks';
 import { blocks, page, prose, sentence, table } from '../markdown.js';
 import type { Generated } from '../output.js';
 
-/** One arrow for each pair of phases. With a labeled arrow for each transition, the picture is too wide to read. */
+/**
+ * One arrow for each pair of phases. With a labeled arrow for each transition, the picture is too
+ * wide to read.
+ */
 function diagram(): string[] {
   const arrows = transitions
     .filter(({ from, to }) => from !== to)

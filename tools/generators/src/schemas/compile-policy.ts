@@ -64,13 +64,14 @@ export function policyValidator({ policySchema, keyRows }: PolicyTable): string 
       '(vErrors ??= []).push($2);\n',
     )
     .replace('export const validate', '$&: (value: unknown) => boolean');
-  // ajv writes JavaScript without types, which the strict compiler rejects. So the generated file turns its checks off.
+  // ajv writes JavaScript without types, which the strict compiler rejects. So the generated file
+  // turns its checks off.
   return `${header}// @ts-nocheck\n${code}\n`;
 }
 
 function docComment(paragraphs: readonly string[]): string {
-  const lines = paragraphs.flatMap((text) => ['', ...text.match(/\S.{0,133}(?= |$)/g)!]).slice(1);
-  if (lines.length === 1 && lines[0]!.length < 132) return `  /** ${lines[0]} */\n`;
+  const lines = paragraphs.flatMap((text) => ['', ...text.match(/\S.{0,94}(?= |$)/g)!]).slice(1);
+  if (lines.length === 1 && lines[0]!.length < 92) return `  /** ${lines[0]} */\n`;
   return `  /**\n${lines.map((line) => `   * ${line}`.trimEnd()).join('\n')}\n   */\n`;
 }
 
@@ -81,7 +82,10 @@ const driverNames: Readonly<Record<string, string>> = {
   'by-hand': 'nodes that you select',
 };
 
-/** Where a key has no effect. An InPlacePool can be manual, so a key that only automatic pools ignore must not name all of them. */
+/**
+ * Where a key has no effect. An InPlacePool can be manual, so a key that only automatic pools
+ * ignore must not name all of them.
+ */
 export const ignoredBy = (key: Key): string[] =>
   Object.entries(key.ignoredBy ?? {}).map(([driver, why]) =>
     why === 'the pool is automatic' ? 'automatic pools' : (driverNames[driver] ?? driver),
@@ -108,15 +112,24 @@ export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): s
   return `${header}import type { IntOrString } from '@gardener-inplace/api';
 import type { CandidateView, Check, Hook, TimeWindow } from './values.js';
 
-/** The part of a policy that says when a node may start. Durations are written as \`90s\`, \`1h30m\` or \`2d\`. */
+/**
+ * The part of a policy that says when a node may start. Durations are written as \`90s\`, \`1h30m\`
+ * or \`2d\`.
+ */
 export interface RolloutSchedule {
 ${fields(optional, ([name]) => name in scheduleKeys)}}
 
-/** How a pool is rolled out. Every key is optional. Use \`checkPolicy\` on one that comes from a file or a form. */
+/**
+ * How a pool is rolled out. Every key is optional. Use \`checkPolicy\` on one that comes from a
+ * file or a form.
+ */
 export interface PoolPolicy extends RolloutSchedule {
 ${fields(optional, ([name]) => !(name in scheduleKeys))}}
 
-/** A policy as results hold it, such as that of \`checkPolicy\`. A window that was given as a string is an object here. */
+/**
+ * A policy as results hold it, such as that of \`checkPolicy\`. A window that was given as a string
+ * is an object here.
+ */
 export interface CanonicalPolicy extends PoolPolicy {
 ${fields(canonical, ([, key]) => key.value.spelledType !== undefined)}}
 

@@ -16,7 +16,10 @@ const scalars: Readonly<Record<Scalar, Schema>> = {
   quantity: { type: ['string', 'number'], format: 'quantity' },
 };
 
-/** The published schemas need patterns, which every validator knows. The checks use the api package's own parsers instead. */
+/**
+ * The published schemas need patterns, which every validator knows. The checks use the api
+ * package's own parsers instead.
+ */
 function scalarWith(pattern: string): Schema {
   const expression = new RegExp(pattern);
   if (expression.test('2026-01-02T03:04:05Z')) return scalars.time;
@@ -27,7 +30,10 @@ function scalarWith(pattern: string): Schema {
   );
 }
 
-/** Alternatives differ in type or in allowed values, so a single schema covers them and reports a single error. */
+/**
+ * Alternatives differ in type or in allowed values, so a single schema covers them and reports a
+ * single error.
+ */
 const union = (a: Schema, b: Schema): Schema => ({
   ...a,
   ...b,
@@ -67,7 +73,10 @@ function flatten(schema: Schema, root: Schema): Schema {
   };
 }
 
-/** The only fields of our types that are accepted although Gardener lacks them: the spellings of GEP-0031. */
+/**
+ * The only fields of our types that are accepted although Gardener lacks them: the spellings of
+ * GEP-0031.
+ */
 const gepSpellings = new Set([
   'inPlaceUpdateConfig',
   'minVersionForInPlaceUpdate',
@@ -102,8 +111,9 @@ function withFields(ours: Schema | undefined, fields: Fields): Schema {
 }
 
 /**
- * The schema that the checks are compiled from. Gardener decides which fields exist and what type they have; our types add what is
- * required and which values are allowed. Kinds of Kubernetes itself have no `fields` and follow our types alone.
+ * The schema that the checks are compiled from. Gardener decides which fields exist and what type
+ * they have; our types add what is required and which values are allowed. Kinds of Kubernetes
+ * itself have no `fields` and follow our types alone.
  */
 export function completeSchema(published: Schema, fields: Fields | undefined): Schema {
   const ours = flatten(published, published);

@@ -37,7 +37,10 @@ export function renderPoolDefinition(
   const resource = definedIn(tables).find(({ kind }) => kind === 'InPlacePool')!;
   return `${note.replace('#', '//')}import type { KubernetesObject } from '../kinds/meta.js';
 
-/** The CustomResourceDefinition of InPlacePool, as in \`manifests/crds\`. It needs none of Gardener's definitions. */
+/**
+ * The CustomResourceDefinition of InPlacePool, as in \`manifests/crds\`. It needs none of
+ * Gardener's definitions.
+ */
 export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s.io/v1', 'CustomResourceDefinition'>> & {
   /** Names, schema and printer columns. */
   readonly spec: Readonly<Record<string, unknown>>;

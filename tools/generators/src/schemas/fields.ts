@@ -12,7 +12,10 @@ export type Scalar =
   | 'duration'
   | 'quantity';
 
-/** The type of a value: a scalar, a list with the type of its items, or an object with its fields. A map has the single field `*`. */
+/**
+ * The type of a value: a scalar, a list with the type of its items, or an object with its fields. A
+ * map has the single field `*`.
+ */
 export type Fields = Scalar | [Fields] | { readonly [name: string]: Fields };
 
 /** Gardener's fields by kind, as record-fields.ts writes them. */

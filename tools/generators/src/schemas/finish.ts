@@ -15,7 +15,10 @@ const applyInteger = ({ integer, ...schema }: Schema): Schema => {
     : { ...schema, type: types };
 };
 
-/** Only objects with named fields stay definitions; aliases such as `Timestamp` are written out where they are used. */
+/**
+ * Only objects with named fields stay definitions; aliases such as `Timestamp` are written out
+ * where they are used.
+ */
 const inlineAliases =
   (definitions: Readonly<Record<string, Schema>>) =>
   (schema: Schema): Schema => {
@@ -58,8 +61,9 @@ const withNull = (schema: Schema): Schema => {
 };
 
 /**
- * An API server reads `null` as absent, so every optional field accepts it. Definitions accept null themselves, which keeps errors
- * about their fields plain; where an object is required, or an item of a list, null is shut out again.
+ * An API server reads `null` as absent, so every optional field accepts it. Definitions accept null
+ * themselves, which keeps errors about their fields plain; where an object is required, or an item
+ * of a list, null is shut out again.
  */
 const acceptNull = (schema: Schema): Schema => {
   if (schema.$ref !== undefined) {
@@ -77,7 +81,10 @@ const acceptNull = (schema: Schema): Schema => {
   return required.length > 0 ? { ...changed, required } : changed;
 };
 
-/** What the generator read out of the types, made into the schema that is published: one self-contained document. */
+/**
+ * What the generator read out of the types, made into the schema that is published: one
+ * self-contained document.
+ */
 export function finish(kind: string, generated: Schema): Schema {
   const definitions = generated.definitions ?? {};
   const objects = Object.entries(definitions)

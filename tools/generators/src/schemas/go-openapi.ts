@@ -1,6 +1,9 @@
 import type { Schema } from './schema.js';
 
-/** A composite literal of Go: its entries by key, each another literal or the source text of a value. */
+/**
+ * A composite literal of Go: its entries by key, each another literal or the source text of a
+ * value.
+ */
 interface Literal {
   [key: string]: Literal | string | undefined;
 }
@@ -30,7 +33,8 @@ const matchIn = (value: Literal[string], pattern: RegExp): string | undefined =>
 /**
  * Reads the `openapi_generated.go` that kube-openapi writes, without compiling it.
  *
- * @returns the schema of a type by the name of its function, such as `schema_pkg_apis_core_v1beta1_Shoot`. A `$ref` is such a name too.
+ * @returns the schema of a type by the name of its function, such as
+ *   `schema_pkg_apis_core_v1beta1_Shoot`. A `$ref` is such a name too.
  */
 export function readGoOpenApi(source: string): (name: string) => Schema {
   const functions = new Map(

@@ -13,7 +13,10 @@ function moduleUrl(file: string): string {
   return `data:text/javascript,${encodeURIComponent(source)}`;
 }
 
-/** The exports of some files of a package that is not built yet. They may import values only from their own folder. */
+/**
+ * The exports of some files of a package that is not built yet. They may import values only from
+ * their own folder.
+ */
 export async function importSources(folder: string, ...names: readonly string[]): Promise<object> {
   const modules = await Promise.all(
     names.map((name) => import(moduleUrl(join(folder, name))) as Promise<object>),

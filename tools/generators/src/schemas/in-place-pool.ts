@@ -1,4 +1,5 @@
-// What the definition of InPlacePool says beyond the types, so that an API server refuses a malformed pool without a webhook.
+// What the definition of InPlacePool says beyond the types, so that an API server refuses a
+// malformed pool without a webhook.
 import { closed, policyStructure, withRule } from './policy-structure.js';
 import { changeInside, type Schema } from './schema.js';
 
@@ -93,7 +94,8 @@ const changes: Readonly<Record<string, Change>> = {
 };
 
 /**
- * The structural schema of the types, with bounds, rules and the keys of a policy. Nothing is nullable, so the server drops a `null`.
+ * The structural schema of the types, with bounds, rules and the keys of a policy. Nothing is
+ * nullable, so the server drops a `null`.
  *
  * @throws Error if a change names a field that the types lack
  */

@@ -1,4 +1,5 @@
-// What `kubectl explain` says about the policy of an InPlacePool, where that differs from the general text of a key.
+// What `kubectl explain` says about the policy of an InPlacePool, where that differs from the
+// general text of a key.
 import type { PolicyTable } from './compile-policy.js';
 import { changeInside, type Schema } from './schema.js';
 
@@ -13,7 +14,10 @@ const ofAction = (list: string, longestTimeout: string): Readonly<Record<string,
   [`${list}.*.timeout`]: `How long the request may take, at most \`${longestTimeout}\`. Default: \`10s\`.`,
 });
 
-/** By path; `*` is an item of a list. The general text speaks of other kinds of pool, or has another default. */
+/**
+ * By path; `*` is an item of a list. The general text speaks of other kinds of pool, or has another
+ * default.
+ */
 const descriptions: Readonly<Record<string, string>> = {
   skipForeignCordons:
     'Whether automatic selection skips nodes that someone else cordoned. Default: `true`.',
@@ -56,8 +60,8 @@ const forms: Readonly<Record<string, string>> = {
 };
 
 /**
- * The schema of a policy with the descriptions for a pool. A structural schema cannot name several types for a field, and kubectl then
- * shows `<Object>`, so such a description says what to write.
+ * The schema of a policy with the descriptions for a pool. A structural schema cannot name several
+ * types for a field, and kubectl then shows `<Object>`, so such a description says what to write.
  *
  * @throws Error if a description names a field that the policy lacks
  */

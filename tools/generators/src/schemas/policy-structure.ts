@@ -13,8 +13,9 @@ export const withRule = (schema: Schema, rule: string, message: string): Schema 
 });
 
 /**
- * An object that refuses unknown keys. An API server would drop them, with at most a warning unless the client asks for strict
- * validation. CEL cannot name a preserved key, but counts it. `dyn` reaches the keys that have several types.
+ * An object that refuses unknown keys. An API server would drop them, with at most a warning unless
+ * the client asks for strict validation. CEL cannot name a preserved key, but counts it. `dyn`
+ * reaches the keys that have several types.
  */
 export function closed(schema: Schema, advice: string): Schema {
   const known = Object.keys(schema.properties ?? {}).map(
@@ -31,7 +32,10 @@ export function closed(schema: Schema, advice: string): Schema {
 const sum = (terms: readonly string[], half = terms.length >> 1): string =>
   half === 0 ? terms.join('') : `(${sum(terms.slice(0, half))} + ${sum(terms.slice(half))})`;
 
-/** A structural schema has one type or none. Without one, bounds that no value meets shut out the other types. */
+/**
+ * A structural schema has one type or none. Without one, bounds that no value meets shut out the
+ * other types.
+ */
 const shutOut: Readonly<Record<string, Schema>> = {
   string: { minLength: 1, maxLength: 0 },
   integer: { minimum: 1, maximum: 0 },
@@ -59,7 +63,10 @@ const forGo = (pattern: string): string =>
 
 const longestString = 5000;
 
-/** The keys of checks and hooks that reach into the controller's process. They stay in the schema, so that a `null` for one is dropped. */
+/**
+ * The keys of checks and hooks that reach into the controller's process. They stay in the schema,
+ * so that a `null` for one is dropped.
+ */
 const localKeys = ['command', 'secretDirectory'];
 
 function convert(schema: Schema): Schema {
@@ -74,7 +81,8 @@ function convert(schema: Schema): Schema {
     ...rest
   } = schema;
   const types = [type].flat();
-  // A duration may be a bare 0. As a bound, that would tell the author of `soak: 600` to write less than 0.
+  // A duration may be a bare 0. As a bound, that would tell the author of `soak: 600` to write less
+  // than 0.
   if (rest['maximum'] === 0)
     return withRule(
       convert({ ...schema, minimum: undefined, maximum: undefined }),

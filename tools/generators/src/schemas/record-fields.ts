@@ -1,4 +1,5 @@
-// Records the names and types of all fields of Gardener's kinds. Needs Go, but only to download the releases.
+// Records the names and types of all fields of Gardener's kinds. Needs Go, but only to download the
+// releases.
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -9,7 +10,10 @@ import { type Fields, fieldsFile, mergeFields } from './fields.js';
 import { readGoOpenApi } from './go-openapi.js';
 import { mapValues, type Schema } from './schema.js';
 
-/** Oldest first, from the first release with in-place updates. The older ones add fields that were removed or renamed since. */
+/**
+ * Oldest first, from the first release with in-place updates. The older ones add fields that were
+ * removed or renamed since.
+ */
 const { gardener: releases } = JSON.parse(
   readFileSync(new URL('../../../upkeep/support.json', import.meta.url), 'utf8'),
 ) as {

@@ -47,7 +47,9 @@ const renderIndex = (): string =>
     '',
   ].join('\n');
 
-/** File name to content of the schemas that the package's code has: they check, and carry no words. */
+/**
+ * File name to content of the schemas that the package's code has: they check, and carry no words.
+ */
 export function renderModules(schemaOf: (kind: Kind) => Schema): ReadonlyMap<string, string> {
   const files = kinds.map(
     (kind) => [fileNameOf(kind, 'ts'), renderSchema(kind, withoutWords(schemaOf(kind)))] as const,

@@ -20,7 +20,9 @@ export interface Schema {
   readonly defaulted?: unknown;
   /** Doc tag on an alias: its numbers are whole. */
   readonly integer?: unknown;
-  /** Doc tag on a map of strings: its values are quantities, which a manifest may write as numbers. */
+  /**
+   * Doc tag on a map of strings: its values are quantities, which a manifest may write as numbers.
+   */
   readonly quantities?: unknown;
   readonly [keyword: string]: unknown;
 }

@@ -1,7 +1,8 @@
 import type { Schema } from './schema.js';
 
 /**
- * The schema as a CustomResourceDefinition must state it: structural, in OpenAPI v3, without references. What it cannot say is left open.
+ * The schema as a CustomResourceDefinition must state it: structural, in OpenAPI v3, without
+ * references. What it cannot say is left open.
  *
  * @source Kubernetes, "Specifying a structural schema"
  */

@@ -7,7 +7,10 @@ const isExported = (node: ts.InterfaceDeclaration | ts.TypeAliasDeclaration): bo
 const isDocumented = (node: ts.Node): boolean =>
   ts.getJSDocCommentsAndTags(node).some((doc) => ts.isJSDoc(doc) && doc.comment !== undefined);
 
-/** Exported types of a file, and fields at any depth of them, that no doc comment explains: `Shoot.spec`. */
+/**
+ * Exported types of a file, and fields at any depth of them, that no doc comment explains:
+ * `Shoot.spec`.
+ */
 export function undocumentedIn(content: string): readonly string[] {
   const found: string[] = [];
   const visit = (node: ts.Node, path: string): void => {

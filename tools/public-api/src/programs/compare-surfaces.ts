@@ -1,6 +1,9 @@
 import type { Difference } from '../difference.js';
 
-/** What programs offer, by place: commands, flags (`--output=` takes a value) and paths of HTTP requests. */
+/**
+ * What programs offer, by place: commands, flags (`--output=` takes a value) and paths of HTTP
+ * requests.
+ */
 export type Surface = Readonly<Record<string, readonly string[]>>;
 
 /** What the programs offered and offer no longer. */

@@ -8,7 +8,8 @@ import type { Difference } from '../difference.js';
 export type Reader = (text: string, file: string) => Promise<string | undefined>;
 
 /**
- * Gives configurations of the baseline to today's programs. The first complaint about each is the answer.
+ * Gives configurations of the baseline to today's programs. The first complaint about each is the
+ * answer.
  *
  * @param directory files named after a reader, several documents in each
  */

@@ -2,7 +2,10 @@ import type { Surface } from './compare-surfaces.js';
 
 const sharedHeading = 'Shared flags';
 
-/** Reads what `kubectl inplace help --markdown` prints: a heading for every command, below it a list or table of its flags. */
+/**
+ * Reads what `kubectl inplace help --markdown` prints: a heading for every command, below it a list
+ * or table of its flags.
+ */
 export function helpPages(markdown: string): Surface {
   const [, ...sections] = markdown.split(/^## /m);
   const all = sections.map(

@@ -17,7 +17,10 @@ interface Admission {
   ): { readonly routes: object; readonly stopped: Promise<unknown> };
 }
 
-/** Starts webhook and probes of a built checkout for a moment, on loopback; the API server that they follow has nothing to say. */
+/**
+ * Starts webhook and probes of a built checkout for a moment, on loopback; the API server that they
+ * follow has nothing to say.
+ */
 export async function readPaths(checkout: string): Promise<Surface> {
   const load = (name: string): Promise<unknown> =>
     import(pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href);

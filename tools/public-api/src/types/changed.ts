@@ -7,8 +7,9 @@ interface Statement {
 }
 
 /**
- * Names whose declarations differ between two trees, and all whose declarations mention one of those: any other name means the same to
- * the last detail, and need not be compared. A name that stands for several things counts as changed when one of them did.
+ * Names whose declarations differ between two trees, and all whose declarations mention one of
+ * those: any other name means the same to the last detail, and need not be compared. A name that
+ * stands for several things counts as changed when one of them did.
  */
 export function changedNames(before: Declarations, after: Declarations): ReadonlySet<string> {
   const [old, now] = [before, after].map((tree) => [...tree.values()].flatMap(statementsOf));
@@ -22,7 +23,10 @@ export function changedNames(before: Declarations, after: Declarations): Readonl
   return changed;
 }
 
-/** What TypeScript writes: a statement begins at the margin, and so does only the brace that ends it. */
+/**
+ * What TypeScript writes: a statement begins at the margin, and so does only the brace that ends
+ * it.
+ */
 const statementsOf = (text: string): readonly Statement[] =>
   text.split(/^(?=[a-z@])/m).flatMap((statement) => {
     if (/^(?:import|export (?:type )?[{*])/.test(statement)) return passedOn(statement);
@@ -69,7 +73,9 @@ function furtherConstants(statement: string): readonly string[] {
   });
 }
 
-/** Names that are declared with parameters of their own: what they mean depends on who uses them. */
+/**
+ * Names that are declared with parameters of their own: what they mean depends on who uses them.
+ */
 export const genericNames = (declarations: Declarations): ReadonlySet<string> =>
   new Set(
     [...declarations.values()].flatMap((text) =>

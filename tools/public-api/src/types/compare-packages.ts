@@ -9,9 +9,11 @@ const value = 111_551;
 const type = 788_968;
 
 /**
- * What programs that were written against `before` miss in `after`: exports, and what they take and give.
+ * What programs that were written against `before` miss in `after`: exports, and what they take and
+ * give.
  *
- * @param taken types that programs hand over although no function asks for them, such as configurations: `controller: ControllerConfig`
+ * @param taken types that programs hand over although no function asks for them, such as
+ *   configurations: `controller: ControllerConfig`
  */
 export function comparePackages(
   before: Declarations,
@@ -62,7 +64,8 @@ export function comparePackages(
           ]);
       }
     }
-    // Functions showed which way most types travel; what none of them speaks of may travel both ways.
+    // Functions showed which way most types travel; what none of them speaks of may travel both
+    // ways.
     for (const [place, was, is] of types) {
       const isMet = comparison.hasMet(was);
       if (!isMet || taken.includes(place)) compare(was, is, 'takes', place);

@@ -1,7 +1,10 @@
 import type { Signature, Symbol } from 'typescript/unstable/sync';
 import { type Comparison, otherRole, type Role } from './comparison.js';
 
-/** Functions that the program calls give their result and take their arguments; those that it hands over, the other way round. */
+/**
+ * Functions that the program calls give their result and take their arguments; those that it hands
+ * over, the other way round.
+ */
 export function compareSignatures(
   comparison: Comparison,
   before: readonly Signature[],

@@ -30,8 +30,9 @@ const keyOf = ({ escapedName }: Symbol): string =>
   String(escapedName).replace(/(?<=^__@.+)@\d+$/, '');
 
 /**
- * Compares types part by part, each in the direction in which it travels: what is handed out must be assignable to what it was, what is
- * taken must still accept what it did. A named type is told of once, under its own name.
+ * Compares types part by part, each in the direction in which it travels: what is handed out must
+ * be assignable to what it was, what is taken must still accept what it did. A named type is told
+ * of once, under its own name.
  */
 export function createComparison(trees: Trees): Comparison {
   const { checker, packageOf, isSame } = trees;

@@ -5,7 +5,10 @@ import { API, type Checker, type Project, type Symbol, type Type } from 'typescr
 import { changedNames, genericNames } from './changed.js';
 import { type Declarations, entriesOf } from './declarations.js';
 
-/** Two trees of declarations in one program of TypeScript, so that their types can be held against each other. */
+/**
+ * Two trees of declarations in one program of TypeScript, so that their types can be held against
+ * each other.
+ */
 export interface Trees {
   readonly checker: Checker;
   readonly project: Project;

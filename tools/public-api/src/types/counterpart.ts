@@ -17,7 +17,10 @@ export function kindOf(
   return callsOf(checker, type).length > 0 ? 'function' : 'record';
 }
 
-/** The alternative that stands for the same thing: told apart by literal fields such as `kind`, then by name, then by shape. */
+/**
+ * The alternative that stands for the same thing: told apart by literal fields such as `kind`, then
+ * by name, then by shape.
+ */
 export function chooseCounterpart(
   { checker, packageOf }: Trees,
   type: Type,

@@ -4,10 +4,16 @@ import { dirname, join, posix } from 'node:path';
 /** Declarations by path: `state-machine/pool/policy.d.ts`. Imports of our packages are relative. */
 export type Declarations = ReadonlyMap<string, string>;
 
-/** Holds the path of every entry that isn't the `index.d.ts` of its package, by the name it is imported under. */
+/**
+ * Holds the path of every entry that isn't the `index.d.ts` of its package, by the name it is
+ * imported under.
+ */
 const entriesFile = 'entries.json';
 
-/** Path of the declarations behind everything that can be imported: `validation`, `validation/rules`. */
+/**
+ * Path of the declarations behind everything that can be imported: `validation`,
+ * `validation/rules`.
+ */
 export const entriesOf = (declarations: Declarations): ReadonlyMap<string, string> =>
   new Map([
     ...[...declarations.keys()].flatMap((path) =>
@@ -24,7 +30,8 @@ const isUnsupported = (entry: string): boolean => entry.endsWith('/internal');
 const specifier = /((?:from|import)\s*\(?\s*)(['"])([^'"]+)\2/g;
 
 /**
- * What the packages of a built checkout declare to their users: all that can be reached from an entry, without comments and private members.
+ * What the packages of a built checkout declare to their users: all that can be reached from an
+ * entry, without comments and private members.
  *
  * @param prepare is applied to the text of each file. Pass `String` to keep the comments.
  * @throws Error where a package was not compiled.

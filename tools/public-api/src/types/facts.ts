@@ -28,16 +28,25 @@ export const isObject = has(object | intersection);
 export const isAnyObject = has(nonPrimitive);
 export const isNever = has(never);
 export const isTypeParameter = has(typeParameter);
-/** Such as `Kinds[Kind]`: it depends on a type parameter, so the compiler cannot compare it with its counterpart. */
+/**
+ * Such as `Kinds[Kind]`: it depends on a type parameter, so the compiler cannot compare it with its
+ * counterpart.
+ */
 export const isDeferred = has(indexedAccess | conditional);
 
-/** `NO_FREE_SLOT`: codes of reasons and problems are meant to grow, and come with a text that explains those that a program doesn't know. */
+/**
+ * `NO_FREE_SLOT`: codes of reasons and problems are meant to grow, and come with a text that
+ * explains those that a program doesn't know.
+ */
 export const isCode = (type: Type): boolean =>
   type.isStringLiteralType() &&
   /^[A-Z][A-Z\d]*(?:_[A-Z\d]+)*$/.test(type.value) &&
   type.value.length > 2;
 
-/** A class, an interface, an enum or an alias; not a function or a method, and nothing without a name. */
+/**
+ * A class, an interface, an enum or an alias; not a function or a method, and nothing without a
+ * name.
+ */
 export const isTypeName = ({ flags, name }: Symbol): boolean =>
   (flags & typeName) !== 0 && !name.startsWith('__');
 

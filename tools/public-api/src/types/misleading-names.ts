@@ -22,7 +22,8 @@ const resultsOf = (checker: Checker, type: Type): readonly string[] =>
     .map((returned) => checker.typeToString(returned));
 
 /**
- * The exported functions that read like a yes or a no, return something else, and are not deprecated.
+ * The exported functions that read like a yes or a no, return something else, and are not
+ * deprecated.
  *
  * @param declarations with their comments
  */

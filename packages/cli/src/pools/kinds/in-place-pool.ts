@@ -222,7 +222,10 @@ function reportOf(
   };
 }
 
-/** For commands that look ahead: whether a controller is at work, what the rules warn of, and which pods the new kubelets would affect. */
+/**
+ * For commands that look ahead: whether a controller is at work, what the rules warn of, and which
+ * pods the new kubelets would affect.
+ */
 function warnAhead(call: Call, snapshot: Snapshot, absence: Doubt | undefined): void {
   const { stderr } = call;
   const { pool, review } = snapshot;
@@ -238,7 +241,9 @@ function warnAhead(call: Call, snapshot: Snapshot, absence: Doubt | undefined): 
     writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
 }
 
-/** Forecasts the pool after those that go before it. They keep their own policy unless `isForAll`. */
+/**
+ * Forecasts the pool after those that go before it. They keep their own policy unless `isForAll`.
+ */
 function forecastInOrder(
   last: InPlacePool,
   objects: ClusterObjects,
@@ -269,7 +274,10 @@ function forecastInOrder(
   return forecast(last, given);
 }
 
-/** The controller stores the record before any other write. For a control plane node, that is all that the first plan does. */
+/**
+ * The controller stores the record before any other write. For a control plane node, that is all
+ * that the first plan does.
+ */
 function recording(pool: InPlacePool, status: InPlacePoolStatus): readonly Decision[] {
   if (status.record === pool.status?.record) return [];
   const address = {

@@ -103,7 +103,10 @@ function selectsInAutomaticPool({ leader }: NamedPool['snapshot']): Pool['garden
   return leader === 'machine-controller-manager' ? 'yes' : undefined;
 }
 
-/** A provider's machine controller drains the nodes that are labelled as selected, whichever controller leads. */
+/**
+ * A provider's machine controller drains the nodes that are labelled as selected, whichever
+ * controller leads.
+ */
 function isDrainedByGardener(
   { leader, isMachineControllerRunning }: NamedPool['snapshot'],
   isAuto: boolean,
@@ -162,7 +165,10 @@ function reportOf(
   };
 }
 
-/** The controller only knows that a node of a manual pool has not been selected. The conductor knows why, and whether it is back. */
+/**
+ * The controller only knows that a node of a manual pool has not been selected. The conductor knows
+ * why, and whether it is back.
+ */
 function withConductor(report: PoolReport, conducted: NodePoolReport): PoolReport {
   const byName = new Map(conducted.nodes.map((node) => [node.node, node]));
   const nodes = report.nodes.map((node) => {
@@ -213,7 +219,10 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
   };
 }
 
-/** Each of the two programs has a record of its own. The status that is further from done is the pool's. */
+/**
+ * Each of the two programs has a record of its own. The status that is further from done is the
+ * pool's.
+ */
 const weightOf = ({ state, needsPerson }: PoolStatus): number =>
   ['done', 'held', 'waiting', 'rolling', 'stopped'].indexOf(
     needsPerson === undefined ? state : 'stopped',

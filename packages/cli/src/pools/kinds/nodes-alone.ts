@@ -66,7 +66,8 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
     members: () =>
       source.members.map((member) => ({
         ...{ ...member, pool, isAuto: undefined },
-        // Only a claim shows that our controller is in charge. It replaces a target that is out of date.
+        // Only a claim shows that our controller is in charge. It replaces a target that is out of
+        // date.
         target: member.marks.claim?.target,
         drainPolicy: (policy) =>
           resolvePolicy(forGardener(policy)).isDrainTimeoutStated || policy.onDrainTimeout
@@ -109,8 +110,9 @@ const hasOurClaim = ({ members }: NodePool): boolean =>
   members.some(({ marks }) => marks.claim !== undefined && !isTakenUpElsewhere(marks));
 
 /**
- * Whether `roll` has an unfinished rollout in which nothing else has selected a node. A Lease alone proves nothing: `roll` also starts on
- * an automatic pool, and the strategy may have changed since a rollout ended.
+ * Whether `roll` has an unfinished rollout in which nothing else has selected a node. A Lease alone
+ * proves nothing: `roll` also starts on an automatic pool, and the strategy may have changed since
+ * a rollout ended.
  */
 function isSelectedOnlyByRoll({ name, members }: NodePool, objects: ClusterObjects): boolean {
   const stored = readConductorRecord(conductorFacts(objects, name).lease);

@@ -1,4 +1,5 @@
-// Each case blocks a drain of the real controller, does what the plugin says, and sees the node updated.
+// Each case blocks a drain of the real controller, does what the plugin says, and sees the node
+// updated.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, expect, it } from '@jest/globals';

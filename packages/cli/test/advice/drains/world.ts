@@ -1,4 +1,5 @@
-// A pool of one node under the real controller, with a spare node outside the pool. Time is virtual.
+// A pool of one node under the real controller, with a spare node outside the pool. Time is
+// virtual.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -50,7 +51,8 @@ export async function startWorld() {
     full.has(call[1])
       ? Promise.reject(new KubeError({ code: 409, reason: 'Conflict', message: 'no room' }))
       : client.bind(...call);
-  // If pods came back in no time, their evictions would never let the clock advance. They are back before the old ones have stopped.
+  // If pods came back in no time, their evictions would never let the clock advance. They are back
+  // before the old ones have stopped.
   const create: KubeClient['create'] = (...call) =>
     sleep(clock, 10_000, signal).then(() => client.create(...call));
   const kubelets = simulation.startKubelets(

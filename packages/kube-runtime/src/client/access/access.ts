@@ -25,11 +25,15 @@ export interface Access {
   /** Of the kubeconfig's context. */
   readonly namespace?: string | undefined;
   /**
-   * Asked before every request, so that rotated tokens and certificates take effect. `rejected` says that the server just answered
-   * 401 to the previous credentials: whatever is cached is to be fetched again.
+   * Asked before every request, so that rotated tokens and certificates take effect. `rejected`
+   * says that the server just answered 401 to the previous credentials: whatever is cached is to be
+   * fetched again.
    */
   credentials(request: { readonly rejected: boolean }): Promise<Credentials>;
-  /** A person may be logging in: the limit of a request doesn't run while its credentials are prepared. */
+  /**
+   * A person may be logging in: the limit of a request doesn't run while its credentials are
+   * prepared.
+   */
   readonly isAttended?: boolean;
   /** Cancels a running fetch of credentials, once no request is waiting for it. */
   abandon?(): void;

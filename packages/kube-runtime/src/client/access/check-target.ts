@@ -80,7 +80,10 @@ const check = (what: string, entry: object, fields: Readonly<Record<string, Kind
   }
 };
 
-/** Rejects a context, cluster or user with a field of the wrong type, which would otherwise fail every request or silently drop a credential. */
+/**
+ * Rejects a context, cluster or user with a field of the wrong type, which would otherwise fail
+ * every request or silently drop a credential.
+ */
 export const checkTarget = ({
   context,
   cluster,

@@ -4,7 +4,10 @@ import type { KubeconfigCluster } from './kubeconfig.js';
 /** Under this name a kubeconfig's cluster keeps what is meant for the credential plugin. */
 const extensionName = 'client.authentication.k8s.io/exec';
 
-/** The cluster details that are passed to credential plugins. client-go: `ConfigToExecCluster`, rest/exec.go. */
+/**
+ * The cluster details that are passed to credential plugins. client-go: `ConfigToExecCluster`,
+ * rest/exec.go.
+ */
 export interface ClusterInfo {
   readonly server?: string | undefined;
   readonly 'tls-server-name'?: string | undefined;
@@ -35,7 +38,10 @@ export const clusterInfoOf = async (cluster: DescribedCluster): Promise<ClusterI
   config: cluster.extensions?.find(({ name }) => name === extensionName)?.extension,
 });
 
-/** Linux starts no program with an environment variable over 128 KiB, and the CA bundle of a whole system is larger. */
+/**
+ * Linux starts no program with an environment variable over 128 KiB, and the CA bundle of a whole
+ * system is larger.
+ */
 const maxAuthorityLength = 120 * 1024;
 const ifItFits = (data: string | undefined): string | undefined =>
   (data?.length ?? 0) > maxAuthorityLength ? undefined : data;

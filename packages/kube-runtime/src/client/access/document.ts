@@ -8,7 +8,8 @@ export const decodeText = (bytes: Uint8Array): string =>
   );
 
 /**
- * A kubeconfig or a login plugin's answer, YAML or JSON. kubectl stops reading after the first document, so what follows may be anything.
+ * A kubeconfig or a login plugin's answer, YAML or JSON. kubectl stops reading after the first
+ * document, so what follows may be anything.
  *
  * @throws YamlError
  */

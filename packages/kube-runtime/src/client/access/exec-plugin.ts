@@ -32,7 +32,10 @@ export interface ExecCredentialSource {
   abandon(): void;
 }
 
-/** Used until shortly before it expires, so that no request leaves with a credential that dies on the way. */
+/**
+ * Used until shortly before it expires, so that no request leaves with a credential that dies on
+ * the way.
+ */
 const expiryMarginMilliseconds = 30_000;
 /** Where no person could answer a question, a plugin that asks one would wait forever. */
 const runLimitMilliseconds = 60_000;
@@ -61,8 +64,9 @@ const failed = (message: string): KubeError =>
   new KubeError({ code: 0, reason: 'ClientCredentials', message });
 
 /**
- * Runs a credential plugin when its last answer is about to expire or was rejected, and never twice at once. Its output stays out of
- * every message: it may hold the credential. What it says to people, on standard error, reaches them.
+ * Runs a credential plugin when its last answer is about to expire or was rejected, and never twice
+ * at once. Its output stays out of every message: it may hold the credential. What it says to
+ * people, on standard error, reaches them.
  *
  * @param cluster what the plugin learns of the cluster if it asks for it; called for each run.
  */
@@ -87,7 +91,8 @@ export const createExecCredentialSource = (
     const { signal } = stopping;
     const attempt = async () => read(await start(signal), plugin.command ?? '');
     current = await attempt().catch(async (error: unknown) => {
-      // A plugin that has worked before is set up correctly, so its own server was probably away for a moment.
+      // A plugin that has worked before is set up correctly, so its own server was probably away
+      // for a moment.
       if (current === undefined) throw error;
       await sleep(clock, retryMilliseconds, signal);
       return attempt();

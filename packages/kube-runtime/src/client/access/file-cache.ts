@@ -2,7 +2,10 @@ import { readFile } from 'node:fs/promises';
 import { KubeError } from '../error.js';
 import { type Clock, systemClock } from '../../clock/clock.js';
 
-/** Mounted tokens and certificates are swapped in place; a minute is what other clients allow, ten seconds costs nothing. */
+/**
+ * Mounted tokens and certificates are swapped in place; a minute is what other clients allow, ten
+ * seconds costs nothing.
+ */
 const freshMilliseconds = 10_000;
 
 export interface FileCache {

@@ -10,7 +10,10 @@ import {
 } from './exec-plugin.js';
 import { serverUrl } from './server.js';
 
-/** The part of a `KubeConfig` of `@kubernetes/client-node` that this package uses. It is the same in 1.x and 2.x. */
+/**
+ * The part of a `KubeConfig` of `@kubernetes/client-node` that this package uses. It is the same in
+ * 1.x and 2.x.
+ */
 export interface KubeConfigShape {
   getCurrentCluster(): {
     readonly server: string;
@@ -19,7 +22,8 @@ export interface KubeConfigShape {
   } | null;
   getCurrentUser(): { readonly exec?: unknown } | null;
   setCurrentContext(context: string): void;
-  // Declared as a method on purpose: its parameter is https.RequestOptions in one version and something wider in the other.
+  // Declared as a method on purpose: its parameter is https.RequestOptions in one version and
+  // something wider in the other.
   applyToHTTPSOptions(options: object): Promise<void>;
 }
 
@@ -47,9 +51,10 @@ export const isKubeConfigShape = (value: unknown): value is KubeConfigShape =>
   'getCurrentCluster' in value;
 
 /**
- * Access through a `KubeConfig`. It is asked before every request, calls at the same time sharing one answer. Its agents are thrown
- * away, since they would open a connection per request. Exec plugins are run here: the library runs
- * them again for every request when they name no expiry, and never when a token is rejected.
+ * Access through a `KubeConfig`. It is asked before every request, calls at the same time sharing
+ * one answer. Its agents are thrown away, since they would open a connection per request. Exec
+ * plugins are run here: the library runs them again for every request when they name no expiry, and
+ * never when a token is rejected.
  */
 export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environment): Access => {
   const cluster = config.getCurrentCluster();
@@ -97,8 +102,8 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
 };
 
 /**
- * Access that only adds the token or certificate of an auth provider. This is the one place that loads `@kubernetes/client-node`: importing it takes
- * longer than most programs' first request.
+ * Access that only adds the token or certificate of an auth provider. This is the one place that
+ * loads `@kubernetes/client-node`: importing it takes longer than most programs' first request.
  */
 export const accessThroughProvider = async (
   provider: unknown,
@@ -134,7 +139,9 @@ const keptOf = (cluster: object): DescribedCluster => {
   };
 };
 
-/** The library's own words may quote a plugin's output, so only the kind of failure is passed on. */
+/**
+ * The library's own words may quote a plugin's output, so only the kind of failure is passed on.
+ */
 const asCredentialError = (work: Promise<Credentials>): Promise<Credentials> =>
   work.catch((failure: unknown) => {
     if (failure instanceof KubeError) throw failure;

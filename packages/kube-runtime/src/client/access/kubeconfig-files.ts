@@ -16,7 +16,9 @@ export const kubeconfigPaths = (named: string | undefined, env: Environment): re
   return paths ? paths.split(delimiter) : [join(home || homedir(), '.kube', 'config')];
 };
 
-/** Changes whenever one of the files does. Undefined if one is a pipe, which can be read only once. */
+/**
+ * Changes whenever one of the files does. Undefined if one is a pipe, which can be read only once.
+ */
 const fingerprintOf = async (paths: readonly string[]): Promise<string | undefined> => {
   const files = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
   return files.some((file) => file?.isFIFO() || file?.isSocket())
@@ -25,11 +27,13 @@ const fingerprintOf = async (paths: readonly string[]): Promise<string | undefin
 };
 
 /**
- * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of them exists, or if they name no context
- * and `isOptional` is set.
+ * Access through kubeconfig files that may be renewed while the program runs. Undefined if none of
+ * them exists, or if they name no context and `isOptional` is set.
  *
- * The context, the server's address and its proxy stay those of the start: `kubectl config use-context` must not move a running program to another
- * cluster, nor send another cluster's credentials to this one. Files that are unusable or half written leave the last credentials in use.
+ * The context, the server's address and its proxy stay those of the start:
+ * `kubectl config use-context` must not move a running program to another cluster, nor send another
+ * cluster's credentials to this one. Files that are unusable or half written leave the last
+ * credentials in use.
  */
 export const accessThroughFiles = async (
   paths: readonly string[],
@@ -78,10 +82,13 @@ export const accessThroughFiles = async (
 };
 
 /**
- * The contexts of the kubeconfig files that `createKubeClient` would read with the same options. There are none if a file is unusable or
- * is a pipe, which only the client may read.
+ * The contexts of the kubeconfig files that `createKubeClient` would read with the same options.
+ * There are none if a file is unusable or is a pipe, which only the client may read.
  *
- * @example const { current, names } = await readKubeconfigContexts({ kubeconfig: '/etc/kubernetes/admin.conf' });
+ * @example
+ * const { current, names } = await readKubeconfigContexts({
+ *   kubeconfig: '/etc/kubernetes/admin.conf',
+ * });
  */
 export const readKubeconfigContexts = async ({
   kubeconfig,

@@ -63,7 +63,10 @@ type Fields = Readonly<Record<string, unknown>>;
 const isByte = (value: unknown): value is number =>
   typeof value === 'number' && value === (value & 255);
 
-/** Go reads null as an empty value: a field is then absent, and an argument is the empty string. Data may be a list of bytes. */
+/**
+ * Go reads null as an empty value: a field is then absent, and an argument is the empty string.
+ * Data may be a list of bytes.
+ */
 const asInGo = (value: unknown, field: string): unknown => {
   if (field.endsWith('-data') && Array.isArray(value) && value.length > 0 && value.every(isByte))
     return Buffer.from(value).toString('base64');
@@ -80,7 +83,10 @@ const withoutEmpty = (fields: Fields): Fields =>
     ),
   );
 
-/** `[{name, cluster: {…}}]` as a map; of two entries with one name the first counts. A missing name is the empty one. */
+/**
+ * `[{name, cluster: {…}}]` as a map; of two entries with one name the first counts. A missing name
+ * is the empty one.
+ */
 const named = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
   const entries = new Map<string, T>();
   for (const entry of Array.isArray(list) ? list.filter(isRecord) : []) {
@@ -113,7 +119,10 @@ const mapValues = <T, R>(
   change: (value: T) => R,
 ): ReadonlyMap<string, R> => new Map([...map].map(([name, value]) => [name, change(value)]));
 
-/** A plugin written with a relative path lies beside the kubeconfig; a bare name is searched for in PATH. */
+/**
+ * A plugin written with a relative path lies beside the kubeconfig; a bare name is searched for in
+ * PATH.
+ */
 const withPluginPath = (user: KubeconfigUser, directory: string | undefined): KubeconfigUser => {
   const command = user.exec?.command;
   return directory === undefined ||
@@ -124,7 +133,9 @@ const withPluginPath = (user: KubeconfigUser, directory: string | undefined): Ku
     : { ...user, exec: { ...user.exec, command: join(directory, command) } };
 };
 
-/** Reads a kubeconfig's text, YAML or JSON. Relative paths in it are resolved against `directory`. */
+/**
+ * Reads a kubeconfig's text, YAML or JSON. Relative paths in it are resolved against `directory`.
+ */
 export const parseKubeconfig = (text: string, directory?: string): Kubeconfig => {
   const document = parseYaml(text);
   const current = document['current-context'];
@@ -153,7 +164,10 @@ const parseYaml = (text: string): Fields => {
   throw unusable('the kubeconfig is not a YAML or JSON object');
 };
 
-/** Merges kubeconfigs as kubectl does: the first entry with a name wins, and so does the first current context. */
+/**
+ * Merges kubeconfigs as kubectl does: the first entry with a name wins, and so does the first
+ * current context.
+ */
 const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => {
   const firstWins = <T>(maps: readonly ReadonlyMap<string, T>[]): ReadonlyMap<string, T> =>
     new Map(maps.toReversed().flatMap((map) => [...map]));
@@ -168,7 +182,10 @@ const mergeKubeconfigs = (configs: readonly Kubeconfig[]): Kubeconfig => {
   };
 };
 
-/** Reads and joins files; a missing one is ignored, an unreadable one is an error. Undefined when none exists. */
+/**
+ * Reads and joins files; a missing one is ignored, an unreadable one is an error. Undefined when
+ * none exists.
+ */
 export const loadKubeconfigs = async (
   paths: readonly string[],
 ): Promise<Kubeconfig | undefined> => {

@@ -139,7 +139,10 @@ const notRenewed = (): never => {
   throw new KubeError({ code: 0, reason: 'ClientCredentials', message });
 };
 
-/** A user and password in the server's address, as for a gateway in front of it, replace any other `Authorization`, as in Go. */
+/**
+ * A user and password in the server's address, as for a gateway in front of it, replace any other
+ * `Authorization`, as in Go.
+ */
 const withLoginOf = (server: string, user: KubeconfigUser): KubeconfigUser => {
   if (!URL.canParse(server) || new URL(server).username === '') return user;
   const [{ username, password }, { token: _, tokenFile: __, ...rest }] = [new URL(server), user];
@@ -149,11 +152,17 @@ const withLoginOf = (server: string, user: KubeconfigUser): KubeconfigUser => {
 const isOverheard = (server: string): boolean =>
   /^http:/i.test(server) && URL.canParse(server) && !isLoopback(new URL(server).hostname);
 
-/** Over plain HTTP, as to a `kubectl proxy` on another host, kubectl sends no credentials (clientcmd/client_config.go). */
+/**
+ * Over plain HTTP, as to a `kubectl proxy` on another host, kubectl sends no credentials
+ * (clientcmd/client_config.go).
+ */
 const withoutCredentials = (user: KubeconfigUser): KubeconfigUser =>
   Object.fromEntries(Object.entries(user).filter(([field]) => /^as(-|$)/.test(field)));
 
-/** A token, password or certificate wins over a plugin, which then doesn't run. client-go: `UpdateTransportConfig`, exec.go. */
+/**
+ * A token, password or certificate wins over a plugin, which then doesn't run. client-go:
+ * `UpdateTransportConfig`, exec.go.
+ */
 const withoutUnusedPlugin = (user: KubeconfigUser): KubeconfigUser => {
   const { exec: _, ...rest } = user;
   const hasCertificate =
@@ -166,8 +175,9 @@ const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =
   Boolean(cluster['certificate-authority'] ?? cluster['certificate-authority-data']);
 
 /**
- * An address without a scheme is `host:port`. kubectl uses plain HTTP for it and drops the credentials (clientcmd/client_config.go). We
- * send them, so we use HTTPS if the kubeconfig names a certificate, or skips the check for a host other than this one.
+ * An address without a scheme is `host:port`. kubectl uses plain HTTP for it and drops the
+ * credentials (clientcmd/client_config.go). We send them, so we use HTTPS if the kubeconfig names a
+ * certificate, or skips the check for a host other than this one.
  */
 const addressOf = ({ cluster, user }: KubeconfigTarget): string => {
   const { server = '' } = cluster;

@@ -6,21 +6,27 @@ import { createFileCache, type FileCache } from './file-cache.js';
 import { systemRoots } from './system-roots.js';
 
 /**
- * The address and credentials of an API server. Certificates and keys are PEM. Files are cached for ten seconds, and read again after a
- * 401.
+ * The address and credentials of an API server. Certificates and keys are PEM. Files are cached for
+ * ten seconds, and read again after a 401.
  */
 export interface ServerOptions {
   /** `https://…`; plain `http://` only on loopback, or with `insecure`. A path prefix is kept. */
   readonly url: string;
   /** Bearer token. Takes precedence over `username`. */
   readonly token?: string | undefined;
-  /** File that contains the bearer token. Takes precedence over `token`, unless it is empty or cannot be read. */
+  /**
+   * File that contains the bearer token. Takes precedence over `token`, unless it is empty or
+   * cannot be read.
+   */
   readonly tokenFile?: string | undefined;
   /** User name for basic authentication. Used only if there is no token. */
   readonly username?: string | undefined;
   /** Password for `username`. Default: empty. */
   readonly password?: string | undefined;
-  /** Authorities that may sign the server's certificate. Default: those that Node and the operating system trust. */
+  /**
+   * Authorities that may sign the server's certificate. Default: those that Node and the operating
+   * system trust.
+   */
   readonly caData?: string | undefined;
   /** File that contains the certificate authorities. Ignored if `caData` is set. */
   readonly caFile?: string | undefined;
@@ -34,7 +40,10 @@ export interface ServerOptions {
   readonly keyFile?: string | undefined;
   /** The name the server's certificate is checked against, when it is not the host of `url`. */
   readonly serverName?: string | undefined;
-  /** Accepts any server certificate, and plain HTTP to any host. For experiments only. Default: false. */
+  /**
+   * Accepts any server certificate, and plain HTTP to any host. For experiments only. Default:
+   * false.
+   */
   readonly insecure?: boolean | undefined;
   /** The user to impersonate, as with `kubectl --as`. Default: none. */
   readonly impersonate?: Impersonation | undefined;

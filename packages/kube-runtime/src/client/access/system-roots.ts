@@ -2,7 +2,10 @@ import { readdir, readFile } from 'node:fs/promises';
 import { delimiter, join } from 'node:path';
 import tls from 'node:tls';
 
-/** Where distributions keep the authorities that the whole system trusts; the first file that exists counts. */
+/**
+ * Where distributions keep the authorities that the whole system trusts; the first file that exists
+ * counts.
+ */
 const bundles = [
   '/etc/ssl/certs/ca-certificates.crt',
   '/etc/pki/tls/certs/ca-bundle.crt',
@@ -20,8 +23,9 @@ const { getCACertificates } = tls as { readonly getCACertificates?: ListRoots };
 let known: Promise<string | undefined> | undefined;
 
 /**
- * Authorities for a server whose kubeconfig names none: those of Node, and those of the operating system, as kubectl has them. A
- * company's own authority is mostly among the latter alone. Undefined where the system has none: Node's own then count anyway.
+ * Authorities for a server whose kubeconfig names none: those of Node, and those of the operating
+ * system, as kubectl has them. A company's own authority is mostly among the latter alone.
+ * Undefined where the system has none: Node's own then count anyway.
  */
 export const systemRoots = (): Promise<string | undefined> =>
   (known ??= readRoots(process.env, getCACertificates));

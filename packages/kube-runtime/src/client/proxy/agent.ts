@@ -15,7 +15,10 @@ export class ProxyError extends Error {}
 /** Node's agents have this method, and its types leave it out. */
 type Pool = http.Agent & { addRequest(request: http.ClientRequest, options: object): void };
 
-/** Node's own pool of connections to one server. A proxy changes only where the sockets come from, so TLS and credentials work alike. */
+/**
+ * Node's own pool of connections to one server. A proxy changes only where the sockets come from,
+ * so TLS and credentials work alike.
+ */
 export const agentFor = (
   server: URL,
   proxy: Proxy | undefined,
@@ -74,8 +77,9 @@ export const agentFor = (
 };
 
 /**
- * An agent for `node:http` or `node:https` that reaches the server of `url` as a `KubeClient` would: directly, or through the proxy that
- * `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` name. Destroy it when you are done.
+ * An agent for `node:http` or `node:https` that reaches the server of `url` as a `KubeClient`
+ * would: directly, or through the proxy that `HTTPS_PROXY`, `HTTP_PROXY` and `NO_PROXY` name.
+ * Destroy it when you are done.
  *
  * @param env Default: `process.env`.
  * @throws KubeError of reason `ClientConfiguration` if the proxy's address cannot be read.

@@ -11,7 +11,10 @@ export interface Proxy {
   readonly login?: { readonly user: string; readonly password: string };
 }
 
-/** kubectl knows `http`, `https` and `socks5`. The others are usual in environment variables and in a `KubeConfig`. */
+/**
+ * kubectl knows `http`, `https` and `socks5`. The others are usual in environment variables and in
+ * a `KubeConfig`.
+ */
 const schemes = new Set([
   'http:',
   'https:',
@@ -27,8 +30,8 @@ export const portOf = ({ port, protocol }: URL): number =>
   Number(port || ({ 'http:': 80, 'https:': 443 }[protocol] ?? 1080));
 
 /**
- * The proxy for a server: the kubeconfig's `proxy-url`, which has no exceptions, or else that of the environment. Go:
- * `ProxyFromEnvironment`, x/net/http/httpproxy.
+ * The proxy for a server: the kubeconfig's `proxy-url`, which has no exceptions, or else that of
+ * the environment. Go: `ProxyFromEnvironment`, x/net/http/httpproxy.
  */
 export const proxyFor = (server: URL, env: Environment, proxyUrl?: string): Proxy | undefined => {
   if (proxyUrl) return readProxy(proxyUrl, "proxy-url of the kubeconfig's cluster");
@@ -37,7 +40,8 @@ export const proxyFor = (server: URL, env: Environment, proxyUrl?: string): Prox
   const text = variable(name);
   // Under CGI, a request's header `Proxy` sets HTTP_PROXY.
   if (text === '' || (name === 'HTTP_PROXY' && env['REQUEST_METHOD'])) return undefined;
-  // Unlike kubectl, we send credentials over plain HTTP to this host, also under a name such as `api.localhost`.
+  // Unlike kubectl, we send credentials over plain HTTP to this host, also under a name such as
+  // `api.localhost`.
   if (name === 'HTTP_PROXY' && isLoopback(server.hostname)) return undefined;
   const exceptions = `127.0.0.0/8,::1,${variable('NO_PROXY')}`.toLowerCase().split(',');
   if (

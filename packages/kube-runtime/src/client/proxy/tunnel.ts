@@ -8,7 +8,10 @@ import type { TlsFacts } from '../access/access.js';
 import { systemRoots } from '../access/system-roots.js';
 import { hostOf, loginHeaders, portOf, type Proxy } from './choose-proxy.js';
 
-/** A socket that carries requests to the server, without the server's TLS. This file and its libraries are loaded only for a proxy. */
+/**
+ * A socket that carries requests to the server, without the server's TLS. This file and its
+ * libraries are loaded only for a proxy.
+ */
 export const connectThrough = async (
   proxy: Proxy,
   server: URL,
@@ -40,7 +43,8 @@ export const connectThrough = async (
   }
   if (server.protocol === 'http:') return connect();
 
-  // The library would replay a refusal as the server's answer, and a proxy's 403 says nothing about our credentials.
+  // The library would replay a refusal as the server's answer, and a proxy's 403 says nothing about
+  // our credentials.
   let status = 0;
   const listener = new EventEmitter().once(
     'proxyConnect',
@@ -62,7 +66,10 @@ export const connectThrough = async (
   throw new Error(`status ${status}${status === 407 ? ', check its user and password' : ''}`);
 };
 
-/** kubectl meets a proxy with the cluster's TLS settings. The system's authorities and the proxy's own name count as well. */
+/**
+ * kubectl meets a proxy with the cluster's TLS settings. The system's authorities and the proxy's
+ * own name count as well.
+ */
 const tlsOfProxy = async (
   host: string,
   { ca, cert, key, servername, rejectUnauthorized }: TlsFacts,

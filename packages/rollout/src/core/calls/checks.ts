@@ -11,13 +11,19 @@ export interface Probe {
   readonly action: Check;
   readonly when: Moment;
   readonly node: string;
-  /** Only a fresh answer passes. A stored failure lasts until one does, so that a restart or a reader does not forget it. */
+  /**
+   * Only a fresh answer passes. A stored failure lasts until one does, so that a restart or a
+   * reader does not forget it.
+   */
   readonly state: 'passed' | 'failed' | 'unknown';
   readonly isFresh?: true;
   readonly detail?: string | undefined;
 }
 
-/** Callers repeat a check after half of this, so a check that answers within its timeout is never without a fresh answer. */
+/**
+ * Callers repeat a check after half of this, so a check that answers within its timeout is never
+ * without a fresh answer.
+ */
 export const answerLifetime = 20_000;
 
 /** An answer is stored, so it is kept short and on one line. */
@@ -71,7 +77,10 @@ export function checkBlocker(probe: Probe): Blocker<'CHECK_FAILED' | 'CHECK_PEND
     : blocked('CHECK_PENDING', `waiting for an answer of check ${action.name} ${when} ${node}`);
 }
 
-/** What the record keeps of each check. It changes only with the result, so a check that keeps passing causes no write. */
+/**
+ * What the record keeps of each check. It changes only with the result, so a check that keeps
+ * passing causes no write.
+ */
 export function resultsOf(
   { policy, progress, now }: StartContext,
   probes: readonly Probe[],

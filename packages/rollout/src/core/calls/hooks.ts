@@ -20,7 +20,10 @@ const idOf = ({ node, event, since, due }: HookedNode): string =>
   `hook/${due[0]}/${event}/${node}/${since}`;
 const isFinal = (event: HookEvent): boolean => event === 'updated' || event === 'cancelled';
 
-/** The hook that has to run before the checks after a node, since it may undo what they would object to. */
+/**
+ * The hook that has to run before the checks after a node, since it may undo what they would object
+ * to.
+ */
 export function awaitedHook({ policy, progress }: StartContext, node: string): string | undefined {
   const entry = progress?.hooks?.find((each) => each.node === node);
   const names = actionsAt(policy.hooks, 'after').map(({ name }) => name);
@@ -36,8 +39,8 @@ export const isAnnounced = ({ progress }: StartContext, node: string): boolean =
   progress?.hooks?.some((each) => each.node === node && each.event === 'before') === true;
 
 /**
- * What the hooks have to learn, from the state of the nodes alone. So nothing is missed while no program runs, and a node that something
- * else started is announced late.
+ * What the hooks have to learn, from the state of the nodes alone. So nothing is missed while no
+ * program runs, and a node that something else started is announced late.
  *
  * @param starting the nodes that start as soon as their hooks have run
  */
@@ -82,7 +85,10 @@ function eventOf(
     : 'cancelled';
 }
 
-/** @param names the policy's hooks for the entry's event. One that was taken out of the policy is no longer due. */
+/**
+ * @param names the policy's hooks for the entry's event. One that was taken out of the policy is no
+ *   longer due.
+ */
 function answered(
   { answers, policy }: StartContext,
   entry: HookedNode,
@@ -102,7 +108,10 @@ function answered(
   };
 }
 
-/** One hook runs at a time, and those after a node come first: what they undo must not be undone after the next node has asked for it. */
+/**
+ * One hook runs at a time, and those after a node come first: what they undo must not be undone
+ * after the next node has asked for it.
+ */
 export const nextHooked = (entries: readonly HookedNode[]): HookedNode | undefined =>
   entries.find(({ due, event }) => due.length > 0 && event !== 'before') ??
   entries.find(({ due }) => due.length > 0);
@@ -120,7 +129,10 @@ export function hookBlocker({
   });
 }
 
-/** Undefined until the record says that the call is due: after a crash, the next run has to know that it may have been made. */
+/**
+ * Undefined until the record says that the call is due: after a crash, the next run has to know
+ * that it may have been made.
+ */
 export function hookCall(
   { given, context, keptSlots }: HookFacts,
   entries: readonly HookedNode[],

@@ -14,8 +14,9 @@ export interface RolloutAssumptions {
   /** Start, RFC 3339. */
   readonly now: string;
   /**
-   * Minutes from a node's first eviction until it is back. The policy's `loadBalancerDelay` is added. Default: the median of the nodes
-   * measured so far, or else the policy's `expectedNodeDuration`, which defaults to 10 minutes.
+   * Minutes from a node's first eviction until it is back. The policy's `loadBalancerDelay` is
+   * added. Default: the median of the nodes measured so far, or else the policy's
+   * `expectedNodeDuration`, which defaults to 10 minutes.
    */
   readonly minutesPerNode?: number;
   /** Maximum number of steps of the simulated clock. Default: 10,000 plus four for each node. */
@@ -50,7 +51,10 @@ export function assume(
   return { begun, perNode, maximumRounds, horizon: begun + 36_500 * day };
 }
 
-/** When a node that started at `since` is back. One that is overdue is given a tenth of the usual time. */
+/**
+ * When a node that started at `since` is back. One that is overdue is given a tenth of the usual
+ * time.
+ */
 export const endOf = ({ begun, perNode }: Assumed, since: number): number =>
   Math.max(since + perNode, begun + Math.round(perNode / 10));
 

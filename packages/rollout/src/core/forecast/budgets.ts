@@ -6,7 +6,10 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import type { ForecastInput } from './input.js';
 
-/** How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node is away. */
+/**
+ * How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node
+ * is away.
+ */
 export interface BudgetModel {
   /** The budgets that the node's drain needs, as `namespace/name`. */
   readonly of: (node: string) => ReadonlySet<string>;
@@ -16,7 +19,9 @@ export interface BudgetModel {
   readonly reservedBy: (away: Iterable<string>) => Reservations;
 }
 
-/** `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover. */
+/**
+ * `drainDespiteImpossibleBudgets` does not override a budget that is used up and does not recover.
+ */
 export function modelBudgets({
   nodes,
   pods = [],

@@ -42,7 +42,10 @@ class Tally {
   }
 }
 
-/** Keeps count of the limits of a pool and its groups, so that no step of a simulation has to look at every node. */
+/**
+ * Keeps count of the limits of a pool and its groups, so that no step of a simulation has to look
+ * at every node.
+ */
 export class Capacity {
   private readonly tallies: ReadonlyMap<ForecastGroup, Tally>;
   private readonly maxUnavailable: number;
@@ -91,7 +94,10 @@ export class Capacity {
     return sum(this.all, ({ selected }) => selected.size);
   }
 
-  /** The free slots of the pool. A lost node counts only once: as missing, or by the slot that it keeps. */
+  /**
+   * The free slots of the pool. A lost node counts only once: as missing, or by the slot that it
+   * keeps.
+   */
   get free(): number {
     const missing = sum(
       this.all,

@@ -1,4 +1,5 @@
-// The gates that a forecast does not model. It asks them on its simulated clock, so a new gate needs no code here.
+// The gates that a forecast does not model. It asks them on its simulated clock, so a new gate
+// needs no code here.
 import type { Blocker } from '../../objects/blocker.js';
 import { lazy, memoized } from '../../objects/helpers.js';
 import { gateBlocker, poolGates } from '../gates/gates.js';
@@ -7,7 +8,10 @@ import { stagingFailure } from '../gates/staging.js';
 import { automatic, type RolloutNode } from '../node.js';
 import type { Away, RolloutContext } from '../types.js';
 
-/** What the gates answer at a simulated time (RFC 3339). Apart from the time and the nodes that are away, they see the real cluster. */
+/**
+ * What the gates answer at a simulated time (RFC 3339). Apart from the time and the nodes that are
+ * away, they see the real cluster.
+ */
 export interface ForecastGates {
   /** Why we select no node. */
   readonly ofPool: (now: string) => Blocker | undefined;
@@ -25,7 +29,10 @@ const mostExtensions = 100;
 
 const noneAway: Away = new Map();
 
-/** When a wait ends by itself, in milliseconds. `Infinity` if the blocker names no end, or one that has passed. */
+/**
+ * When a wait ends by itself, in milliseconds. `Infinity` if the blocker names no end, or one that
+ * has passed.
+ */
 export function endOfWait(blocker: Blocker | undefined, time: number): number {
   const end = Date.parse(blocker?.until ?? '');
   return end > time ? end : Infinity;
@@ -42,7 +49,10 @@ export const withStop = (gates: ForecastGates, stop: Blocker | undefined): Forec
   ofPeople: (now) => unlessOver(stop, now) ?? gates.ofPeople(now),
 });
 
-/** A wait that ends may hide another one, so `ask` is called again at each end. Returns when it first passes, or why it never does. */
+/**
+ * A wait that ends may hide another one, so `ask` is called again at each end. Returns when it
+ * first passes, or why it never does.
+ */
 function firstOpening(
   ask: (now: string) => Blocker | undefined,
   from: string,
@@ -58,7 +68,10 @@ function firstOpening(
   return { lasting: ask(from) };
 }
 
-/** @param isRetried whether a failed node is tried again at once, so that it does not count as failed */
+/**
+ * @param isRetried whether a failed node is tried again at once, so that it does not count as
+ *   failed
+ */
 export function forecastGates(
   rollout: RolloutContext,
   isRetried: (each: RolloutNode) => boolean = () => false,
@@ -104,7 +117,10 @@ const nodeWait = (
 const setbackOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
   each.settings.isDrainForced === true ? undefined : setbackBlocker(rollout, each);
 
-/** Why a node never starts: neither waiting nor the return of other nodes opens its gates. Staging that is under way succeeds. */
+/**
+ * Why a node never starts: neither waiting nor the return of other nodes opens its gates. Staging
+ * that is under way succeeds.
+ */
 export function lastingBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   if ((rollout.obstacleOf(each) ?? setbackOf(rollout, each)) === undefined) return undefined;
   const { lasting } = firstOpening((now) => nodeWait(rollout, each, now, noneAway), rollout.now);
@@ -124,7 +140,10 @@ interface Wait {
   readonly extensions: number;
 }
 
-/** The waits of single nodes during a simulation. A gate that is certain to hold until its end is not asked again before that. */
+/**
+ * The waits of single nodes during a simulation. A gate that is certain to hold until its end is
+ * not asked again before that.
+ */
 export class NodeWaits {
   private readonly timed = new Map<string, Wait>();
 

@@ -17,14 +17,24 @@ import type { RolloutContext, StartInput } from '../types.js';
 import { recovered } from './assumptions.js';
 import { type ForecastGates, forecastGates, lastingBlocker } from './gates.js';
 
-/** A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones are removed. */
+/**
+ * A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones
+ * are removed.
+ */
 export interface ForecastGroup {
   readonly size: number;
-  /** How many nodes it has beyond `size` during the rollout. No update starts before they are up. */
+  /**
+   * How many nodes it has beyond `size` during the rollout. No update starts before they are up.
+   */
   readonly surge: number;
-  /** New nodes that are on their way. They need no update, and arrive after the time for one node. */
+  /**
+   * New nodes that are on their way. They need no update, and arrive after the time for one node.
+   */
   readonly joining: number;
-  /** Its own maxUnavailable, if it keeps one beside the pool's, and the blocker for when these nodes use it up. */
+  /**
+   * Its own maxUnavailable, if it keeps one beside the pool's, and the blocker for when these nodes
+   * use it up.
+   */
   readonly limit?:
     | {
         readonly maxUnavailable: number;
@@ -37,7 +47,10 @@ export interface ForecastGroup {
 export interface ForecastNode extends RolloutNode {
   /** Default: one group for the whole pool. */
   readonly group?: ForecastGroup | undefined;
-  /** Why it never starts, or never finishes if it is updating. Leave waits that end, and disruption budgets, to the forecast. */
+  /**
+   * Why it never starts, or never finishes if it is updating. Leave waits that end, and disruption
+   * budgets, to the forecast.
+   */
   readonly obstacle?: Blocker | undefined;
   /** It is out of service, and an update does not change that. */
   readonly isDown?: boolean | undefined;
@@ -46,15 +59,18 @@ export interface ForecastNode extends RolloutNode {
   /** It already runs the configuration of the target, so its update needs a slot but no time. */
   readonly isApplied?: boolean | undefined;
   /**
-   * How far an updating node is. `granted`: its update begins now. `draining`: it is given back if its pods cannot leave. `over`: it only
-   * has to be released. Default: it is under way.
+   * How far an updating node is. `granted`: its update begins now. `draining`: it is given back if
+   * its pods cannot leave. `over`: it only has to be released. Default: it is under way.
    */
   readonly stage?: 'granted' | 'draining' | 'over' | undefined;
   /** Set if that update is for a former target, so that the node waits for another afterwards. */
   readonly again?: Pick<ForecastNode, 'obstacle'> | undefined;
   /** When that update began, RFC 3339. Default: as in `progress`. */
   readonly since?: string | undefined;
-  /** How long it still counts as away after an update, and until when (RFC 3339) it does after the last one. */
+  /**
+   * How long it still counts as away after an update, and until when (RFC 3339) it does after the
+   * last one.
+   */
   readonly minReadySeconds?: number | undefined;
   readonly awayUntil?: string | undefined;
 }
@@ -79,8 +95,8 @@ export interface ForecastInput extends Omit<
 }
 
 /**
- * The input for a driver that claims and drains nodes. `simulate('caller', forecastInput(rollout), assumptions)` is its whole forecast,
- * unless it has groups.
+ * The input for a driver that claims and drains nodes. `simulate('caller', forecastInput(rollout),
+ * assumptions)` is its whole forecast, unless it has groups.
  */
 export function forecastInput<N extends RolloutNode>(
   rollout: UpdateContext<N>,
@@ -175,7 +191,10 @@ export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blo
   return !each.marks.selected ? reasons.manual : each.isReady ? undefined : reasons.notReady;
 }
 
-/** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
+/**
+ * The default policy stores no measurements, but the nodes that this rollout has updated show their
+ * own.
+ */
 function measuredDurations({ record, nodes, rules }: RolloutContext): readonly number[] {
   if (record?.progress?.expected !== undefined) return record.progress.durations;
   return nodes.flatMap(({ node, isUpdated, phase, marks: found }) => {

@@ -32,7 +32,10 @@ export class SimulatedPool {
   private readonly notBack = new Map<string, number>();
   /** Nodes that a person has selected, and that can start. */
   private readonly chosen = new Set<SimulatedNode>();
-  /** Waiting nodes that a former target left behind. They go first, and one that is down needs no free slot. */
+  /**
+   * Waiting nodes that a former target left behind. They go first, and one that is down needs no
+   * free slot.
+   */
   private readonly leftBehind: readonly string[];
   private readonly capacity: Capacity;
   private readonly budgets: BudgetModel;
@@ -106,7 +109,10 @@ export class SimulatedPool {
     this.ends.set(name, end);
   }
 
-  /** Brings back the nodes that are due, and decides which start. `hasChanged` asks for another step at the same time. */
+  /**
+   * Brings back the nodes that are due, and decides which start. `hasChanged` asks for another step
+   * at the same time.
+   */
   advance(time: number): Starts & { readonly hasChanged: boolean } {
     this.context = { ...this.context, time, now: timestamp(time) };
     const hasJoined = time >= this.joinsAt && this.capacity.isJoining;
@@ -136,7 +142,10 @@ export class SimulatedPool {
     };
   }
 
-  /** Why each node is left at the end. `judged` replaces a policy blocker that knows a node only as failed, and would advise a retry. */
+  /**
+   * Why each node is left at the end. `judged` replaces a policy blocker that knows a node only as
+   * failed, and would advise a retry.
+   */
   whyLeft(judged: Blocker | undefined): (name: string) => Blocker | undefined {
     const nodes = [...[...this.nodes.values()].filter(isAutomatic), ...this.lost];
     const { blocker, skipped } = decideStarts({
@@ -264,7 +273,8 @@ export class SimulatedPool {
       // `decideStarts` applies holds itself, which saves a look at every held node.
       return each.isBlocked !== true && (wait === undefined || wait.code === 'HELD');
     };
-    // A group that needs no more updates still offers a node: the wait for a marked pod begins only when its node could start.
+    // A group that needs no more updates still offers a node: the wait for a marked pod begins only
+    // when its node could start.
     const heads = this.queues.heads(
       (group) =>
         freeSlots > 0 && rooms.get(group)!.free > 0
@@ -345,7 +355,10 @@ export class SimulatedPool {
       .map(nameOf);
   }
 
-  /** Removing a node evicts its pods too, so holds and windows apply to one that works. Returns whether any was removed. */
+  /**
+   * Removing a node evicts its pods too, so holds and windows apply to one that works. Returns
+   * whether any was removed.
+   */
   private remove(surplus: readonly SimulatedNode[], { blocker, skipped }: Starts): boolean {
     const { size } = this.nodes;
     for (const { node, state, isDown, group, obstacle } of surplus) {

@@ -11,7 +11,10 @@ import type { BudgetModel } from './budgets.js';
 import type { SimulatedNode } from './capacity.js';
 import type { ForecastGroup } from './input.js';
 
-/** How many more nodes of a queue are offered, in case nodes of other queues use up the disruption budgets of the first ones. */
+/**
+ * How many more nodes of a queue are offered, in case nodes of other queues use up the disruption
+ * budgets of the first ones.
+ */
 const substitutes = 8;
 
 /** Whether the node's own gates let it start now. */
@@ -35,7 +38,10 @@ class Queue {
     if (this.nodes.delete(each)) this.countUser(each, -1);
   }
 
-  /** The first `room` nodes that can be drained together, and the first few that can be drained beside those that are `away`. */
+  /**
+   * The first `room` nodes that can be drained together, and the first few that can be drained
+   * beside those that are `away`.
+   */
   head(room: number, away: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
     const together = this.fitting(room, this.budgets.reservedBy(away), true, isOpen);
     if (this.users.size === 0) return together;
@@ -80,7 +86,10 @@ class Queue {
   }
 }
 
-/** All waiting nodes. `decideStarts` sees only the head of each queue: with all nodes at every step, a forecast would take quadratic time. */
+/**
+ * All waiting nodes. `decideStarts` sees only the head of each queue: with all nodes at every step,
+ * a forecast would take quadratic time.
+ */
 export class Queues {
   private readonly queues: Queue[];
 
@@ -122,7 +131,10 @@ export class Queues {
     for (const queue of this.queues) queue.delete(each);
   }
 
-  /** Enough nodes of each queue to fill the room in its group. If none of a queue can start, its first stands in, marked as blocked. */
+  /**
+   * Enough nodes of each queue to fill the room in its group. If none of a queue can start, its
+   * first stands in, marked as blocked.
+   */
   heads(
     roomIn: (group: ForecastGroup) => number,
     away: readonly string[],

@@ -21,7 +21,10 @@ import { SimulatedPool } from './pool.js';
 import { ForecastRecorder, nextChance } from './recorder.js';
 import type { RolloutForecast } from './types.js';
 
-/** The forecast of every driver: runs `decideStarts` on a simulated clock. Every update, check and hook succeeds, and failed nodes stay failed. */
+/**
+ * The forecast of every driver: runs `decideStarts` on a simulated clock. Every update, check and
+ * hook succeeds, and failed nodes stay failed.
+ */
 export function simulate(
   caller: string,
   input: ForecastInput,
@@ -97,7 +100,10 @@ export function simulate(
   return warnings.length === 0 ? forecast : { ...forecast, warnings };
 }
 
-/** A node that is still held when all others are done is reported as left, so that one long hold does not hide how long the rest takes. */
+/**
+ * A node that is still held when all others are done is reported as left, so that one long hold
+ * does not hide how long the rest takes.
+ */
 function nextTime(pool: SimulatedPool, decided: Starts): number {
   const next = (withHolds: boolean): number =>
     Math.min(nextChance(decided, withHolds), pool.nextEvent(withHolds));
@@ -105,8 +111,9 @@ function nextTime(pool: SimulatedPool, decided: Starts): number {
 }
 
 /**
- * Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost node does not come back, but one that
- * has registered again starts in its slot once its gates are open. `restarts` has that time.
+ * Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost
+ * node does not come back, but one that has registered again starts in its slot once its gates are
+ * open. `restarts` has that time.
  */
 function startingPoint(input: ForecastInput, now: string) {
   const hindered = new Set(
@@ -206,7 +213,10 @@ function startingPoint(input: ForecastInput, now: string) {
   };
 }
 
-/** With no node left to start, the rollout holds it against an updated node that it is down. Nothing shows that such a node recovers. */
+/**
+ * With no node left to start, the rollout holds it against an updated node that it is down. Nothing
+ * shows that such a node recovers.
+ */
 function stillDown(
   actual: StartContext,
   ended: readonly SimulatedNode[],

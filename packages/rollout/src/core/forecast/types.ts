@@ -7,14 +7,20 @@ export interface NodeForecast {
   readonly name: string;
   /** Empty if the node has no zone label. */
   readonly zone: string;
-  /** `done`: needs no update. `updated`: will be updated. `failed`: has already failed. `left`: will not be updated. */
+  /**
+   * `done`: needs no update. `updated`: will be updated. `failed`: has already failed. `left`: will
+   * not be updated.
+   */
   readonly outcome: 'done' | 'updated' | 'failed' | 'left';
   /** Why it failed or is left. */
   readonly reason?: string;
   /** The same in parts. */
   readonly blocker?: Blocker;
   readonly isCanary: boolean;
-  /** Empty unless the outcome is `updated`. For a node that is already being updated, the first phase begins in the past. */
+  /**
+   * Empty unless the outcome is `updated`. For a node that is already being updated, the first
+   * phase begins in the past.
+   */
   readonly phases: readonly (Interval & { readonly phase: 'Draining' | 'Updating' })[];
 }
 

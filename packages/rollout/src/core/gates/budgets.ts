@@ -1,4 +1,5 @@
-// When disruption budgets keep a drain from beginning. A closed budget alone does not: many operators open theirs only during the drain.
+// When disruption budgets keep a drain from beginning. A closed budget alone does not: many
+// operators open theirs only during the drain.
 import type { Node } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
@@ -34,8 +35,9 @@ export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Block
 }
 
 /**
- * A drain that plainly cannot end. One that is left to machine-controller-manager must be able to begin right away, because that deletes
- * what it cannot evict. A conductor's stated timeout has never been meant for a budget that was used up before the drain.
+ * A drain that plainly cannot end. One that is left to machine-controller-manager must be able to
+ * begin right away, because that deletes what it cannot evict. A conductor's stated timeout has
+ * never been meant for a budget that was used up before the drain.
  */
 function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { canGiveBack } = disruptions.facts;
@@ -60,8 +62,8 @@ const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
 const recoveryMilliseconds = 30 * minute;
 
 /**
- * A node whose budgets our own updates use up waits uncordoned. If two pools each start a drain at the same instant, both drains can still
- * compete for one budget.
+ * A node whose budgets our own updates use up waits uncordoned. If two pools each start a drain at
+ * the same instant, both drains can still compete for one budget.
  */
 function usedByUpdates(
   { disruptions, updatesAround, now }: RolloutContext,
@@ -79,7 +81,8 @@ function usedByUpdates(
       lasting ?? { shownAs: 'QUEUED' },
     );
   }
-  // Pods that are tied to a node start only once it is released, so an update uses their budget for longer than it holds its slot.
+  // Pods that are tied to a node start only once it is released, so an update uses their budget for
+  // longer than it holds its slot.
   for (const { blocker, budgets } of disruptions.on(name)) {
     if (blocker?.code !== 'BUDGET_USED_UP') continue;
     const update = endedAfter(exhaustedSince(budgets[0]!) ?? '');
@@ -94,7 +97,10 @@ function usedByUpdates(
   return undefined;
 }
 
-/** A drain makes no room, so it could only wait too. Only replicas count: other pods may end by themselves behind the cordon. */
+/**
+ * A drain makes no room, so it could only wait too. Only replicas count: other pods may end by
+ * themselves behind the cordon.
+ */
 function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
   if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name))
     return undefined;
@@ -144,7 +150,10 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
   };
 }
 
-/** Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier drain of the node may well be repeated. */
+/**
+ * Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier
+ * drain of the node may well be repeated.
+ */
 export function goesLast(
   { disruptions, policy, setbacks }: RolloutContext,
   { name, node, settings }: RolloutNode,
@@ -164,7 +173,10 @@ export function goesLast(
     : undefined;
 }
 
-/** Such nodes go last and alone: two drains may each need the other's node, and a node that can go soon should not wait for hours. */
+/**
+ * Such nodes go last and alone: two drains may each need the other's node, and a node that can go
+ * soon should not wait for hours.
+ */
 export function mayTry(rollout: RolloutContext): boolean {
   const isAboutToGo = (each: RolloutNode): boolean =>
     rollout.disruptions
@@ -178,7 +190,10 @@ export function mayTry(rollout: RolloutContext): boolean {
 /** An agent needs a moment for its question and its report. */
 const answerMilliseconds = 30_000;
 
-/** Hosts ask at different times. So a node that is to go last is not the canary until each of the others has had its turn to ask. */
+/**
+ * Hosts ask at different times. So a node that is to go last is not the canary until each of the
+ * others has had its turn to ask.
+ */
 export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { driver, nodes, now } = rollout;
   if (driver.askingInterval === undefined || each.isOnRequest === true) return undefined;
@@ -202,7 +217,10 @@ export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Bl
   );
 }
 
-/** Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that `take` accepts use up room. */
+/**
+ * Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that
+ * `take` accepts use up room.
+ */
 export function* fitting(
   rollout: RolloutContext,
   nodes: readonly RolloutNode[],
@@ -211,7 +229,8 @@ export function* fitting(
   const reservations = rollout.disruptions.reservations();
   const ranked = nodes.map((each) => {
     const [resists, refusal] = [goesLast(rollout, each) !== undefined, refusalOf(each.node)];
-    // Nodes that were given back go last, the longest rested first. One whose obstacle has gone is nearly empty, and gets one turn ahead.
+    // Nodes that were given back go last, the longest rested first. One whose obstacle has gone is
+    // nearly empty, and gets one turn ahead.
     const isFreed = !resists && refusal !== undefined && drainNoteOf(each.node).obstacle;
     return { each, resists, rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists) };
   });

@@ -1,4 +1,5 @@
-// The last gate before a node starts: checks pass → the due hooks are stored → they succeed → the node starts.
+// The last gate before a node starts: checks pass → the due hooks are stored → they succeed → the
+// node starts.
 import { blocked } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { isCallable, timeoutOfAction } from '../../policy/actions.js';
@@ -43,7 +44,8 @@ export function decideCalls(
   const ofReturned = [...keptSlots].flatMap(([name, { isCheck }]) =>
     isCheck ? probesAfter(context, tracks.get(name)!) : [],
   );
-  // An answer from before the last node returned, or before its hooks ran, is about another cluster.
+  // An answer from before the last node returned, or before its hooks ran, is about another
+  // cluster.
   const before =
     overdue === undefined
       ? next.map((name) => probesOf(context, 'before', name, progress.lastEndedAt))

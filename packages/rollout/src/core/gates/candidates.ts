@@ -150,11 +150,17 @@ function surplusAmong(
   );
 }
 
-/** Such a node counts against its group's limit already. If it is down since its update, only the next one can bring it back. */
+/**
+ * Such a node counts against its group's limit already. If it is down since its update, only the
+ * next one can bring it back.
+ */
 const needsNoRoom = (rollout: RolloutContext, each: RolloutNode): boolean =>
   isCounted(rollout, each) || (!each.isAvailable && isTracked(rollout, each));
 
-/** A node that the last version left worse goes first, but becomes a candidate one plan later than those that were waiting. */
+/**
+ * A node that the last version left worse goes first, but becomes a candidate one plan later than
+ * those that were waiting.
+ */
 const isWorseNodeDue = (pool: Pool): boolean =>
   pool.nodes.some(
     (each) =>
@@ -168,7 +174,10 @@ const isWorseNodeDue = (pool: Pool): boolean =>
       isTracked(pool, each),
   );
 
-/** Under the default policy the record stays small: it holds the tracked nodes and their witnesses, and nothing while there are none. */
+/**
+ * Under the default policy the record stays small: it holds the tracked nodes and their witnesses,
+ * and nothing while there are none.
+ */
 function withoutHistory(
   progress: RolloutProgress,
   before: StartInput,
@@ -204,7 +213,8 @@ function* admit(
   const nodes = ordered.map((node) => byNode.get(node)!);
   if (nodes.some(isByPerson)) return yield* fitting(rollout, nodes, ({ node }) => mayGo(node));
   const closed = closedNames(rollout.record?.progress, rollout.now);
-  // Nodes that already run the current configuration go last: the new one may not have been written yet.
+  // Nodes that already run the current configuration go last: the new one may not have been written
+  // yet.
   const isLast = (each: RolloutNode): boolean =>
     !closed.includes(each.name) && rollout.driver.appliedConfiguration?.(each) !== undefined;
   const rooms = new Map<NodeGroup, NodeGroup>();

@@ -1,5 +1,6 @@
-// Jobs keep landing on a node that takes pods, so waiting for them would never end. When the turn of such a node comes, it is closed to new
-// pods instead of started. It stays a waiting node: no deadline of an update runs, and it has to pass every gate again to be drained.
+// Jobs keep landing on a node that takes pods, so waiting for them would never end. When the turn
+// of such a node comes, it is closed to new pods instead of started. It stays a waiting node: no
+// deadline of an update runs, and it has to pass every gate again to be drained.
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { blocked, hasTrait, needsPerson } from '../../objects/blocker.js';
@@ -12,14 +13,18 @@ import type { StartContext } from '../types.js';
 import { hasOnlyJobs, markCause, markEnd } from './pod-marks.js';
 import { windowWait } from './window.js';
 
-/** How long a node stays closed while something else keeps it from starting. That may be a pod which fits nowhere but on this node. */
+/**
+ * How long a node stays closed while something else keeps it from starting. That may be a pod which
+ * fits nowhere but on this node.
+ */
 const patience = 60 * minute;
 
 /** The nodes whose turn has come, by name. */
 export type Turns = ReadonlyMap<string, ClosedNode>;
 
 /**
- * The stored turns that still hold. A node loses its turn when it is no longer wanted or the rollout waits for a person.
+ * The stored turns that still hold. A node loses its turn when it is no longer wanted or the
+ * rollout waits for a person.
  *
  * @param wanted the waiting nodes that are neither held nor set aside
  */
@@ -45,12 +50,14 @@ export function turnsOf(
       )
         return [];
       if (!isDueToClose(turn, time) && isScheduled(blocker)) return [[name, turn]];
-      // A job that ends needs no grace period, so the node's own window counts only once its jobs have had their time.
+      // A job that ends needs no grace period, so the node's own window counts only once its jobs
+      // have had their time.
       const wait =
         isScheduled(blocker) || isRunning(context, turn)
           ? blocker
           : windowWait(context, progress, each);
-      // During a long wait the node takes pods. It is closed again early enough for them to finish: a window may be shorter than a job.
+      // During a long wait the node takes pods. It is closed again early enough for them to finish:
+      // a window may be shorter than a job.
       const closesAt = isScheduled(wait) ? Date.parse(wait.until) - rules.podHold : -Infinity;
       if (closesAt > time) return [[name, { name, since: timestamp(closesAt) }]];
       if (!isDueToClose(turn, time)) return [[name, { name, since: now }]];
@@ -104,7 +111,10 @@ export function yieldTurns(
   return new Map([...turns].filter(([name, turn]) => !late.has(name) || isRunning(context, turn)));
 }
 
-/** Whether the node's marked pods are waited for here, and not by the timeout that the other marked nodes share. */
+/**
+ * Whether the node's marked pods are waited for here, and not by the timeout that the other marked
+ * nodes share.
+ */
 export const waitsForJobs = (context: StartContext, turns: Turns, node: Node): boolean =>
   turns.has(nameOf(node)) || hasOnlyJobs(context, node);
 
@@ -129,7 +139,10 @@ interface Closing {
   readonly blocker: BlockerOfPolicy | undefined;
 }
 
-/** Closes the chosen nodes that run marked jobs, and lets the others through. Each turn uses a slot, even while its node cannot start. */
+/**
+ * Closes the chosen nodes that run marked jobs, and lets the others through. Each turn uses a slot,
+ * even while its node cannot start.
+ */
 export function closeForJobs(
   context: StartContext,
   turns: Turns,
@@ -139,7 +152,8 @@ export function closeForJobs(
   const withJobs = candidates.filter(({ node }) => waitsForJobs(context, turns, node));
   if (turns.size + withJobs.length === 0)
     return { picked: chosen, closed: undefined, skipped: new Map(), blocker: undefined };
-  // The jobs of a node that is removed instead of updated are waited for in the same way, but the pool can spare it without a slot.
+  // The jobs of a node that is removed instead of updated are waited for in the same way, but the
+  // pool can spare it without a slot.
   const mayGo = blocker === undefined && context.freeSlots >= 0;
   const surplus = withJobs
     .filter(({ node }) => mayGo && context.isSurplus?.(node) === true)

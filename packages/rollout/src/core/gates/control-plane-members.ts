@@ -9,7 +9,9 @@ type PodsOn = (name: string) => readonly Pod[];
 type Signs = readonly (string | undefined)[];
 
 const components = ['etcd', 'kube-apiserver'] as const;
-/** k3s and RKE2 report the health of a node's etcd member in this condition (k3s, pkg/etcd/etcd.go). */
+/**
+ * k3s and RKE2 report the health of a node's etcd member in this condition (k3s, pkg/etcd/etcd.go).
+ */
 const voter = 'EtcdIsVoter';
 const etcdRole = 'node-role.kubernetes.io/etcd';
 
@@ -20,7 +22,10 @@ const rolesOf = ({ metadata }: Node): string =>
 export const removalAdvice = (node: Node): string =>
   `replace it: remove its etcd member if it has one, then its label ${rolesOf(node)}, and join another node`;
 
-/** A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE` with gardenadm. */
+/**
+ * A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE`
+ * with gardenadm.
+ */
 export const componentOf = (pod: Pod): string | undefined =>
   pod.metadata?.annotations?.[mirrorAnnotation] === undefined
     ? undefined
@@ -32,8 +37,9 @@ const signsOf = (node: Node, podsOn: PodsOn): Signs => [
 ];
 
 /**
- * What one member shows is expected of all, so a missing pod does not pass for a cluster without such pods, as with k3s. Only the role
- * `etcd` makes a difference: k3s and RKE2 can run etcd and the API server on separate nodes.
+ * What one member shows is expected of all, so a missing pod does not pass for a cluster without
+ * such pods, as with k3s. Only the role `etcd` makes a difference: k3s and RKE2 can run etcd and
+ * the API server on separate nodes.
  */
 export function expectations(members: readonly Node[], podsOn: PodsOn): (node: Node) => Signs {
   const shown = members.flatMap((node) => signsOf(node, podsOn));
@@ -47,7 +53,10 @@ export function expectations(members: readonly Node[], podsOn: PodsOn): (node: N
 
 const isEtcd = (sign: string | undefined): boolean => sign === 'etcd' || sign === voter;
 
-/** The names of the nodes that show etcd, if they are exactly two. A third that should counts too: its pod may be missing for a moment. */
+/**
+ * The names of the nodes that show etcd, if they are exactly two. A third that should counts too:
+ * its pod may be missing for a moment.
+ */
 export function etcdPair(
   members: readonly Node[],
   podsOn: PodsOn,

@@ -1,5 +1,6 @@
-// etcd needs a majority of its members, so at most one control plane node is away, whatever the limit. gardenlet does the same
-// (gardener#15030). Setting a node aside does not make it vote: only a node that no longer exists can be given up.
+// etcd needs a majority of its members, so at most one control plane node is away, whatever the
+// limit. gardenlet does the same (gardener#15030). Setting a node aside does not make it vote: only
+// a node that no longer exists can be given up.
 import { marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
@@ -48,10 +49,12 @@ const lost = lasting(
 );
 
 /**
- * The control plane nodes that a driver sees, each with what keeps it from serving. Undefined if the pool has none.
+ * The control plane nodes that a driver sees, each with what keeps it from serving. Undefined if
+ * the pool has none.
  *
  * @param slots the pool's nodes that have a slot in its record
- * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers go first
+ * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers
+ *   go first
  */
 export function controlPlaneOf(
   members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
@@ -146,13 +149,19 @@ function troubleOfTracks(
   return found;
 }
 
-/** The exported types list only the codes that they began with, because widening them would break exhaustive switches. */
+/**
+ * The exported types list only the codes that they began with, because widening them would break
+ * exhaustive switches.
+ */
 const waitingFor = (name: string, { cause, help }: Trouble) =>
   blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, {
     help,
   }) as unknown as BlockerOfPolicy;
 
-/** Two members are both needed for a majority. So are two of three, if the Node of a dead third was deleted or has lost its role. */
+/**
+ * Two members are both needed for a majority. So are two of three, if the Node of a dead third was
+ * deleted or has lost its role.
+ */
 function twoMembersBlocker(
   controlPlane: ControlPlane | undefined,
   name: string,
@@ -168,7 +177,8 @@ export const needsAgreement = (blocker: Blocker | undefined): boolean =>
   blocker?.code === 'TWO_ETCD_MEMBERS';
 
 /**
- * Why a node must not start because of another control plane node. The node's own state does not count, so its repair can go on.
+ * Why a node must not start because of another control plane node. The node's own state does not
+ * count, so its repair can go on.
  *
  * @param tracks those of the node's pool
  * @param turns the nodes of that pool that are closed to new pods
@@ -209,8 +219,9 @@ export function controlPlaneGate(
 }
 
 /**
- * Why a drained node does not get its ready mark: another control plane node has gone away since its start. A node that is down itself takes
- * no vote away. Of two that are drained at once, the first by name goes.
+ * Why a drained node does not get its ready mark: another control plane node has gone away since
+ * its start. A node that is down itself takes no vote away. Of two that are drained at once, the
+ * first by name goes.
  */
 export function quorumBlocker(
   { controlPlane }: Pick<RolloutContext, 'controlPlane'>,
@@ -224,7 +235,10 @@ export function quorumBlocker(
   return twoMembersBlocker(controlPlane(), name);
 }
 
-/** Why a node that has started stops before its ready mark or its reboot, if only a person can end that. */
+/**
+ * Why a node that has started stops before its ready mark or its reboot, if only a person can end
+ * that.
+ */
 export function agreementBlocker(
   controlPlane: ControlPlane | undefined,
   each: RolloutNode,
@@ -255,13 +269,19 @@ export function awaitedAgreement(
     .find(needsAgreement);
 }
 
-/** When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent waits for an answer. */
+/**
+ * When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent
+ * waits for an answer.
+ */
 export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | undefined {
   const note = node.metadata?.annotations?.[marks.reboot] ?? '';
   return note === 'asked' ? note : /^seen (.+)/.exec(note)?.[1];
 }
 
-/** Why a node that has asked must not reboot yet. An update can take long, so what was known at its start no longer counts. */
+/**
+ * Why a node that has asked must not reboot yet. An update can take long, so what was known at its
+ * start no longer counts.
+ */
 export function rebootBlocker(
   rollout: RolloutContext,
   each: RolloutNode,
@@ -281,7 +301,10 @@ export function rebootBlocker(
   return found && because(found.code, `${each.name} waits to reboot: ${found.cause}`, found);
 }
 
-/** Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the first node by name keeps its own. */
+/**
+ * Pools that store a slot at the same moment could all withdraw it and meet again for ever. So the
+ * first node by name keeps its own.
+ */
 export const winsTie = (controlPlane: ControlPlane, name: string): boolean =>
   [...controlPlane].every(
     ([other, { trouble, isGranted }]) =>
@@ -291,7 +314,10 @@ export const winsTie = (controlPlane: ControlPlane, name: string): boolean =>
 export const goesFirst = (name: string): BlockerOfPolicy =>
   waitingFor(name, { cause: 'goes first' });
 
-/** The workers, and the first control plane node that `admit` lets through. The others must not use up room that workers could have. */
+/**
+ * The workers, and the first control plane node that `admit` lets through. The others must not use
+ * up room that workers could have.
+ */
 export function oneControlPlaneNode<T>(
   items: readonly T[],
   nodeOf: (item: T) => Node,

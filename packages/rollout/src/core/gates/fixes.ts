@@ -10,8 +10,9 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import { isLeftOut } from '../record/set-aside.js';
 
 /**
- * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it counts. If none is left, one canary tries
- * the pool's new target, or the next reboot of a host that has the version, or else of another host.
+ * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it
+ * counts. If none is left, one canary tries the pool's new target, or the next reboot of a host
+ * that has the version, or else of another host.
  */
 export function takesFix(seen: Observation, each: RolloutNode): boolean {
   const { context, progress, ill, verdicts } = seen;
@@ -32,10 +33,12 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
 }
 
 /**
- * An InPlacePool that names no version learns of a later one only from a host that has the failed one. If none is left, another host may
- * become that one a week after the failure. Returns that time in milliseconds, or infinity.
+ * An InPlacePool that names no version learns of a later one only from a host that has the failed
+ * one. If none is left, another host may become that one a week after the failure. Returns that
+ * time in milliseconds, or infinity.
  *
- * No other pool gets such a host. Its version changes only when a user changes it, and a Shoot cannot go back to its old image.
+ * No other pool gets such a host. Its version changes only when a user changes it, and a Shoot
+ * cannot go back to its old image.
  */
 export function otherHostAt({ context, progress, verdicts }: Observation): number {
   const { isStanding, statedVersion, nodes, setAside } = context;
@@ -43,7 +46,8 @@ export function otherHostAt({ context, progress, verdicts }: Observation): numbe
   if (!hostsChooseVersion || verdicts.length === 0) return Infinity;
   const isExposed = exposedIn(progress);
   if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
-  // That host may go too, and the next one waits for a week again. The pool may know only one of the two times.
+  // That host may go too, and the next one waits for a week again. The pool may know only one of
+  // the two times.
   const lastUpdate = Math.max(
     timeOf(progress.lastEndedAt) ?? 0,
     ...verdicts.map(({ accused }) => accused?.until ?? 0),
@@ -52,8 +56,8 @@ export function otherHostAt({ context, progress, verdicts }: Observation): numbe
 }
 
 /**
- * A conductor learns of a new version only when a node that it has updated becomes a candidate again, or an unhealthy one does. Without
- * such a node, a user has to tell it.
+ * A conductor learns of a new version only when a node that it has updated becomes a candidate
+ * again, or an unhealthy one does. Without such a node, a user has to tell it.
  */
 export function cannotNoticeFix(
   { context, ill }: Observation,
@@ -72,7 +76,10 @@ function awaitsLaterVersion({ context, verdicts, findings }: Observation): boole
   );
 }
 
-/** The ill node may be held, or never ask again. So any host that has the version already may then go, one at a time. */
+/**
+ * The ill node may be held, or never ask again. So any host that has the version already may then
+ * go, one at a time.
+ */
 function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
   const { context, progress, verdicts } = seen;
   if (

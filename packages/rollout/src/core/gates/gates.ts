@@ -1,5 +1,5 @@
-// Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and the first blocker counts.
-// To add a gate, see docs/maintainers/writing-code.md.
+// Why a node is not selected, for every kind of pool. The lists are applied from top to bottom, and
+// the first blocker counts. To add a gate, see docs/maintainers/writing-code.md.
 import type { Node } from '@gardener-inplace/api';
 import {
   isUpdatedByGardenlet,
@@ -47,10 +47,16 @@ export const selectionStops = [
 /** Why no further node of the pool is selected at the moment. Later releases may add codes. */
 export type SelectionStop = (typeof selectionStops)[number];
 
-/** `explain` reports the first of the further codes as `UNREADABLE`. A pool with Machines never has the other two. */
+/**
+ * `explain` reports the first of the further codes as `UNREADABLE`. A pool with Machines never has
+ * the other two.
+ */
 type PoolGateCode = SelectionStop | 'RECORD_UNREADABLE' | 'POOL_INVALID' | 'POOL_SEEMS_AUTOMATIC';
 
-/** @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a person's selection is judged */
+/**
+ * @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a
+ *   person's selection is judged
+ */
 type PoolGate = (
   rollout: RolloutContext,
   candidates: readonly RolloutNode[] | undefined,
@@ -64,7 +70,10 @@ const unlessByPerson =
   (rollout, candidates) =>
     candidates && gate(rollout, candidates);
 
-/** 1. The state of the pool. A forecast asks these at each step of its clock, so they must be cheap, and take the time from `now`. */
+/**
+ * 1. The state of the pool. A forecast asks these at each step of its clock, so they must be cheap,
+ *    and take the time from `now`.
+ */
 export const poolGates: readonly PoolGate[] = [
   ({ driver }) => driver.unreadable,
   ({ isPaused }) => (isPaused ? reasons.paused : undefined),
@@ -83,7 +92,10 @@ const slotGates: readonly PoolGate[] = [
 
 // 2. The rollout policy, and the health of the updated nodes: table.ts.
 
-/** 3. What people asked for. The driver's own objection comes before these, and the caller's gates after them. */
+/**
+ * 3. What people asked for. The driver's own objection comes before these, and the caller's gates
+ *    after them.
+ */
 export const requestGate = (
   node: Node,
   { setAside, now }: Pick<StartContext, 'setAside' | 'now'>,
@@ -101,7 +113,8 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
     return cause === undefined ? undefined : { code: 'SCALED_DOWN', cause };
   },
 
-  // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all cordoned nodes alone.
+  // machine-controller-manager uncordons every node that it has updated, so a conductor leaves all
+  // cordoned nodes alone.
   (node, { selection, policy }) => {
     const { skipForeignCordons, owner } = policy;
     const isForeign =
@@ -146,7 +159,10 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
 
 // 5. The disruption budgets of its pods: budgets.ts.
 
-/** 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from `podHoldSince` on. */
+/**
+ * 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from
+ *    `podHoldSince` on.
+ */
 export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined =>
   zone === undefined || zoneOf(node) === zone
     ? undefined
@@ -182,7 +198,10 @@ export const poolBlocker: PoolGate = (rollout, candidates) =>
 export const obstacleOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
   gateBlocker(rollout, each) ?? stagingFailure(each.node, rollout);
 
-/** The same without staging, so that a forecast can ask about a later time: by then, staging that is under way would have timed out. */
+/**
+ * The same without staging, so that a forecast can ask about a later time: by then, staging that is
+ * under way would have timed out.
+ */
 export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { driver, policy, cluster, podsOn, now } = rollout;
   const { node, name, selection } = each;
@@ -202,7 +221,10 @@ export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker
   return found ?? (cause === undefined ? silenceBlocker(rollout, each) : blockerOf(cause));
 }
 
-/** An update may have stopped the kubelet. The next one can repair that, and harms no pod if the node is empty. */
+/**
+ * An update may have stopped the kubelet. The next one can repair that, and harms no pod if the
+ * node is empty.
+ */
 export function silenceBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const found = rollout.silenceOn(each.name);
   const isRepair = () =>

@@ -1,4 +1,5 @@
-// The gates that read what was found on updated nodes. They differ in how much has to be wrong. table.ts says where each one holds.
+// The gates that read what was found on updated nodes. They differ in how much has to be wrong.
+// table.ts says where each one holds.
 import { blocked } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
@@ -27,7 +28,10 @@ export function illNodes({ findings, keptSlots }: Observation): BlockerOfPolicy 
     : keptSlotBlocker(found.node.name, keptSlot);
 }
 
-/** The same among the canaries that are back. Trouble there means that the pool's target may not be a fix. */
+/**
+ * The same among the canaries that are back. Trouble there means that the pool's target may not be
+ * a fix.
+ */
 export function illCanaries({
   findings,
   progress: { canaries },
@@ -38,7 +42,10 @@ export function illCanaries({
   return found && illnessBlocker(found, true);
 }
 
-/** A node whose trouble has lasted. Pods come and go, so nothing less makes a complete pool incomplete. */
+/**
+ * A node whose trouble has lasted. Pods come and go, so nothing less makes a complete pool
+ * incomplete.
+ */
 export function confirmedIllness({ findings }: Observation): BlockerOfPolicy | undefined {
   const found = findings.find(({ stage }) => stage === 'failed');
   return found && illnessBlocker(found);
@@ -50,19 +57,26 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
   return found && illnessBlocker(found);
 }
 
-/** Pods have moved to an updated node and failed there, or the node has failed during a trial. A drain would send more pods. */
+/**
+ * Pods have moved to an updated node and failed there, or the node has failed during a trial. A
+ * drain would send more pods.
+ */
 export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
   const found = objections(seen.progress, seen).find(({ stage }) => stage === 'failed');
   if (found !== undefined)
     return blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
-  // A failed trial lasts until its drain is canceled, also if the updated nodes have been set aside or are with another pool by now.
+  // A failed trial lasts until its drain is canceled, also if the updated nodes have been set aside
+  // or are with another pool by now.
   const hasTrialFailed = runningTrial(seen.progress)?.hasFailed === true;
   return hasTrialFailed
     ? blocked('NODE_WORSE', 'pods were scheduled on an updated node, and none was seen to start')
     : undefined;
 }
 
-/** Any trouble, and also a starting pod whose workload a drain has left short. A node that keeps its slot is waited for by that. */
+/**
+ * Any trouble, and also a starting pod whose workload a drain has left short. A node that keeps its
+ * slot is waited for by that.
+ */
 export function unsettledNodes({
   findings,
   keptSlots,

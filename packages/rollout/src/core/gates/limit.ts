@@ -15,7 +15,10 @@ import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { Budget, NodeGroup, Pool, RolloutContext } from '../types.js';
 
-/** The most nodes that may be away at once without Machines. The slots have to fit into an annotation. */
+/**
+ * The most nodes that may be away at once without Machines. The slots have to fit into an
+ * annotation.
+ */
 export const maxSlots = 200;
 
 /** A limit in nodes. One that cannot be read counts as 0. */
@@ -24,7 +27,10 @@ export function resolveLimit(value: IntOrString | undefined, total: number): num
   return resolved.ok ? Math.max(0, resolved.value) : 0;
 }
 
-/** The limit of a pool that has only the policy to go by. A percentage is rounded down, but not to zero: the pool would never move. */
+/**
+ * The limit of a pool that has only the policy to go by. A percentage is rounded down, but not to
+ * zero: the pool would never move.
+ */
 export function limitOfPolicy({ maxUnavailable = 1 }: PoolPolicy, size: number): number {
   const atLeast = Number.parseInt(String(maxUnavailable), 10) > 0 ? 1 : 0;
   return Math.min(Math.max(atLeast, resolveLimit(maxUnavailable, size)), maxSlots);
@@ -33,7 +39,10 @@ export function limitOfPolicy({ maxUnavailable = 1 }: PoolPolicy, size: number):
 interface Counts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'> {
   /** Nodes that work or are set aside. */
   readonly available: number;
-  /** How many nodes beyond `replicas` are wanted during the rollout, and how many are about to be deleted. Default: 0. */
+  /**
+   * How many nodes beyond `replicas` are wanted during the rollout, and how many are about to be
+   * deleted. Default: 0.
+   */
   readonly wantedSurge?: number;
   readonly leaving?: number;
 }
@@ -62,7 +71,10 @@ export function useOfLimit({
   };
 }
 
-/** Whether a node that is unavailable would have a slot if it were not counted itself. With surge, it need not count as `down`. */
+/**
+ * Whether a node that is unavailable would have a slot if it were not counted itself. With surge,
+ * it need not count as `down`.
+ */
 export const coversUnavailable = ({ maxUnavailable, selected, down, free }: Budget): boolean =>
   free > 0 || (down > 0 ? selected + down <= maxUnavailable : selected === 0);
 
@@ -76,7 +88,10 @@ const wholePool: NodeGroup = {
 export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGroup =>
   driver.groupOf?.(each) ?? wholePool;
 
-/** Whether a waiting node counts against the limits already, and the other unavailable nodes leave it that slot. */
+/**
+ * Whether a waiting node counts against the limits already, and the other unavailable nodes leave
+ * it that slot.
+ */
 export const isCounted = (rollout: RolloutContext, each: RolloutNode): boolean =>
   !each.isAvailable &&
   coversUnavailable(rollout.driver.limit) &&
@@ -173,7 +188,10 @@ export const failureLimit = (
     failureBudget === undefined ? Infinity : resolveLimit(failureBudget, size) + 1,
   );
 
-/** The deprecated `failureBudget` has a code of its own, and also counts the failures in a pool's manual deployments. */
+/**
+ * The deprecated `failureBudget` has a code of its own, and also counts the failures in a pool's
+ * manual deployments.
+ */
 export const failureBudgetSpent = ({
   nodes,
   size,
@@ -187,16 +205,18 @@ export const failureBudgetSpent = ({
     : undefined;
 
 /**
- * Whether more nodes are down than a rollout could account for. A zone or a network is out then, and whatever is done to a single node
- * because of its state makes that worse. Nodes that their agent may be restarting do not count.
+ * Whether more nodes are down than a rollout could account for. A zone or a network is out then,
+ * and whatever is done to a single node because of its state makes that worse. Nodes that their
+ * agent may be restarting do not count.
  */
 export const isMeltdown = (nodes: readonly RolloutNode[], { maxUnavailable }: Budget): boolean =>
   countOf(nodes, (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining')) >
   Math.max(1, maxUnavailable);
 
 /**
- * Most kubelets are silent if they have lost their API server. Gardener's dependency-watchdog then stops the controllers, and every Node stays
- * Ready. Nodes that their agent may be restarting do not count.
+ * Most kubelets are silent if they have lost their API server. Gardener's dependency-watchdog then
+ * stops the controllers, and every Node stays Ready. Nodes that their agent may be restarting do
+ * not count.
  */
 export function silenceIn({
   nodes,
@@ -224,7 +244,10 @@ export function silenceIn({
 
 type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
 
-/** With `waitMinReadySeconds`, an updated node takes pods at once, but counts as away until it has been ready for long enough. */
+/**
+ * With `waitMinReadySeconds`, an updated node takes pods at once, but counts as away until it has
+ * been ready for long enough.
+ */
 export function minReadyWait(
   { policy, now }: Timed,
   each: RolloutNode,
@@ -255,7 +278,10 @@ export const minReadyWaits = (pool: Timed): readonly BlockerOfPolicy[] =>
         .sort((a, b) => Date.parse(a.until!) - Date.parse(b.until!))
     : [];
 
-/** Updated nodes that take pods but still count as away: the record has not found them well yet, or they wait for `minReadySeconds`. */
+/**
+ * Updated nodes that take pods but still count as away: the record has not found them well yet, or
+ * they wait for `minReadySeconds`.
+ */
 export function notBack(pool: Timed): ReadonlySet<string> {
   const tracked = pool.record?.progress?.tracked ?? [];
   const unproven = new Set(

@@ -1,4 +1,5 @@
-// Rules about several nodes: the policy's limit per label, and the caller's gates. Both are asked again after each grant.
+// Rules about several nodes: the policy's limit per label, and the caller's gates. Both are asked
+// again after each grant.
 import type { Node } from '@gardener-inplace/api';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf, own } from '../../objects/helpers.js';
@@ -8,7 +9,10 @@ import type { Away, RolloutContext, StartContext } from '../types.js';
 import { callerBlocker } from '../gate.js';
 import { minReadyWait } from './limit.js';
 
-/** What the marks and slots show. The stages add the nodes that keep their slot, and those that they pick. */
+/**
+ * What the marks and slots show. The stages add the nodes that keep their slot, and those that they
+ * pick.
+ */
 export function awayNodes(rollout: RolloutContext): Away {
   const found = rollout.nodes.filter(
     (each) =>
@@ -27,7 +31,10 @@ export function awayNodes(rollout: RolloutContext): Away {
   ]);
 }
 
-/** A node that is away already takes nothing from its group. One that no longer exists may have belonged to any. */
+/**
+ * A node that is away already takes nothing from its group. One that no longer exists may have
+ * belonged to any.
+ */
 export function labelLimitBlocker(
   { maxUnavailablePer = {} }: PoolPolicy,
   node: Node,

@@ -1,4 +1,5 @@
-// Whose turn it is: one queue for the nodes that we select, and one for those that people have selected.
+// Whose turn it is: one queue for the nodes that we select, and one for those that people have
+// selected.
 import { countOf } from '../../objects/helpers.js';
 import { automatic, isByPerson } from '../node.js';
 import type { Observation } from '../observation.js';

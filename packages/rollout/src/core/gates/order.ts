@@ -31,7 +31,10 @@ function comparatorOf(order: PoolPolicy['order']): (a: Candidate, b: Candidate) 
   return (a, b) => compare(a.createdAt, b.createdAt);
 }
 
-/** Candidates in the order in which they get slots. The longest waiter goes first. The name decides last, so the order is total. */
+/**
+ * Candidates in the order in which they get slots. The longest waiter goes first. The name decides
+ * last, so the order is total.
+ */
 export function orderCandidates(
   candidates: readonly Node[],
   context: Pick<StartContext, 'nodes' | 'policy' | 'podsOn'>,
@@ -99,8 +102,9 @@ const goesLast = ({ controlPlane }: StartContext, name: string): boolean =>
   controlPlane?.get(name)?.goesLast === true;
 
 /**
- * Why the only control plane node waits: a version that breaks it would also end every means of repair (kairos#4108). It does not wait for
- * workers that cannot start, nor once its own turn has begun or it needs a repair.
+ * Why the only control plane node waits: a version that breaks it would also end every means of
+ * repair (kairos#4108). It does not wait for workers that cannot start, nor once its own turn has
+ * begun or it needs a repair.
  *
  * @param canStart whether a waiting worker could start as soon as there is room
  * @param turns the nodes that are closed to new pods
@@ -163,7 +167,10 @@ function withoutLast(
     : waiting;
 }
 
-/** Nodes that were left behind go first: little is lost on them, and they show whether this version is the fix. */
+/**
+ * Nodes that were left behind go first: little is lost on them, and they show whether this version
+ * is the fix.
+ */
 export function inTurn(
   seen: Observation,
   nodes: readonly Node[],

@@ -6,7 +6,10 @@ import type { StartContext } from '../types.js';
 
 type Context = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
 
-/** Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for that. */
+/**
+ * Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for
+ * that.
+ */
 const asksToStay = (pod: Pod, { rules, time }: Context): boolean =>
   rules.policy.podHoldTimeout === undefined
     ? hasOwnMark(pod)
@@ -39,7 +42,10 @@ export function hasOnlyJobs(context: Context, node: Node): boolean {
   return marked.length > 0 && marked.every(endsByItself);
 }
 
-/** When the last mark on a node ends by itself, in milliseconds: `Infinity` for most marks, and 0 without any. */
+/**
+ * When the last mark on a node ends by itself, in milliseconds: `Infinity` for most marks, and 0
+ * without any.
+ */
 export const markEnd = (context: StartContext, node: Node): number =>
   context
     .podsOn(nameOf(node))
@@ -48,7 +54,10 @@ export const markEnd = (context: StartContext, node: Node): number =>
       0,
     );
 
-/** The timeout starts when the marks begin to cost time. Counted from the start of the rollout, it could pass before a window opens. */
+/**
+ * The timeout starts when the marks begin to cost time. Counted from the start of the rollout, it
+ * could pass before a window opens.
+ */
 export function podHoldStart(
   context: StartContext,
   waiting: readonly RolloutNode[],

@@ -16,7 +16,10 @@ import { failureLimit } from './limit.js';
 /** How long missing pods are waited for if their workload cannot be read. */
 const unseenWait = 60 * minute;
 
-/** Whether a blocker is about what updated nodes still have to prove. That counts even if no other node is going to start. */
+/**
+ * Whether a blocker is about what updated nodes still have to prove. That counts even if no other
+ * node is going to start.
+ */
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
 
 /** The first node that keeps its slot, failed ones first. */
@@ -28,8 +31,8 @@ export function firstKeptSlot({ keptSlots }: Observation): BlockerOfPolicy | und
 type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
 
 /**
- * How long a node is expected to take, apart from long grace periods. One update that fits no window, among others that do, is an outlier.
- * No newer measurement could ever replace it.
+ * How long a node is expected to take, apart from long grace periods. One update that fits no
+ * window, among others that do, is an outlier. No newer measurement could ever replace it.
  */
 export function estimateOf(
   context: Calendar,

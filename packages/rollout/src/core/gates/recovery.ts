@@ -1,4 +1,5 @@
-// What may still end a stop without a user, once that stop needs manual action. `roll` waits for it instead of exiting.
+// What may still end a stop without a user, once that stop needs manual action. `roll` waits for it
+// instead of exiting.
 import type { Pod } from '@gardener-inplace/api';
 import { type Blocker, needsPerson } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
@@ -32,17 +33,24 @@ function isRecovering({ context, updated }: Observation, workload: FailedWorkloa
   return unready.length > 0 && unready.every(({ pod, problem }) => isStarting(pod, problem, time));
 }
 
-/** After a repair in place, a pod that has been unready for long runs again, and needs some minutes to become ready. */
+/**
+ * After a repair in place, a pod that has been unready for long runs again, and needs some minutes
+ * to become ready.
+ */
 function isStarting(pod: Pod, problem: Symptom, time: number): boolean {
   if (problem.hasError) return false;
   return problem.stage !== 'failed' || crashedWithin(pod, longestBackoff, time);
 }
 
-/** A closed window or a soak ends by itself. A failure that the user is asked to accept does not. */
+/**
+ * A closed window or a soak ends by itself. A failure that the user is asked to accept does not.
+ */
 const endsByItself = (blocker: Blocker | undefined): boolean =>
   blocker === undefined || (!needsPerson(blocker) && blocker.action === undefined);
 
-/** The waiting nodes that will take a fix, or be drained to try a workload, when their turn comes. */
+/**
+ * The waiting nodes that will take a fix, or be drained to try a workload, when their turn comes.
+ */
 function findDueNodes(observation: Observation): readonly string[] {
   const { context, progress } = observation;
   const mayTakeFix = endsByItself(blockerFor('fix', observation));

@@ -1,4 +1,5 @@
-// A budget that a drain has closed may open just because the node is back in service. The next drain would then close it again.
+// A budget that a drain has closed may open just because the node is back in service. The next
+// drain would then close it again.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { allowedBy, covers, openSince } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
@@ -10,7 +11,10 @@ import type { RolloutContext } from '../types.js';
 
 /** How long the scheduler, an operator or a readiness probe may take to react. */
 const reactionMilliseconds = 5 * minute;
-/** The same if another pod has returned to the node. The budget's pods may depend on it, and it has to start first. */
+/**
+ * The same if another pod has returned to the node. The budget's pods may depend on it, and it has
+ * to start first.
+ */
 const returnMilliseconds = 15 * minute;
 
 /** Whether the next drain would get no further, although the budget is open now. */
@@ -28,7 +32,8 @@ export function wouldCloseAgain(
     const pods = rollout.disruptions.coveredOn(name).get(budget) ?? [];
     return pods.length > (allowedBy(budget) ?? 0);
   }
-  // An opening that took longer may have been a recovery, but not if the next drain has ended in the same way.
+  // An opening that took longer may have been a recovery, but not if the next drain has ended in
+  // the same way.
   return (
     count > 1 ||
     openedAt <= uncordonedAt + (returned.length > 0 ? returnMilliseconds : reactionMilliseconds)

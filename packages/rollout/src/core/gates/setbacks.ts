@@ -23,7 +23,10 @@ export interface StuckPod {
   readonly eviction?: Eviction | undefined;
 }
 
-/** Names a pod of a used-up budget that the scheduler has not placed, as a clause to add to the refusal. Empty if there is none. */
+/**
+ * Names a pod of a used-up budget that the scheduler has not placed, as a clause to add to the
+ * refusal. Empty if there is none.
+ */
 export function unplacedClause(
   { unplaced }: RolloutContext,
   eviction: Eviction | undefined,
@@ -35,7 +38,9 @@ export function unplacedClause(
   return found === undefined ? '' : `, and pod ${podName(found)} has no node yet`;
 }
 
-/** What to store on a node that is given back. `stuck` is undefined if only its window has closed. */
+/**
+ * What to store on a node that is given back. `stuck` is undefined if only its window has closed.
+ */
 export function newSetback(
   rollout: RolloutContext,
   each: RolloutNode,
@@ -64,7 +69,10 @@ export function newSetback(
   return { message: formatRefusal(count, reason), obstacle };
 }
 
-/** In doubt, a budget that is used up is the drain's doing, and one that allows no disruption has always been so. */
+/**
+ * In doubt, a budget that is used up is the drain's doing, and one that allows no disruption has
+ * always been so.
+ */
 function isClosedByDrain({ blocker, budgets }: Eviction, drainStart: string): boolean {
   const closedAt = timeOf(exhaustedSince(budgets[0]!));
   if (closedAt === undefined) return blocker?.code === 'BUDGET_USED_UP';
@@ -109,7 +117,10 @@ function roomAround(
   };
 }
 
-/** The budget, if it covers more pods of the node than it lets leave now. Without a name, any budget counts. */
+/**
+ * The budget, if it covers more pods of the node than it lets leave now. Without a name, any budget
+ * counts.
+ */
 function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
   const found = [...disruptions.coveredOn(node)].find(
     ([budget, pods]) =>
@@ -140,7 +151,10 @@ function isBehind(rollout: RolloutContext, node: string, setback: Setback): bool
   return countOn(node) >= countOn(name) && wouldCloseAgain(rollout, setback, reopened);
 }
 
-/** A new node is worth a try at once. Pods come and go all the time, so the other changes count only after the rest. */
+/**
+ * A new node is worth a try at once. Pods come and go all the time, so the other changes count only
+ * after the rest.
+ */
 function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
   const { name, obstacle } = setback;
   const budget = obstacle?.room && tightBudgetOn(rollout, name, obstacle.budget);
@@ -180,7 +194,8 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   )
     return undefined;
   const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
-  // The first node is nearly empty already, so it takes the next turns too. After those, the budget may open for another node.
+  // The first node is nearly empty already, so it takes the next turns too. After those, the budget
+  // may open for another node.
   const keepsTurn = ({ member, obstacle, count }: Setback): boolean =>
     obstacle?.budget !== undefined &&
     count < 3 &&

@@ -73,7 +73,10 @@ function requests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
 }
 
-/** Like a node that is held, one that waits for a person's agreement keeps no zone's turn and no canary's place. */
+/**
+ * Like a node that is held, one that waits for a person's agreement keeps no zone's turn and no
+ * canary's place.
+ */
 function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
   const quorum = quorumOf(queue, seen, given);
@@ -95,8 +98,8 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
 }
 
 /**
- * Only another update helps a node that the last version broke. So it waits neither for the pods that it lost nor for its own slot, and a
- * fix does not wait for what it may end.
+ * Only another update helps a node that the last version broke. So it waits neither for the pods
+ * that it lost nor for its own slot, and a fix does not wait for what it may end.
  */
 function repairs({ nodes, free, halt }: Queue, seen: Observation, { isCounted }: StartContext) {
   const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
@@ -116,7 +119,10 @@ function repairs({ nodes, free, halt }: Queue, seen: Observation, { isCounted }:
   };
 }
 
-/** A node is not counted twice. If the limit is used up, those that use it without being updated may start. */
+/**
+ * A node is not counted twice. If the limit is used up, those that use it without being updated may
+ * start.
+ */
 function counted({ nodes, free, room }: Queue, seen: Observation, { isCounted }: StartContext) {
   if (isCounted === undefined || room > 0 || free !== 0) return {};
   const found = nodes.filter(({ node }) => isCounted(node));
@@ -133,7 +139,10 @@ function chosen(queue: Queue, seen: Observation) {
   return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen), afterHarm) };
 }
 
-/** A node is drained alone to try a workload. It is not updated, so it waits neither for a verdict nor for a soak. */
+/**
+ * A node is drained alone to try a workload. It is not updated, so it waits neither for a verdict
+ * nor for a soak.
+ */
 function retrial({ nodes, free, room }: Queue, seen: Observation) {
   const isTrial = room <= 0 && free > 0 ? dueRetrial(seen.context, seen.progress, seen) : undefined;
   if (isTrial === undefined || blockerFor('retrial', seen) !== undefined) return {};
@@ -166,7 +175,10 @@ function turns({ nodes, halt }: Queue, { context, progress }: Observation) {
   return { turns: turnsOf(context, progress, nodes, halt) };
 }
 
-/** Canaries that have staged decide the zone and give way to repairs. Otherwise each would wait for the other. */
+/**
+ * Canaries that have staged decide the zone and give way to repairs. Otherwise each would wait for
+ * the other.
+ */
 function zones(queue: Queue, { context, progress }: Observation) {
   const canaries = canaryPlaces(context, eligible(queue), missingCanaries(context, progress));
   const zone = currentZone(context, progress, () =>
@@ -192,7 +204,10 @@ function podMarks(queue: Queue, { context, progress }: Observation) {
   return { ...sift(queue, gate), stored: { zone, podHoldSince } };
 }
 
-/** A late node stays in the queue: jobs that finish need no grace period, so their node is closed whether it fits the window or not. */
+/**
+ * A late node stays in the queue: jobs that finish need no grace period, so their node is closed
+ * whether it fits the window or not.
+ */
 function windows(queue: Queue, { context, progress }: Observation) {
   const { room, halt, skipped } = queue;
   const found = windowTurns(context, progress, eligible(queue));
@@ -222,7 +237,9 @@ function soleControlPlane(queue: Queue, seen: Observation) {
   return sift(queue, (node) => workersFirst(seen, node, canStart, queue.turns));
 }
 
-/** Lost nodes that have registered again and need the update. They use the slot that they have kept. */
+/**
+ * Lost nodes that have registered again and need the update. They use the slot that they have kept.
+ */
 function restarts(queue: Queue, seen: Observation, given: StartContext) {
   const { keptSlots, progress } = seen;
   if (queue.free < 0 || keptSlots.size === 0) return {};
@@ -315,7 +332,10 @@ function jobs(queue: Queue, { context }: Observation) {
   };
 }
 
-/** The control plane nodes that wait for another one, which may be the one that is picked or closed now. */
+/**
+ * The control plane nodes that wait for another one, which may be the one that is picked or closed
+ * now.
+ */
 function controlPlanePeers(queue: Queue, seen: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
   const quorum = quorumOf(queue, seen, given);

@@ -1,4 +1,5 @@
-// A node is drained only once its agent has fetched what the update needs. Nodes whose agents report nothing pass every gate here.
+// A node is drained only once its agent has fetched what the update needs. Nodes whose agents
+// report nothing pass every gate here.
 import { marks, type Node } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { answerMilliseconds, askedAt, isUnanswered } from '../../node/staging-requests.js';
@@ -41,7 +42,10 @@ export function stagingFailure(
   });
 }
 
-/** Why a node whose turn has come is not drained yet. It keeps its turn. An agent that does not answer may have been replaced. */
+/**
+ * Why a node whose turn has come is not drained yet. It keeps its turn. An agent that does not
+ * answer may have been replaced.
+ */
 function stagingWait(
   node: Node,
   { policy, now, checksum }: StagingFacts,
@@ -77,8 +81,9 @@ function isExposed(node: Node): boolean {
 }
 
 /**
- * Staging the operating system may harm a node, so a node that was asked to is a canary from then on, even if it fails or cannot be
- * drained. Only a person frees its place, by holding it or setting it aside.
+ * Staging the operating system may harm a node, so a node that was asked to is a canary from then
+ * on, even if it fails or cannot be drained. Only a person frees its place, by holding it or
+ * setting it aside.
  *
  * @param waiting the waiting nodes that no person keeps back
  * @param missing how many canaries have yet to start; undefined after the soak
@@ -117,7 +122,8 @@ export function canaryPlaces(
             help: 'to choose another canary, hold that node',
           },
         );
-  // The order changes while hosts are still answering, and each new first in line would be asked before any has failed.
+  // The order changes while hosts are still answering, and each new first in line would be asked
+  // before any has failed.
   const room = Math.max(mostFailures, 2 * limitOf(context, context.freeSlots)) - unproven.length;
   return {
     left: Math.min(left, room),
@@ -138,7 +144,10 @@ interface Turn {
   readonly blocker: BlockerOfPolicy | undefined;
 }
 
-/** Splits the picked nodes into those that start and those that stage first, and says which agents to ask. */
+/**
+ * Splits the picked nodes into those that start and those that stage first, and says which agents
+ * to ask.
+ */
 export function stageFirst(context: StartContext, turn: Turn) {
   const { picked, places, freeSlots, blocker } = turn;
   const [ready, ask]: [Track[], Node[]] = [[], []];
@@ -160,8 +169,9 @@ export function stageFirst(context: StartContext, turn: Turn) {
 }
 
 /**
- * An operating system takes minutes to stage, so the next nodes begin ahead of their turn. As many stage at a time as the limit lets
- * update. Images need no request: each agent fetches them after its own delay.
+ * An operating system takes minutes to stage, so the next nodes begin ahead of their turn. As many
+ * stage at a time as the limit lets update. Images need no request: each agent fetches them after
+ * its own delay.
  */
 function nextToStage(
   context: StartContext,

@@ -84,8 +84,9 @@ function betweenRollouts(seen: Observation): Starts {
 }
 
 /**
- * Applies a policy to a pool: which nodes start now and in which order, why the others do not, and when to ask again. Every driver and the
- * forecast decide through it. The limit and its slots are the caller's.
+ * Applies a policy to a pool: which nodes start now and in which order, why the others do not, and
+ * when to ask again. Every driver and the forecast decide through it. The limit and its slots are
+ * the caller's.
  */
 export function decideStarts(given: StartContext): Starts {
   if (given.progress === undefined && given.nodes.every(isDone))
@@ -221,7 +222,10 @@ function judgedNodes(
   );
 }
 
-/** A plan that is made again from live objects may start a control plane node although this one does not. */
+/**
+ * A plan that is made again from live objects may start a control plane node although this one does
+ * not.
+ */
 function withControlPlane(
   { controlPlane, nodeNamed }: StartContext,
   judged: readonly string[],
@@ -234,7 +238,10 @@ function withControlPlane(
   return names.some(mayStart) ? [...new Set([...judged, ...names])] : judged;
 }
 
-/** The last wave has to pass what a further wave would wait for. While updates run there is nothing to prove yet. */
+/**
+ * The last wave has to pass what a further wave would wait for. While updates run there is nothing
+ * to prove yet.
+ */
 function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
   const { nodes, setAside } = seen.context;
   const isOver = (each: RolloutNode): boolean =>

@@ -33,7 +33,8 @@ export const purposes = [
   'again', // A lost node that has registered again. It has kept its slot.
   'fixAgain', // The same, as a fix.
 
-  // May a node go on? These columns do not apply to a fix, a chosen node or one that is half updated: see steps/call-off.ts.
+  // May a node go on? These columns do not apply to a fix, a chosen node or one that is half
+  // updated: see steps/call-off.ts.
   'drain', // A blocker calls the drain off, and withdraws a slot that is not in use yet.
   'retrialDrain', // The same for a retrial.
   'update', // A blocker makes a drained node wait for its update.
@@ -57,9 +58,11 @@ const X = true;
 const _ = false;
 
 /**
- * `X`: the gate holds. Users see the first blocker of a column, so failures come before planned waits.
+ * `X`: the gate holds. Users see the first blocker of a column, so failures come before planned
+ * waits.
  *
- * The five rows from `illNodes` on ask about the same findings, more or less strictly, so a column needs at most one of them.
+ * The five rows from `illNodes` on ask about the same findings, more or less strictly, so a column
+ * needs at most one of them.
  */
 // oxfmt-ignore
 const rows: readonly Row[] = [

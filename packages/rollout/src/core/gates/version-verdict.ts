@@ -1,4 +1,5 @@
-// What follows while a workload stands against the version: only a fix starts a node, and after ten minutes a person is called.
+// What follows while a workload stands against the version: only a fix starts a node, and after ten
+// minutes a person is called.
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, own } from '../../objects/helpers.js';
@@ -69,7 +70,10 @@ function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerO
   );
 }
 
-/** Each can be read by itself, because the plugin shows them as a list. The last one leads up to accepting the failure. */
+/**
+ * Each can be read by itself, because the plugin shows them as a list. The last one leads up to
+ * accepting the failure.
+ */
 function remediesFor(
   seen: Observation,
   workload: FailedWorkload,
@@ -91,7 +95,10 @@ function remediesFor(
   ];
 }
 
-/** The reason of a node that is to take a fix is the stop itself, and would hide the window or the limit. */
+/**
+ * The reason of a node that is to take a fix is the stop itself, and would hide the window or the
+ * limit.
+ */
 function whyFixWaits(seen: Observation): readonly string[] {
   const { nodes, setAside, freeSlots } = seen.context;
   const isDue = (member: RolloutNode): boolean =>
@@ -238,7 +245,10 @@ export const overdueStops = ({ context, verdicts }: Observation): readonly Faile
     (each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each),
   );
 
-/** The call for a person, the notifications that are still to be sent for it, and the workloads to store. */
+/**
+ * The call for a person, the notifications that are still to be sent for it, and the workloads to
+ * store.
+ */
 export function alarmOf(seen: Observation) {
   const { context, progress } = seen;
   const overdue = overdueStops(seen);

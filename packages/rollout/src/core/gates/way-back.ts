@@ -1,4 +1,5 @@
-// How a person gets a failing application back onto old nodes. This is only advice: no plan moves a pod for it.
+// How a person gets a failing application back onto old nodes. This is only advice: no plan moves a
+// pod for it.
 import type { Pod } from '@gardener-inplace/api';
 import { wayBackOwner } from '@gardener-inplace/node-state/internal';
 import { indexHosts } from '../../drain/placement.js';
@@ -15,7 +16,10 @@ import { isPodOf, titleOf } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 
-/** A message is bounded, so it says where the lists are. The plugin replaces these words with its command. */
+/**
+ * A message is bounded, so it says where the lists are. The plugin replaces these words with its
+ * command.
+ */
 export const seeExplain = "see the kubectl plugin's explain";
 
 const namesOf = (nodes: readonly RolloutNode[]): readonly string[] =>
@@ -98,7 +102,10 @@ const isForeignCordon = (each: RolloutNode): boolean =>
 const noteOn = (text: string, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [`${text}: ${names.join(', ')}`];
 
-/** What is left to do for all workloads that stand against the version. A cordon would hold up a fix that is under way. */
+/**
+ * What is left to do for all workloads that stand against the version. A cordon would hold up a fix
+ * that is under way.
+ */
 export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
   const unattended = seen.verdicts.filter(({ unattendedSince }) => unattendedSince !== undefined);
   if (unattended.length === 0) return undefined;

@@ -23,7 +23,8 @@ import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { estimateOf } from './policy.js';
 
-// The pool's gate (`windowClosed`) allows for the time that any node takes. This one adds the grace periods of each node's pods.
+// The pool's gate (`windowClosed`) allows for the time that any node takes. This one adds the grace
+// periods of each node's pods.
 
 type Context = Pick<StartContext, 'rules' | 'shootInfo' | 'now' | 'time' | 'podsOn' | 'isBlocked'>;
 type Subject = Pick<RolloutNode, 'node' | 'settings'>;
@@ -33,7 +34,10 @@ const openingMilliseconds = 15 * minute;
 /** A window with less to spare could be missed every time. */
 const spareMilliseconds = minute;
 
-/** How long the pods of a node may take to stop, and the slowest of them. Undefined without windows, or if no pod is slower than usual. */
+/**
+ * How long the pods of a node may take to stop, and the slowest of them. Undefined without windows,
+ * or if no pod is slower than usual.
+ */
 export function graceOn(
   { rules: { policy }, podsOn, time }: Context,
   each: Subject,
@@ -58,7 +62,10 @@ export function graceOn(
 const graceText = (pod: Pod): string =>
   `pod ${podName(pod)} has a grace period of ${durationText(graceOf(pod))}`;
 
-/** Judges single nodes against the windows. Nodes with the same grace period share one look at the calendar. */
+/**
+ * Judges single nodes against the windows. Nodes with the same grace period share one look at the
+ * calendar.
+ */
 function judgeWindows(context: Context, progress: RolloutProgress) {
   const estimate = lazy(() => estimateOf(context, progress));
   const longest = lazy(() => longestWindow(context));
@@ -80,7 +87,10 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
       const grace = graceOn(context, each);
       return grace !== undefined && fit(grace.time) === 'never';
     },
-    /** @param isDue whether a node that fits no window may start although this one has been open for a while */
+    /**
+     * @param isDue whether a node that fits no window may start although this one has been open for
+     *   a while
+     */
     blockerOf(each: Subject, isDue: (openedAt: number) => boolean): BlockerOfPolicy | undefined {
       const grace = graceOn(context, each);
       const found = grace && fit(grace.time);
@@ -104,7 +114,10 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
   };
 }
 
-/** Whether the window no longer allows a node to begin that got its slot at `since`, or that has kept it. */
+/**
+ * Whether the window no longer allows a node to begin that got its slot at `since`, or that has
+ * kept it.
+ */
 export const missesWindow = (
   context: Context,
   progress: RolloutProgress,
@@ -130,8 +143,9 @@ export const windowWait = (
   judgeWindows(context, progress).blockerOf(each, wasTurnedAway(progress));
 
 /**
- * Which of the nodes the windows let start now. One that fits no window goes first when a window opens. The pool may be busy at every
- * opening, so once it has been turned away from a free slot (`lateSince`), it takes the first free slot of a later window.
+ * Which of the nodes the windows let start now. One that fits no window goes first when a window
+ * opens. The pool may be busy at every opening, so once it has been turned away from a free slot
+ * (`lateSince`), it takes the first free slot of a later window.
  */
 export function windowTurns(
   context: Context,

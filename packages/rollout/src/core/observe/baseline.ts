@@ -19,7 +19,10 @@ export function bounded<T>(items: readonly T[], room = maximumCharacters): reado
   return items.filter((item) => (used += JSON.stringify(item).length) <= room);
 }
 
-/** Extended resources have a domain other than Kubernetes' own. CPU, memory and storage shrink whenever more is reserved. */
+/**
+ * Extended resources have a domain other than Kubernetes' own. CPU, memory and storage shrink
+ * whenever more is reserved.
+ */
 const isDevice = (name: string): boolean =>
   name.startsWith('hugepages-') || (name.includes('/') && !/(^|\.)kubernetes\.io\//.test(name));
 
@@ -53,7 +56,9 @@ const hardTaints = ({ spec }: Node): readonly Taint[] =>
 
 const taintName = ({ key, effect }: Taint): string => `${key}:${effect}`;
 
-/** These say where a node is in its life, and report no fault. The last five are those of KEP-5683. */
+/**
+ * These say where a node is in its life, and report no fault. The last five are those of KEP-5683.
+ */
 const lifeCycleConditions = [
   'InPlaceUpdate',
   'Terminating',
@@ -78,7 +83,10 @@ const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTru
 const isStatic = (pod: Pod): boolean =>
   staysBecause(pod) === 'mirror' && pod.status?.phase !== 'Succeeded';
 
-/** Pods that belong to the node. A failed one counts: the DaemonSet controller replaces it only after a backoff. */
+/**
+ * Pods that belong to the node. A failed one counts: the DaemonSet controller replaces it only
+ * after a backoff.
+ */
 const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
   pods.filter(
     (pod) =>
@@ -121,10 +129,15 @@ export const baselineOf = (
   unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(lastingNameOf))].sort()),
 });
 
-/** By convention a condition reports a problem when it is true. These report that something works. */
+/**
+ * By convention a condition reports a problem when it is true. These report that something works.
+ */
 const reportsHealth = (type: string): boolean =>
   /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
-/** Monitors may add a condition only when there is trouble. A condition that is new counts if its name says so. */
+/**
+ * Monitors may add a condition only when there is trouble. A condition that is new counts if its
+ * name says so.
+ */
 const namesProblem = (type: string): boolean =>
   /Pressure|Unavailable|Unhealthy|Unresponsive|NotReady|Problem|Error|Fail|Deadlock|Read[Oo]nly|Corrupt|Frequent/.test(
     type,

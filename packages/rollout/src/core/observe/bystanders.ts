@@ -1,4 +1,5 @@
-// A version may break only some pods of a workload. The others were there all along, so they show nothing once the failing ones have left.
+// A version may break only some pods of a workload. The others were there all along, so they show
+// nothing once the failing ones have left.
 import type { Pod } from '@gardener-inplace/api';
 import { podName } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
@@ -17,7 +18,10 @@ const createdAt = ({ metadata }: Pod): number =>
 export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolean =>
   failedPods.includes(keyOf(pod));
 
-/** Whether the pod was there when the workload last failed, and has not failed itself. A pod that belongs to its node is never replaced. */
+/**
+ * Whether the pod was there when the workload last failed, and has not failed itself. A pod that
+ * belongs to its node is never replaced.
+ */
 export function isBystander(workload: FailedWorkload, pod: Pod): boolean {
   const { bystandersUntil, hasNewTarget } = workload;
   if (bystandersUntil === undefined || hasNewTarget === true || belongsToNode(pod)) return false;
@@ -38,7 +42,8 @@ export function followBystanders(
 ): Pick<FailedWorkload, 'bystandersUntil' | 'failedPods'> {
   const { bystandersUntil, failedPods } = before;
   if (failing.length === 0) return { bystandersUntil, failedPods };
-  // Pods recover one after the other. But one that has been well for a while beside a failing one is a bystander again.
+  // Pods recover one after the other. But one that has been well for a while beside a failing one
+  // is a bystander again.
   const recovering = pods.filter(
     (pod) => hasFailed(before, pod) && isTroubled(pod, before.trouble, time),
   );

@@ -1,5 +1,5 @@
-// The devices that DRA drivers publish for a node. A driver may leave a failed device in its slice and taint it:
-// https://github.com/kubernetes-sigs/dra-driver-nvidia-gpu/issues/904
+// The devices that DRA drivers publish for a node. A driver may leave a failed device in its slice
+// and taint it: https://github.com/kubernetes-sigs/dra-driver-nvidia-gpu/issues/904
 import { readAs } from '@gardener-inplace/node-state/internal';
 import { own } from '../../objects/helpers.js';
 import { factShapes } from '../../objects/shapes.js';
@@ -34,7 +34,10 @@ const none: Devices = { all: 0, untainted: 0, taints: [] };
 const blocksAllocation = (effect: string | undefined): boolean =>
   effect === 'NoSchedule' || effect === 'NoExecute';
 
-/** By driver, in order. While a driver replaces its slices, only the newest of each pool count. Undefined without the slices. */
+/**
+ * By driver, in order. While a driver replaces its slices, only the newest of each pool count.
+ * Undefined without the slices.
+ */
 export function draDevices(
   slices: Slices,
   node: string,

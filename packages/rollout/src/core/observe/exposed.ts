@@ -1,5 +1,5 @@
-// The nodes that have a version on which a workload has failed. After a new target their marks no longer show that, and in a standing pool
-// they have to be told from the hosts of earlier rounds.
+// The nodes that have a version on which a workload has failed. After a new target their marks no
+// longer show that, and in a standing pool they have to be told from the hosts of earlier rounds.
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { successTime } from '../../node/history.js';
 import type { RolloutNode } from '../node.js';

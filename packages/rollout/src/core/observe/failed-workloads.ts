@@ -1,4 +1,5 @@
-// The verdict on a version. It is kept by workload, and not by pod or node, so that taking those away ends nothing.
+// The verdict on a version. It is kept by workload, and not by pod or node, so that taking those
+// away ends nothing.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
@@ -35,7 +36,10 @@ export const failureTime = (
   time: number,
 ): number => failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
 
-/** A failure that does not stand yet may be the beginning of an outage. Once it stands, one on old nodes may be a second fault. */
+/**
+ * A failure that does not stand yet may be the beginning of an outage. Once it stands, one on old
+ * nodes may be a second fault.
+ */
 export const isExplainedByOldNodes = (witnesses: Witnesses, workload: FailedWorkload): boolean =>
   workload.stands !== true &&
   !hasLapsed(workload) &&
@@ -48,7 +52,10 @@ export const verdictsAmong = (
 ): readonly FailedWorkload[] =>
   workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
 
-/** A new target may be the fix. An acceptance was about the old one, but a standing pool's next round may bring the same version. */
+/**
+ * A new target may be the fix. An acceptance was about the old one, but a standing pool's next
+ * round may bring the same version.
+ */
 export function inNewRollout(
   context: StartContext,
   workloads: readonly FailedWorkload[],
@@ -66,7 +73,9 @@ export function inNewRollout(
   return workloads.filter(isOpen).map((each) => ({ ...each, ...anew }));
 }
 
-/** The stored workloads. Earlier releases stored only the key of one that had failed and moved away. */
+/**
+ * The stored workloads. Earlier releases stored only the key of one that had failed and moved away.
+ */
 export function storedWorkloads(
   { pods = [], now }: StartContext,
   progress: RolloutProgress,
@@ -119,7 +128,10 @@ interface Evidence {
   readonly all: readonly Pod[];
 }
 
-/** Brings the stored workloads up to date, and adds those that have begun to fail. Those that stand come first. */
+/**
+ * Brings the stored workloads up to date, and adds those that have begun to fail. Those that stand
+ * come first.
+ */
 export function followFailedWorkloads(
   context: StartContext,
   earlier: readonly FailedWorkload[],
@@ -176,7 +188,10 @@ function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload)
     );
 }
 
-/** Whether the workload has recovered on this node before, and now fails on others. That host may no longer have the version. */
+/**
+ * Whether the workload has recovered on this node before, and now fails on others. That host may no
+ * longer have the version.
+ */
 export const hasRecoveredThere = (
   harms: readonly Harm[],
   { name, nodes }: FailedWorkload,
@@ -186,8 +201,9 @@ export const hasRecoveredThere = (
   harmsSince(harms, each).some(({ node, subject }) => node === each.name && subject === name);
 
 /**
- * Returns a function that says whether a pod is on a node with the pool's target. In a standing pool, a host that has not asked for the
- * update is done too, and counts only if the pool has gone back to what that host runs.
+ * Returns a function that says whether a pod is on a node with the pool's target. In a standing
+ * pool, a host that has not asked for the update is done too, and counts only if the pool has gone
+ * back to what that host runs.
  */
 function runsOnTarget(
   { nodeNamed, isStanding }: StartContext,
@@ -235,7 +251,10 @@ function follow(
   return end === undefined ? followed : undefined;
 }
 
-/** A verdict that has lapsed stands again if an accused version comes back. A workload that returns is judged like any other. */
+/**
+ * A verdict that has lapsed stands again if an accused version comes back. A workload that returns
+ * is judged like any other.
+ */
 function followWarning(
   context: StartContext,
   before: FailedWorkload,
@@ -305,7 +324,10 @@ function followFailure(
   };
 }
 
-/** A pod that restarts where the workload failed has proved nothing. One that still fails counts, although an outage may excuse it now. */
+/**
+ * A pod that restarts where the workload failed has proved nothing. One that still fails counts,
+ * although an outage may excuse it now.
+ */
 function seemsWell(
   workload: FailedWorkload,
   { sightings, pods }: Evidence,

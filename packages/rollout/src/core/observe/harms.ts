@@ -1,5 +1,5 @@
-// Which harm the updated nodes have shown. An entry goes only if we see that the version was not at fault, or that a person allows it.
-// That of an accepted node stays, as answered.
+// Which harm the updated nodes have shown. An entry goes only if we see that the version was not at
+// fault, or that a person allows it. That of an accepted node stays, as answered.
 import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
 import { day, minute, timeOf, timestamp } from '../../objects/time.js';
@@ -52,7 +52,10 @@ function failingChecks(
     .map(({ node }) => ({ node }));
 }
 
-/** No pod has cleared the version for which a verdict lapses. So it begins with a canary, and so does each rollout under the warning. */
+/**
+ * No pod has cleared the version for which a verdict lapses. So it begins with a canary, and so
+ * does each rollout under the warning.
+ */
 function lapses(
   { isNewRollout }: StartContext,
   before: readonly FailedWorkload[],
@@ -79,7 +82,8 @@ export function signsOfHarm(
     );
   const isCompared = ({ name }: RolloutNode): boolean =>
     rules.isCompared || canaries.includes(name);
-  // A node with a baseline is ill only after five minutes, which is time enough to boot the old kernel.
+  // A node with a baseline is ill only after five minutes, which is time enough to boot the old
+  // kernel.
   const down = facts.updated.filter(
     (each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each),
   );
@@ -122,8 +126,8 @@ function afterUpdates(
 }
 
 /**
- * A failure of a few minutes costs no canary. But a quick downgrade may have ended it, so the time that follows must not clear the version
- * for the nodes that still wait.
+ * A failure of a few minutes costs no canary. But a quick downgrade may have ended it, so the time
+ * that follows must not clear the version for the nodes that still wait.
  */
 function briefFailures(
   context: StartContext,
@@ -166,7 +170,8 @@ export function followHarms(
   if (open.some(isAboutAll)) return harms;
   const known = new Set(open.filter(isOfLastUpdate).map(keyOf));
   const added = signs.filter((sign) => !known.has(keyOf(sign)) && !isOfAccepted(sign)).map(dated);
-  // Accepting a node spares the new canary. But that can be undone, and the node must not vouch then.
+  // Accepting a node spares the new canary. But that can be undone, and the node must not vouch
+  // then.
   const stored = harms.map((harm) => (isOfAccepted(harm) ? { ...harm, isAnswered: true } : harm));
   const unexplained = [...stored, ...briefFailures(context, failedWorkloads), ...added].filter(
     (each) => !isExplained(each),
@@ -179,8 +184,8 @@ export function followHarms(
 }
 
 /**
- * A new target is another version, and has its own canary. But a standing pool's next round may bring the same version, and a downgraded
- * host may not ask for a new target.
+ * A new target is another version, and has its own canary. But a standing pool's next round may
+ * bring the same version, and a downgraded host may not ask for a new target.
  */
 export function harmsInNewRollout(
   context: StartContext,

@@ -1,4 +1,5 @@
-// What is known about the version on a node. We know which nodes we have updated, but not what any of them runs now.
+// What is known about the version on a node. We know which nodes we have updated, but not what any
+// of them runs now.
 import type { Node } from '@gardener-inplace/api';
 import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
@@ -35,7 +36,10 @@ export function isOfLastDay(
 export const isNodeDown = ({ heartbeats }: StartContext, { name, node }: RolloutNode): boolean =>
   !isReady(node) || isDead(heartbeats, name);
 
-/** Whether the node went down more than 24 hours after its update. The controller may see that much later. */
+/**
+ * Whether the node went down more than 24 hours after its update. The controller may see that much
+ * later.
+ */
 export function wentDownLate(
   context: StartContext,
   memory: PoolMemory,
@@ -46,7 +50,10 @@ export function wentDownLate(
   return wasUpForADay(each.node, updatedAt) ?? true;
 }
 
-/** Whether a node that is not ready had lasted for 24 hours after its update. Undefined if the Node does not show when it went down. */
+/**
+ * Whether a node that is not ready had lasted for 24 hours after its update. Undefined if the Node
+ * does not show when it went down.
+ */
 export function wasUpForADay(node: Node, updatedAt: number | undefined): boolean | undefined {
   const downAt = isReady(node)
     ? undefined
@@ -72,7 +79,10 @@ export function knownVersions(
   );
   const oldKernels = lazy(() => new Set(members.filter(awaitsVersion).map(kernelOf)));
   const needsNone = ({ state }: RolloutNode): boolean => state === 'done' || state === 'leaving';
-  /** The creation of the oldest node that has needed the update. A node that is no younger cannot have joined with it. */
+  /**
+   * The creation of the oldest node that has needed the update. A node that is no younger cannot
+   * have joined with it.
+   */
   const beforeVersion = lazy(() =>
     members
       .filter((each) => !needsNone(each) || isRecent(context, each))

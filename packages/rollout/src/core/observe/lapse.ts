@@ -1,5 +1,5 @@
-// A workload that is gone, or fails everywhere, can never clear a version. So after a week its verdict lapses: for later versions it is
-// only a warning.
+// A workload that is gone, or fails everywhere, can never clear a version. So after a week its
+// verdict lapses: for later versions it is only a warning.
 import type { Pod } from '@gardener-inplace/api';
 import { countOf } from '../../objects/helpers.js';
 import { day, timeOf } from '../../objects/time.js';
@@ -9,14 +9,20 @@ import type { StartContext } from '../types.js';
 import { isTroubled } from './pods.js';
 import { witnessKey } from './witnesses.js';
 
-/** Long enough for a workload that was scaled to zero over a weekend, or runs once a week, to come back. */
+/**
+ * Long enough for a workload that was scaled to zero over a weekend, or runs once a week, to come
+ * back.
+ */
 export const week = 7 * day;
 
 /** From when the verdict holds back no later version, in milliseconds. */
 export const lapsesAt = ({ goneSince }: FailedWorkload): number =>
   (timeOf(goneSince) ?? Infinity) + week;
 
-/** Whether the workload has no pod, or half of its pods on old nodes fail. The release that has failed counts, as long as it is there. */
+/**
+ * Whether the workload has no pod, or half of its pods on old nodes fail. The release that has
+ * failed counts, as long as it is there.
+ */
 export function cannotClearVersion(
   { witness, trouble }: FailedWorkload,
   pods: readonly Pod[],

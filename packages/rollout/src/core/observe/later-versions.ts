@@ -36,7 +36,10 @@ function targetOf(
     : undefined;
 }
 
-/** When the node's last update began, which is not by the host's clock. 0 unless it has succeeded, and its host had asked for it. */
+/**
+ * When the node's last update began, which is not by the host's clock. 0 unless it has succeeded,
+ * and its host had asked for it.
+ */
 function lastUpdateOf({ marks }: RolloutNode): number {
   if (successTime(marks) === undefined || isRequestTarget(marks.lastUpdate)) return 0;
   return lastUpdateTimes(marks)?.begun ?? 0;
@@ -98,7 +101,8 @@ export function followAccused(
   );
   const updated = context.nodes.filter((each) => each.isOfThisRollout === true);
   const lastAccused = latestUpdateOf(updated.filter((each) => !hasOtherKernel(accused, each)));
-  // Each host has its own version waiting, so an accused one can come back. That update stays open, since its kubelet may report late.
+  // Each host has its own version waiting, so an accused one can come back. That update stays open,
+  // since its kubelet may report late.
   if (accused.isLeft === true)
     return lastAccused > accused.until
       ? { ...accused, until: lastAccused - 1, isLeft: undefined }

@@ -25,7 +25,10 @@ export const needsSlot = (pool: Pool, each: RolloutNode): boolean =>
 const isUntouched = ({ phase, marks: found }: NodeState): boolean =>
   phase === 'Draining' ? !isRunOver(found) : !holdsSlot(phase);
 
-/** A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update is at work on it. */
+/**
+ * A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update
+ * is at work on it.
+ */
 export const removalOfLeaving = (node: Node, state: NodeState, uid: string): Removal =>
   (node.metadata?.uid ?? '') === uid && isReady(node) && isUntouched(state)
     ? 'intended'
@@ -37,7 +40,9 @@ export const isCompared = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts
     record.progress.tracked?.find((track) => track.name === name)?.baseline ?? -1
   ]?.node !== undefined;
 
-/** Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new. */
+/**
+ * Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new.
+ */
 export const isFitForRelease = (pool: Pick<Pool, 'record'>, each: NodeFacts): boolean =>
   isHealthyNode(each.node, each.settings.problemConditions) ||
   (each.isReady && isCompared(pool, each));
@@ -49,14 +54,20 @@ export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts)
 export const drainStartOf = ({ selection, node, marks: found }: NodeFacts): string | undefined =>
   selection === 'handed-over' ? conductedSince(node) : found.claim?.since;
 
-/** When the first pod may be evicted in a drain that began at `since`, in milliseconds. Its timeouts count from there. */
+/**
+ * When the first pod may be evicted in a drain that began at `since`, in milliseconds. Its timeouts
+ * count from there.
+ */
 export function evictionStartOf(each: NodeFacts, since: string, time: number): number {
   const begun = Date.parse(since);
   // A node that is down does not wait.
   return Math.max(begun, Math.min(endOfDelay(each.node) ?? begun, time));
 }
 
-/** A node is back a little after its agent reports success. This bound keeps a controller's downtime out of the measured time. */
+/**
+ * A node is back a little after its agent reports success. This bound keeps a controller's downtime
+ * out of the measured time.
+ */
 const returnAllowance = 5 * minute;
 
 /** How far a node is that we claim ourselves, by its marks and its slot. */
@@ -72,7 +83,8 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
       isReturning: phase === 'Succeeded' && !isFitForRelease(pool, each),
     };
   if (!each.isUpdated) return { state: each.isLeaving ? 'leaving' : 'waiting' };
-  // It was given back, and has the version by other means. The record must see it wait, or it would count as a canary or as a success.
+  // It was given back, and has the version by other means. The record must see it wait, or it would
+  // count as a canary or as a success.
   const isGivenBack =
     phase === 'Candidate' &&
     pool.record?.progress?.tracked?.some(

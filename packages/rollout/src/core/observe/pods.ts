@@ -21,7 +21,9 @@ export const loadingAllowance = 30 * minute;
 export const longestBackoff = 10 * minute;
 /** How long a workload has to run well on a version, until it no longer speaks against it. */
 export const provingTime = ({ soak }: Rules): number => Math.max(120 * minute, soak);
-/** One rejection may be a race between the scheduler and the kubelet. This many in a row are not. */
+/**
+ * One rejection may be a race between the scheduler and the kubelet. This many in a row are not.
+ */
 const lastingRejections = 3;
 
 /** The UID of the pod's controller. */
@@ -29,7 +31,10 @@ export const workloadOf = (pod: Pod): string | undefined => controllerOf(pod)?.u
 
 export const isOfDaemonSet = (pod: Pod): boolean => controllerOf(pod)?.kind === 'DaemonSet';
 
-/** A name that a pod's replacement has too, as `namespace/name`: that of its controller, unless the pod's own name comes back. */
+/**
+ * A name that a pod's replacement has too, as `namespace/name`: that of its controller, unless the
+ * pod's own name comes back.
+ */
 export function lastingNameOf(pod: Pod): string {
   const { kind, name } = controllerOf(pod) ?? {};
   return name === undefined || kind === 'StatefulSet' || kind === 'Node'
@@ -148,7 +153,10 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
   };
 }
 
-/** Whether the pod has such trouble, and more than a start explains. A crash loop shows as ready between two crashes. */
+/**
+ * Whether the pod has such trouble, and more than a start explains. A crash loop shows as ready
+ * between two crashes.
+ */
 export function isTroubled(pod: Pod, trouble: Symptom['kind'], time: number): boolean {
   const found = symptomOf(pod, time, undefined);
   // A standby is never ready, and that is no sign of a version that crashes pods.
@@ -159,13 +167,19 @@ export function isTroubled(pod: Pod, trouble: Symptom['kind'], time: number): bo
   return hasTrouble || crashedWithin(pod, longestBackoff, time);
 }
 
-/** The same for all ReplicaSets and Jobs whose names differ only in their last part. It errs towards counting too few workloads. */
+/**
+ * The same for all ReplicaSets and Jobs whose names differ only in their last part. It errs towards
+ * counting too few workloads.
+ */
 function familyOf(pod: Pod): string {
   const { kind = '', name = podName(pod) } = controllerOf(pod) ?? {};
   return `${pod.metadata?.namespace}/${['ReplicaSet', 'Job'].includes(kind) ? name.replace(/-[^-]*$/, '') : name}`;
 }
 
-/** Whether at least so many workloads have landed on a node with these pods, and none has become ready. A Job that crashes does not count. */
+/**
+ * Whether at least so many workloads have landed on a node with these pods, and none has become
+ * ready. A Job that crashes does not count.
+ */
 export function nothingStarts(pods: readonly Pod[], workloads: number): boolean {
   const landed = pods.filter((pod) => staysBecause(pod) === undefined && isActive(pod));
   const isDown = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined;
@@ -187,7 +201,10 @@ const rejectedPods = (pods: readonly Pod[], startedAt: number): readonly Pod[] =
 const rejectionOf = (pod: Pod): string =>
   `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
 
-/** Rejected pods stay for ever. They count while they are fresh, or while several are the last thing that the kubelet was given. */
+/**
+ * Rejected pods stay for ever. They count while they are fresh, or while several are the last thing
+ * that the kubelet was given.
+ */
 export function rejectionProblem(
   pods: readonly Pod[],
   startedAt: number,
@@ -212,7 +229,8 @@ export interface Trouble {
 }
 
 /**
- * When a canary last became ready, and what else went wrong on it. The objects keep these traces even while no controller is running.
+ * When a canary last became ready, and what else went wrong on it. The objects keep these traces
+ * even while no controller is running.
  *
  * @param counts whether a crash of the pod is the version's fault
  */

@@ -1,4 +1,5 @@
-// Applications break for reasons of their own. So one that has run well on the version for long enough no longer testifies against it.
+// Applications break for reasons of their own. So one that has run well on the version for long
+// enough no longer testifies against it.
 import type { Pod } from '@gardener-inplace/api';
 import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady, own } from '../../objects/helpers.js';
@@ -14,7 +15,10 @@ import { containersOf, crashedWithin, longestBackoff, provingTime, shouldBeReady
 import { witnessKey } from './witnesses.js';
 import { namedWorkloadOf } from './workload-names.js';
 
-/** A container that crash-loops for two hours has more restarts than this, and may have been ready for a moment after each. */
+/**
+ * A container that crash-loops for two hours has more restarts than this, and may have been ready
+ * for a moment after each.
+ */
 const restartsOfLongLoop = 20;
 /** This keeps the record small. */
 const maximumProven = 1000;
@@ -23,11 +27,17 @@ const maximumProven = 1000;
 interface Update {
   readonly node: RolloutNode;
   readonly endedAt: number;
-  /** What has run on this node has run on the version of all nodes that were updated up to this time. */
+  /**
+   * What has run on this node has run on the version of all nodes that were updated up to this
+   * time.
+   */
   readonly covers: number;
 }
 
-/** A round of reboots can last for longer than a kernel, so a node does not speak for later ones with another kernel. */
+/**
+ * A round of reboots can last for longer than a kernel, so a node does not speak for later ones
+ * with another kernel.
+ */
 function recentUpdates(context: StartContext): readonly Update[] {
   const { members = [], isStanding = false } = context;
   const found = members.flatMap((node) => {
@@ -58,7 +68,8 @@ function lastWell(pod: Pod, time: number): number | undefined {
 /**
  * Brings the proven workloads up to date.
  *
- * @param soaking these canaries prove nothing yet: a crash has to restart their soak, however long that has taken
+ * @param soaking these canaries prove nothing yet: a crash has to restart their soak, however long
+ *   that has taken
  */
 export function provenWorkloads(
   context: StartContext,
@@ -74,7 +85,8 @@ export function provenWorkloads(
   const lasting = Object.entries(proven).filter(([, covered]) => covered >= earliest);
   const found = new Map(lasting.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]));
   for (const { witness } of verdictsAmong(context, failedWorkloads)) found.delete(witness);
-  // The record does not say where a workload has proved itself. If that was on another node, it is added again below.
+  // The record does not say where a workload has proved itself. If that was on another node, it is
+  // added again below.
   for (const pod of unanswered(harms).flatMap(({ node }) =>
     node === undefined ? [] : podsOn(node),
   ))

@@ -6,8 +6,9 @@ import { warnOfDroppedFeatures } from '../../objects/read.js';
 import { devicesOf } from './baseline.js';
 
 /**
- * Whether a change to a node can affect a plan. Heartbeats, images, CPU, memory and unrelated labels and annotations cannot. Of conditions
- * only type and status count, and the reason of `InPlaceUpdate`.
+ * Whether a change to a node can affect a plan. Heartbeats, images, CPU, memory and unrelated
+ * labels and annotations cannot. Of conditions only type and status count, and the reason of
+ * `InPlaceUpdate`.
  *
  * @example if (hasRelevantChange(before, after)) queue.add(pool);
  */

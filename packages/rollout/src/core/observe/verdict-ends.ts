@@ -8,11 +8,15 @@ import { lapsesAt } from './lapse.js';
 import { hasLaterVersion } from './later-versions.js';
 import { crashedWithin, longestBackoff } from './pods.js';
 
-/** A container without a readiness probe is ready between two crashes, so a workload has to run for this long. */
+/**
+ * A container without a readiness probe is ready between two crashes, so a workload has to run for
+ * this long.
+ */
 export const shortestRun = minute;
 
 /**
- * The whole list. Nothing else that happens to the workload, its pods or its nodes shows that the version works.
+ * The whole list. Nothing else that happens to the workload, its pods or its nodes shows that the
+ * version works.
  *
  * @param pods those that can show that the workload runs on the version
  */

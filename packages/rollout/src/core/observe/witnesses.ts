@@ -1,5 +1,6 @@
-// Whether a pod's trouble is the version's fault. A workload testifies against an updated node if it fails there, and was well before or
-// is well on the pool's nodes without the update. Nothing shows which version other nodes have, so their pods are only counted.
+// Whether a pod's trouble is the version's fault. A workload testifies against an updated node if
+// it fails there, and was well before or is well on the pool's nodes without the update. Nothing
+// shows which version other nodes have, so their pods are only counted.
 import type { Pod } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { staysBecause } from '../../drain/pods.js';
@@ -57,7 +58,10 @@ export interface Finding
 type Kind = Symptom['kind'] | 'restarts';
 type Memory = Pick<RolloutProgress, 'wasReady' | 'broken'>;
 
-/** A node that is up to date without an update of ours may have either version. It clears nothing, and proves nothing. */
+/**
+ * A node that is up to date without an update of ours may have either version. It clears nothing,
+ * and proves nothing.
+ */
 export interface KnownVersions {
   /** Whether a node is known to be without the update. */
   readonly isOld: (node: string) => boolean;
@@ -68,7 +72,10 @@ export interface KnownVersions {
 }
 
 export interface Witnesses extends KnownVersions {
-  /** Whether the pod had such trouble before, its workload has it on old nodes too or has proved itself, or a person has allowed it. */
+  /**
+   * Whether the pod had such trouble before, its workload has it on old nodes too or has proved
+   * itself, or a person has allowed it.
+   */
   isExcused(pod: Pod, kind: Kind, track?: Track): boolean;
   /** Why such trouble of the pod would be the version's fault. Undefined if it would not. */
   comparison(pod: Pod, kind: Kind, track?: Track): string | undefined;
@@ -94,7 +101,9 @@ export const belongsToNode = (pod: Pod): boolean =>
 const revisionOf = ({ metadata }: Pod): string =>
   metadata?.labels?.['controller-revision-hash'] ?? '';
 
-/** A StatefulSet keeps its name when its template changes, but another template is another witness. */
+/**
+ * A StatefulSet keeps its name when its template changes, but another template is another witness.
+ */
 function templateName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
   return kind === 'StatefulSet'
@@ -105,12 +114,18 @@ function templateName(pod: Pod): string {
 /** Letters first, so that no key is an integer and the order of the keys is kept. */
 export const witnessKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).toString(36)}`;
 
-/** The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that a whole workload has. */
+/**
+ * The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that
+ * a whole workload has.
+ */
 const podEntry = (pod: Pod): string =>
   belongsToNode(pod) ? `${lastingNameOf(pod)} on ${pod.spec?.nodeName}` : lastingNameOf(pod);
 const workloadEntry = (pod: Pod, kind: Kind): string => `${templateName(pod)} ${kind}`;
 
-/** The entry of a workload ends with the number of its pods that were well on old nodes meanwhile, if any were. */
+/**
+ * The entry of a workload ends with the number of its pods that were well on old nodes meanwhile,
+ * if any were.
+ */
 function splitEntry(entry: string): readonly [entry: string, well: number] {
   const [, trouble = entry, well = 0] = /^(.* (?:fails|unready)) (\d+)$/.exec(entry) ?? [];
   return [trouble, Number(well)];
@@ -182,7 +197,9 @@ export function witnessesOf(
     return revisions.size > 0 && !revisions.has(revisionOf(pod));
   }
 
-  /** Time on other nodes clears the version. It does not show that this node has come back whole. */
+  /**
+   * Time on other nodes clears the version. It does not show that this node has come back whole.
+   */
   function isUntested(name: string): boolean {
     const each = nodeNamed(name);
     const updatedAt = each?.state === 'updating' ? time : each && successTime(each.marks);
@@ -239,7 +256,10 @@ export function witnessesOf(
   const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean =>
     isProven(pod) || isUnrelated(pod, kind, track);
 
-  /** A pod that the kubelet rejects or never sets up may show a fault of the node, so it counts in any namespace. */
+  /**
+   * A pod that the kubelet rejects or never sets up may show a fault of the node, so it counts in
+   * any namespace.
+   */
   function speaksOfNode(pod: Pod): boolean {
     const isNotSetUp =
       nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && symptom(pod)?.hasError === false;
@@ -257,7 +277,10 @@ export function witnessesOf(
     );
   }
 
-  /** Trouble of a whole workload is over once more of its pods are well on old nodes. Between two restarts, any pod is well. */
+  /**
+   * Trouble of a whole workload is over once more of its pods are well on old nodes. Between two
+   * restarts, any pod is well.
+   */
   function failedBefore(pod: Pod, kind: Kind, track?: Track): boolean {
     const wellThen = (trouble: Kind): number | undefined => known.get(workloadEntry(pod, trouble));
     const isOver = (trouble: Kind): boolean =>
@@ -297,7 +320,10 @@ export function witnessesOf(
       : undefined;
   }
 
-  /** Whether a pod that does not start shows that nothing starts on its node. One that has never worked does so only on a new version. */
+  /**
+   * Whether a pod that does not start shows that nothing starts on its node. One that has never
+   * worked does so only on a new version.
+   */
   function testsNode(pod: Pod): boolean {
     const { hasRun, ready } = factsOf(peersOf(pod));
     if (isProven(pod)) return hasRun && isUntested(nodeOf(pod));
@@ -324,7 +350,8 @@ export function witnessesOf(
         const isOneOfSeveral = isStuck && areSeveral && telling.includes(pod);
         const why =
           compared ?? (isOneOfSeveral ? 'no other workload starts there either' : undefined);
-        // Pods come and go all the time, so a slow one holds nodes back only if its workload misses it.
+        // Pods come and go all the time, so a slow one holds nodes back only if its workload misses
+        // it.
         const isSlow =
           (isStuck && !factsOf(peersOf(pod)).hasRun) ||
           found.hasError ||

@@ -11,7 +11,9 @@ export interface NamedWorkload {
   readonly name: string;
 }
 
-/** The hash of a pod template at the end of a ReplicaSet's name (apimachinery, `SafeEncodeString`). */
+/**
+ * The hash of a pod template at the end of a ReplicaSet's name (apimachinery, `SafeEncodeString`).
+ */
 export const templateHashSuffix = /-[bcdf4-9]{6,10}$/;
 
 export function namedWorkloadOf(pod: Pod): NamedWorkload {
@@ -34,7 +36,9 @@ export const titleOf = ({ kind, name }: NamedWorkload): string => `${kind} ${nam
 export const isPodOf = (workload: NamedWorkload, pod: Pod | undefined): boolean =>
   pod !== undefined && titleOf(namedWorkloadOf(pod)) === titleOf(workload);
 
-/** Whether the policy names the pod's workload, its ReplicaSet or, in a StatefulSet, the pod itself. */
+/**
+ * Whether the policy names the pod's workload, its ReplicaSet or, in a StatefulSet, the pod itself.
+ */
 export const mayChange = (rules: Rules, pod: Pod): boolean =>
   rules.policy.mayChange !== undefined &&
   (rules.mayChange(namedWorkloadOf(pod).name) || rules.mayChange(lastingNameOf(pod)));

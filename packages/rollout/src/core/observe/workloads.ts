@@ -22,7 +22,10 @@ const maximumFactCharacters = 20_000;
 /** At most this many workloads are read for one plan. */
 const maximumReads = 100;
 
-/** Built-in controllers with `spec.replicas`. Of other kinds, neither the resource nor the meaning of that field is known. */
+/**
+ * Built-in controllers with `spec.replicas`. Of other kinds, neither the resource nor the meaning
+ * of that field is known.
+ */
 const workloadResources: readonly ResourceType[] = [
   resources.replicaSets,
   resources.deployments,
@@ -47,7 +50,10 @@ export function workloadNamed(owner: string) {
 
 type Workloads = Pick<RolloutProgress, 'workloads' | 'workloadFacts'>;
 
-/** The workloads that lose a pod when nodes with the pods `onNodes` are drained, after those that are still waited for. */
+/**
+ * The workloads that lose a pod when nodes with the pods `onNodes` are drained, after those that
+ * are still waited for.
+ */
 export function workloadsOf(
   onNodes: readonly Pod[],
   all: readonly Pod[],
@@ -104,7 +110,10 @@ export interface AwaitedWorkload {
   readonly object: { readonly namespace: string; readonly name: string };
 }
 
-/** Those with fewer pods than were ready before. Only the workload itself tells a scale-down from pods that cannot be created. */
+/**
+ * Those with fewer pods than were ready before. Only the workload itself tells a scale-down from
+ * pods that cannot be created.
+ */
 export const workloadsToRead = (
   progress: RolloutProgress,
   all: readonly Pod[],
@@ -130,7 +139,10 @@ export interface RecoveryProblem {
   readonly missing?: 'wanted' | 'unseen';
 }
 
-/** A workload has recovered when it has as many ready pods as before, or as it wants now, and no more crash loops than before. */
+/**
+ * A workload has recovered when it has as many ready pods as before, or as it wants now, and no
+ * more crash loops than before.
+ */
 export function recoveryProblem(
   { pods: all = [], replicas, rules }: StartContext,
   progress: RolloutProgress,

@@ -1,4 +1,5 @@
-// What users are told while the proof is not complete. gates/table.ts says where each of these holds.
+// What users are told while the proof is not complete. gates/table.ts says where each of these
+// holds.
 import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';

@@ -1,4 +1,5 @@
-// Which nodes are the canaries. They change when one leaves, after a control plane canary, and after harm.
+// Which nodes are the canaries. They change when one leaves, after a control plane canary, and
+// after harm.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
 import { automatic, awaitsVersion, isByPerson } from '../node.js';
@@ -33,7 +34,8 @@ export function followProof(
     { ...before, ...observeTrials(given, before, seen) },
     seen,
   );
-  // A canary that was removed or given back has proved nothing. A node that someone else started serves as well as one of ours.
+  // A canary that was removed or given back has proved nothing. A node that someone else started
+  // serves as well as one of ours.
   const serves = (name: string): boolean =>
     seen.tracks.has(name) &&
     !setAside?.has(name) &&
@@ -52,7 +54,8 @@ export function followProof(
   // A failure that the policy has tolerated must not come back as a failed canary.
   const isOldFailure = (name: string): boolean =>
     progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
-  // Nothing shows whether a node that has disappeared was getting the version, or only a requested update.
+  // Nothing shows whether a node that has disappeared was getting the version, or only a requested
+  // update.
   const isPresent = (name: string): boolean => given.nodeNamed(name) !== undefined;
   const running = progress.running
     .map(({ name }) => name)
@@ -65,7 +68,10 @@ export function followProof(
   );
 }
 
-/** How the record last saw a canary. What such a one had passed before does not vouch for the version. */
+/**
+ * How the record last saw a canary. What such a one had passed before does not vouch for the
+ * version.
+ */
 function wasUnwell({ progress }: StartContext, name: string): boolean {
   const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
   const isWorse = tracked.some(
@@ -79,7 +85,10 @@ function wasUnwell({ progress }: StartContext, name: string): boolean {
   );
 }
 
-/** Whether no drain could try the version without this canary: after harm, or if it was the only updated node and has gone down. */
+/**
+ * Whether no drain could try the version without this canary: after harm, or if it was the only
+ * updated node and has gone down.
+ */
 function wasNeededForTrial(context: StartContext, { updated }: Health, name: string): boolean {
   const { progress, nodeNamed } = context;
   if (progress?.harms !== undefined && untriedCanaries(progress).includes(name)) return true;
@@ -87,13 +96,17 @@ function wasNeededForTrial(context: StartContext, { updated }: Health, name: str
   return updated.length === 0 && each !== undefined && isNodeDown(context, each);
 }
 
-/** Whether harm is over, and no node has answered it yet. The next node then goes alone, as the successor of the canaries. */
+/**
+ * Whether harm is over, and no node has answered it yet. The next node then goes alone, as the
+ * successor of the canaries.
+ */
 export const needsSuccessor = ({ harms, isHarmed }: Health): boolean =>
   !isHarmed && unanswered(harms).length > 0;
 
 /**
- * The successor takes the place of the canaries only once its own drain has tried them. Otherwise a version that kills nodes under load
- * would get a new canary after each death. Without canaries, the successor has answered the harm when it is back and well.
+ * The successor takes the place of the canaries only once its own drain has tried them. Otherwise a
+ * version that kills nodes under load would get a new canary after each death. Without canaries,
+ * the successor has answered the harm when it is back and well.
  */
 function followSuccessor(
   { rules, nodes, nodeNamed }: StartContext,
@@ -125,7 +138,8 @@ export function missingCanaries(
   const { canaries } = progress;
   if (rules.canary === 0) return undefined;
   if (!hasSoaked(progress, rules)) return rules.canary - canaries.length;
-  // A control plane node runs none of the workers' pods and often has other hardware, so the workers get canaries of their own.
+  // A control plane node runs none of the workers' pods and often has other hardware, so the
+  // workers get canaries of their own.
   const areControlPlane = canaries.length > 0 && !canaries.some((name) => isWorker(context, name));
   return areControlPlane &&
     nodes.some((each) => awaitsVersion(each) && !isControlPlaneNode(each.node))
@@ -149,7 +163,10 @@ function withCanaries(
   return workers.length > 0 ? beginAgain(progress, workers) : progress;
 }
 
-/** Gives the nodes that start now their roles. A person's node is no canary, and tries none. A requested update proves nothing. */
+/**
+ * Gives the nodes that start now their roles. A person's node is no canary, and tries none. A
+ * requested update proves nothing.
+ */
 export function withRoles(
   seen: ProofFacts,
   progress: RolloutProgress,

@@ -14,7 +14,10 @@ import { belongsToNode, type Finding } from '../observe/witnesses.js';
 import { hasSoaked, withoutSoak } from './state.js';
 
 const longestCause = 500;
-/** A check leaves no trace of a failure that was not seen. So after this long without answers, the soak starts again. */
+/**
+ * A check leaves no trace of a failure that was not seen. So after this long without answers, the
+ * soak starts again.
+ */
 const longestGap = 5 * minute;
 
 const isBack = (each: RolloutNode | undefined): boolean =>
@@ -99,7 +102,10 @@ export const areMoreDue = (
   canaries.length < rules.canary &&
   automatic(nodes).some((each) => awaitsVersion(each) && !setAside?.has(each.name));
 
-/** Pods whose outcome a soak that ends at this time waits for. Later ones are left out, or it would never come on a busy node. */
+/**
+ * Pods whose outcome a soak that ends at this time waits for. Later ones are left out, or it would
+ * never come on a busy node.
+ */
 export const startingPods = ({ findings }: Health, time: number): readonly Finding[] =>
   findings.filter(
     ({ pod }) =>
@@ -108,8 +114,8 @@ export const startingPods = ({ findings }: Health, time: number): readonly Findi
   );
 
 /**
- * Moves the start of the soak past any trouble that was missed. Its time comes from the node's clock, so trouble that is new but lies
- * outside the soak counts from now.
+ * Moves the start of the soak past any trouble that was missed. Its time comes from the node's
+ * clock, so trouble that is new but lies outside the soak counts from now.
  */
 function followTroubles(
   context: StartContext,

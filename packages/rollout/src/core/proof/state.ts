@@ -1,4 +1,5 @@
-// What the canaries have proved. Only this folder names the stored fields of soak and trial. Everything else asks these functions.
+// What the canaries have proved. Only this folder names the stored fields of soak and trial.
+// Everything else asks these functions.
 import type { Interval } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 import type { Roles } from '../node.js';
@@ -46,7 +47,9 @@ export const wasSoakRestarted = ({ restartedBy }: Stored = {}): boolean =>
 export const runningTrial = ({ trial }: Stored = {}): Trial | undefined =>
   trial?.outcome === undefined ? trial : undefined;
 
-/** The node that is drained only to try a workload. It is not updated, even after that has ended. */
+/**
+ * The node that is drained only to try a workload. It is not updated, even after that has ended.
+ */
 export const retrialNode = ({ trial }: Stored = {}): string | undefined =>
   trial?.givesBack === true ? trial.node : undefined;
 
@@ -108,7 +111,10 @@ export const proofWithoutCanaries = ({ trial, successor }: Stored): Stored => ({
   successor,
 });
 
-/** A forecast judges the soak on simulated pods, so a stored start stays. It expects the next trial to pass. */
+/**
+ * A forecast judges the soak on simulated pods, so a stored start stays. It expects the next trial
+ * to pass.
+ */
 export const proofInForecast = (observed: Stored, stored: Stored | undefined): Stored => ({
   soakingSince: observed.soakingSince ?? stored?.soakingSince,
   awaitsFirstPod: undefined,

@@ -1,5 +1,6 @@
-// A canary soaks nearly empty. So the next node with pods goes alone, and is updated only once those that have landed on updated nodes run.
-// A workload that stands against the version, or may, is tried in the same way, but its node is given back.
+// A canary soaks nearly empty. So the next node with pods goes alone, and is updated only once
+// those that have landed on updated nodes run. A workload that stands against the version, or may,
+// is tried in the same way, but its node is given back.
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { podsToDrain } from '../../drain/pods.js';
@@ -31,11 +32,17 @@ import { belongsToNode, type Finding, witnessKey } from '../observe/witnesses.js
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from '../observe/workload-names.js';
 import { hasSoaked } from './state.js';
 
-/** Long enough for a replacement to be created and scheduled, and for a container to crash right after its start. */
+/**
+ * Long enough for a replacement to be created and scheduled, and for a container to crash right
+ * after its start.
+ */
 const calmMilliseconds = 15_000;
 /** The replacement of a StatefulSet's pod is created only after the drain. */
 const longestTrial = loadingAllowance + startupAllowance;
-/** Something that deletes failing pods, or a canary that dies under load, would have nodes drained for ever. */
+/**
+ * Something that deletes failing pods, or a canary that dies under load, would have nodes drained
+ * for ever.
+ */
 export const mostTrials = 3;
 
 /** The ready pods that a drain moves to other nodes. */
@@ -66,8 +73,8 @@ const triedWorkloads = (
   );
 
 /**
- * What pods that have moved to an updated node hold against it. During a trial, any other illness may be their doing too, and a canary that
- * takes no pods can prove nothing.
+ * What pods that have moved to an updated node hold against it. During a trial, any other illness
+ * may be their doing too, and a canary that takes no pods can prove nothing.
  */
 export function objections(
   { trial, canaries }: RolloutProgress,
@@ -93,11 +100,15 @@ export function objections(
   ];
 }
 
-/** Returns a function that says whether a node's drain would try the canary. Undefined if no such trial is due. */
+/**
+ * Returns a function that says whether a node's drain would try the canary. Undefined if no such
+ * trial is due.
+ */
 export function dueTrial(context: StartContext, progress: RolloutProgress, health: Health) {
   const { trial, canaries } = progress;
   const hasWorker = health.updated.some(({ node }) => !isControlPlaneNode(node));
-  // A canary's own drain tries the nodes of an earlier round, and a control plane node has none of the workers' pods.
+  // A canary's own drain tries the nodes of an earlier round, and a control plane node has none of
+  // the workers' pods.
   const isTelling = (name: string) =>
     !canaries.includes(name) &&
     !(hasWorker && isControlPlaneNode(context.nodeNamed(name)?.node ?? {}));
@@ -111,7 +122,8 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
   const tried = lazy(() => triedWorkloads(context, progress, health));
   const untriedOn = (name: string): readonly Pod[] =>
     witnessesOn(context, name).filter((pod) => !tried().has(witnessKey(pod)));
-  // Pods that cannot stop the rollout only put load on the canary, so they must not use up the trial of those that can.
+  // Pods that cannot stop the rollout only put load on the canary, so they must not use up the
+  // trial of those that can.
   const mayObject = ({ metadata }: Pod): boolean =>
     context.rules.countsWorkloadsIn(metadata?.namespace);
   const hasObjectors = lazy(() =>
@@ -162,7 +174,10 @@ export function dueRetrial(
     witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
 }
 
-/** Returns a function that says whether a node's drain would send the last ready pods of a workload to a version that breaks it. */
+/**
+ * Returns a function that says whether a node's drain would send the last ready pods of a workload
+ * to a version that breaks it.
+ */
 function lastReadyPods(
   context: StartContext,
   verdicts: readonly FailedWorkload[],
@@ -178,9 +193,13 @@ function lastReadyPods(
   return (name) => places.some((nodes) => nodes.size === 1 && nodes.has(name));
 }
 
-/** The workloads that stand against the version, unless one of them is on an updated node and so is being tried already. */
+/**
+ * The workloads that stand against the version, unless one of them is on an updated node and so is
+ * being tried already.
+ */
 function absentWorkloads(context: StartContext, { verdicts, updated, harms = [] }: Health) {
-  // Beside a pod that the version has spared, one more that runs would prove nothing. But that pod does not try a later version.
+  // Beside a pod that the version has spared, one more that runs would prove nothing. But that pod
+  // does not try a later version.
   const isTrying = (pod: Pod, workload: FailedWorkload): boolean =>
     isActive(pod) &&
     isPodOf(workload, pod) &&
@@ -193,8 +212,8 @@ function absentWorkloads(context: StartContext, { verdicts, updated, harms = [] 
 }
 
 /**
- * New releases land on a soaking canary. If one crashes there, only the release before it can show whether the version is at fault, and
- * that should not take the whole soak. It is tried once.
+ * New releases land on a soaking canary. If one crashes there, only the release before it can show
+ * whether the version is at fault, and that should not take the whole soak. It is tried once.
  */
 function crashingReleases(
   { podsOn, rules }: StartContext,
@@ -214,7 +233,10 @@ function crashingReleases(
   return crashing.filter((workload) => !pods.some((pod) => isReady(pod) && isPodOf(workload, pod)));
 }
 
-/** Brings the trial up to date, and counts those that a canary does not survive. A workload's failure gives a verdict instead. */
+/**
+ * Brings the trial up to date, and counts those that a canary does not survive. A workload's
+ * failure gives a verdict instead.
+ */
 export function observeTrials(context: StartContext, progress: RolloutProgress, health: Health) {
   const { trial: before, failedTrials = 0 } = progress;
   const awaitsFirstPod = isFirstPodAwaited(context, progress, health) || undefined;
@@ -240,7 +262,10 @@ const hasPodIn = (
     podsOn(name).some((pod) => pod.status?.phase === phase && isActive(pod) && !belongsToNode(pod)),
   );
 
-/** A release or an autoscaler may delete pods that hang before their time is up. That must not pass for a canary on which none landed. */
+/**
+ * A release or an autoscaler may delete pods that hang before their time is up. That must not pass
+ * for a canary on which none landed.
+ */
 function isFirstPodAwaited(
   context: StartContext,
   progress: RolloutProgress,

@@ -1,12 +1,16 @@
 import type { Check } from '../../policy/values.js';
 
-/** How the update of a node ended. `cancelled`: it never began, was called off, or the node was set aside or removed. */
+/**
+ * How the update of a node ended. `cancelled`: it never began, was called off, or the node was set
+ * aside or removed.
+ */
 type CallOutcome = 'updated' | 'failed' | 'cancelled';
 
 /**
- * A check or hook whose answer a plan needs. Make the call, and pass its answer to later plans for as long as they list it. Repeat a check,
- * or a hook that failed, only after a plan that had the last answer was stored. Never run two hooks of a pool at once. Answer a
- * notification at once and send it in the background: any answer ends it.
+ * A check or hook whose answer a plan needs. Make the call, and pass its answer to later plans for
+ * as long as they list it. Repeat a check, or a hook that failed, only after a plan that had the
+ * last answer was stored. Never run two hooks of a pool at once. Answer a notification at once and
+ * send it in the background: any answer ends it.
  */
 export interface Call {
   /** The key of its answer. It changes when an earlier answer no longer counts. */
@@ -35,9 +39,15 @@ export interface Call {
 export interface CallAnswer {
   /** False for an error or a timeout too. */
   readonly isOk: boolean;
-  /** A short phrase, such as `answered 503`. It is stored in the cluster, so it must not quote an address or a response. */
+  /**
+   * A short phrase, such as `answered 503`. It is stored in the cluster, so it must not quote an
+   * address or a response.
+   */
   readonly detail: string;
-  /** When the call ended, RFC 3339. The answer to a check counts for 20 seconds plus the check's timeout. */
+  /**
+   * When the call ended, RFC 3339. The answer to a check counts for 20 seconds plus the check's
+   * timeout.
+   */
   readonly at: string;
 }
 
@@ -54,7 +64,10 @@ export interface CheckResult {
   readonly since?: string | undefined;
 }
 
-/** What the hooks have to learn about a node. It is kept from the first hook before the node until the last one after it. */
+/**
+ * What the hooks have to learn about a node. It is kept from the first hook before the node until
+ * the last one after it.
+ */
 export interface HookedNode {
   readonly node: string;
   readonly target?: string | undefined;

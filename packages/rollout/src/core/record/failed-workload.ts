@@ -13,14 +13,17 @@ export interface Accused {
 }
 
 /**
- * A workload that was well before, has failed on updated nodes, and has not run on one since. After five minutes of that it stands against
- * the version: see docs/control/health.md. Times are RFC 3339.
+ * A workload that was well before, has failed on updated nodes, and has not run on one since. After
+ * five minutes of that it stands against the version: see docs/control/health.md. Times are
+ * RFC 3339.
  */
 export interface FailedWorkload {
   /** As people name it, such as `Deployment` and `apps/shop`. */
   readonly kind: string;
   readonly name: string;
-  /** The other name that `mayChange` takes: that of its ReplicaSet, or of the pod of a StatefulSet. */
+  /**
+   * The other name that `mayChange` takes: that of its ReplicaSet, or of the pod of a StatefulSet.
+   */
   readonly lastingName: string;
   /** A hash of the template that failed. */
   readonly witness: string;
@@ -31,7 +34,9 @@ export interface FailedWorkload {
   /** What was seen first, and when. */
   readonly seen: string;
   readonly seenAt: string;
-  /** Until it stands: since when it fails now, and for how many milliseconds it failed before that. */
+  /**
+   * Until it stands: since when it fails now, and for how many milliseconds it failed before that.
+   */
   readonly failingSince?: string | undefined;
   readonly failedFor?: number | undefined;
   /** Since when it runs on an updated node, and fails on none. */
@@ -45,10 +50,16 @@ export interface FailedWorkload {
   readonly trials?: number | undefined;
   /** The notifications that have been sent since the last fix. */
   readonly notified?: readonly string[] | undefined;
-  /** Once it stands: against which versions, and since when it has had no pod, or has failed on old nodes too. */
+  /**
+   * Once it stands: against which versions, and since when it has had no pod, or has failed on old
+   * nodes too.
+   */
   readonly accused?: Accused | undefined;
   readonly goneSince?: string | undefined;
-  /** Hashes of the pods that have failed, and when the newest pod that ran beside them was created, in milliseconds. */
+  /**
+   * Hashes of the pods that have failed, and when the newest pod that ran beside them was created,
+   * in milliseconds.
+   */
   readonly failedPods?: readonly string[] | undefined;
   readonly bystandersUntil?: number | undefined;
   /** Since when its verdict is only a warning. It stands again if an accused version comes back. */
@@ -90,7 +101,10 @@ export const hasLapsed = ({ lapsedAt }: FailedWorkload): boolean => lapsedAt !==
 
 export const namespaceOf = ({ name }: FailedWorkload): string => name.split('/')[0]!;
 
-/** Whether a workload is gone shows only in all pods of its namespace: a new release may run anywhere, or have no node. */
+/**
+ * Whether a workload is gone shows only in all pods of its namespace: a new release may run
+ * anywhere, or have no node.
+ */
 export const namespacesWithVerdicts = (
   workloads: readonly FailedWorkload[] = [],
 ): readonly string[] => [

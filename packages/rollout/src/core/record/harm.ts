@@ -1,13 +1,18 @@
 import { flag, moment, object, text } from '@gardener-inplace/node-state/internal';
 
 /**
- * An illness that an updated node has had. It is kept after its end, because nothing shows what ended it: a person may have repaired that
- * one host, or taken the version off it.
+ * An illness that an updated node has had. It is kept after its end, because nothing shows what
+ * ended it: a person may have repaired that one host, or taken the version off it.
  */
 export interface Harm {
-  /** Absent if a workload has failed too briefly to make a node ill, or if its verdict has lapsed. */
+  /**
+   * Absent if a workload has failed too briefly to make a node ill, or if its verdict has lapsed.
+   */
   readonly node?: string | undefined;
-  /** The workload, device, taint or condition, by the name that `mayChange` takes. Absent if it is about the node as a whole. */
+  /**
+   * The workload, device, taint or condition, by the name that `mayChange` takes. Absent if it is
+   * about the node as a whole.
+   */
   readonly subject?: string | undefined;
   /** When it was first seen, RFC 3339. */
   readonly seenAt: string;

@@ -50,8 +50,9 @@ interface TrackedNode<BaselineType = number> {
   readonly uid: string;
   readonly startedAt: string;
   /**
-   * How it was last seen. `worse`: updated, but worse than its baseline. `unhealthy`: back, but not ready or an unhealthy canary. `lost`:
-   * disappeared during its update. `lost-later`: disappeared afterwards. `waiting`: had a version that the pool has left, and needs another update.
+   * How it was last seen. `worse`: updated, but worse than its baseline. `unhealthy`: back, but not
+   * ready or an unhealthy canary. `lost`: disappeared during its update. `lost-later`: disappeared
+   * afterwards. `waiting`: had a version that the pool has left, and needs another update.
    */
   readonly state: (typeof trackStates)[number];
   /** Since when it has been worse or lost. */
@@ -89,9 +90,15 @@ export type PoolMemory = Pick<
   'wasReady' | 'broken' | 'ill' | 'failedWorkloads' | 'exposed' | 'proven' | 'harms' | 'lastEndedAt'
 >;
 
-/** What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back unchanged. Times are RFC 3339. */
+/**
+ * What `decideStarts` remembers between calls. It is plain JSON: store it and hand it back
+ * unchanged. Times are RFC 3339.
+ */
 export interface RolloutProgress {
-  /** Nodes that are being updated. `since` is absent where the time would say nothing about other nodes, as after a failure. */
+  /**
+   * Nodes that are being updated. `since` is absent where the time would say nothing about other
+   * nodes, as after a failure.
+   */
   readonly running: readonly {
     readonly name: string;
     readonly since?: string;
@@ -103,18 +110,30 @@ export interface RolloutProgress {
   readonly lastEndedAt?: string | undefined;
   /** Milliseconds that the last five nodes took. */
   readonly durations: readonly number[];
-  /** The same without long grace periods, which windows add for each node. Absent while that makes no difference. */
+  /**
+   * The same without long grace periods, which windows add for each node. Absent while that makes
+   * no difference.
+   */
   readonly netDurations?: readonly number[] | undefined;
-  /** Since when a node that fits no window has been waiting for one to open, although it could have had a slot. */
+  /**
+   * Since when a node that fits no window has been waiting for one to open, although it could have
+   * had a slot.
+   */
   readonly lateSince?: string | undefined;
   /** The policy's `expectedNodeDuration` while they were measured, in milliseconds. */
   readonly expected?: number | undefined;
   readonly canaries: readonly string[];
   /** Since when all canaries have been updated and healthy. */
   readonly soakingSince?: string | undefined;
-  /** Until when they are known to have stayed so. Set when a soak ends; a policy with a longer soak goes on from there. */
+  /**
+   * Until when they are known to have stayed so. Set when a soak ends; a policy with a longer soak
+   * goes on from there.
+   */
   readonly soakedAt?: string | undefined;
-  /** For each soaking canary: when it became ready, and its latest other trouble, in milliseconds by its own clock. */
+  /**
+   * For each soaking canary: when it became ready, and its latest other trouble, in milliseconds by
+   * its own clock.
+   */
   readonly traces?: readonly (readonly number[])[] | undefined;
   /** What last made the soak start again. */
   readonly restartedBy?: string | undefined;
@@ -124,15 +143,18 @@ export interface RolloutProgress {
   readonly podHoldSince?: string | undefined;
   /** Sorted by name. Each uses a slot. */
   readonly closed?: readonly ClosedNode[] | undefined;
-  /** The controllers of the pods that the last wave evicted, by UID, each with its number of ready pods before. */
+  /**
+   * The controllers of the pods that the last wave evicted, by UID, each with its number of ready
+   * pods before.
+   */
   readonly workloads: readonly (readonly [uid: string, ready: number])[];
   /** One entry for each of the first `workloads`. */
   readonly workloadFacts?: readonly WorkloadFacts[] | undefined;
   /** Since when the wave has waited only for missing pods of workloads that cannot be read. */
   readonly unseenSince?: string | undefined;
   /**
-   * Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps followed by a node, or by a kind of trouble
-   * and the number of pods that were well.
+   * Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps
+   * followed by a node, or by a kind of trouble and the number of pods that were well.
    */
   readonly broken?: readonly string[] | undefined;
   /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */
@@ -140,9 +162,14 @@ export interface RolloutProgress {
   /** Its keys are the nodes that have been seen ill. */
   readonly ill?: Readonly<Record<string, string>> | undefined;
   readonly failedWorkloads?: readonly FailedWorkload[] | undefined;
-  /** Hashes of the names of the nodes that have the version on which they failed, or a later one. */
+  /**
+   * Hashes of the names of the nodes that have the version on which they failed, or a later one.
+   */
   readonly exposed?: readonly string[] | undefined;
-  /** By a key of `wasReady`: the workload has proved itself on the nodes that were updated up to this time, in milliseconds. */
+  /**
+   * By a key of `wasReady`: the workload has proved itself on the nodes that were updated up to
+   * this time, in milliseconds.
+   */
   readonly proven?: Readonly<Record<string, number>> | undefined;
   readonly harms?: readonly Harm[] | undefined;
   /** The node that has started alone after harm, until it has answered that. */

@@ -21,7 +21,10 @@ export interface PoolRecord {
   readonly templateHash: string;
   /** By node name. */
   readonly selected: Readonly<Record<string, Slot>>;
-  /** Canaries, soak and measured times. Present only while a rollout runs under a policy that needs them. */
+  /**
+   * Canaries, soak and measured times. Present only while a rollout runs under a policy that needs
+   * them.
+   */
   readonly progress?: RolloutProgress;
   /** How long the pool has waited without progress. Opaque. */
   readonly stall?: Stall | undefined;
@@ -46,7 +49,10 @@ export const formatRecord = ({ templateHash, selected, progress, stall }: PoolRe
     stall,
   });
 
-/** A manual InPlacePool stores it under a key of its own. Earlier releases would take the nodes that it follows for lost. */
+/**
+ * A manual InPlacePool stores it under a key of its own. Earlier releases would take the nodes that
+ * it follows for lost.
+ */
 export const progressByHand = 'progressByHand';
 
 const storedProgress = (value: unknown): unknown =>
@@ -80,8 +86,8 @@ export function wholeRecordOf(value: unknown): PoolRecord | undefined {
 }
 
 /**
- * The slots in the record that their nodes do not show as finished, and the slots on the nodes. One without a claim was granted by someone
- * else, and counts all the same.
+ * The slots in the record that their nodes do not show as finished, and the slots on the nodes. One
+ * without a claim was granted by someone else, and counts all the same.
  *
  * @param holders the nodes whose phase holds a slot
  */

@@ -5,8 +5,8 @@ import { shownTime } from '../../objects/time.js';
 import type { RolloutProgress } from './progress.js';
 
 /**
- * InPlacePool, Lease or MachineDeployment annotation, set by you. The nodes and workloads that the rollout ignores, including deleted
- * nodes. Change it only with `kubectl inplace set-aside`.
+ * InPlacePool, Lease or MachineDeployment annotation, set by you. The nodes and workloads that the
+ * rollout ignores, including deleted nodes. Change it only with `kubectl inplace set-aside`.
  */
 export const setAsideAnnotation = 'inplace.gardener.cloud/set-aside';
 
@@ -16,11 +16,14 @@ export const setAsideKinds = {
   accepted: 'accepted as it is',
 } as const;
 
-/** A person's decision that rollouts go on without a node, or in spite of a workload that has failed on updated nodes. */
+/**
+ * A person's decision that rollouts go on without a node, or in spite of a workload that has failed
+ * on updated nodes.
+ */
 export interface SetAside {
   /**
-   * `gone` ends when another node of that name joins the pool, and `accepted` with the node's next update. `repair` lasts until it is
-   * undone.
+   * `gone` ends when another node of that name joins the pool, and `accepted` with the node's next
+   * update. `repair` lasts until it is undone.
    */
   readonly as: keyof typeof setAsideKinds;
   /** Shown with the node, up to 200 characters. */
@@ -30,7 +33,10 @@ export interface SetAside {
 export interface StoredSetAside extends SetAside {
   /** RFC 3339. */
   readonly at: string;
-  /** The node, and for `accepted` the end of the update, that the decision is about. For a workload, when it was first seen to fail. */
+  /**
+   * The node, and for `accepted` the end of the update, that the decision is about. For a workload,
+   * when it was first seen to fail.
+   */
   readonly uid?: string | undefined;
   readonly updatedAt?: string | undefined;
 }
@@ -90,8 +96,8 @@ export const isWorkloadName = (name: string): boolean => name.includes('/');
 /**
  * The decisions on these objects that still apply.
  *
- * @param isOfPool for `nodes` that are those of the whole cluster. A namesake outside the pool does not replace a node that the rollout
- * still misses.
+ * @param isOfPool for `nodes` that are those of the whole cluster. A namesake outside the pool does
+ *   not replace a node that the rollout still misses.
  */
 export function setAsideNodes(
   holders: readonly (ObjectMeta | undefined)[],
@@ -119,7 +125,10 @@ export function setAsideNodes(
   return new Map(holders.flatMap(readSetAside).filter(applies));
 }
 
-/** Whether the node takes no slot, whatever its state. An accepted node is in service, so it counts if it goes down. */
+/**
+ * Whether the node takes no slot, whatever its state. An accepted node is in service, so it counts
+ * if it goes down.
+ */
 export const isLeftOut = (setAside: SetAsideNodes | undefined, name: string): boolean =>
   (setAside?.get(name)?.as ?? 'accepted') !== 'accepted';
 

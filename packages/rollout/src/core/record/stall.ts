@@ -1,6 +1,8 @@
-// The clock that says how long a pool has waited without progress. It is only a signal, so no decision reads it.
-// Progress is a pod that leaves a draining node, the end of a drain or an update, a new rollout, or a decision to set something aside.
-// A repeated drain, a soak that starts over and a restart of the program are not, or a pool that goes in circles would never be reported.
+// The clock that says how long a pool has waited without progress. It is only a signal, so no
+// decision reads it. Progress is a pod that leaves a draining node, the end of a drain or an
+// update, a new rollout, or a decision to set something aside. A repeated drain, a soak that starts
+// over and a restart of the program are not, or a pool that goes in circles would never be
+// reported.
 import { amount, flag, map, moment, object, text } from '@gardener-inplace/node-state/internal';
 import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
@@ -31,12 +33,18 @@ export const readStall = (value: unknown): Stall | undefined =>
 /** How long a pool may wait without progress before it needs a person. */
 export const stuckMilliseconds = 60 * minute;
 
-/** Progress alone is stored this rarely. A pool also gets this long after a planned wait or an edit, however long it waited before. */
+/**
+ * Progress alone is stored this rarely. A pool also gets this long after a planned wait or an edit,
+ * however long it waited before.
+ */
 const lagMilliseconds = 5 * minute;
 
 /** What a plan sees of a pool that has work. */
 export interface Activity extends Pick<Stall, 'pods' | 'unwritable'> {
-  /** `updating`: an update is within its timeout. Most end within minutes, so the clock is stopped only for a longer one. */
+  /**
+   * `updating`: an update is within its timeout. Most end within minutes, so the clock is stopped
+   * only for a longer one.
+   */
   readonly wait: 'unplanned' | 'planned' | 'updating';
   /** The latest progress that the nodes show, in milliseconds. */
   readonly progressAt: number;
@@ -46,7 +54,9 @@ export interface Activity extends Pick<Stall, 'pods' | 'unwritable'> {
   readonly isBeginning: boolean;
 }
 
-/** The clock now. Store it with any other change of the record, and by itself only if it `isDue`. */
+/**
+ * The clock now. Store it with any other change of the record, and by itself only if it `isDue`.
+ */
 export interface Clock {
   readonly stall: Stall | undefined;
   readonly isDue: boolean;

@@ -11,7 +11,10 @@ export interface Trial {
   readonly hasFailed?: boolean | undefined;
   /** `idle`: no evicted pod has run on an updated node. */
   readonly outcome?: 'ran' | 'idle' | undefined;
-  /** It tries a workload that stands against the version, or may, so the node is given back whatever happens. */
+  /**
+   * It tries a workload that stands against the version, or may, so the node is given back whatever
+   * happens.
+   */
   readonly givesBack?: boolean | undefined;
 }
 

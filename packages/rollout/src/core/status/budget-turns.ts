@@ -1,5 +1,5 @@
-// Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This tells those from a drain that is stuck.
-// It changes only what people are shown.
+// Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This
+// tells those from a drain that is stuck. It changes only what people are shown.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { allowedBy, covers, isUnready, lastingRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
@@ -20,7 +20,10 @@ export const inTurn = {
 
 type Facts = Pick<RolloutContext, 'now' | 'unplaced'>;
 
-/** Whether the pod's budget has closed or opened during this drain, and so recently that a replacement may still be starting. */
+/**
+ * Whether the pod's budget has closed or opened during this drain, and so recently that a
+ * replacement may still be starting.
+ */
 export function awaitsItsTurn(
   facts: Facts,
   { pod, budgets }: Pick<Eviction, 'pod' | 'budgets'>,
@@ -36,14 +39,19 @@ export function awaitsItsTurn(
   return isDuringDrain && Math.abs(Date.parse(facts.now) - changedAt) <= startupAllowance;
 }
 
-/** Whether evictions explain all that the budget lacks, and nothing is known to keep it from recovering. */
+/**
+ * Whether evictions explain all that the budget lacks, and nothing is known to keep it from
+ * recovering.
+ */
 function isSound({ unplaced }: Facts, budget: PodDisruptionBudget): boolean {
   if (allowedBy(budget) === undefined || lastingRefusal(budget) !== undefined) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   return currentHealthy >= desiredHealthy && !unplaced().some((pod) => covers(budget, pod));
 }
 
-/** Whether a drain of ours has moved recently, and every pod that it cannot evict awaits its turn. */
+/**
+ * Whether a drain of ours has moved recently, and every pod that it cannot evict awaits its turn.
+ */
 export function allAwaitTheirTurn(
   rollout: RolloutContext,
   each: RolloutNode,

@@ -30,7 +30,8 @@ import { isTrouble } from '../observe/baseline.js';
 import { symptomOf } from '../observe/pods.js';
 import type { ClusterFacts } from '../types.js';
 
-// What the objects show beyond a blocker's cause, so that a reader need not look it up. No decision depends on it.
+// What the objects show beyond a blocker's cause, so that a reader need not look it up. No decision
+// depends on it.
 
 /** The node that a blocker belongs to. */
 export interface Subject {
@@ -169,8 +170,9 @@ interface Twin {
 }
 
 /**
- * For a node that is not ready, the other one that its machine has registered. That happens when an update changes the host name.
- * Cloned machines can share a system UUID, so it counts only if it is not in wider use and the provider IDs do not differ.
+ * For a node that is not ready, the other one that its machine has registered. That happens when an
+ * update changes the host name. Cloned machines can share a system UUID, so it counts only if it is
+ * not in wider use and the provider IDs do not differ.
  */
 export function indexTwins(nodes: readonly Node[]): (node: Node) => Twin | undefined {
   const uuidOf = ({ status }: Node): string | undefined =>
@@ -200,7 +202,10 @@ const renaming = (twin: Twin | undefined): readonly string[] =>
         `node ${nameOf(twin.node)} has the same ${twin.by}, so the machine is registered under two names`,
       ];
 
-/** The API server records who last set a field. Caches drop that, and then only our own annotation can tell. */
+/**
+ * The API server records who last set a field. Caches drop that, and then only our own annotation
+ * can tell.
+ */
 function cordon(node: Node): readonly string[] {
   if (node.spec?.unschedulable !== true) return [];
   const { phase, marks: found } = decodeNode(node);

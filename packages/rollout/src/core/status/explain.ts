@@ -34,7 +34,10 @@ import {
 } from './reasons.js';
 import { isAboutNodes, unwritableNodes } from './wait.js';
 
-/** Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the blocker behind it. */
+/**
+ * Why the pool selects no node right now: the stable code of `PoolReport.selection`, and the
+ * blocker behind it.
+ */
 export function selectionStop(
   rollout: RolloutContext,
 ): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {

@@ -1,5 +1,5 @@
-// Which nodes a status gives a reason: those that are ill or unavailable. A node that only waits has none, so that a large pool costs no
-// more than a small one.
+// Which nodes a status gives a reason: those that are ill or unavailable. A node that only waits
+// has none, so that a large pool costs no more than a small one.
 import type { Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { hasWayBackCordon } from '../node.js';
@@ -14,7 +14,10 @@ interface NodeReason {
   readonly isIll?: boolean;
 }
 
-/** The reason of a drain is costly, and a person or an outage can take a whole pool out of service at once. */
+/**
+ * The reason of a drain is costly, and a person or an outage can take a whole pool out of service
+ * at once.
+ */
 const mostUnavailable = 100;
 
 /** By the name of the node. Failed nodes are left out, because they have a reason in any case. */
@@ -49,7 +52,10 @@ function isOutOfService({ state, member, doubt }: Line): boolean {
 
 const shownCode = ({ code, shownAs }: Blocker): Blocker['code'] => shownAs ?? code;
 
-/** The usual reason of a node that is not being updated is the pool's, or that it is up to date. Neither says why it is unavailable. */
+/**
+ * The usual reason of a node that is not being updated is the pool's, or that it is up to date.
+ * Neither says why it is unavailable.
+ */
 function whyUnavailable(
   { setAside }: RolloutContext,
   { name, state, member, isStarting, reason }: Line,

@@ -70,7 +70,8 @@ export function updateReason(
       ? blocked('FAILED', failure.cause, unreachableAdvice(name))
       : failure;
   }
-  // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be updating.
+  // gardener-node-agent does not record when it starts, so a node in phase `Ready` may already be
+  // updating.
   const cause =
     phase === 'Updating' && attempt
       ? `${updater} has been updating since ${shownTime(attempt.started)}`
@@ -103,7 +104,10 @@ export const updateReasonIn = (rollout: RolloutContext, each: RolloutNode): Bloc
     rollout.driver.updater,
   );
 
-/** A wait for a machine controller's drain, with the drain's deadline unless it has an end of its own. */
+/**
+ * A wait for a machine controller's drain, with the drain's deadline unless it has an end of its
+ * own.
+ */
 export function untilDrained(
   { policy, now }: RolloutContext,
   { marks: found, settings }: RolloutNode,
@@ -119,7 +123,10 @@ export const failureReason = (
   message = 'the update did not finish in time',
 ): Blocker => blocked('FAILED', message, retryAdvice(name));
 
-/** Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is worse or lost. */
+/**
+ * Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is
+ * worse or lost.
+ */
 export const waitReason = (blocker: Blocker): Blocker =>
   blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST'
     ? { ...blocker, code: 'NO_FREE_SLOT' }
@@ -221,7 +228,10 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   );
 }
 
-/** A pod that has to leave although it was created after the cordon. The scheduler does not place such a pod, so its workload did. */
+/**
+ * A pod that has to leave although it was created after the cordon. The scheduler does not place
+ * such a pod, so its workload did.
+ */
 function returnedPod({ podsOn, disruptions }: RolloutContext, each: RolloutNode): Pod | undefined {
   const since = drainStartOf(each);
   const cordonedAt = Date.parse(since ?? '') + clocksDifferByMilliseconds;

@@ -34,20 +34,37 @@ export interface NodeReport {
   readonly detail: string;
   /** What it waits for, in parts. */
   readonly blocker: Blocker;
-  /** Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so the update may be retried. */
+  /**
+   * Only from `explainNodePool`: the agent has not reported within the policy's `updateTimeout`, so
+   * the update may be retried.
+   */
   readonly isTimedOut?: boolean;
-  /** Pods, as `namespace/name`, that their own controllers are still moving although the node is not being drained. */
+  /**
+   * Pods, as `namespace/name`, that their own controllers are still moving although the node is not
+   * being drained.
+   */
   readonly evacuations: readonly string[];
-  /** The node's pods that crash or cannot start, one phrase each, whether or not they stop the rollout. Absent if there are none. */
+  /**
+   * The node's pods that crash or cannot start, one phrase each, whether or not they stop the
+   * rollout. Absent if there are none.
+   */
   readonly podProblems?: readonly string[];
   readonly findings: readonly Finding[];
   /** What the node's agent reports as wrong. Absent if there is nothing. */
   readonly agentProblems?: readonly AgentProblem[];
-  /** The policy's `owner`, while the node has our `PreferNoSchedule` taint. New pods avoid such a node until it is updated. */
+  /**
+   * The policy's `owner`, while the node has our `PreferNoSchedule` taint. New pods avoid such a
+   * node until it is updated.
+   */
   readonly taintedBy?: string;
-  /** Whether the agent has fetched what the update needs, and who asked it to. Absent if the Node says nothing about that. */
+  /**
+   * Whether the agent has fetched what the update needs, and who asked it to. Absent if the Node
+   * says nothing about that.
+   */
   readonly staging?: Staging;
-  /** Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data. */
+  /**
+   * Warnings about pods that a drain would disrupt or wait for. `checkDrain` returns them as data.
+   */
   readonly notes: readonly string[];
 }
 
@@ -109,67 +126,84 @@ export const absentNodeReport = (name: string, blocker: Blocker): NodeReport =>
 export interface PoolWarning {
   readonly code:
     /**
-     * `maxUnavailable` and `maxSurge` both resolve to 0, so one node is updated at a time. Fix: Set `maxUnavailable` to 1 or more, or to a
-     * larger percentage. To stop the updates, pause the pool.
+     * `maxUnavailable` and `maxSurge` both resolve to 0, so one node is updated at a time. Fix: Set
+     * `maxUnavailable` to 1 or more, or to a larger percentage. To stop the updates, pause the
+     * pool.
      */
     | 'BUDGET_RAISED'
     /**
-     * No evicted pod has run on an updated node, so the canary has not tested your workloads. The rollout continues. Fix: Add a check that
-     * tests your applications.
+     * No evicted pod has run on an updated node, so the canary has not tested your workloads. The
+     * rollout continues. Fix: Add a check that tests your applications.
      */
     | 'CANARY_IDLE'
     /**
-     * The policy has `drainTimeout` or `drainDespiteImpossibleBudgets` without `onDrainTimeout`, so a drain deletes pods whose eviction is
-     * refused. Fix: Set `onDrainTimeout` to `give-back` or `wait` to keep the pods, or to `force` to delete them.
+     * The policy has `drainTimeout` or `drainDespiteImpossibleBudgets` without `onDrainTimeout`, so
+     * a drain deletes pods whose eviction is refused. Fix: Set `onDrainTimeout` to `give-back` or
+     * `wait` to keep the pods, or to `force` to delete them.
      */
     | 'DELETES_PROTECTED_PODS'
     /**
-     * No maintenance window is long enough for the grace period of a pod on some nodes. Fix: Widen the window, or lower the grace period.
+     * No maintenance window is long enough for the grace period of a pod on some nodes. Fix: Widen
+     * the window, or lower the grace period.
      */
     | 'FITS_NO_WINDOW'
     /** A field of the policy has no effect in this kind of pool. Fix: Remove the field. */
     | 'KEY_IGNORED'
-    /** `maxUnavailable` or `maxSurge` cannot be read, and counts as 0. Fix: Use an integer without quotes, or a percentage. */
+    /**
+     * `maxUnavailable` or `maxSurge` cannot be read, and counts as 0. Fix: Use an integer without
+     * quotes, or a percentage.
+     */
     | 'LIMIT_UNREADABLE'
     /**
-     * An entry of `workloadNamespaces` matches no pod in the cluster. If it is mistyped, the workloads that it was meant for cannot stop
-     * the rollout. Fix: Correct or remove the entry. `prod-*` does not match `prod`.
+     * An entry of `workloadNamespaces` matches no pod in the cluster. If it is mistyped, the
+     * workloads that it was meant for cannot stop the rollout. Fix: Correct or remove the entry.
+     * `prod-*` does not match `prod`.
      */
     | 'NAMESPACE_UNMATCHED'
-    /** No controller seems to be running for the pool. Fix: Check the controller's pods and their logs. */
+    /**
+     * No controller seems to be running for the pool. Fix: Check the controller's pods and their
+     * logs.
+     */
     | 'NOBODY_LEADS'
     /**
-     * A rollout has tainted nodes `NoSchedule`, so that their jobs can finish. Fix: Wait for the jobs. If the rollout has stopped, start
-     * it again or remove the taint `inplace.gardener.cloud/closed`.
+     * A rollout has tainted nodes `NoSchedule`, so that their jobs can finish. Fix: Wait for the
+     * jobs. If the rollout has stopped, start it again or remove the taint
+     * `inplace.gardener.cloud/closed`.
      */
     | 'NODE_CLOSED'
     /**
-     * None of the pods that were scheduled on a node since its update has started. Fix: Check the Events of the pods. If the update is the
-     * cause and the rollout is still running, stop it.
+     * None of the pods that were scheduled on a node since its update has started. Fix: Check the
+     * Events of the pods. If the update is the cause and the rollout is still running, stop it.
      */
     | 'NOTHING_STARTS'
     /**
-     * The plugin does not know the controller's policy, or cannot read the policy that `roll` has stored. Nodes may wait for reasons that
-     * are not shown. Fix: Pass the policy with `--policy`. If the stored policy cannot be read, upgrade the plugin.
+     * The plugin does not know the controller's policy, or cannot read the policy that `roll` has
+     * stored. Nodes may wait for reasons that are not shown. Fix: Pass the policy with `--policy`.
+     * If the stored policy cannot be read, upgrade the plugin.
      */
     | 'POLICY_UNKNOWN'
     /**
-     * A node has a request for an update that cannot run: it does not name a pool of the node, the agent is too old, or the kubelet is
-     * newer than the pool's version. Fix: Follow the message, or withdraw the request.
+     * A node has a request for an update that cannot run: it does not name a pool of the node, the
+     * agent is too old, or the kubelet is newer than the pool's version. Fix: Follow the message,
+     * or withdraw the request.
      */
     | 'REQUEST_IGNORED'
     /**
-     * `roll` may not evict pods, so it only selects nodes. Gardener drains them, and deletes the pods that it cannot evict in time. Fix:
-     * Grant `roll` the RBAC permissions that `kubectl inplace manifests conductor` prints.
+     * `roll` may not evict pods, so it only selects nodes. Gardener drains them, and deletes the
+     * pods that it cannot evict in time. Fix: Grant `roll` the RBAC permissions that
+     * `kubectl inplace manifests conductor` prints.
      */
     | 'SELECTS_ONLY'
     /** The rollout ignores a node or workload because of `kubectl inplace set-aside`. */
     | 'SET_ASIDE'
-    /** A person or a repair tool has requested the update of a node. The message says what it waits for. */
+    /**
+     * A person or a repair tool has requested the update of a node. The message says what it waits
+     * for.
+     */
     | 'UPDATE_REQUESTED'
     /**
-     * A workload failed on an earlier version, and then had no pod, or failed on old nodes too, for seven days. Later versions are
-     * rolled out without waiting for it.
+     * A workload failed on an earlier version, and then had no pod, or failed on old nodes too, for
+     * seven days. Later versions are rolled out without waiting for it.
      * Fix: If you deploy the workload again, check that it runs.
      */
     | 'WORKLOAD_GONE';
@@ -179,14 +213,19 @@ export interface PoolWarning {
   readonly nodes?: readonly string[];
 }
 
-/** Whether a rollout is left that a person could stop. An ill node stops it some minutes before the pool calls a person. */
+/**
+ * Whether a rollout is left that a person could stop. An ill node stops it some minutes before the
+ * pool calls a person.
+ */
 export const isUnderWay = ({ state, blocker, nodes }: PoolStatus): boolean =>
   state !== 'done' &&
   state !== 'stopped' &&
   blocker?.code !== 'PAUSED' &&
   !nodes.some(({ isIll }) => isIll);
 
-/** For an updated node. It also shows outside a rollout, and where no program of ours is running. */
+/**
+ * For an updated node. It also shows outside a rollout, and where no program of ours is running.
+ */
 export function startWarnings(
   { name, node }: Pick<RolloutNode, 'name' | 'node'>,
   pods: readonly Pod[],
@@ -204,7 +243,10 @@ export function startWarnings(
     : [];
 }
 
-/** Accepted workloads, and nodes that are set aside and no longer exist, have no line of their own in a report. */
+/**
+ * Accepted workloads, and nodes that are set aside and no longer exist, have no line of their own
+ * in a report.
+ */
 export function setAsideWarnings(
   setAside: SetAsideNodes,
   shown: readonly string[],
@@ -221,7 +263,10 @@ export function setAsideWarnings(
   return first === undefined ? accepted : [...accepted, { code: 'SET_ASIDE', detail, help }];
 }
 
-/** The objects do not show whether the owner of the taint is still running, so every closed node is named. */
+/**
+ * The objects do not show whether the owner of the taint is still running, so every closed node is
+ * named.
+ */
 export const closedWarnings = (nodes: readonly { readonly node: Node }[]): readonly PoolWarning[] =>
   [...groupBy(nodes, ({ node }) => closedBy(node))].map(([owner, closed]) => ({
     code: 'NODE_CLOSED',
@@ -240,7 +285,10 @@ export function lastingSilence(
   return updated.flatMap((each) => startWarnings(each, podsOn(each.name), now, canBeStopped));
 }
 
-/** A node that is closed holds a slot. One that is worse or lost counts as down, unless it does already. */
+/**
+ * A node that is closed holds a slot. One that is worse or lost counts as down, unless it does
+ * already.
+ */
 export function budgetWith(
   keptSlots: Starts['keptSlots'],
   { nodes, driver: { limit, missingCount = 0 } }: RolloutContext,

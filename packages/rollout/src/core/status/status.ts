@@ -16,16 +16,17 @@ import { activityOf, isAboutNodes, type Line, type StatusInput, waitOf } from '.
 /** Where a pool stands. It has the same meaning for every kind of pool. */
 export interface PoolStatus {
   /**
-   * `done`: every node is updated and has passed all checks. `rolling`: nodes are being updated. `waiting`: nothing runs, but that may
-   * change by itself. `held`: only a pause, holds or a person's selection are left. `stopped`: it needs a person, and nothing moves.
+   * `done`: every node is updated and has passed all checks. `rolling`: nodes are being updated.
+   * `waiting`: nothing runs, but that may change by itself. `held`: only a pause, holds or a
+   * person's selection are left. `stopped`: it needs a person, and nothing moves.
    */
   readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
   /** Why no further node starts, or why the pool is not done although none is left to start. */
   readonly blocker: Blocker | undefined;
   /**
-   * What a person has to look at: a failure or an invalid pool at once, a workload that fails on updated nodes after ten
-   * minutes, and an unplanned wait once the pool has made no progress for an hour. No decision depends on it. It has a `node` if it is
-   * about one.
+   * What a person has to look at: a failure or an invalid pool at once, a workload that fails on
+   * updated nodes after ten minutes, and an unplanned wait once the pool has made no progress for
+   * an hour. No decision depends on it. It has a `node` if it is about one.
    */
   readonly needsPerson: (Blocker & { readonly node?: string }) | undefined;
   /** Only while an application fails on updated nodes, or a cordon of its way back is left. */

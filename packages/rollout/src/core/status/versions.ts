@@ -13,9 +13,14 @@ export interface NodeVersions {
 
 /** How one version changes in a pool. */
 interface VersionChange {
-  /** What the nodes that still need the update run. Empty if there are none, or if they do not report it. */
+  /**
+   * What the nodes that still need the update run. Empty if there are none, or if they do not
+   * report it.
+   */
   readonly from: readonly string[];
-  /** Absent unless the pool states it, a node is installing it, or all updated nodes agree on it. */
+  /**
+   * Absent unless the pool states it, a node is installing it, or all updated nodes agree on it.
+   */
   readonly to?: string | undefined;
 }
 

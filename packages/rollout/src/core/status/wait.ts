@@ -88,7 +88,8 @@ export const isAboutNodes = (stop: Blocker | undefined): boolean =>
   ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(stop?.code ?? '');
 
 /**
- * Undefined if the pool has no work. A node that is away or does not answer comes first, because the others mostly wait for it.
+ * Undefined if the pool has no work. A node that is away or does not answer comes first, because
+ * the others mostly wait for it.
  *
  * @param open the nodes that are not done and not set aside
  * @param proof what updated nodes still have to prove
@@ -112,7 +113,8 @@ export function waitOf(
     );
   };
   const away = open.filter(({ state }) => state !== 'waiting');
-  // The reason of a drain is costly, and planned only if a pause keeps its next target back or the node leaves its load balancers.
+  // The reason of a drain is costly, and planned only if a pause keeps its next target back or the
+  // node leaves its load balancers.
   const isDelayed = ({ phase, member }: Line): boolean =>
     phase === 'Draining' &&
     member !== undefined &&
@@ -212,6 +214,9 @@ const milestonesOf = (found: NodeMarks): readonly number[] =>
     found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined,
   ].map((each) => Date.parse(each ?? ''));
 
-/** A program that writes knows which nodes refuse that. One that only reads takes them from the record. */
+/**
+ * A program that writes knows which nodes refuse that. One that only reads takes them from the
+ * record.
+ */
 export const unwritableNodes = ({ cluster, record }: RolloutContext) =>
   cluster.unwritable ?? record?.stall?.unwritable;

@@ -10,7 +10,10 @@ import { drainOf } from './drain.js';
 const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
   retrialNode(record?.progress) === name;
 
-/** Why a drain has lost its purpose. That also holds for a node that a person has selected, but not for one that may be half updated. */
+/**
+ * Why a drain has lost its purpose. That also holds for a node that a person has selected, but not
+ * for one that may be half updated.
+ */
 export function whyUnwanted({ now }: RolloutContext, each: RolloutNode): string | undefined {
   if (hasOpenAttempt(each.marks)) return undefined;
   if (cancelsDrain(each.node, now)) return 'a hold has canceled its drain';
@@ -33,7 +36,10 @@ function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undef
     : 'no pod is deleted for a trial';
 }
 
-/** Why a drained node is not updated yet. Only a stored outcome counts, because it rests on pods that were read from the server. */
+/**
+ * Why a drained node is not updated yet. Only a stored outcome counts, because it rests on pods
+ * that were read from the server.
+ */
 export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { trial } = rollout.starts().drains;
   const triesCanary =

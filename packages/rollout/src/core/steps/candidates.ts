@@ -10,7 +10,8 @@ import { staysProtected } from './release.js';
 import { taintOfCandidate } from './soft-taints.js';
 
 /**
- * Makes outdated nodes candidates, and lets those go that turn out to need no update before theirs has started.
+ * Makes outdated nodes candidates, and lets those go that turn out to need no update before theirs
+ * has started.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -22,7 +23,8 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
       return phase === 'Idle' && !each.isPaused && !each.isLeaving
         ? markCandidate(rollout, each)
         : undefined;
-    // machine-controller-manager protects updated nodes from the autoscaler too. What it left behind goes with the rollout.
+    // machine-controller-manager protects updated nodes from the autoscaler too. What it left
+    // behind goes with the rollout.
     if (phase === 'Idle' && !staysProtected(rollout, each))
       return decide(
         'release',
@@ -39,7 +41,10 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
     return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
   });
 
-/** The owner of a node that was rebooted outside its window has to learn that the pool did not do it. */
+/**
+ * The owner of a node that was rebooted outside its window has to learn that the pool did not do
+ * it.
+ */
 function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const decision = transition(rollout, each, ['release', 'template-reverted']);
   if (decision === undefined || rollout.driver.isStanding !== true) return decision;

@@ -13,7 +13,9 @@ import type { Selection } from './select.js';
 const writeOf = (node: Node, body: object | undefined): readonly Write[] =>
   body === undefined ? [] : [nodePatch(node, { subresource: undefined, body })];
 
-/** Send these after the record that holds `progress`, so that no node is closed without its slot. */
+/**
+ * Send these after the record that holds `progress`, so that no node is closed without its slot.
+ */
 export function closingsOf(
   { nodes, cluster, policy, now }: UpdateContext,
   { progress, grants }: Pick<Selection, 'progress' | 'grants'>,
@@ -34,7 +36,10 @@ export function closingsOf(
   );
 }
 
-/** Takes our taint off the nodes that are not to have it. One that starts keeps it up to its cordon, or a job would land in between. */
+/**
+ * Takes our taint off the nodes that are not to have it. One that starts keeps it up to its cordon,
+ * or a job would land in between.
+ */
 export function planOpenings(rollout: UpdateContext): readonly Decision[] {
   const closed = rollout.nodes.filter(({ node }) => isClosedBy(node, rollout.policy.owner));
   if (closed.length === 0) return [];

@@ -1,5 +1,5 @@
-// Only time in which the pods were asked to leave leads to force. A program that is down cannot note that, so one that asks notes it
-// regularly, and the time that no note covers is a gap.
+// Only time in which the pods were asked to leave leads to force. A program that is down cannot
+// note that, so one that asks notes it regularly, and the time that no note covers is a gap.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal';
 import { evictionIntervalMilliseconds, hasDrainLimit } from '../../drain/force.js';
@@ -24,7 +24,10 @@ export interface Asking {
   readonly isHeard: boolean;
   /** The last gap has not ended, so the time of force is not known. */
   readonly isInGap: boolean;
-  /** Moves a moment forward by the gaps since then, so that a timeout which starts there leaves them out. In milliseconds. */
+  /**
+   * Moves a moment forward by the gaps since then, so that a timeout which starts there leaves them
+   * out. In milliseconds.
+   */
   readonly skipGaps: (moment: number) => number;
   /** What to note along with the next evictions, if a note is due. */
   readonly note?: Pick<DrainNote, 'askedAt' | 'gaps'>;
@@ -59,8 +62,9 @@ export function askingOf(
   const askedAt = note.askedAt === undefined ? begun : Math.max(begun, Date.parse(note.askedAt));
   // A note is due after half of this, so a change of leader or a slow plan leaves no gap.
   const tolerance = Math.min(Math.max(timeout / 2, minute), 2 * minute);
-  // The evictions that went with the last note count as one attempt, so even a program that keeps restarting reaches the timeout.
-  // There is no note yet if force was only just allowed, but this process has counted its attempts.
+  // The evictions that went with the last note count as one attempt, so even a program that keeps
+  // restarting reaches the timeout. There is no note yet if force was only just allowed, but this
+  // process has counted its attempts.
   const recent = answers.filter(({ retryAt }) => Date.parse(retryAt) > time - tolerance);
   const attempts =
     note.askedAt === undefined
@@ -83,15 +87,19 @@ export function askingOf(
 }
 
 /**
- * Whether a budget or admission control has decided about the pod, unlike with a missing right, throttling, or an error of a proxy or the
- * server. A webhook that is down refuses by its `failurePolicy`, and may itself be waiting for the node.
+ * Whether a budget or admission control has decided about the pod, unlike with a missing right,
+ * throttling, or an error of a proxy or the server. A webhook that is down refuses by its
+ * `failurePolicy`, and may itself be waiting for the node.
  */
 const isDecision = ({ outcome, detail }: EvictionAnswer): boolean =>
   ['accepted', 'blocked', 'several-budgets'].includes(outcome) ||
   isDenial(detail) ||
   detail.includes('failed calling webhook');
 
-/** Joins the two oldest gaps if there are too many. Their time is kept and moved later, which can only delay force. */
+/**
+ * Joins the two oldest gaps if there are too many. Their time is kept and moved later, which can
+ * only delay force.
+ */
 function bounded(gaps: readonly Gap[]): readonly Gap[] {
   const [first, second, ...rest] = gaps;
   if (gaps.length <= mostGaps || first === undefined || second === undefined) return gaps;

@@ -1,4 +1,5 @@
-// When a drain that stands still waits longer than the default timeout, because giving the node back would only repeat the disruption.
+// When a drain that stands still waits longer than the default timeout, because giving the node
+// back would only repeat the disruption.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal';
 import { covers } from '../../drain/budgets.js';
@@ -12,7 +13,10 @@ import type { RolloutContext } from '../types.js';
 
 /** How long an operator may wait for one restarted pod to catch up before it restarts the next. */
 const catchUpMilliseconds = 8 * 60 * minute;
-/** Pods that were created closer together were deployed together, which says nothing about their operator. */
+/**
+ * Pods that were created closer together were deployed together, which says nothing about their
+ * operator.
+ */
 const deployMilliseconds = 30 * minute;
 
 /** Times are milliseconds. */
@@ -24,7 +28,10 @@ interface Standstill {
   readonly patience: number;
 }
 
-/** How long the drain may stand still, in milliseconds. A timeout that the user has stated is never extended. */
+/**
+ * How long the drain may stand still, in milliseconds. A timeout that the user has stated is never
+ * extended.
+ */
 export function patienceWith(
   rollout: RolloutContext,
   each: RolloutNode,
@@ -37,7 +44,8 @@ export function patienceWith(
     !each.settings.drainTimeout;
   if (!isDefault) return patience;
   const operated = remaining.filter((pod) => isLeftToOperator(rollout, each.name, pod, note));
-  // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod that it was asked for.
+  // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod
+  // that it was asked for.
   const { at = '', count = 0 } = refusalOf(each.node) ?? {};
   const isNew = (pod: Pod): boolean =>
     createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
@@ -53,8 +61,9 @@ export function patienceWith(
 const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '');
 
 /**
- * Whether the pod is refused in the way of operators that restart their pods themselves: by a webhook or a closed budget. They manage
- * pods that have an identity, so not those of a Deployment. Strimzi's Drain Cleaner is one.
+ * Whether the pod is refused in the way of operators that restart their pods themselves: by a
+ * webhook or a closed budget. They manage pods that have an identity, so not those of a Deployment.
+ * Strimzi's Drain Cleaner is one.
  */
 function isLeftToOperator(
   { cluster, disruptions }: RolloutContext,
@@ -71,12 +80,16 @@ function isLeftToOperator(
   if (isDenial(answer?.detail ?? '')) return true;
   const eviction = disruptions.on(node).find((each) => each.pod === pod);
   if (eviction?.blocker !== undefined) return eviction.blocker.code === 'IMPOSSIBLE_BUDGET';
-  // The budget has opened, which is what the drain was waiting for. Its time must not run out before the pod is asked again.
+  // The budget has opened, which is what the drain was waiting for. Its time must not run out
+  // before the pod is asked again.
   if (answer !== undefined) return answer.outcome === 'blocked';
   return cluster.evictions === undefined && eviction !== undefined;
 }
 
-/** When other pods of the same controller or budget were restarted. That shows that such pods can leave, and what this one may wait for. */
+/**
+ * When other pods of the same controller or budget were restarted. That shows that such pods can
+ * leave, and what this one may wait for.
+ */
 function restartsBeside(
   { cluster, disruptions }: RolloutContext,
   node: string,

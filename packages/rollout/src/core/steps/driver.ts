@@ -29,7 +29,10 @@ export type Success =
 /** The points of an update that a driver may mirror on objects of its own. */
 export type Milestone = 'drained' | 'overdue' | 'failed' | 'succeeded' | 'released';
 
-/** A driver whose nodes we claim and drain. The optional parts are for drivers with objects beside the nodes. */
+/**
+ * A driver whose nodes we claim and drain. The optional parts are for drivers with objects beside
+ * the nodes.
+ */
 export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Driver<N> {
   /** Whether a slot for another target than the node's is still to be taken up. */
   isKnownTarget?(node: N, target: string): boolean;
@@ -39,7 +42,10 @@ export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Drive
   whyUnconfirmed(node: N): Blocker;
   /** Whether the driver has stored that the node reached this target, so that the marks can go. */
   hasStored(node: N, target: string): boolean;
-  /** Writes that precede the node's own at this point. If there are some for `overdue`, the node is not marked as failed. */
+  /**
+   * Writes that precede the node's own at this point. If there are some for `overdue`, the node is
+   * not marked as failed.
+   */
   mirror?(node: N, milestone: Milestone): readonly Write[];
   /** What the driver records while the agent is at work. */
   whileUpdating?(node: N): Decision | undefined;
@@ -86,7 +92,10 @@ export function markNode(
   return patch === undefined ? [] : [nodePatch(node, patch)];
 }
 
-/** The decision that takes a node through a row of the transition table. Undefined if its phase has no such row, or nothing changes. */
+/**
+ * The decision that takes a node through a row of the transition table. Undefined if its phase has
+ * no such row, or nothing changes.
+ */
 export function transition(
   rollout: RolloutContext,
   each: RolloutNode,

@@ -1,4 +1,5 @@
-// The first part of a drain under `loadBalancerDelay`: the node leaves its load balancers while its pods still serve.
+// The first part of a drain under `loadBalancerDelay`: the node leaves its load balancers while its
+// pods still serve.
 import { marks } from '@gardener-inplace/api';
 import {
   exclusionMarks,
@@ -45,8 +46,9 @@ export function loadBalancerWait(
 }
 
 /**
- * The label follows the cordon in a write of its own. Of several nodes that start together, the last one to be cordoned then sees the
- * cordons of the others, whichever pools they are in. So one node always stays in the load balancers.
+ * The label follows the cordon in a write of its own. Of several nodes that start together, the
+ * last one to be cordoned then sees the cordons of the others, whichever pools they are in. So one
+ * node always stays in the load balancers.
  */
 function needsLabel(
   { cluster, disruptions }: RolloutContext,
@@ -55,7 +57,8 @@ function needsLabel(
 ): boolean {
   const end = endOfDelay(node);
   if (exclusionOf(node) !== undefined) return hasOwnExclusion(node) && end === undefined;
-  // A label that somebody removed is not put back, because two programs could undo each other's writes for ever.
+  // A label that somebody removed is not put back, because two programs could undo each other's
+  // writes for ever.
   const wasRemoved = end !== undefined && end > Date.parse(since);
   if (wasRemoved || !found.cordoned) return false;
   return (
@@ -63,7 +66,10 @@ function needsLabel(
   );
 }
 
-/** For a node that is past its drain and has lost our label, as with a conductor that was evicted from it. Nothing waits for that. */
+/**
+ * For a node that is past its drain and has lost our label, as with a conductor that was evicted
+ * from it. Nothing waits for that.
+ */
 export function exclusionWrites(rollout: RolloutContext, each: RolloutNode): readonly Write[] {
   const isDue =
     rollout.rules().loadBalancerDelay > 0 &&

@@ -10,7 +10,10 @@ import { isCompared, isFitForRelease } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import { markNode, mirror, type UpdateContext } from './driver.js';
 
-/** Returns a node to service once the driver has stored its success: our marks, our cordon and our autoscaler annotation go. */
+/**
+ * Returns a node to service once the driver has stored its success: our marks, our cordon and our
+ * autoscaler annotation go.
+ */
 export const planReleases = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const target = each.isGoing ? undefined : reachedTarget(rollout, each);
@@ -25,7 +28,10 @@ export const planReleases = (rollout: UpdateContext): readonly Decision[] =>
     ]);
   });
 
-/** The target of a finished update, which may no longer be the wanted one. A node that is not healthy has not finished. */
+/**
+ * The target of a finished update, which may no longer be the wanted one. A node that is not
+ * healthy has not finished.
+ */
 export function reachedTarget(rollout: UpdateContext, each: RolloutNode): string | undefined {
   if (each.phase !== 'Succeeded' || each.marks.ready || !isSettled(rollout, each)) return undefined;
   const success = rollout.driver.judgeSuccess(each);
@@ -38,13 +44,19 @@ export const isSettled = (rollout: UpdateContext, each: RolloutNode): boolean =>
   hasShownLife(rollout.cluster.heartbeats, each.node, each.marks) &&
   awaitedTaint(rollout, each) === undefined;
 
-/** A taint that keeps a node cordoned after its update. A node with a baseline is compared after the uncordon instead. */
+/**
+ * A taint that keeps a node cordoned after its update. A node with a baseline is compared after the
+ * uncordon instead.
+ */
 export const awaitedTaint = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
   each.marks.claim === undefined || isCompared(rollout, each)
     ? undefined
     : taintOfUpdate(each.node, each.marks, each.settings.wantedTaints, rollout.now);
 
-/** Whether the autoscaler has to stay away although the update is over. A soaking canary is empty, so it would be removed first. */
+/**
+ * Whether the autoscaler has to stay away although the update is over. A soaking canary is empty,
+ * so it would be removed first.
+ */
 export const staysProtected = (
   { driver, record, starts }: UpdateContext,
   each: RolloutNode,
@@ -53,7 +65,10 @@ export const staysProtected = (
   driver.unreadable !== undefined ||
   ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(each.name));
 
-/** Takes our marks off a node that has left the pool. The ready mark goes first, so that no agent begins meanwhile. */
+/**
+ * Takes our marks off a node that has left the pool. The ready mark goes first, so that no agent
+ * begins meanwhile.
+ */
 export function giveBack(
   rollout: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
   node: Node,

@@ -13,7 +13,10 @@ import { isByPerson, type RolloutNode } from '../node.js';
 import { hasSlot } from '../observe/nodes.js';
 import { markNode, type UpdateContext } from './driver.js';
 
-/** Undoes what others did to a node that we drive: a stale ready mark, a lost cordon or label, or a cordon of ours without a slot. */
+/**
+ * Undoes what others did to a node that we drive: a stale ready mark, a lost cordon or label, or a
+ * cordon of ours without a slot.
+ */
 export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const [why = '', effects = []] = repairOf(rollout, each) ?? [];
@@ -84,7 +87,10 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   return undefined;
 }
 
-/** Whether the selected label can be taken off. A machine controller finishes what it has begun; without one, the label may stay. */
+/**
+ * Whether the selected label can be taken off. A machine controller finishes what it has begun;
+ * without one, the label may stay.
+ */
 function mayUnselect(
   { driver: { hasMachineController = false } }: UpdateContext,
   { phase, marks: found }: RolloutNode,

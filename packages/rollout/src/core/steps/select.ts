@@ -38,8 +38,8 @@ export interface Grant<N extends RolloutNode = RolloutNode> {
 }
 
 /**
- * What the driver has to store, and whom to claim afterwards. In that order, a crash leaves a slot that the next plan takes up, and never
- * a claim that no record knows.
+ * What the driver has to store, and whom to claim afterwards. In that order, a crash leaves a slot
+ * that the next plan takes up, and never a claim that no record knows.
  */
 export interface Selection<N extends RolloutNode = RolloutNode> {
   /** Slots that may leave the record once their write has succeeded, by node name. */
@@ -122,7 +122,10 @@ function grant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N, since:
   return { node: each, slot: { uid: each.node.metadata?.uid ?? '', ...claim }, writes };
 }
 
-/** A slot that the record grants and the node does not show yet, or an update that another orchestrator began. */
+/**
+ * A slot that the record grants and the node does not show yet, or an update that another
+ * orchestrator began.
+ */
 function pendingGrant<N extends RolloutNode>(
   rollout: UpdateContext<N>,
   each: N,
@@ -158,8 +161,8 @@ const isUnused = ({ driver }: UpdateContext, each: RolloutNode, { target }: Slot
   !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
 
 /**
- * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside, the window closed or a check stale, or a
- * marked job may have landed on it.
+ * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside,
+ * the window closed or a check stale, or a marked job may have landed on it.
  */
 function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean {
   const { driver, cluster, policy, rules, setAside, podsOn, starts, now } = rollout;
@@ -206,11 +209,17 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   );
 }
 
-/** The slot stays unused until the other control plane nodes have lost theirs, which takes moments unless their pool is paused. */
+/**
+ * The slot stays unused until the other control plane nodes have lost theirs, which takes moments
+ * unless their pool is paused.
+ */
 const waitsOutTie = ({ controlPlane, now }: UpdateContext, { node, slot }: Grant): boolean =>
   Date.parse(now) < Date.parse(slot.since) + minute && winsTie(controlPlane()!, node.name);
 
-/** A slot that is not in use leaves the record only after a write or a live read has shown that its claim cannot arrive any more. */
+/**
+ * A slot that is not in use leaves the record only after a write or a live read has shown that its
+ * claim cannot arrive any more.
+ */
 function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>) {
   const members = new Map(
     nodesNamed(rollout, [...rollout.slots.keys()]).map((each) => [each.name, each]),

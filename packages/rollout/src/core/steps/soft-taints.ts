@@ -9,7 +9,10 @@ import type { RolloutNode } from '../node.js';
 import { isLeftOut } from '../record/set-aside.js';
 import { markNode, type UpdateContext } from './driver.js';
 
-/** An outdated node has the taint if the rollout is going to drain it. A hold, a pause or a manual pool only delays that. */
+/**
+ * An outdated node has the taint if the rollout is going to drain it. A hold, a pause or a manual
+ * pool only delays that.
+ */
 const needsTaint = (
   { setAside }: UpdateContext,
   { name, isLeaving, settings }: RolloutNode,
@@ -20,14 +23,16 @@ export function taintOfCandidate(
   rollout: UpdateContext,
   each: RolloutNode,
 ): readonly TaintEffect[] {
-  // machine-controller-manager taints before it labels. Without an owner, its taint goes with the rollout.
+  // machine-controller-manager taints before it labels. Without an owner, its taint goes with the
+  // rollout.
   if (each.settings.isTaintedByManager === true && hasSoftTaint(each.node)) return [];
   return [needsTaint(rollout, each) ? 'add soft taint' : 'suspend soft taint'];
 }
 
 /**
- * The taint comes and goes with the candidate label. These are the cases that have no such patch. A taint that someone else removed is not
- * put back, because two programs could undo each other's writes for ever.
+ * The taint comes and goes with the candidate label. These are the cases that have no such patch. A
+ * taint that someone else removed is not put back, because two programs could undo each other's
+ * writes for ever.
  */
 export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {

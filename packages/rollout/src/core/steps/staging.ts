@@ -6,7 +6,10 @@ import { isAsked } from '../gates/staging.js';
 import { needsSlot } from '../observe/nodes.js';
 import type { UpdateContext } from './driver.js';
 
-/** Asks the agents of the next nodes to stage their update, and removes our requests that the agent has left behind. */
+/**
+ * Asks the agents of the next nodes to stage their update, and removes our requests that the agent
+ * has left behind.
+ */
 export function planStaging(rollout: UpdateContext): readonly Decision[] {
   const { policy, now } = rollout;
   return decideEach(rollout.nodes, (each) => {

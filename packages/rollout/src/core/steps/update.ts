@@ -44,7 +44,10 @@ function callOff(rollout: UpdateContext, each: RolloutNode, cause: string): Deci
   );
 }
 
-/** All that is done in a pool whose policy or record cannot be read: a person must still get a node back. */
+/**
+ * All that is done in a pool whose policy or record cannot be read: a person must still get a node
+ * back.
+ */
 export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const isOurDrain = each.phase === 'Draining' && each.marks.claim !== undefined && !each.isGoing;
@@ -53,7 +56,10 @@ export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
     return cause === undefined ? undefined : callOff(rollout, each, cause);
   });
 
-/** Gives back the nodes whose pods do not leave, or whose drain is called off: a cordon for nothing only costs capacity. */
+/**
+ * Gives back the nodes whose pods do not leave, or whose drain is called off: a cordon for nothing
+ * only costs capacity.
+ */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each))
@@ -101,7 +107,8 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
     const { why, writes } = drainWrites(plan, rollout.now);
     return decide('drain', `Node/${name}`, why, [...before, ...writes, ...after]);
   }
-  // The template has changed, and the claim can follow only once the driver is ready for the new one.
+  // The template has changed, and the claim can follow only once the driver is ready for the new
+  // one.
   if (each.target === undefined) return undefined;
   if ((quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each)) !== undefined) return undefined;
   const hasPeers = isControlPlaneNode(each.node) && rollout.controlPlane()!.size > 1;
@@ -193,7 +200,9 @@ function acknowledge(
   return decide('acknowledge', `Node/${each.name}`, row.why, writes);
 }
 
-/** Another run may reach the right target, but after a few the node fails, so that a person notices. */
+/**
+ * Another run may reach the right target, but after a few the node fails, so that a person notices.
+ */
 function reject(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { attempt, claim, rejectedResults } = each.marks;
   const event =

@@ -1,4 +1,5 @@
-// Which pods need another node for a drain to end, and how many of them each budget lets be away at once.
+// Which pods need another node for a drain to end, and how many of them each budget lets be away at
+// once.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { countOf, isTerminating, memoized } from '../../objects/helpers.js';
@@ -22,7 +23,10 @@ export interface Move {
 export interface Departure {
   /** The pods that leave, and those without a node that their budgets are waiting for already. */
   readonly moves: readonly Move[];
-  /** The evictions that each budget allows once its starting pods are ready. Negative if it has to regain several pods first. */
+  /**
+   * The evictions that each budget allows once its starting pods are ready. Negative if it has to
+   * regain several pods first.
+   */
   readonly slacks: ReadonlyMap<PodDisruptionBudget, number>;
 }
 

@@ -1,4 +1,5 @@
-// Which nodes could take a pod before a drain begins. A drain only fills the other nodes, so no further one can take it later.
+// Which nodes could take a pod before a drain begins. A drain only fills the other nodes, so no
+// further one can take it later.
 import type { Node, Pod, Taint } from '@gardener-inplace/api';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { findCondition, lazy, nameOf } from '../../objects/helpers.js';
@@ -42,7 +43,10 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
   return { free, ports };
 }
 
-/** If a pod runs with a resource that its node does not list, something else serves it there, in an unknown amount. */
+/**
+ * If a pod runs with a resource that its node does not list, something else serves it there, in an
+ * unknown amount.
+ */
 function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Space {
   const needs = pods.map((pod) => needsOf(pod) ?? noNeeds);
   const free = allocatable && new Map(allocatable);
@@ -85,7 +89,10 @@ export function shortageOf({ free, ports }: Space, needs: Needs): string | undef
   return (free.get('pods') ?? Infinity) < onePod ? 'too many pods' : undefined;
 }
 
-/** The hosts that suit a pod. They are looked for only as they are asked for, and pods with the same demands share the search. */
+/**
+ * The hosts that suit a pod. They are looked for only as they are asked for, and pods with the same
+ * demands share the search.
+ */
 export interface Search {
   readonly at: (index: number) => Host | undefined;
   readonly refusalOf: (host: Host) => string | undefined;

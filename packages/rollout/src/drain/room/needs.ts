@@ -1,4 +1,5 @@
-// What a pod asks of its node and of the pods around it. No plan reads these fields, so they are checked here and not on arrival.
+// What a pod asks of its node and of the pods around it. No plan reads these fields, so they are
+// checked here and not on arrival.
 import { type LabelSelector, parseQuantity, type Pod } from '@gardener-inplace/api';
 import {
   flag,

@@ -1,4 +1,5 @@
-// The check compares a pod's lists with every node and with other pods. The API server lets one pod have a megabyte of them.
+// The check compares a pod's lists with every node and with other pods. The API server lets one pod
+// have a megabyte of them.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, counted, listed, podName } from '../../objects/helpers.js';
 import { selectionOf } from '../placement.js';
@@ -29,7 +30,10 @@ function isOversized(pod: Pod): boolean {
   return JSON.stringify(lists).length > maximumCharacters;
 }
 
-/** It takes no room and needs no other node, so nothing is predicted from it. Its budget, its owner and its data are still checked. */
+/**
+ * It takes no room and needs no other node, so nothing is predicted from it. Its budget, its owner
+ * and its data are still checked.
+ */
 function standInFor(pod: Pod): Pod {
   const { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes } =
     pod.spec ?? {};

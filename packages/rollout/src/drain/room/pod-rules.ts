@@ -1,4 +1,5 @@
-// The required rules between pods, as kube-scheduler's plugins PodTopologySpread and InterPodAffinity filter by them.
+// The required rules between pods, as kube-scheduler's plugins PodTopologySpread and
+// InterPodAffinity filter by them.
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { lazy, memoized, own } from '../../objects/helpers.js';
@@ -96,7 +97,10 @@ interface Avoidance {
   readonly owners: readonly Pod[];
 }
 
-/** The terms that select a pod. Each is filed under a label that it requires, so that a pod is compared with few. */
+/**
+ * The terms that select a pod. Each is filed under a label that it requires, so that a pod is
+ * compared with few.
+ */
 function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonly Avoidance[] {
   const stated = pods.flatMap((owner) => antiAffinityOf(owner).map((term) => ({ owner, term })));
   const entries = [

@@ -1,4 +1,5 @@
-// Plays the drain of one node: evict what the budgets allow, place the replacements, and repeat until nothing moves.
+// Plays the drain of one node: evict what the budgets allow, place the replacements, and repeat
+// until nothing moves.
 import { controllerOf } from '../../objects/helpers.js';
 import type { Departure, Move } from './departure.js';
 import type { Refusals, Scheduler } from './scheduler.js';
@@ -47,7 +48,10 @@ export function rehearse({ moves, slacks: atStart }: Departure, scheduler: Sched
   return { unplaced, stuck };
 }
 
-/** The same numbers between 0 and 1 for every drain, so that a check can be repeated. Park and Miller's generator. */
+/**
+ * The same numbers between 0 and 1 for every drain, so that a check can be repeated. Park and
+ * Miller's generator.
+ */
 function fixedSequence(): () => number {
   const modulus = 2 ** 31 - 1;
   let state = 123_456_789;
@@ -56,7 +60,10 @@ function fixedSequence(): () => number {
 
 const rehearsals = 16;
 
-/** Where room is short, the order of the pods and the choice of their nodes decide. Neither can be known, so several are tried. */
+/**
+ * Where room is short, the order of the pods and the choice of their nodes decide. Neither can be
+ * known, so several are tried.
+ */
 export function rehearseSeveral(
   { moves, slacks }: Departure,
   schedulerOf: (random: () => number) => Scheduler,

@@ -1,4 +1,5 @@
-// Whether the pods of a node find room elsewhere. This is a forecast, so only `checkDrain` asks, and no plan depends on it.
+// Whether the pods of a node find room elsewhere. This is a forecast, so only `checkDrain` asks,
+// and no plan depends on it.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { counted, countOf, listed, nameOf, podName } from '../../objects/helpers.js';

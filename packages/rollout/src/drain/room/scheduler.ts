@@ -1,4 +1,5 @@
-// A small model of kube-scheduler. It filters as the real one does, but scores only roughly. A pod stands for its own replacement.
+// A small model of kube-scheduler. It filters as the real one does, but scores only roughly. A pod
+// stands for its own replacement.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, countOf } from '../../objects/helpers.js';
 import {
@@ -32,7 +33,9 @@ export interface SchedulerFacts extends SearchFacts, Counting {
   readonly find: PodFinder;
 }
 
-/** Like the real one in a large cluster, it stops looking once it has enough nodes to choose from. */
+/**
+ * Like the real one in a large cluster, it stops looking once it has enough nodes to choose from.
+ */
 const enoughChoices = 8;
 
 /** From 0 to 1, as the strategy LeastAllocated scores. */
@@ -48,8 +51,8 @@ const siblingPenalty = 0.2;
 const noise = 0.1;
 
 /**
- * Without `random`, a pod takes the first node that it fits on. After `lastStep`, every pod is taken to fit, so that the rehearsal ends
- * at once. Its outcome then means nothing.
+ * Without `random`, a pod takes the first node that it fits on. After `lastStep`, every pod is
+ * taken to fit, so that the rehearsal ends at once. Its outcome then means nothing.
  */
 export function createSchedulers(
   facts: SchedulerFacts,

@@ -1,4 +1,5 @@
-// A DRA driver or a scheduler extender can serve a resource such as nvidia.com/gpu. Then no Node says how much of it is left.
+// A DRA driver or a scheduler extender can serve a resource such as nvidia.com/gpu. Then no Node
+// says how much of it is left.
 import type { Pod } from '@gardener-inplace/api';
 import { lazy } from '../../objects/helpers.js';
 import { type Host, noNeeds } from './hosts.js';

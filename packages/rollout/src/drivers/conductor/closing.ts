@@ -13,7 +13,10 @@ import type { ConductorSnapshot, ConductorWrite } from './types.js';
 import type { ConductorView } from './view.js';
 import { nodeWrite, recordWrite } from './writes.js';
 
-/** The taint names the pool's Lease as its owner, so every conductor of the pool knows it, even on a node that has left. */
+/**
+ * The taint names the pool's Lease as its owner, so every conductor of the pool knows it, even on a
+ * node that has left.
+ */
 function taintWrites(
   purpose: 'close' | 'open',
   pool: string,
@@ -37,7 +40,10 @@ function taintWrites(
   });
 }
 
-/** The writes that bring the taints in line with the decision. A selected node keeps its own up to the cordon, or a job would land. */
+/**
+ * The writes that bring the taints in line with the decision. A selected node keeps its own up to
+ * the cordon, or a job would land.
+ */
 export function closingWrites(
   view: ConductorView,
   pool: string,
@@ -62,9 +68,10 @@ export function closingWrites(
 }
 
 /**
- * The writes with which a conductor that stops takes back its unused marks: it gives back the nodes that it has not handed over, opens
- * those that it has closed to new pods, gives up their turns, withdraws its requests to stage, and returns nodes to their load balancers.
- * Nothing else would before its next run.
+ * The writes with which a conductor that stops takes back its unused marks: it gives back the nodes
+ * that it has not handed over, opens those that it has closed to new pods, gives up their turns,
+ * withdraws its requests to stage, and returns nodes to their load balancers. Nothing else would
+ * before its next run.
  * The writes are independent of each other. If one is refused, read again and ask again.
  *
  * @throws TypeError if a field of the snapshot is missing

@@ -1,4 +1,5 @@
-// The conductor's own drain. A selection cannot be taken back and ends in force, so the label comes last: slot, cordon, evictions, label.
+// The conductor's own drain. A selection cannot be taken back and ends in force, so the label comes
+// last: slot, cordon, evictions, label.
 import { marks } from '@gardener-inplace/api';
 import {
   type DrainNote,
@@ -43,7 +44,10 @@ function rejoining(
   return { ...removal, annotations: { ...removal.annotations, ...changes } };
 }
 
-/** machine-controller-manager does not know the exclusion. So a conductor that stops ends it, or the node would come back without traffic. */
+/**
+ * machine-controller-manager does not know the exclusion. So a conductor that stops ends it, or the
+ * node would come back without traffic.
+ */
 export function rejoinWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
   const isDue =
     seen.marks.cordonOwner === owner
@@ -52,13 +56,17 @@ export function rejoinWrites(seen: ObservedNode, owner: string): readonly Conduc
   return isDue ? [nodeWrite('note', seen, rejoining(seen))] : [];
 }
 
-/** Takes back the conductor's cordon and its marks, unless the node has been handed over and its update is still running. */
+/**
+ * Takes back the conductor's cordon and its marks, unless the node has been handed over and its
+ * update is still running.
+ */
 export function releaseWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
   const { node, step, isCandidate, marks: found } = seen;
   if (step !== undefined && conductedSince(node) === undefined) return [];
   if (found.cordonOwner !== owner) return rejoinWrites(seen, owner);
   const { since = '', handedOver } = drainNoteOf(node);
-  // machine-controller-manager uncordons what it has updated, so a cordon after that is a person's. Our earlier controllers do not.
+  // machine-controller-manager uncordons what it has updated, so a cordon after that is a person's.
+  // Our earlier controllers do not.
   const wasUncordoned = handedOver
     ? handedOver.reasonSince !== found.reasonSince && handedOver.lastUpdate === found.lastUpdate
     : Date.parse(seen.succeededAt ?? '') > Date.parse(since);
@@ -99,7 +107,8 @@ export function drainStep(
     each.step !== undefined && since === undefined && found.cordonOwner === view.owner;
   if (isHandedOver && cluster.evictions !== undefined)
     return having('note', exclusionWrites(rollout, each));
-  // After a change of the pool, the node has to pass the gates again: it may have to wait for a new canary.
+  // After a change of the pool, the node has to pass the gates again: it may have to wait for a new
+  // canary.
   const isUnwanted =
     since === undefined ||
     requestGate(node, rollout) !== undefined ||
@@ -112,7 +121,8 @@ export function drainStep(
     each,
   )!;
   if (cluster.evictions === undefined) {
-    // A conductor that may evict could be at work. If a pod is protected, only the end of that drain shows that none is.
+    // A conductor that may evict could be at work. If a pod is protected, only the end of that
+    // drain shows that none is.
     const isProtected =
       stuck.some(({ eviction }) => eviction) ||
       (refusal !== undefined && refusal.outcome !== 'forbidden');
@@ -131,7 +141,8 @@ export function drainStep(
     };
     return [nodeWrite('give-back', each, rejoining(each, annotations), { unschedulable: null })];
   }
-  // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares none.
+  // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares
+  // none.
   const isForced =
     !isGuarded &&
     plan.end.length + plan.remove.length > 0 &&

@@ -112,7 +112,8 @@ export function rolloutOfConductor(
       record !== undefined && record.endedAt === undefined && seemsAutomatic(record, now)
         ? automaticPool
         : undefined,
-    // A pending node may be selected at any moment by a late patch. Until that is settled, only the pending nodes may start.
+    // A pending node may be selected at any moment by a late patch. Until that is settled, only the
+    // pending nodes may start.
     isInLine: (each) =>
       isWaiting(each) &&
       !started.has(each.name) &&
@@ -171,7 +172,10 @@ const leaseName = (pool: string): string =>
 const isRemovedOnPurpose = ({ isBeingRemoved, node }: ObservedNode, uid: string): boolean =>
   isBeingRemoved && removalOfLeaving(node, poolNodeOf(node), uid) === 'intended';
 
-/** The policy's state without the nodes that gave up their slot unfinished. It would take them for updated, and soak them as canaries. */
+/**
+ * The policy's state without the nodes that gave up their slot unfinished. It would take them for
+ * updated, and soak them as canaries.
+ */
 function gateProgress(
   before: ConductorRecord,
   { record, byName }: ConductorView,
@@ -229,7 +233,10 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
 
 const longestReturnMilliseconds = 10 * 60_000;
 
-/** If no conductor was running, the end is seen hours late. Taken as the duration of an update, that would fit into no window. */
+/**
+ * If no conductor was running, the end is seen hours late. Taken as the duration of an update, that
+ * would fit into no window.
+ */
 const endOf = ({ endedAt = '', updatedAt = endedAt }: ConductedUpdate): string =>
   Date.parse(endedAt) - Date.parse(updatedAt) > longestReturnMilliseconds ? updatedAt : endedAt;
 
@@ -253,6 +260,7 @@ export function asConducted(blocker: Blocker, { outOfService }: ObservedNode): B
     : outOfService === undefined
       ? 'MANAGED_ELSEWHERE'
       : 'OUT_OF_SERVICE';
-  // A further gate keeps its own code. The type lists only today's, because widening it would break exhaustive switches.
+  // A further gate keeps its own code. The type lists only today's, because widening it would break
+  // exhaustive switches.
   return { ...blocker, code } as BlockerOfConductor;
 }

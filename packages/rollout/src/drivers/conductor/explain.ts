@@ -55,7 +55,10 @@ export interface NodePoolReport {
   readonly away: number;
   /** Nodes need an update or are being updated, or a conducted rollout has not ended. */
   readonly isRolling: boolean;
-  /** The pool has had an in-place update, no node needs another, and the last ones have passed the conductor's checks. */
+  /**
+   * The pool has had an in-place update, no node needs another, and the last ones have passed the
+   * conductor's checks.
+   */
   readonly isComplete: boolean;
   /** Where the pool stands, and whether it needs a person. */
   readonly poolStatus: PoolStatus;
@@ -74,9 +77,11 @@ export interface NodePoolReport {
 }
 
 /**
- * Like `explain`, for a pool whose machines are not visible. Every node gets one sentence with the cause and what to do.
+ * Like `explain`, for a pool whose machines are not visible. Every node gets one sentence with the
+ * cause and what to do.
  *
- * @example nodePools({ nodes, pods, budgets }).map((pool) => explainNodePool(pool, { now: new Date() }))
+ * @example
+ * nodePools({ nodes, pods, budgets }).map((pool) => explainNodePool(pool, { now: new Date() }));
  */
 export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions): NodePoolReport {
   requireOptions('explainNodePool', options, ['now']);
@@ -170,8 +175,8 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
 }
 
 /**
- * A node without marks may not have been labelled yet. Such nodes show the target if they were updated in this rollout, or if each of them
- * is ahead of every waiting node.
+ * A node without marks may not have been labelled yet. Such nodes show the target if they were
+ * updated in this rollout, or if each of them is ahead of every waiting node.
  */
 function versionsIn(
   members: readonly PoolNode[],
@@ -202,7 +207,10 @@ function versionsIn(
   );
 }
 
-/** A plan describes the pool after its writes, under a default limit of 1. Neither may be reported as a fact. */
+/**
+ * A plan describes the pool after its writes, under a default limit of 1. Neither may be reported
+ * as a fact.
+ */
 function currentBlocker(
   { blocker, writes }: DrainingPlan,
   limit: number | undefined,

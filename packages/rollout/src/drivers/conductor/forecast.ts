@@ -12,8 +12,9 @@ import type { ConductorSnapshot } from './types.js';
 import { viewConductor } from './view.js';
 
 /**
- * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node comes from the nodes that have finished,
- * unless `assumptions.minutesPerNode` is given. Prefer `forecastPool`, which calls this for pools with a conductor.
+ * Predicts the rest of a conducted rollout, assuming that every update succeeds. The time per node
+ * comes from the nodes that have finished, unless `assumptions.minutesPerNode` is given. Prefer
+ * `forecastPool`, which calls this for pools with a conductor.
  *
  * @example forecastConductor(snapshot, { maxUnavailable: 2 }, { now: new Date() }).endsAt
  */

@@ -12,13 +12,16 @@ export interface NodePool {
   readonly members: readonly PoolNode[];
   /** At least one node is waiting for an in-place update or is in the middle of one. */
   readonly isRolling: boolean;
-  /** Everything that was read, including other pools: workloads and disruption budgets span pools. */
+  /**
+   * Everything that was read, including other pools: workloads and disruption budgets span pools.
+   */
   readonly cluster: NodeObjects & Required<Pick<NodeObjects, 'pods' | 'budgets'>>;
 }
 
 /**
- * Groups nodes into pools, sorted by name, without needing Machine objects. Nodes without the pool label are left out. Nodes do not
- * show a pool's update strategy, so pools with rolling updates are included; they never have candidates.
+ * Groups nodes into pools, sorted by name, without needing Machine objects. Nodes without the pool
+ * label are left out. Nodes do not show a pool's update strategy, so pools with rolling updates are
+ * included; they never have candidates.
  *
  * @example nodePools({ nodes, pods, budgets }).filter(({ isRolling }) => isRolling)
  */

@@ -9,7 +9,10 @@ import type { NodeFacts } from '../../core/node.js';
 export interface ObservedNode extends NodeFacts {
   readonly zone: string | undefined;
   readonly isCandidate: boolean;
-  /** Labelled as selected without being a candidate. It would be drained as soon as the next rollout begins. */
+  /**
+   * Labelled as selected without being a candidate. It would be drained as soon as the next rollout
+   * begins.
+   */
   readonly hasStraySelection: boolean;
   /** The step of a running update. */
   readonly step: 'selected' | 'draining' | 'updating' | undefined;
@@ -18,7 +21,10 @@ export interface ObservedNode extends NodeFacts {
   readonly failure: string | undefined;
   /** Why the node takes no pods, apart from a running update. */
   readonly outOfService: string | undefined;
-  /** Identifies the last success. The condition stays for ever, so only a change of this value shows a new one. */
+  /**
+   * Identifies the last success. The condition stays for ever, so only a change of this value shows
+   * a new one.
+   */
   readonly success: string | undefined;
   readonly succeededAt: string | undefined;
   /** An autoscaler or machine-controller-manager is removing the node. */

@@ -32,25 +32,32 @@ import { type ConductorView, viewConductor } from './view.js';
 import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './writes.js';
 
 /**
- * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets alone. No node is selected while
- * `policy.maxUnavailable` nodes (default 1, at most 200) are away for any reason. That holds with several callers at once and with callers
- * that die between two writes, provided each reads the Lease before the nodes and stops at its first failed write. It is for owners of a
- * Shoot; a controller with access to Machines uses `planPool`.
+ * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets
+ * alone. No node is selected while `policy.maxUnavailable` nodes (default 1, at most 200) are away
+ * for any reason. That holds with several callers at once and with callers that die between two
+ * writes, provided each reads the Lease before the nodes and stops at its first failed write. It is
+ * for owners of a Shoot; a controller with access to Machines uses `planPool`.
  *
- * With `evictions` in the snapshot, it drains each node first and selects it once it is empty. Without, it only selects, and
- * machine-controller-manager drains the node and deletes what it cannot evict.
+ * With `evictions` in the snapshot, it drains each node first and selects it once it is empty.
+ * Without, it only selects, and machine-controller-manager drains the node and deletes what it
+ * cannot evict.
  *
- * - To get `evictions`, call `createEvictionMemory()` from `controller`. Pass that object to `sendWrites` as the option `evictions`, and
- *   its `answers()` to this function.
+ * - To get `evictions`, call `createEvictionMemory()` from `controller`. Pass that object to
+ *   `sendWrites` as the option `evictions`, and its `answers()` to this function.
  * - If you pass only some of the cluster's pods, include all pods of the `awaitedNamespaces`.
  * - If the policy sets `waitForPods`, pass `replicas`, as `awaitedWorkloads` describes.
  * - When your program stops, send the `withdrawalWrites`.
  *
- * If the state stored on the Lease is missing, it finds the running updates from the nodes, and repeats the canary step.
+ * If the state stored on the Lease is missing, it finds the running updates from the nodes, and
+ * repeats the canary step.
  *
  * @throws TypeError if a field of the snapshot is missing, or the policy or the time is invalid
  * @example
- * const plan = planConductor({ pool: 'gpu', lease, nodes, pods, budgets }, { maxUnavailable: 2, canary: 1, soak: '1h' }, new Date());
+ * const plan = planConductor(
+ *   { pool: 'gpu', lease, nodes, pods, budgets },
+ *   { maxUnavailable: 2, canary: 1, soak: '1h' },
+ *   new Date(),
+ * );
  * for (const write of plan.writes) await send(write);
  */
 export function planConductor(
@@ -171,7 +178,8 @@ export function decideConductor(
     ),
     ...draining,
   ];
-  // A slot is free only once its node is open. A second write to a node would conflict. Closing comes last, because it may be denied.
+  // A slot is free only once its node is open. A second write to a node would conflict. Closing
+  // comes last, because it may be denied.
   const patched = new Set<string | undefined>();
   const others = [...open, ...rest].filter(
     (write) =>
@@ -181,7 +189,8 @@ export function decideConductor(
     ? stagingWrites(view.nodes, gate, [...others, ...close], view.owner, now)
     : [];
   const wanted = [...others, ...requests, ...close];
-  // A stray selection that is not removed still counts against the limit, so no other write depends on those that are left out.
+  // A stray selection that is not removed still counts against the limit, so no other write depends
+  // on those that are left out.
   const writes = wanted.filter((write) => !view.unwritable.has(nodeOf(write) ?? ''));
   const unwritten = new Set([
     ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
@@ -230,7 +239,10 @@ const nodeOf = ({ verb, purpose, object }: DrainingWrite): string | undefined =>
 
 type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
 
-/** A fault may end by itself, so the rollout waits for such nodes. They are named once nothing else is left to do or to wait for. */
+/**
+ * A fault may end by itself, so the rollout waits for such nodes. They are named once nothing else
+ * is left to do or to wait for.
+ */
 function waitingFor(
   names: readonly string[],
   { unwritable, stalled }: ConductorView,
@@ -282,11 +294,13 @@ function nextRecord(
     endedAt,
     progress: gate.progress && formatProgress(gate.progress),
   };
-  // What is planned depends on the policy. So that conductors do not undo each other's writes, only one with the stored policy stops the clock.
+  // What is planned depends on the policy. So that conductors do not undo each other's writes, only
+  // one with the stored policy stops the clock.
   const isRunning = clock.stall !== undefined && clock.stall.isPlanned !== true;
   const isDue = clock.isDue && (isRunning || hasPolicy(record, policy));
   if (!isDue && JSON.stringify(next) === JSON.stringify(stored.value)) return stored.value;
-  // Settings are for readers only. They cause no write of their own, or conductors with different ones would overwrite each other.
+  // Settings are for readers only. They cause no write of their own, or conductors with different
+  // ones would overwrite each other.
   return withSettings(
     { ...next, stall: clock.stall, drainsFirst: drains || undefined },
     policy,

@@ -98,7 +98,10 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
   }
 }
 
-/** Gardener records a timeout on the Machine only, so the policy's timeout stands in for that of the pool. */
+/**
+ * Gardener records a timeout on the Machine only, so the policy's timeout stands in for that of the
+ * pool.
+ */
 export const isTimedOut = (
   { name, phase, marks: found }: PoolNode,
   { conducted, updateTimeoutMilliseconds, now }: ReasonContext,
@@ -114,7 +117,10 @@ const timeoutReason = ({ name }: PoolNode, { updateTimeoutMilliseconds }: Reason
     advice({ type: 'retry', node: name, intro: 'check its log, then wait or' }),
   );
 
-/** machine-controller-manager taints the nodes of old MachineSets before it labels them, in rolling updates too. */
+/**
+ * machine-controller-manager taints the nodes of old MachineSets before it labels them, in rolling
+ * updates too.
+ */
 export const isOutdated = ({ node }: PoolNode): boolean =>
   node.spec?.taints?.some(({ key }) => key === marks.preferNoSchedule) === true;
 
@@ -168,7 +174,9 @@ function candidateReason(
     : waitReason(found);
 }
 
-/** Nodes do not show the pool's drain timeout, so the end is known only if the policy states one. */
+/**
+ * Nodes do not show the pool's drain timeout, so the end is known only if the policy states one.
+ */
 function drainingReason(member: PoolNode, context: ReasonContext): Blocker {
   const found = member.marks;
   if (found.reason === 'DrainSuccessful') return reasons.drained;

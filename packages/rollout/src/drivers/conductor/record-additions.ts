@@ -1,12 +1,14 @@
-// What later releases have added to the Lease's record is stored where the first conductors leave it alone.
+// What later releases have added to the Lease's record is stored where the first conductors leave
+// it alone.
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicyInUse } from '../../policy/check.js';
 import { type CanonicalPolicy, type PoolPolicy, statedEntries } from '../../policy/policy.js';
 import { formatProgress, parseProgress, readProgress } from '../../core/record/progress.js';
 
 /**
- * The keys that the first conductors know. They discard a stored policy with any other, and roll on without window or soak. Later keys
- * are therefore stored beside it, as `morePolicy`. Never add to this list.
+ * The keys that the first conductors know. They discard a stored policy with any other, and roll on
+ * without window or soak. Later keys are therefore stored beside it, as `morePolicy`. Never add to
+ * this list.
  */
 const firstKeys: ReadonlySet<string> = new Set(
   `window timeZone excludedDays expectedNodeDuration canary soak pauseBetweenWaves stopAfterFailures waitForPods podHoldTimeout order
@@ -46,7 +48,10 @@ export function joinPolicy(
   return { policy: undefined, policyError: `${field || 'it'} ${detail.split('; ')[0]}` };
 }
 
-/** The first conductors drop these from `progress` with each write, and would be answered with another write for ever. */
+/**
+ * The first conductors drop these from `progress` with each write, and would be answered with
+ * another write for ever.
+ */
 const laterFields: ReadonlySet<string> = new Set(
   `tracked baselines traces unseenSince broken closed lateSince checks checkedAt hooks wasReady ill trial unproven failedWorkloads
   exposed awaitsFirstPod failedTrials hasTriedRelease unplacedSince proven harms successor`.split(
@@ -65,7 +70,9 @@ export function splitProgress(text: string | undefined): {
   return { progress: formatProgress(first), moreProgress: Object.fromEntries(more) };
 }
 
-/** Undefined if a part is damaged. The first conductors leave `more` behind when they end a rollout. */
+/**
+ * Undefined if a part is damaged. The first conductors leave `more` behind when they end a rollout.
+ */
 export function joinProgress(
   text: string | undefined,
   more: unknown,

@@ -27,7 +27,10 @@ export interface ConductedUpdate {
   readonly failedAt?: string | undefined;
   readonly failure?: string | undefined;
   readonly isCanary?: boolean | undefined;
-  /** Set if something else selected the node: 1 for the first such nodes, 2 for those that followed them, and so on. */
+  /**
+   * Set if something else selected the node: 1 for the first such nodes, 2 for those that followed
+   * them, and so on.
+   */
   readonly foreignRound?: number | undefined;
 }
 
@@ -38,7 +41,10 @@ export interface ConductorSlot extends ConductedUpdate {
   readonly resourceVersion?: string | undefined;
   /** The success that the node showed before this update. It proves nothing about this one. */
   readonly earlierSuccess?: string | undefined;
-  /** The update started before the pool was changed again, so it does not count for the current rollout. */
+  /**
+   * The update started before the pool was changed again, so it does not count for the current
+   * rollout.
+   */
   readonly isSuperseded?: boolean | undefined;
   /** The conductor is draining the node, so no deadline runs yet. */
   readonly isDraining?: boolean | undefined;
@@ -46,7 +52,10 @@ export interface ConductorSlot extends ConductedUpdate {
   readonly drainedAt?: string | undefined;
   /** When a failed update was last retried. Restarts the deadline. */
   readonly retriedAt?: string | undefined;
-  /** Set once the node has been overdue. It only moves forward, so that conductors with different timeouts or clocks agree. */
+  /**
+   * Set once the node has been overdue. It only moves forward, so that conductors with different
+   * timeouts or clocks agree.
+   */
   readonly deadline?: string | undefined;
 }
 
@@ -60,7 +69,10 @@ export interface ConductorRecord {
   /** The limit of the conductor that wrote last, in nodes. */
   readonly maxUnavailable: number;
   readonly canary?: { readonly nodes: number; readonly soakMilliseconds: number } | undefined;
-  /** The policy of the conductor that wrote last. Absent if this version does not accept it. `planConductor` never reads it. */
+  /**
+   * The policy of the conductor that wrote last. Absent if this version does not accept it.
+   * `planConductor` never reads it.
+   */
   readonly policy?: CanonicalPolicy | undefined;
   /** Why this version does not accept the stored policy. */
   readonly policyError?: string | undefined;
@@ -84,7 +96,10 @@ export interface ConductorLease {
 /** Lease annotation, set by `kubectl inplace roll`. The stored state of the rollout. */
 export const recordAnnotation = 'inplace.gardener.cloud/conductor-record';
 
-/** The API server allows 256 KiB of annotations on an object. `maxSlots` and these limits keep a record below that. */
+/**
+ * The API server allows 256 KiB of annotations on an object. `maxSlots` and these limits keep a
+ * record below that.
+ */
 const maxFinished = 500;
 const keptFromStart = 100;
 const maxCharacters = 150_000;
@@ -142,7 +157,8 @@ const recordShape = object(
 );
 
 /**
- * Reads the record from a pool's Lease. The value is `undefined` if there is no Lease, or no rollout was conducted yet.
+ * Reads the record from a pool's Lease. The value is `undefined` if there is no Lease, or no
+ * rollout was conducted yet.
  *
  * @returns the error `RECORD_UNREADABLE` for a record that is damaged or has a newer format
  */

@@ -8,12 +8,15 @@ import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.j
 import { recordWrite } from './writes.js';
 
 /**
- * The policy of the rollout that a conductor's Lease records as running, with some keys changed. Continuing without it would skip the
- * rollout's soak and windows. If no rollout is running, the result is `changes`. Of checks and hooks only the names are recorded, so
- * a plan waits until `changes` defines them.
+ * The policy of the rollout that a conductor's Lease records as running, with some keys changed.
+ * Continuing without it would skip the rollout's soak and windows. If no rollout is running, the
+ * result is `changes`. Of checks and hooks only the names are recorded, so a plan waits until
+ * `changes` defines them.
  *
- * @throws TypeError if the policy of a running rollout cannot be read. `readConductorRecord` reports that as `policyError`.
- * @example planConductor(snapshot, runningPolicy(snapshot.lease, { maxUnavailable: 3 }), new Date())
+ * @throws TypeError if the policy of a running rollout cannot be read. `readConductorRecord`
+ *   reports that as `policyError`.
+ * @example
+ * planConductor(snapshot, runningPolicy(snapshot.lease, { maxUnavailable: 3 }), new Date());
  */
 export function runningPolicy(
   lease: ConductorSnapshot['lease'],
@@ -26,7 +29,8 @@ export function runningPolicy(
       `runningPolicy: the stored policy cannot be read: ${running.policyError}. Upgrade, or pass a whole policy.`,
     );
   const { canary, ...recorded } = running?.policy ?? {};
-  // A new soak implies a canary even if there was none so far, and turning canaries off ends the soak.
+  // A new soak implies a canary even if there was none so far, and turning canaries off ends the
+  // soak.
   return {
     ...(canary ? { canary } : {}),
     ...recorded,
@@ -36,9 +40,10 @@ export function runningPolicy(
 }
 
 /**
- * The write that stores a changed policy in the Lease, if the plan does not. `planConductor` stores it only along with other changes,
- * so a soak that is raised while the rollout waits would be unknown to the next caller. Send this once, at the start: conductors with
- * different policies would otherwise overwrite each other forever.
+ * The write that stores a changed policy in the Lease, if the plan does not. `planConductor` stores
+ * it only along with other changes, so a soak that is raised while the rollout waits would be
+ * unknown to the next caller. Send this once, at the start: conductors with different policies
+ * would otherwise overwrite each other forever.
  *
  * @param plan what `planConductor` returned for this snapshot and policy
  */

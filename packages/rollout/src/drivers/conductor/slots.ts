@@ -24,8 +24,9 @@ const roundsOfAutomaticPool = 3;
 export const quietMilliseconds = 10 * 60_000;
 
 /**
- * Brings a record up to date with the nodes: frees slots, notes failures, and gives a slot to nodes that something else selected.
- * The nodes must have been read after the record. Undefined if there has never been a rollout.
+ * Brings a record up to date with the nodes: frees slots, notes failures, and gives a slot to nodes
+ * that something else selected. The nodes must have been read after the record. Undefined if there
+ * has never been a rollout.
  */
 export function syncRecord(
   stored: ConductorRecord | undefined,
@@ -62,7 +63,10 @@ export function syncRecord(
 const hasWork = (nodes: NodesByName): boolean =>
   [...nodes.values()].some(({ isCandidate, step }) => isCandidate || step !== undefined);
 
-/** A forced change in the middle of a rollout makes finished nodes candidates again. That is a new rollout, with new canaries. */
+/**
+ * A forced change in the middle of a rollout makes finished nodes candidates again. That is a new
+ * rollout, with new canaries.
+ */
 function currentRollout(
   stored: ConductorRecord | undefined,
   nodes: NodesByName,
@@ -91,8 +95,9 @@ function currentRollout(
 }
 
 /**
- * Whether the patch that selects the node can still arrive, perhaps from a conductor that has died. It applies to one version of the
- * node, so the slot stays taken until the node changes. No timeout is involved, and so no clock has to be right.
+ * Whether the patch that selects the node can still arrive, perhaps from a conductor that has died.
+ * It applies to one version of the node, so the slot stays taken until the node changes. No timeout
+ * is involved, and so no clock has to be right.
  */
 export const isPending = (slot: ConductorSlot, seen: ObservedNode | undefined): boolean =>
   seen !== undefined &&
@@ -105,7 +110,10 @@ export const handingOver = (slot: ConductorSlot, now: string): ConductorSlot => 
   drainedAt: slot.drainedAt ?? now,
 });
 
-/** Whether the stored slot proves that the conductor has not handed its node over, so that no update has begun. */
+/**
+ * Whether the stored slot proves that the conductor has not handed its node over, so that no update
+ * has begun.
+ */
 export const isOnlyDrained = ({ isDraining, drainedAt }: ConductorSlot): boolean =>
   isDraining === true && drainedAt === undefined;
 
@@ -160,7 +168,8 @@ function withFailure(
     return wasRaised ? { ...slot, ...earlier, deadline: timestamp(deadline) } : slot;
   }
   const failedAt = slot.failedAt ?? now;
-  // A timeout leaves no result for a retry to remove. The retry shows as a step that began after the deadline.
+  // A timeout leaves no result for a retry to remove. The retry shows as a step that began after
+  // the deadline.
   const isRetried = Date.parse(seen.stepSince ?? '') > deadline;
   if (isRetried) return { ...slot, failedAt, failure: 'timed out', retriedAt: seen.stepSince };
   return { ...slot, deadline: timestamp(deadline), failedAt, failure: overdue };
@@ -208,7 +217,8 @@ function foreignSlots(
   settings: Settings,
 ): readonly ConductorSlot[] {
   const known = new Set(slots.map(({ node }) => node));
-  // An automatic pool selects the next node as soon as the labels of the last one are gone, before that one is back in service.
+  // An automatic pool selects the next node as soon as the labels of the last one are gone, before
+  // that one is back in service.
   const justEnded = [
     ...finished.slice(-2 * settings.maxUnavailable),
     ...slots.filter(({ node }) => nodes.get(node)?.step === undefined),
@@ -230,7 +240,10 @@ function foreignSlots(
     });
 }
 
-/** The nodes of an automatic pool look like those of a manual one, except that something keeps selecting them. */
+/**
+ * The nodes of an automatic pool look like those of a manual one, except that something keeps
+ * selecting them.
+ */
 export const seemsAutomatic = ({ slots, finished }: ConductorRecord, now: string): boolean =>
   [...slots, ...finished].some(
     ({ foreignRound = 0, failedAt, endedAt = failedAt ?? now }) =>

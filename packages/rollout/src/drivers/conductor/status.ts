@@ -14,7 +14,10 @@ import { failureOf } from './slots.js';
 import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
-/** Every node as it will be once the plan is applied, and those that have disappeared with their slot. */
+/**
+ * Every node as it will be once the plan is applied, and those that have disappeared with their
+ * slot.
+ */
 export function nodeStatuses(
   view: ConductorView,
   rollout: ConductorRollout,
@@ -55,7 +58,10 @@ export function nodeStatuses(
   return [...nodes.values()].sort(byName);
 }
 
-/** Adds what is wrong with each node that is away. The pods of a budget change too often for a plan; `explainNodePool` lists them. */
+/**
+ * Adds what is wrong with each node that is away. The pods of a budget change too often for a plan;
+ * `explainNodePool` lists them.
+ */
 export function withEvidence(
   view: ConductorView,
   nodes: readonly ConductorNode[],
@@ -82,7 +88,10 @@ export function withEvidence(
   });
 }
 
-/** A pod's mark expires and a window opens, which does not help a node that is blocked for another reason too. */
+/**
+ * A pod's mark expires and a window opens, which does not help a node that is blocked for another
+ * reason too.
+ */
 const firstCause = (
   skipped: BlockerOfConductor | undefined,
   obstacle: BlockerOfConductor | undefined,
@@ -110,7 +119,10 @@ function nodeStatus(
     : { ...base, state: 'done', detail: outOfService };
 }
 
-/** Whether the conductor can go on, and why it starts no node. Unlike in the pool's status, a wait without a failure never stops it. */
+/**
+ * Whether the conductor can go on, and why it starts no node. Unlike in the pool's status, a wait
+ * without a failure never stops it.
+ */
 export function courseOf(
   { maxUnavailable }: ConductorView,
   rollout: ConductorRollout,
@@ -136,7 +148,10 @@ export function courseOf(
   return { ...sumUp(nodes, maxUnavailable, byPolicy), isHalted: false };
 }
 
-/** Whether a failing workload needs manual action, and nothing is left that a conductor has to finish or to wait for. */
+/**
+ * Whether a failing workload needs manual action, and nothing is left that a conductor has to
+ * finish or to wait for.
+ */
 function isStoppedByWorkload(rollout: ConductorRollout, nodes: readonly ConductorNode[]): boolean {
   const { recovery, calls, blocker, keptSlots, skipped } = rollout.starts();
   if (recovery === undefined || recovery.areWorkloadsRecovering) return false;

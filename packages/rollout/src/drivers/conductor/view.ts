@@ -44,7 +44,10 @@ export interface ConductorView {
   readonly started: ReadonlyMap<string, ConductorSlot>;
   /** Nodes that have a slot but have not been selected yet. */
   readonly pending: ReadonlySet<string>;
-  /** Pending nodes that cannot be written to. A late patch may still select them, so they count as being updated instead. */
+  /**
+   * Pending nodes that cannot be written to. A late patch may still select them, so they count as
+   * being updated instead.
+   */
   readonly stalled: ReadonlySet<string>;
   readonly unwritable: ReadonlyMap<string, string>;
 }

@@ -6,7 +6,10 @@ import type { ObservedNode } from './observe.js';
 import { conductorLease, type ConductorRecord, formatRecord, recordAnnotation } from './record.js';
 import type { ConductorWrite } from './types.js';
 
-/** Without a version a patch would apply unconditionally. No stored object has version 1, so it fails instead. */
+/**
+ * Without a version a patch would apply unconditionally. No stored object has version 1, so it
+ * fails instead.
+ */
 const precondition = ({ resourceVersion }: ObjectMeta = {}): ObjectMeta => ({
   resourceVersion: resourceVersion || '1',
 });
@@ -51,13 +54,15 @@ export function leaseWrite(
 }
 
 /**
- * Node annotation, set by `kubectl inplace roll`. Says that `roll` added `scale-down-disabled` to a canary, and holds the previous value.
+ * Node annotation, set by `kubectl inplace roll`. Says that `roll` added `scale-down-disabled` to a
+ * canary, and holds the previous value.
  */
 const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
 
 /**
- * Keeps the cluster autoscaler away from a canary, which is empty and so the first node that it would remove, or lets it back. While
- * the pool's controller has set the annotation too, it is that controller's to remove.
+ * Keeps the cluster autoscaler away from a canary, which is empty and so the first node that it
+ * would remove, or lets it back. While the pool's controller has set the annotation too, it is that
+ * controller's to remove.
  */
 export function autoscalerWrite(
   { name, node }: ObservedNode,
@@ -80,7 +85,10 @@ export function autoscalerWrite(
   return [nodeWrite('autoscaler', { name, node }, { annotations })];
 }
 
-/** Asks the next nodes to stage their update, and removes our requests that are left over. A node gets one write per plan. */
+/**
+ * Asks the next nodes to stage their update, and removes our requests that are left over. A node
+ * gets one write per plan.
+ */
 export function stagingWrites(
   nodes: readonly ObservedNode[],
   { toStage = [] }: Starts,
@@ -104,7 +112,10 @@ export function stagingWrites(
   });
 }
 
-/** Sets or removes the label. The patch fails if the node has changed at all: if it was held, say, or is no longer a candidate. */
+/**
+ * Sets or removes the label. The patch fails if the node has changed at all: if it was held, say,
+ * or is no longer a candidate.
+ */
 export const labelWrite = (
   purpose: 'select' | 'remove-stray-selection',
   seen: ObservedNode,

@@ -5,14 +5,18 @@ import { type PoolSnapshot, readSnapshot, type SnapshotInput, sortedSnapshot } f
 import { isGrowthOff, isSameTemplate } from './template.js';
 
 /**
- * The Secret with the configuration of a pool's agents. Pass its annotation `checksum/data-script` as the snapshot's
- * `expected.checksum`. Undefined if neither the deployments nor the nodes name a Secret.
+ * The Secret with the configuration of a pool's agents. Pass its annotation `checksum/data-script`
+ * as the snapshot's `expected.checksum`. Undefined if neither the deployments nor the nodes name a
+ * Secret.
  *
- * @example const secret = agentSecretOf(snapshot); // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
+ * @example
+ * const secret = agentSecretOf(snapshot);
+ * // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
  */
 export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
   const { deployments, nodes } = sortedSnapshot(readPartOf(pool));
-  // The planner copies a node template without looking inside, so its metadata has not been checked yet.
+  // The planner copies a node template without looking inside, so its metadata has not been checked
+  // yet.
   const templates = deployments.map(({ spec }) =>
     readableMetadata(spec.template.spec.nodeTemplate),
   );
@@ -24,8 +28,8 @@ export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
 }
 
 /**
- * Whether the next plan may need `expected.checksum`: after a template change, and while nodes are updated by an agent that does not
- * record its attempts.
+ * Whether the next plan may need `expected.checksum`: after a template change, and while nodes are
+ * updated by an agent that does not record its attempts.
  */
 export function needsChecksum(pool: SnapshotInput): boolean {
   const snapshot = readPartOf(pool);

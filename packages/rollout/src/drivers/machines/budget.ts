@@ -7,7 +7,10 @@ import { atLeastOne, type Fenceposts, limitsOf } from './fenceposts.js';
 import { isDeleted } from './ownership.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView } from './view.js';
 
-/** Number of extra machines that a deployment gets during an update, rounded up. Always 0 in manual pools. */
+/**
+ * Number of extra machines that a deployment gets during an update, rounded up. Always 0 in manual
+ * pools.
+ */
 export const surgeOf = ({ object: deployment }: DeploymentView): number =>
   limitsOf(deployment)?.surge ?? 0;
 
@@ -30,7 +33,10 @@ export const numberUpdated = (deployment: DeploymentView): number =>
 export const isLeaving = ({ object: deployment }: DeploymentView): boolean =>
   deployment.metadata?.deletionTimestamp !== undefined;
 
-/** Whether a machine is available and will stay so: it has no slot in the record, and is neither scaled down nor being deleted. */
+/**
+ * Whether a machine is available and will stay so: it has no slot in the record, and is neither
+ * scaled down nor being deleted.
+ */
 export const isWorking = (view: PoolView, member: Member): boolean =>
   member.isAvailable &&
   !member.isScaledDown &&
@@ -48,8 +54,9 @@ export const wantedMachines = (deployment: DeploymentView): number =>
   deployment.replicas + (isRolling(deployment) ? surgeOf(deployment) : 0);
 
 /**
- * The pool's maxUnavailable: that of the policy, or else the sum over the deployments, each rounded down. It is at most the number of
- * replicas, and at least 1 if there is no surge. `budgetOf` also tells how much of it is free.
+ * The pool's maxUnavailable: that of the policy, or else the sum over the deployments, each rounded
+ * down. It is at most the number of replicas, and at least 1 if there is no surge. `budgetOf` also
+ * tells how much of it is free.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -77,7 +84,10 @@ function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | unde
   return { surge: limits.reduce((sum, each) => sum + each.surge, 0), unavailable };
 }
 
-/** The limit of a pool. Nodes that are down or being updated use it up, and available surge machines add to it. */
+/**
+ * The limit of a pool. Nodes that are down or being updated use it up, and available surge machines
+ * add to it.
+ */
 export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const aside = leftOut(view);
   const sum = (count: (deployment: DeploymentView) => number): number =>

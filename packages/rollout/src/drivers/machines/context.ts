@@ -14,17 +14,25 @@ export interface MachineNode extends RolloutNode {
   readonly member: Member;
 }
 
-/** What the steps of this driver decide on: the core's rollout, and the objects beside the nodes. */
+/**
+ * What the steps of this driver decide on: the core's rollout, and the objects beside the nodes.
+ */
 export interface StepContext extends UpdateContext<MachineNode> {
   readonly view: PoolView;
   readonly preservation: Preservation;
-  /** What `nodeOf` returns for each of `view.members`, so that a pass over all of them needs no lookup. */
+  /**
+   * What `nodeOf` returns for each of `view.members`, so that a pass over all of them needs no
+   * lookup.
+   */
   readonly memberNodes: readonly (MachineNode | undefined)[];
   /** Undefined if the member has no node. */
   readonly nodeOf: (member: Member) => MachineNode | undefined;
 }
 
-/** Whether a machine has failed and is kept for inspection. It is down, but the pool is not expected to replace it. */
+/**
+ * Whether a machine has failed and is kept for inspection. It is down, but the pool is not expected
+ * to replace it.
+ */
 export const isFailedAndKept = (
   { preservation }: Pick<StepContext, 'preservation'>,
   member: Member,
@@ -33,7 +41,10 @@ export const isFailedAndKept = (
 export const isDrainForced = ({ metadata }: Machine): boolean =>
   metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
 
-/** A drain for a reverted template cannot be called off if an agent has been at work: the node may be half updated. */
+/**
+ * A drain for a reverted template cannot be called off if an agent has been at work: the node may
+ * be half updated.
+ */
 function mustBeUpdatedBack(
   { phase, machinePhase, deployment: { hash } }: Member,
   found: NodeMarks,

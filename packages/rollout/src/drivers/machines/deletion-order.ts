@@ -16,11 +16,13 @@ const phaseRank = [
 type Key = (machine: Machine) => number | string;
 
 /**
- * Sorts machines in the order in which a scale-down deletes them. The criteria, in order: not preserved, preserved automatically,
- * preservation ends soonest, chosen by the cluster autoscaler, lowest priority, marked for deletion first, least healthy, oldest. A machine
- * that is being updated ranks as the healthiest. Those that were just moved are left out.
+ * Sorts machines in the order in which a scale-down deletes them. The criteria, in order: not
+ * preserved, preserved automatically, preservation ends soonest, chosen by the cluster autoscaler,
+ * lowest priority, marked for deletion first, least healthy, oldest. A machine that is being
+ * updated ranks as the healthiest. Those that were just moved are left out.
  *
- * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none were chosen.
+ * @param deployment the machines' deployment, which lists the autoscaler's choices. Default: none
+ *   were chosen.
  * @source machine-controller-manager, controller_utils.go
  */
 export function deletionOrder(
@@ -59,7 +61,10 @@ const priorityOf = ({ metadata }: Machine): number => {
   return Number.isNaN(priority) ? defaultPriority : priority;
 };
 
-/** Whether a user or an autoscaler set the machine's priority below the default, so that it goes first in a scale-down. */
+/**
+ * Whether a user or an autoscaler set the machine's priority below the default, so that it goes
+ * first in a scale-down.
+ */
 export const isMarkedToGo = (machine: Machine): boolean => priorityOf(machine) < defaultPriority;
 
 const markedAt: Key = ({ metadata }) => {

@@ -29,9 +29,10 @@ export const isLimitShared = ({ maxUnavailable, order }: ResolvedPolicy): boolea
   maxUnavailable !== undefined || order === 'zone-by-zone';
 
 /**
- * The limits that the automatic deployments of a pool keep beside the pool's. Gardener changes the deployments one after another, so the
- * first zone would otherwise get every slot. Empty if the policy sets the limit or asks for zone by zone, and for a single deployment,
- * whose limit is the pool's.
+ * The limits that the automatic deployments of a pool keep beside the pool's. Gardener changes the
+ * deployments one after another, so the first zone would otherwise get every slot. Empty if the
+ * policy sets the limit or asks for zone by zone, and for a single deployment, whose limit is the
+ * pool's.
  *
  * @param notBack nodes that count as away although they take pods
  * @source machine-controller-manager, deployment_inplace.go
@@ -68,7 +69,10 @@ export function deploymentLimits(
 
 const anySlot: Slot = { uid: '', target: '', since: '' };
 
-/** The deployment as if it were the whole pool, so that percentages, surge and nodes that are down count as they do there. */
+/**
+ * The deployment as if it were the whole pool, so that percentages, surge and nodes that are down
+ * count as they do there.
+ */
 function asPool(
   view: PoolView,
   deployment: DeploymentView,
@@ -87,7 +91,10 @@ function asPool(
   };
 }
 
-/** The deployments as the core's groups. With surge, the last old machines of each are deleted instead of updated. */
+/**
+ * The deployments as the core's groups. With surge, the last old machines of each are deleted
+ * instead of updated.
+ */
 export function deploymentGroups(
   view: PoolView,
   policy: ResolvedPolicy,

@@ -33,7 +33,10 @@ import {
   viewPool,
 } from './view.js';
 
-/** A controller asks for the plan, the calls and the status of one checked snapshot. They share their work. */
+/**
+ * A controller asks for the plan, the calls and the status of one checked snapshot. They share
+ * their work.
+ */
 const lastContexts = new WeakMap<
   CheckedSnapshot,
   readonly [question: string, context: StepContext]
@@ -140,7 +143,8 @@ function driverOf(
     whyUnconfirmed: () => whyUnconfirmed(snapshot),
     hasStored({ member }, target) {
       const set = setWithHash(member, target);
-      // The wanted set may not have been seen yet. The set of an older template may be gone for good.
+      // The wanted set may not have been seen yet. The set of an older template may be gone for
+      // good.
       return set === undefined ? target !== member.deployment.hash : set === member.set;
     },
     mirror: (each, milestone) => mirrorOnMachine(each, milestone, facts),
@@ -165,7 +169,10 @@ const malformedDeployment = blocked(
   'a MachineDeployment of the pool is malformed, so the rollout is stopped',
 );
 
-/** Why no node starts if a record is there but cannot be read whole. machine-controller-manager reads none. */
+/**
+ * Why no node starts if a record is there but cannot be read whole. machine-controller-manager
+ * reads none.
+ */
 const unreadableRecord = ({ damagedHolder, snapshot }: PoolView) =>
   damagedHolder === undefined || snapshot.leader === 'machine-controller-manager'
     ? undefined
@@ -201,7 +208,10 @@ function describeOutage({ node, machine, isGoing, isReady: isUp, machinePhase }:
   return `${nameOf(node)} (${isGoing ? 'being deleted' : isUp && machinePhase === 'Failed' ? 'machine failed' : outageOf(node)})`;
 }
 
-/** When the first template that is still being rolled out became the desired one. A change in the middle continues the rollout. */
+/**
+ * When the first template that is still being rolled out became the desired one. A change in the
+ * middle continues the rollout.
+ */
 function rolloutStart({ deployments }: PoolView): number {
   const sets = deployments.flatMap(({ sets: all, newSet, owned }) => {
     const outdated = all.filter((set) => set !== newSet && (owned.get(set) ?? 0) > 0);
@@ -226,7 +236,8 @@ function removalsOf(view: PoolView): Driver['removalOf'] {
     if (member === undefined) {
       const orphan = view.orphanedNodes.find((node) => nameOf(node) === name);
       const shown = orphan && removalOfLeaving(orphan, decodeNode(orphan), uid);
-      // A scale-down leaves the pool short of nothing. A Node that outlasts its Machine comes from a lagging watch, and may only look well.
+      // A scale-down leaves the pool short of nothing. A Node that outlasts its Machine comes from
+      // a lagging watch, and may only look well.
       return shown !== 'unexplained' && missingNodes(view) > 0 ? 'unseen' : shown;
     }
     const { node, state, phase, deployment } = member;

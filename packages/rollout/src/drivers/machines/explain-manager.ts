@@ -21,10 +21,12 @@ const isRunning = ({ machinePhase }: Member): boolean =>
   machinePhase === 'Running' || machinePhase === 'Available';
 
 /**
- * How many nodes of a deployment machine-controller-manager selects next. It subtracts a node that is away twice, as one that is selected
- * and as one that is not available, so that one failure may end a rollout.
+ * How many nodes of a deployment machine-controller-manager selects next. It subtracts a node that
+ * is away twice, as one that is selected and as one that is not available, so that one failure may
+ * end a rollout.
  *
- * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace, selectNumOfMachineForUpdate)
+ * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace,
+ *   selectNumOfMachineForUpdate)
  */
 function numberManagerSelects({
   object: deployment,
@@ -133,7 +135,10 @@ function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext
   return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinary ? 'QUEUED' : undefined });
 }
 
-/** No clock of ours runs for such a pool, so the node's own reason has to show that its update is going well. */
+/**
+ * No clock of ours runs for such a pool, so the node's own reason has to show that its update is
+ * going well.
+ */
 function isOnItsWay(member: Member, context: StepContext): boolean {
   const each = context.nodeOf(member);
   if (each === undefined || each.phase === 'Candidate') return false;

@@ -39,7 +39,10 @@ export interface PoolReport {
   readonly updated: number;
   /** Number of nodes that count as failed, without those that were set aside. */
   readonly failed: number;
-  /** Every machine exists, is updated and back in service, and the policy's health checks have passed. */
+  /**
+   * Every machine exists, is updated and back in service, and the policy's health checks have
+   * passed.
+   */
   readonly isComplete: boolean;
   /** Where the pool stands, and whether it needs a person. */
   readonly poolStatus: PoolStatus;
@@ -55,15 +58,18 @@ export interface PoolReport {
   readonly nodes: readonly NodeReport[];
   /** What the controller does next, in words. */
   readonly next: readonly string[];
-  /** Malformed fields, which were ignored. One in a MachineDeployment stops the pool; see `selection`. */
+  /**
+   * Malformed fields, which were ignored. One in a MachineDeployment stops the pool; see
+   * `selection`.
+   */
   readonly unreadable: readonly Unreadable[];
   /** Which controller manages the pool; undefined if unknown. */
   readonly leader: Leader | undefined;
 }
 
 /**
- * Explains the state of a pool and each of its nodes, using the same logic as `planPool`. Use it whenever the Machines can be read;
- * otherwise use `explainNodePool`.
+ * Explains the state of a pool and each of its nodes, using the same logic as `planPool`. Use it
+ * whenever the Machines can be read; otherwise use `explainNodePool`.
  *
  * @example explain(snapshot, {}, now).nodes.filter(({ phase }) => phase === 'Draining')
  */
@@ -121,7 +127,8 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
 }
 
 /**
- * The `poolStatus` of `explain` alone, which costs less. Use it in a controller, for metrics and Events.
+ * The `poolStatus` of `explain` alone, which costs less. Use it in a controller, for metrics and
+ * Events.
  *
  * @example statusOfPool(snapshot, policy, now).needsPerson?.detail
  */
@@ -132,7 +139,10 @@ export const statusOfPool = (
 ): PoolStatus =>
   judgeMachines(contextOf(pool, policy, requireTimestamp(time, 'statusOfPool: now'))).status();
 
-/** The type of the pool's gates lets none of them return a code that is missing here. Every other blocker is the policy's. */
+/**
+ * The type of the pool's gates lets none of them return a code that is missing here. Every other
+ * blocker is the policy's.
+ */
 function selectionOf(code: string): SelectionStop {
   if (code === 'RECORD_UNREADABLE') return 'UNREADABLE';
   return selectionStops.find((each) => each === code) ?? 'POLICY';

@@ -15,7 +15,10 @@ export interface Fenceposts {
   readonly unavailable: number;
 }
 
-/** The limits of a rollout as a MachineDeployment states them: numbers, or percentages of `replicas`. */
+/**
+ * The limits of a rollout as a MachineDeployment states them: numbers, or percentages of
+ * `replicas`.
+ */
 export interface StatedLimits {
   readonly replicas: number;
   readonly maxSurge?: IntOrString | undefined;
@@ -23,12 +26,14 @@ export interface StatedLimits {
 }
 
 /**
- * Resolves both limits to numbers. A missing or negative limit counts as 0. If both are 0, one machine may be unavailable. For a whole
- * pool, use `budgetOf`.
+ * Resolves both limits to numbers. A missing or negative limit counts as 0. If both are 0, one
+ * machine may be unavailable. For a whole pool, use `budgetOf`.
  *
  * @returns the error of the limit that is neither an integer nor a percentage
  * @source machine-controller-manager, deployment_util.go
- * @example resolveFenceposts({ replicas: 10, maxSurge: '25%', maxUnavailable: '25%' }) // { ok: true, value: { surge: 3, unavailable: 2 } }
+ * @example
+ * resolveFenceposts({ replicas: 10, maxSurge: '25%', maxUnavailable: '25%' });
+ * // { ok: true, value: { surge: 3, unavailable: 2 } }
  */
 export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
   requireOptions('resolveFenceposts', limits, [], ['replicas']);
@@ -37,7 +42,9 @@ export function resolveFenceposts(limits: StatedLimits): Result<Fenceposts> {
   return { ok: true, value: { ...resolved.value, unavailable: atLeastOne(resolved.value) } };
 }
 
-/** `maxUnavailable`, raised to 1 if both limits are 0, since the rollout could not start otherwise. */
+/**
+ * `maxUnavailable`, raised to 1 if both limits are 0, since the rollout could not start otherwise.
+ */
 export const atLeastOne = ({ surge, unavailable }: Fenceposts): number =>
   surge === 0 && unavailable === 0 ? 1 : unavailable;
 
@@ -70,7 +77,10 @@ export function statedLimitsOf({
   };
 }
 
-/** A deployment's limits as numbers, before `atLeastOne`. A manual pool has no surge. Undefined for the strategy `Recreate`. */
+/**
+ * A deployment's limits as numbers, before `atLeastOne`. A manual pool has no surge. Undefined for
+ * the strategy `Recreate`.
+ */
 export function limitsOf(deployment: MachineDeployment): Fenceposts | undefined {
   const stated = statedLimitsOf(deployment);
   if (stated === undefined) return undefined;

@@ -19,10 +19,13 @@ import { mayBeDeleted, surplusOf } from './steps/surplus.js';
 import type { DeploymentView, Member } from './view.js';
 
 /**
- * Predicts what `planPool` does in the rest of a rollout, with agents that succeed and pods that leave when they are evicted. Nodes that
- * are being updated come back; nodes that have failed stay failed. Prefer `forecastPool`, which calls this for pools without a conductor.
+ * Predicts what `planPool` does in the rest of a rollout, with agents that succeed and pods that
+ * leave when they are evicted. Nodes that are being updated come back; nodes that have failed stay
+ * failed. Prefer `forecastPool`, which calls this for pools without a conductor.
  *
- * @example planRollout(snapshot, { canary: 1, soak: '1h' }, { now: '2026-11-30T12:00:00Z' }).endsAt // '2026-11-30T13:40:00Z'
+ * @example
+ * planRollout(snapshot, { canary: 1, soak: '1h' }, { now: '2026-11-30T12:00:00Z' }).endsAt;
+ * // '2026-11-30T13:40:00Z'
  */
 export function planRollout(
   start: SnapshotInput,
@@ -59,8 +62,9 @@ export function planRollout(
 }
 
 /**
- * Carries out the decisions of the next plan that change the course of the rollout: a rollback, a rejected result, and the ready mark
- * of a drained node, which it gets even if its target has just been abandoned.
+ * Carries out the decisions of the next plan that change the course of the rollout: a rollback, a
+ * rejected result, and the ready mark of a drained node, which it gets even if its target has just
+ * been abandoned.
  */
 function afterTurns(context: StepContext): StepContext {
   const { view, policy, now } = context;
@@ -74,7 +78,10 @@ function afterTurns(context: StepContext): StepContext {
   return contextOf(rehearsal.snapshot(), policy, now);
 }
 
-/** Leaves out the machines that are deleted at once: failed for good, chosen by the autoscaler, or more than the deployment wants. */
+/**
+ * Leaves out the machines that are deleted at once: failed for good, chosen by the autoscaler, or
+ * more than the deployment wants.
+ */
 function stayingMembers(context: StepContext, deployment: DeploymentView): readonly Member[] {
   const living = distinct(deployment.members.filter(({ isGoing }) => !isGoing));
   if (context.view.isUnclear) return living;

@@ -33,11 +33,12 @@ export interface HealthVerdict {
 }
 
 /**
- * What happens to a machine whose health timeout has expired; undefined until then. A machine that was updated but never became healthy
- * turns `Unknown`. One whose update failed, or that stayed `Unknown`, turns `Failed` and is replaced.
+ * What happens to a machine whose health timeout has expired; undefined until then. A machine that
+ * was updated but never became healthy turns `Unknown`. One whose update failed, or that stayed
+ * `Unknown`, turns `Failed` and is replaced.
  *
- * Machines are replaced one at a time, and not at all during a meltdown. A machine that is being updated in place does not delay a
- * replacement.
+ * Machines are replaced one at a time, and not at all during a meltdown. A machine that is being
+ * updated in place does not delay a replacement.
  *
  * @source machine-controller-manager, machine_util.go
  */

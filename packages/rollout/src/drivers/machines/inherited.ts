@@ -22,7 +22,9 @@ const sameQuantity: Same = (a, b) => {
   return order.ok && order.value === 0;
 };
 
-/** In a node template, resource amounts are compared as quantities and all other values literally. */
+/**
+ * In a node template, resource amounts are compared as quantities and all other values literally.
+ */
 const sameTemplate = (a: unknown, b: unknown, within: string): boolean =>
   a === b || (quantityMaps.includes(within) && sameQuantity(a, b));
 
@@ -46,7 +48,8 @@ export const statedBy = (parent: MachineSpec): readonly Inherited[] =>
   );
 
 /**
- * The merge patch that copies the parent's settings to `spec`. Undefined if it has them already. Settings that the parent omits are kept.
+ * The merge patch that copies the parent's settings to `spec`. Undefined if it has them already.
+ * Settings that the parent omits are kept.
  */
 export function inheritedChange(
   spec: MachineSpec,

@@ -12,20 +12,29 @@ interface Owned {
   readonly metadata?: ObjectMeta;
 }
 
-/** The same finalizer as machine-controller-manager's, so that either controller can finish a deletion. */
+/**
+ * The same finalizer as machine-controller-manager's, so that either controller can finish a
+ * deletion.
+ */
 export const finalizer = 'machine.sapcloud.io/machine-controller-manager';
 
 export const hasFinalizer = ({ metadata }: Owned, name = finalizer): boolean =>
   metadata?.finalizers?.includes(name) === true;
 
-/** Whether a deployment or set waits for its machines to be deleted. `kubectl delete --cascade=orphan` asks to keep them. */
+/**
+ * Whether a deployment or set waits for its machines to be deleted.
+ * `kubectl delete --cascade=orphan` asks to keep them.
+ */
 export const isDeleted = (object: MachineDeployment | MachineSet): boolean =>
   isTerminating(object) && hasFinalizer(object) && !hasFinalizer(object, 'orphan');
 
 /** The UID of the owner that controls an object. */
 export const controllerUidOf = (object: Owned): string | undefined => controllerOf(object)?.uid;
 
-/** The sets of a deployment, each once. A set may be listed twice, and counting its machines twice would show a surplus. */
+/**
+ * The sets of a deployment, each once. A set may be listed twice, and counting its machines twice
+ * would show a surplus.
+ */
 export function setsOwnedBy(
   { metadata }: MachineDeployment,
   sets: readonly MachineSet[],
@@ -43,7 +52,10 @@ export const ownerReference = (kind: 'MachineDeployment' | 'MachineSet', { metad
   blockOwnerDeletion: true,
 });
 
-/** Whether an object has no controller and matches the owner's selector, as after a restore from a backup. */
+/**
+ * Whether an object has no controller and matches the owner's selector, as after a restore from a
+ * backup.
+ */
 export const mayAdopt = (
   owner: MachineDeployment | MachineSet,
   object: MachineSet | Machine,

@@ -32,7 +32,9 @@ import { viewPool } from './view.js';
 
 type Step = (context: StepContext) => readonly Decision[];
 
-/** Without its record, nothing says whether a node may begin its update, or has come back as it was. */
+/**
+ * Without its record, nothing says whether a node may begin its update, or has come back as it was.
+ */
 const unlessUnreadable =
   (step: Step): Step =>
   (context) =>
@@ -66,25 +68,32 @@ const steps: readonly Step[] = [
 ];
 
 /**
- * Decides what to do next in a pool. The same snapshot, policy and time always give the same decisions. Decisions are independent of each
- * other. Apply the writes of each in order, and stop at the first that fails. A plan writes each object at most once. If it is empty,
- * `explain` says why. Use it in a controller. Without access to Machines, use `planConductor`; to look ahead, `forecastPool`.
+ * Decides what to do next in a pool. The same snapshot, policy and time always give the same
+ * decisions. Decisions are independent of each other. Apply the writes of each in order, and stop
+ * at the first that fails. A plan writes each object at most once. If it is empty, `explain` says
+ * why. Use it in a controller. Without access to Machines, use `planConductor`; to look ahead,
+ * `forecastPool`.
  *
- * Pass the same policy to `planPool` and `explain`, so that the explanation matches the decisions. Use each decision's `reliesOn` and the
- * function `requeueAfter` as you would with `planNodes`. To delay a node for a reason of your own, add the reason to `snapshot.blockers`.
+ * Pass the same policy to `planPool` and `explain`, so that the explanation matches the decisions.
+ * Use each decision's `reliesOn` and the function `requeueAfter` as you would with `planNodes`. To
+ * delay a node for a reason of your own, add the reason to `snapshot.blockers`.
  *
- * - Validate the policy with `checkPolicy`. `planPool` and `planRollout` ignore unknown keys, and `runPoolController` rejects only keys
- *   that look like a misspelling of a known key.
- * - A malformed MachineDeployment stops the rollout of its pool. Any other malformed object is skipped, and `explain(…).unreadable` lists
- *   it.
- * - Plans delete, preserve and adopt Machines. They do not create machines, or mark a Machine `Unknown` when its node is not ready. The
- *   provider must do both. Node conditions are not copied to `Machine.status`.
- * - If two or more nodes are down, and their number exceeds `maxUnavailable`, a zone or the network has probably failed. No drain is then
- *   forced and no machine replaced just because a node is down. Nodes that the node agent may be restarting do not count as down.
- * - Pods with volumes are evicted in parallel. A drain waits for a volume to detach only if `snapshot.attachedNames` lists the volume.
+ * - Validate the policy with `checkPolicy`. `planPool` and `planRollout` ignore unknown keys, and
+ *   `runPoolController` rejects only keys that look like a misspelling of a known key.
+ * - A malformed MachineDeployment stops the rollout of its pool. Any other malformed object is
+ *   skipped, and `explain(…).unreadable` lists it.
+ * - Plans delete, preserve and adopt Machines. They do not create machines, or mark a Machine
+ *   `Unknown` when its node is not ready. The provider must do both. Node conditions are not copied
+ *   to `Machine.status`.
+ * - If two or more nodes are down, and their number exceeds `maxUnavailable`, a zone or the network
+ *   has probably failed. No drain is then forced and no machine replaced just because a node is
+ *   down. Nodes that the node agent may be restarting do not count as down.
+ * - Pods with volumes are evicted in parallel. A drain waits for a volume to detach only if
+ *   `snapshot.attachedNames` lists the volume.
  *
  * @source GEP-0031 "Machine Controller Manager"; architecture "state-machine"
- * @example for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
+ * @example
+ * for (const { writes } of planPool(snapshot, {}, '2026-11-30T12:00:00Z')) await apply(writes);
  */
 export function planPool(
   snapshot: SnapshotInput,
@@ -95,8 +104,8 @@ export function planPool(
 }
 
 /**
- * The policy's checks and hooks whose answers `planPool` needs now. Make the calls once its decisions about the record are applied, and put
- * the answers into later snapshots.
+ * The policy's checks and hooks whose answers `planPool` needs now. Make the calls once its
+ * decisions about the record are applied, and put the answers into later snapshots.
  *
  * @example for (const call of dueCalls({ ...snapshot, answers }, policy, now)) start(call);
  */
@@ -125,7 +134,8 @@ export function decisionsOf(context: StepContext): readonly Decision[] {
 }
 
 /**
- * The next step in the drain of one node, as `planPool` decides it. To see what a drain would do before it starts, use `checkDrain`.
+ * The next step in the drain of one node, as `planPool` decides it. To see what a drain would do
+ * before it starts, use `checkDrain`.
  *
  * @example planNodeDrain(snapshot, {}, now, 'node-1')?.waiting
  */
@@ -141,11 +151,14 @@ export function planNodeDrain(
 }
 
 /**
- * When to reconcile a pool again even if nothing changes, because an eviction is due for a retry, a deadline is running or an old set is
- * due for deletion. Undefined if only a change can make a difference.
+ * When to reconcile a pool again even if nothing changes, because an eviction is due for a retry, a
+ * deadline is running or an old set is due for deletion. Undefined if only a change can make a
+ * difference.
  *
  * @returns milliseconds from `time`
- * @example const wait = requeueAfter(snapshot, now); if (wait !== undefined) setTimeout(reconcile, wait);
+ * @example
+ * const wait = requeueAfter(snapshot, now);
+ * if (wait !== undefined) setTimeout(reconcile, wait);
  */
 export function requeueAfter(found: SnapshotInput, time: string | Date): number | undefined {
   const now = requireTimestamp(time, 'requeueAfter: now');

@@ -9,7 +9,10 @@ import { autoPreserved, isAutoPreserved, isKept, mayBeAutoPreserved } from './pr
 import type { Member, PoolView } from './view.js';
 import { machinePatch } from './writes.js';
 
-/** Which machines of a pool are kept for inspection. The provider's machine controller sets their expiry and drains their nodes. */
+/**
+ * Which machines of a pool are kept for inspection. The provider's machine controller sets their
+ * expiry and drains their nodes.
+ */
 export interface Preservation {
   /** Includes those in `starting`. */
   readonly kept: ReadonlySet<Member>;
@@ -20,7 +23,8 @@ export interface Preservation {
 }
 
 /**
- * Applies `autoPreserveFailedMachineMax` to each set: the newest failed machines are kept, and those nearest to their expiry are given up.
+ * Applies `autoPreserveFailedMachineMax` to each set: the newest failed machines are kept, and
+ * those nearest to their expiry are given up.
  *
  * @source machine-controller-manager, machineset.go
  */

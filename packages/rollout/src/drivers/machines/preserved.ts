@@ -8,7 +8,10 @@ import { type Machine, marks, type Node } from '@gardener-inplace/api';
 export const isPreserved = (machine: Machine, now: string): boolean =>
   preservedUntil(machine, now) !== undefined;
 
-/** When a machine's preservation ends, in milliseconds since the epoch. Undefined if it is not preserved. */
+/**
+ * When a machine's preservation ends, in milliseconds since the epoch. Undefined if it is not
+ * preserved.
+ */
 export const preservedUntil = (machine: Machine, now: string): number | undefined => {
   const until = machine.status?.currentStatus?.preserveExpiryTime;
   const moment = until === undefined ? Number.NaN : Date.parse(until);
@@ -17,7 +20,10 @@ export const preservedUntil = (machine: Machine, now: string): number | undefine
 
 export const autoPreserved = 'auto-preserved';
 const requests: readonly string[] = ['now', 'when-failed', autoPreserved];
-/** The provider's copy of the node's annotation. It shows that the annotation was removed from the node. */
+/**
+ * The provider's copy of the node's annotation. It shows that the annotation was removed from the
+ * node.
+ */
 const lastNodeRequest = 'node.machine.sapcloud.io/last-applied-node-preserve-value';
 
 const requestOn = (object: Machine | Node | undefined): string =>
@@ -29,8 +35,9 @@ const isDecidedByNode = (machine: Machine, node: Node | undefined): boolean =>
   (requestOn(node) !== '' || Boolean(machine.metadata?.annotations?.[lastNodeRequest]));
 
 /**
- * Whether a machine must not be deleted for having failed, and goes last in a scale-down. The provider sets the expiry only some time
- * after the failure; until then the annotation counts. An expiry that cannot be read has not passed.
+ * Whether a machine must not be deleted for having failed, and goes last in a scale-down. The
+ * provider sets the expiry only some time after the failure; until then the annotation counts. An
+ * expiry that cannot be read has not passed.
  *
  * @source machine-controller-manager, shouldFailedMachineBeTerminated
  */
@@ -51,8 +58,8 @@ export const mayBeAutoPreserved = (machine: Machine, node: Node | undefined): bo
   ![...requests, 'false'].includes(requestOn(machine));
 
 /**
- * Whether machine-controller-manager marked the machine as just moved. It is never surplus while it has that label, because its new set may
- * not count it yet.
+ * Whether machine-controller-manager marked the machine as just moved. It is never surplus while it
+ * has that label, because its new set may not count it yet.
  *
  * @source machine-controller-manager, machineset.go
  */

@@ -21,8 +21,8 @@ export const readRecord = ({ metadata }: MachineDeployment): PoolRecord | undefi
 };
 
 /**
- * The slots of all records of a pool. A former holder's record counts until it is taken over. If two name the same node, the current
- * holder's entry wins.
+ * The slots of all records of a pool. A former holder's record counts until it is taken over. If
+ * two name the same node, the current holder's entry wins.
  */
 export const poolRecordOf = (deployments: readonly MachineDeployment[]): PoolRecord | undefined =>
   readRecords(deployments).record;
@@ -61,6 +61,9 @@ export function formerHolders(
   );
 }
 
-/** The nodes in the records of a pool. They belong into its snapshot even if their machine has left the pool. */
+/**
+ * The nodes in the records of a pool. They belong into its snapshot even if their machine has left
+ * the pool.
+ */
 export const recordedNodes = (deployments: readonly MachineDeployment[]): readonly string[] =>
   Object.keys(poolRecordOf(deployments)?.selected ?? {});

@@ -22,7 +22,10 @@ interface Stored {
   readonly metadata?: ObjectMeta;
 }
 
-/** A pool in memory that accepts writes like an API server, with versions, preconditions and conflicts. */
+/**
+ * A pool in memory that accepts writes like an API server, with versions, preconditions and
+ * conflicts.
+ */
 export interface Rehearsal {
   readonly snapshot: () => PoolSnapshot;
   /** Returns false if the write was refused. Skip the rest of its decision then. */
@@ -31,12 +34,16 @@ export interface Rehearsal {
   readonly change: (resource: string, name: string, patch: object) => void;
 }
 
-/** Creates an in-memory pool from a snapshot, which is not modified. To simulate a whole rollout, use `forecastPool`. */
+/**
+ * Creates an in-memory pool from a snapshot, which is not modified. To simulate a whole rollout,
+ * use `forecastPool`.
+ */
 export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   const { snapshot: read, isUnclear } = readSnapshot(found);
   // A rehearsal always runs our planner, whichever controller manages the real pool.
   const { leader: _, ...snapshot } = read;
-  // An unreadable deployment is kept as it is, so that it blocks the plan here as it does in the cluster.
+  // An unreadable deployment is kept as it is, so that it blocks the plan here as it does in the
+  // cluster.
   const start = isUnclear
     ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(found.deployments) }
     : snapshot;

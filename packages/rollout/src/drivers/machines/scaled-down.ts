@@ -6,19 +6,27 @@ import { deploymentPatch } from './writes.js';
 const entriesOf = ({ metadata }: MachineDeployment): readonly string[] =>
   metadata?.annotations?.[marks.triggerDeletion]?.split(',') ?? [];
 
-/** An entry is `name~time`, with the time of the autoscaler's decision. machine-controller-manager also accepts a name alone. */
+/**
+ * An entry is `name~time`, with the time of the autoscaler's decision. machine-controller-manager
+ * also accepts a name alone.
+ */
 const machineOf = (entry: string): string => entry.split('~', 1)[0]!.trim();
 
 /**
- * Names of the machines that the cluster autoscaler chose for deletion. It writes them and the lower `replicas` in one update, so they are
- * deleted even if `replicas` has been raised again since.
+ * Names of the machines that the cluster autoscaler chose for deletion. It writes them and the
+ * lower `replicas` in one update, so they are deleted even if `replicas` has been raised again
+ * since.
  *
- * @source machine-controller-manager, computeMachineTriggerDeletionData; gardener/autoscaler, scaleDownMachineDeployment
+ * @source machine-controller-manager, computeMachineTriggerDeletionData; gardener/autoscaler,
+ *   scaleDownMachineDeployment
  */
 export const scaledDownMachines = (deployment: MachineDeployment): ReadonlySet<string> =>
   new Set(entriesOf(deployment).map(machineOf).filter(Boolean));
 
-/** Removes deleted and terminating machines from the autoscaler's list. That is the job of the controller that deletes them. */
+/**
+ * Removes deleted and terminating machines from the autoscaler's list. That is the job of the
+ * controller that deletes them.
+ */
 export function forgetDeleted(
   deployment: MachineDeployment,
   members: readonly { readonly machine: Machine; readonly isGoing: boolean }[],

@@ -39,11 +39,14 @@ export interface PoolSnapshot {
   /** Pods on the pool's nodes. */
   readonly pods?: readonly Pod[];
   /**
-   * Pods on other nodes or on none: those on the nodes of `awayElsewhere` and on other control plane nodes, those that wait for a node,
-   * and those of workloads that have run in the pool.
+   * Pods on other nodes or on none: those on the nodes of `awayElsewhere` and on other control
+   * plane nodes, those that wait for a node, and those of workloads that have run in the pool.
    */
   readonly otherPods?: readonly Pod[];
-  /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
+  /**
+   * For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0
+   * for one that is gone.
+   */
   readonly replicas?: Readonly<Record<string, number>>;
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
@@ -53,37 +56,59 @@ export interface PoolSnapshot {
   readonly budgets?: readonly PodDisruptionBudget[];
   /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
   readonly volumes?: readonly object[];
-  /** What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node objects alone. */
+  /**
+   * What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node
+   * objects alone.
+   */
   readonly heartbeats?: Heartbeats;
-  /** The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are not compared. */
+  /**
+   * The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are
+   * not compared.
+   */
   readonly resourceSlices?: readonly object[];
-  /** Nodes of other pools that are being updated, without failed ones: a disruption budget may be used up by them. See `isAwayForUpdate`. */
+  /**
+   * Nodes of other pools that are being updated, without failed ones: a disruption budget may be
+   * used up by them. See `isAwayForUpdate`.
+   */
   readonly awayElsewhere?: readonly string[];
-  /** The nodes outside the pool. They may take its pods, and only one control plane node of all may be away. */
+  /**
+   * The nodes outside the pool. They may take its pods, and only one control plane node of all may
+   * be away.
+   */
   readonly otherNodes?: readonly Node[];
-  /** If the pool has control plane nodes: the values of the annotation `marks.poolRecord` on the deployments of other pools. */
+  /**
+   * If the pool has control plane nodes: the values of the annotation `marks.poolRecord` on the
+   * deployments of other pools.
+   */
   readonly otherRecords?: readonly string[];
   /** The last eviction responses, by pod UID. */
   readonly evictions?: Readonly<Record<string, EvictionAnswer>>;
-  /** Maps each claim (`namespace/name`) to its volume's name in a node's `volumesAttached`. A drain waits for these volumes to detach. */
+  /**
+   * Maps each claim (`namespace/name`) to its volume's name in a node's `volumesAttached`. A drain
+   * waits for these volumes to detach.
+   */
   readonly attachedNames?: Readonly<Record<string, string>>;
   /** By node name: why it must not be selected now, for example a preflight's verdict. */
   readonly blockers?: Readonly<Record<string, string>>;
   /**
-   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them and goes on with the others. Leave a
-   * node out now and then to try it again. Default: none.
+   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them
+   * and goes on with the others. Leave a node out now and then to try it again. Default: none.
    */
   readonly unwritable?: Readonly<Record<string, string>>;
-  /** What an updated node looks like. Used to confirm the success of agents that record no attempt. See `agentSecretOf` for `checksum`. */
+  /**
+   * What an updated node looks like. Used to confirm the success of agents that record no attempt.
+   * See `agentSecretOf` for `checksum`.
+   */
   readonly expected?: { readonly checksum?: string; readonly kubeletVersion?: string };
   /**
-   * Whether the provider's machine controller is running. If so, draining nodes that are labelled as selected is left to it. Default:
-   * false.
+   * Whether the provider's machine controller is running. If so, draining nodes that are labelled
+   * as selected is left to it. Default: false.
    */
   readonly isMachineControllerRunning?: boolean;
   /**
-   * Which controller manages the pool; see `leadersOf`. Under machine-controller-manager, plans are empty and claims are ignored.
-   * Only under gardener-inplace-controller do plans add finalizers to deployments. Default: the caller.
+   * Which controller manages the pool; see `leadersOf`. Under machine-controller-manager, plans are
+   * empty and claims are ignored. Only under gardener-inplace-controller do plans add finalizers to
+   * deployments. Default: the caller.
    */
   readonly leader?: Leader;
 }
@@ -117,7 +142,10 @@ export type SnapshotObjects = Input<Omit<PoolSnapshot, keyof ObjectLists>> & {
 
 const isChecked: unique symbol = Symbol.for('gardener-inplace.checked-snapshot');
 
-/** The result of {@link readSnapshot}. Pass it on as it is; to change a snapshot, change the objects and read them again. */
+/**
+ * The result of {@link readSnapshot}. Pass it on as it is; to change a snapshot, change the objects
+ * and read them again.
+ */
 export class CheckedSnapshot {
   /** The pool without its unreadable parts. */
   readonly snapshot: PoolSnapshot;
@@ -138,10 +166,16 @@ export class CheckedSnapshot {
   }
 }
 
-/** What the planner's functions accept: the objects of a pool, or the result of {@link readSnapshot}. */
+/**
+ * What the planner's functions accept: the objects of a pool, or the result of
+ * {@link readSnapshot}.
+ */
 export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
 
-/** A forgotten or misspelt list would read as "all of them are gone". Without any list the pool is empty, and nothing is decided. */
+/**
+ * A forgotten or misspelt list would read as "all of them are gone". Without any list the pool is
+ * empty, and nothing is decided.
+ */
 export function requireLists(objects: Partial<SnapshotObjects>): void {
   warnOfKind(objects, 'snapshot');
   const isWrapped = (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
@@ -150,11 +184,13 @@ export function requireLists(objects: Partial<SnapshotObjects>): void {
 }
 
 /**
- * Checks the objects of one pool. Parts with the wrong type are left out and listed in `unreadable`; Dates become strings. `planPool`,
- * `explain` and `requeueAfter` call this themselves when they get raw objects. Call it first to check only once for all of them. To split a
- * cluster's objects into pools, use `poolSnapshots`.
+ * Checks the objects of one pool. Parts with the wrong type are left out and listed in
+ * `unreadable`; Dates become strings. `planPool`, `explain` and `requeueAfter` call this themselves
+ * when they get raw objects. Call it first to check only once for all of them. To split a cluster's
+ * objects into pools, use `poolSnapshots`.
  *
- * @throws TypeError if one of the lists `deployments`, `machineSets`, `machines` and `nodes` is missing.
+ * @throws TypeError if one of the lists `deployments`, `machineSets`, `machines` and `nodes` is
+ *   missing.
  * @example const pool = readSnapshot({ deployments, machineSets, machines, nodes, pods });
  */
 export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
@@ -208,7 +244,10 @@ function readFacts(found: Partial<SnapshotObjects>): {
   return { values, unreadable };
 }
 
-/** The order of a cache or a file must not change a plan. Pods are sorted node by node, when they are needed. */
+/**
+ * The order of a cache or a file must not change a plan. Pods are sorted node by node, when they
+ * are needed.
+ */
 export const sortedSnapshot = (snapshot: PoolSnapshot): PoolSnapshot => ({
   ...snapshot,
   deployments: inOrder(snapshot.deployments),

@@ -7,8 +7,9 @@ import { isGrowthOff, templateVersionOf, wantedOf } from './template.js';
 import type { Member } from './view.js';
 
 /**
- * Checks which template a reported success is for. If the agent records its attempt, the recorded target counts. Gardener's agent records
- * none, so there the node's applied checksum or kubelet version decides.
+ * Checks which template a reported success is for. If the agent records its attempt, the recorded
+ * target counts. Gardener's agent records none, so there the node's applied checksum or kubelet
+ * version decides.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -26,7 +27,8 @@ export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string
   )
     return { is: 'confirmed', target: claimed };
   const isLeftBehind = claim === undefined || isOfEarlierClaim(state.marks);
-  // Our agent ends its attempt in the write that reports the result. Otherwise another agent has replaced it, and the checksum decides.
+  // Our agent ends its attempt in the write that reports the result. Otherwise another agent has
+  // replaced it, and the checksum decides.
   const isOfAnotherAgent =
     isApplied !== undefined && (attempt?.ended === undefined || isOfEarlierClaim(state.marks));
   if (attempt?.target !== undefined && !isOfAnotherAgent && !(isApplied === true && isLeftBehind))
@@ -36,7 +38,8 @@ export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string
     (claimed === deployment.hash || appliedConfiguration(member, snapshot, now) === 'wanted')
   )
     return { is: 'confirmed', target: deployment.hash };
-  // Our agent under another orchestrator: the attempt has an end but no target, and nothing contradicts it.
+  // Our agent under another orchestrator: the attempt has an end but no target, and nothing
+  // contradicts it.
   if (isMatching === undefined && attempt?.ended !== undefined && !isLeftBehind)
     return { is: 'confirmed', target: claimed };
   const isOutdated =
@@ -46,15 +49,18 @@ export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string
   return { is: isOutdated ? 'outdated' : 'unconfirmed' };
 }
 
-/** An attempt that ended before this claim may come from a previous agent, and says nothing about this success. */
+/**
+ * An attempt that ended before this claim may come from a previous agent, and says nothing about
+ * this success.
+ */
 const isOfEarlierClaim = ({ attempt, claim }: NodeMarks): boolean =>
   attempt?.ended !== undefined &&
   claim !== undefined &&
   Date.parse(attempt.ended) < Date.parse(claim.since);
 
 /**
- * How long to wait for template, configuration and applied checksum to agree. Different components write them, and agents report the
- * checksum last.
+ * How long to wait for template, configuration and applied checksum to agree. Different components
+ * write them, and agents report the checksum last.
  */
 const settlingMilliseconds = 120_000;
 
@@ -65,7 +71,10 @@ const isLongAgo = (time: string | undefined, now: string): boolean =>
 const wasReportedLongAgo = ({ claim, reason, reasonSince }: NodeMarks, now: string): boolean =>
   claim === undefined && reason === 'UpdateSuccessful' && isLongAgo(reasonSince, now);
 
-/** Whether a node has applied the pool's current agent configuration. Undefined if the snapshot has no expected checksum. */
+/**
+ * Whether a node has applied the pool's current agent configuration. Undefined if the snapshot has
+ * no expected checksum.
+ */
 const hasExpectedChecksum = ({ node }: Member, { expected }: PoolSnapshot): boolean | undefined =>
   expected?.checksum === undefined
     ? undefined
@@ -78,14 +87,16 @@ const hasExpectedVersion = ({ node }: Member, { expected }: PoolSnapshot): boole
       expected.kubeletVersion.replace(/^v/, '');
 
 /**
- * After this time, a configuration that did not change with the template is assumed to belong to it. gardenlet writes the configuration
- * shortly before the template. A node that has already applied it holds its slot until then.
+ * After this time, a configuration that did not change with the template is assumed to belong to
+ * it. gardenlet writes the configuration shortly before the template. A node that has already
+ * applied it holds its slot until then.
  */
 const unchangedMilliseconds = 10 * 60_000;
 
 /**
- * Whether a node has already applied the pool's configuration, so that its agent would not answer a ready mark. gardenlet may write that
- * configuration much later than the template: until it changes, or ten minutes have passed, it may be that of the former template.
+ * Whether a node has already applied the pool's configuration, so that its agent would not answer a
+ * ready mark. gardenlet may write that configuration much later than the template: until it
+ * changes, or ten minutes have passed, it may be that of the former template.
  */
 export function appliedConfiguration(
   member: Member,
@@ -109,8 +120,9 @@ export const whyUnconfirmed = ({ expected }: PoolSnapshot): Blocker =>
     : blocked('UNCONFIRMED', 'it reported success but does not look updated yet');
 
 /**
- * Whether the pool's configuration belongs to the current template. False if it is too early to say. Undefined if the node runs another
- * Kubernetes version than the template's, so that waiting will not settle it.
+ * Whether the pool's configuration belongs to the current template. False if it is too early to
+ * say. Undefined if the node runs another Kubernetes version than the template's, so that waiting
+ * will not settle it.
  */
 function isConfigurationOfTemplate(
   { deployment, node }: Member,
@@ -132,7 +144,10 @@ function isConfigurationOfTemplate(
 
 const plainVersion = (version: string): string => version.replace(/^v/, '').replace(/[-+].*$/, '');
 
-/** Whether a node runs the configuration that the pool's agents follow. An attempt at another one that ended may have left it half done. */
+/**
+ * Whether a node runs the configuration that the pool's agents follow. An attempt at another one
+ * that ended may have left it half done.
+ */
 function isUpToDate(member: Member, snapshot: PoolSnapshot): boolean {
   const tried = member.state?.marks.attempt?.checksum;
   return (

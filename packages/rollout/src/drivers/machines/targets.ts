@@ -7,12 +7,16 @@ import type { Targets } from '../../core/types.js';
 import { isLeaving } from './budget.js';
 import type { DeploymentView, Member, PoolView } from './view.js';
 
-/** Gardener writes the deployments of a pool within seconds. After this time, those that have not changed are taken to stay. */
+/**
+ * Gardener writes the deployments of a pool within seconds. After this time, those that have not
+ * changed are taken to stay.
+ */
 const changeAllowance = 2 * minute;
 
 /**
- * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a pool one after another, so one that
- * changes before the soak has ended joins the rollout. If it changes later, the soak does not cover it.
+ * Ties the stored progress to the templates that it is about. Gardener changes the deployments of a
+ * pool one after another, so one that changes before the soak has ended joins the rollout. If it
+ * changes later, the soak does not cover it.
  */
 export function followTargets(
   { deployments, record, isAuto }: PoolView,

@@ -12,8 +12,9 @@ export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean 
   a.spec.class.name === b.spec.class.name && identityOf(a) === identityOf(b);
 
 /**
- * The fields whose change starts an update: labels (except the hash), annotations, provider ID and class. The node template and the machine
- * configuration are copied to existing machines instead, and the kind of the class is ignored.
+ * The fields whose change starts an update: labels (except the hash), annotations, provider ID and
+ * class. The node template and the machine configuration are copied to existing machines instead,
+ * and the kind of the class is ignored.
  *
  * @source machine-controller-manager, deployment_util.go
  */
@@ -37,7 +38,10 @@ export const templateHashOf = (deployment: MachineDeployment): string => {
 export const setNameOf = (deployment: MachineDeployment): string =>
   `${deployment.metadata?.name}-${templateHashOf(deployment).slice(0, 5)}`;
 
-/** The name of a set's nth machine. It is deterministic, so a repeated create fails instead of making a second machine. */
+/**
+ * The name of a set's nth machine. It is deterministic, so a repeated create fails instead of
+ * making a second machine.
+ */
 export function machineNameOf(set: MachineSet, ordinal: number): string {
   const { name, uid } = set.metadata ?? {};
   return `${name}-${safeName(fnv32a(`${uid}/${ordinal}`))
@@ -83,8 +87,9 @@ export const revisionOf = ({ metadata }: MachineSet): string =>
   metadata?.annotations?.[marks.revision] || '0';
 
 /**
- * Parses the annotation `wanted-since`. Undefined if it belongs to another revision: when a template returns, machine-controller-manager
- * raises the revision but does not update the annotation.
+ * Parses the annotation `wanted-since`. Undefined if it belongs to another revision: when a
+ * template returns, machine-controller-manager raises the revision but does not update the
+ * annotation.
  */
 export function wantedOf(set: MachineSet): Wanted | undefined {
   const [revision, since = '', checksum] =
@@ -94,7 +99,10 @@ export function wantedOf(set: MachineSet): Wanted | undefined {
     : { since, checksum };
 }
 
-/** Scale-up is disabled on old sets. When a template returns, it is enabled in the patch that renews `wanted-since`. */
+/**
+ * Scale-up is disabled on old sets. When a template returns, it is enabled in the patch that renews
+ * `wanted-since`.
+ */
 export const isGrowthOff = (set: MachineSet): boolean =>
   set.metadata?.labels?.[marks.scaleUpDisabled] !== undefined;
 

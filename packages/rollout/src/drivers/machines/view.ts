@@ -32,7 +32,8 @@ function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
 }
 
 /**
- * Whether a node is being updated and will return without help, so that other drains may wait for it. A failed node needs a person.
+ * Whether a node is being updated and will return without help, so that other drains may wait for
+ * it. A failed node needs a person.
  */
 export const isAwayForUpdate = (node: Node, machine?: Machine): boolean =>
   node.metadata?.annotations?.[marks.target] !== undefined &&
@@ -53,7 +54,10 @@ export interface Member {
   readonly isUpdated: boolean;
   /** The node is ready, and not being deleted. */
   readonly isReady: boolean;
-  /** Node ready, schedulable, past its startup taints and not selected by us, and the machine has not failed. */
+  /**
+   * Node ready, schedulable, past its startup taints and not selected by us, and the machine has
+   * not failed.
+   */
   readonly isAvailable: boolean;
   /** The machine is being deleted. */
   readonly isGoing: boolean;
@@ -84,7 +88,9 @@ export interface DeploymentView {
   readonly owned: ReadonlyMap<MachineSet, number>;
 }
 
-/** The result of `viewPool`: each machine with its set, deployment and node, and the pool's slots. */
+/**
+ * The result of `viewPool`: each machine with its set, deployment and node, and the pool's slots.
+ */
 export interface PoolView {
   readonly snapshot: PoolSnapshot;
   readonly deployments: readonly DeploymentView[];
@@ -144,8 +150,8 @@ const byAge = (a: MachineSet, b: MachineSet): number => {
 };
 
 /**
- * Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed fields are ignored. For a report, use
- * `explain`.
+ * Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed
+ * fields are ignored. For a report, use `explain`.
  */
 export function viewPool(found: SnapshotInput): PoolView {
   const { snapshot: read, unreadable, isUnclear } = readSnapshot(found);

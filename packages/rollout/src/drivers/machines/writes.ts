@@ -91,18 +91,23 @@ export const setStatus = (set: MachineSet, status: object): Write => ({
 
 const replicaAnnotations: readonly string[] = [marks.desiredReplicas, marks.maxReplicas];
 
-/** The annotations in which machine-controller-manager recorded the deployment's replicas when it sized the set. */
+/**
+ * The annotations in which machine-controller-manager recorded the deployment's replicas when it
+ * sized the set.
+ */
 const replicaAnnotationsOf = ({ metadata }: MachineSet): readonly (readonly [string, string])[] =>
   Object.entries(metadata?.annotations ?? {}).filter(([key]) => replicaAnnotations.includes(key));
 
 /**
- * Whether those annotations differ from the deployment's replicas. If machine-controller-manager took over, it would see a scaling event.
+ * Whether those annotations differ from the deployment's replicas. If machine-controller-manager
+ * took over, it would see a scaling event.
  */
 export const isNotedOtherwise = (set: MachineSet, wanted: number): boolean =>
   replicaAnnotationsOf(set).some(([, number]) => number !== String(wanted));
 
 /**
- * Sets the size of a set, and updates the replica annotations that it has. `wanted` is the deployment's replicas.
+ * Sets the size of a set, and updates the replica annotations that it has. `wanted` is the
+ * deployment's replicas.
  *
  * @source machine-controller-manager, deployment_sync.go
  */

@@ -12,8 +12,8 @@ import { setAsideOf } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /**
- * The first pool of `after` that is not complete. Its status may not show yet that one of its nodes needs an update. The wait is planned
- * for as long as that pool can end it by itself.
+ * The first pool of `after` that is not complete. Its status may not show yet that one of its nodes
+ * needs an update. The wait is planned for as long as that pool can end it by itself.
  */
 export function awaitedPool(
   { pool, pools }: InPlacePoolSnapshot,

@@ -15,8 +15,9 @@ import { markNode, type UpdateContext } from '../../core/steps/driver.js';
 import { isOutdatedClaim } from '../../core/steps/update.js';
 
 /**
- * Node annotation, set by `planNodes`. The targets that timed out or were replaced while the node was marked ready and showed no attempt,
- * separated by spaces. The node's next success label may answer one of them.
+ * Node annotation, set by `planNodes`. The targets that timed out or were replaced while the node
+ * was marked ready and showed no attempt, separated by spaces. The node's next success label may
+ * answer one of them.
  */
 const unansweredAnnotation = 'inplace.gardener.cloud/unanswered-targets';
 
@@ -38,7 +39,10 @@ export function planBareResult(rollout: UpdateContext, each: RolloutNode): Decis
   );
 }
 
-/** An uncordon takes the ready mark away, and with it the last sign that an agent may be installing a replaced target. */
+/**
+ * An uncordon takes the ready mark away, and with it the last sign that an agent may be installing
+ * a replaced target.
+ */
 export const planReplacedTarget = (each: RolloutNode): Decision | undefined =>
   each.phase === 'Ready' && isOutdatedClaim(each)
     ? expectLateResult(each, each.marks.claim!.target)
@@ -75,8 +79,9 @@ function settleUnanswered(
 }
 
 /**
- * The agent of GEP-0031 only sets a label. A ready mark is written only to a node without a result, so a success beside the current one
- * answers it. The mark is about to go, and so the attempt is recorded for the agent.
+ * The agent of GEP-0031 only sets a label. A ready mark is written only to a node without a result,
+ * so a success beside the current one answers it. The mark is about to go, and so the attempt is
+ * recorded for the agent.
  */
 function confirmSuccess(
   { name, node, target, marks: found }: RolloutNode,
@@ -105,7 +110,10 @@ function confirmSuccess(
   ]);
 }
 
-/** Without an attempt, nothing else would show that the node may no longer run the target that it had reached. */
+/**
+ * Without an attempt, nothing else would show that the node may no longer run the target that it
+ * had reached.
+ */
 function forgetLastUpdate(
   { name, node, marks: found }: RolloutNode,
   claimed: string,

@@ -1,4 +1,5 @@
-// The conditions of an InPlacePool. Ready, Reconciling and Stalled follow kstatus (kubernetes-sigs/cli-utils), which Helm and Flux use.
+// The conditions of an InPlacePool. Ready, Reconciling and Stalled follow kstatus
+// (kubernetes-sigs/cli-utils), which Helm and Flux use.
 import type { InPlacePool, InPlacePoolCondition } from '@gardener-inplace/api';
 import { type Blocker, sentenceOf } from '../../objects/blocker.js';
 import { findCondition } from '../../objects/helpers.js';
@@ -22,7 +23,10 @@ const wordingOf = (blocker: Blocker, code: string): Wording => [
     : sentenceOf(blocker).slice(0, longestMessage),
 ];
 
-/** Whether the stored status calls this generation complete. An earlier release kept no other note of that. */
+/**
+ * Whether the stored status calls this generation complete. An earlier release kept no other note
+ * of that.
+ */
 export function wasComplete(pool: InPlacePool): boolean {
   const found = findCondition(pool, 'Complete');
   return found?.status === 'True' && found.observedGeneration === (pool.metadata?.generation ?? 0);

@@ -153,7 +153,8 @@ export function rolloutOfNodes(
   const claimed = outside
     .filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node))
     .map(stateOf);
-  // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays in the pool until a person sets it aside.
+  // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays
+  // in the pool until a person sets it aside.
   const stays = (each: (typeof claimed)[number]): boolean =>
     isHalfUpdated(each) || (isAtWork(each) && marks.reboot in annotationsOf(each.node));
   const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
@@ -267,7 +268,10 @@ const isOurCandidate = (id: string | undefined, node: Node): boolean =>
   !holdsSlot(decodeNode(node).phase) &&
   !isUpdatedByGardenlet(node);
 
-/** A claim that is renewed, or turned to the record's target, is written before the slot shows that. Any other is another pool's. */
+/**
+ * A claim that is renewed, or turned to the record's target, is written before the slot shows that.
+ * Any other is another pool's.
+ */
 function hasOurClaim(record: NodesRecord | undefined, node: Node): boolean {
   const slot = own(record?.selected, nameOf(node));
   const claim = slot && readMarks(node).claim;

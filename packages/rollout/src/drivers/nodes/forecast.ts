@@ -16,10 +16,12 @@ import { rolloutOfInPlacePool } from './pool.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /**
- * Predicts what `planInPlacePool` does in the rest of a rollout. A node that has not been asked about the pool's current target and
- * commands is taken to need the update, so that a change can be tried before it is applied.
+ * Predicts what `planInPlacePool` does in the rest of a rollout. A node that has not been asked
+ * about the pool's current target and commands is taken to need the update, so that a change can be
+ * tried before it is applied.
  *
- * @param afterEndsAt when the pools of `after` are expected to be complete, RFC 3339; undefined if that is not in sight
+ * @param afterEndsAt when the pools of `after` are expected to be complete, RFC 3339; undefined if
+ *   that is not in sight
  */
 export function forecastInPlacePool(
   given: InPlacePoolSnapshot,
@@ -84,7 +86,10 @@ function asOutdated(node: Node, pool: InPlacePool, at: string): Node {
   return { ...node, metadata: { ...node.metadata, annotations } };
 }
 
-/** The pool once those before it are complete. If they take the control plane to the same version, no API server is behind any more. */
+/**
+ * The pool once those before it are complete. If they take the control plane to the same version,
+ * no API server is behind any more.
+ */
 function afterOthers(snapshot: InPlacePoolSnapshot, nodes: readonly Node[]): InPlacePoolSnapshot {
   const { pool, pools, review } = snapshot;
   const { after = [], ...spec } = pool.spec;

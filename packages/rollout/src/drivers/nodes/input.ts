@@ -4,7 +4,10 @@ import { factShapes } from '../../objects/shapes.js';
 import { setAsideKinds } from '../../core/record/set-aside.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
-/** Throws for whatever would otherwise be left out without notice: a plan without a node, a gate or a fact allows too much. */
+/**
+ * Throws for whatever would otherwise be left out without notice: a plan without a node, a gate or
+ * a fact allows too much.
+ */
 export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
   const [mistake] = [...snapshotMistakes(snapshot), ...optionMistakes(options)];

@@ -1,4 +1,5 @@
-// What outlasts an InPlacePool's record: the mark on an ill node, as `pool:NAME:KEY=READY,…` with the witnesses that were on it.
+// What outlasts an InPlacePool's record: the mark on an ill node, as `pool:NAME:KEY=READY,…` with
+// the witnesses that were on it.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
@@ -8,7 +9,10 @@ import type { PoolMemory } from '../../core/record/progress.js';
 const mostWitnesses = 20;
 const longestMark = 1000;
 
-/** `POOL:WITNESS=READY,…`, failing witnesses first. It outlasts the pool's record, so a pool that is created again can still compare. */
+/**
+ * `POOL:WITNESS=READY,…`, failing witnesses first. It outlasts the pool's record, so a pool that is
+ * created again can still compare.
+ */
 export function illMark(
   pool: string,
   pods: readonly Pod[],

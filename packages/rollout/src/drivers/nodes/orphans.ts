@@ -29,12 +29,14 @@ const traces = [
 ];
 
 /**
- * Gives back the nodes of InPlacePools that were deleted: our cordon, taints, labels and annotations go. A node whose agent is at work
- * stays cordoned until the agent has reported. One that has failed or is half updated stays cordoned, with the reason on it.
+ * Gives back the nodes of InPlacePools that were deleted: our cordon, taints, labels and
+ * annotations go. A node whose agent is at work stays cordoned until the agent has reported. One
+ * that has failed or is half updated stays cordoned, with the reason on it.
  *
  * @param pools every InPlacePool of the cluster
  * @param releasesFailed whether a person has asked to give those back too. Default: false.
- * @example for (const { writes } of planOrphanedNodes(nodes, pools, new Date())) await send(writes);
+ * @example
+ * for (const { writes } of planOrphanedNodes(nodes, pools, new Date())) await send(writes);
  */
 export function planOrphanedNodes(
   nodes: readonly ObjectInput<Node>[],

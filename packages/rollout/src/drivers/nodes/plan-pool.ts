@@ -48,13 +48,17 @@ const whenEmpty = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
 });
 
 /**
- * Decides what to do next in an InPlacePool, and what its status is. It is `planNodes` with the pool's nodes, policy and record, and
- * with the agents' reports as the judge of which nodes need the update.
+ * Decides what to do next in an InPlacePool, and what its status is. It is `planNodes` with the
+ * pool's nodes, policy and record, and with the agents' reports as the judge of which nodes need
+ * the update.
  *
  * @throws TypeError if a field of the snapshot is missing, or the time is invalid
  * @example
  * const review = judgeInPlacePool(pool, { pools, nodes });
- * const { status, decisions } = planInPlacePool({ pool, pools, nodes, pods, budgets, review }, new Date());
+ * const { status, decisions } = planInPlacePool(
+ *   { pool, pools, nodes, pods, budgets, review },
+ *   new Date(),
+ * );
  */
 export function planInPlacePool(
   snapshot: InPlacePoolSnapshot,
@@ -73,8 +77,8 @@ export function planInPlacePool(
   const { rollout, unknown } = found;
   const { pool } = snapshot;
   const generation = pool.metadata?.generation ?? 0;
-  // No record names the candidates, so any node could pose as one that has left. The pool waits for one only if the server refuses
-  // to give it back, which a node cannot bring about.
+  // No record names the candidates, so any node could pose as one that has left. The pool waits for
+  // one only if the server refuses to give it back, which a node cannot bring about.
   const awaited = found.left.filter(
     (each) =>
       !found.leftWaiting.includes(each) ||
@@ -180,7 +184,10 @@ function withReadableTarget(call: Call, { spec }: InPlacePool, revision: string)
   return { ...call, target: target || kubernetesVersion, kubernetesVersion };
 }
 
-/** Updates that have not begun, and must not. An agent has only the current commands, so it never starts on an older claim. */
+/**
+ * Updates that have not begun, and must not. An agent has only the current commands, so it never
+ * starts on an older claim.
+ */
 const callOffs = ({
   rollout,
   revision,
@@ -213,7 +220,10 @@ const callOffs = ({
     return refusal && giveBack(rollout, node, refusal.cause);
   });
 
-/** A stranger may be a node that left while the record was lost. One that may be half updated stays cordoned for a person. */
+/**
+ * A stranger may be a node that left while the record was lost. One that may be half updated stays
+ * cordoned for a person.
+ */
 const cleanUps = ({ rollout, strangers }: PoolRollout): readonly Decision[] =>
   decideEach(strangers, (node) => {
     const state = decodeNode(node);
@@ -268,8 +278,9 @@ function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
 }
 
 /**
- * Two leaders could each record a control plane node, or a shared node, in a different pool. So such a node is claimed only by a plan that has
- * read its slot: that plan also sees every slot that was stored before. A drain begins only when the agent has shown that it is alive.
+ * Two leaders could each record a control plane node, or a shared node, in a different pool. So
+ * such a node is claimed only by a plan that has read its slot: that plan also sees every slot that
+ * was stored before. A drain begins only when the agent has shown that it is alive.
  */
 function withoutEarlySteps(
   found: PoolRollout,

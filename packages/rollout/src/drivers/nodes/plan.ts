@@ -38,12 +38,18 @@ type SnapshotOf<N> = NodesSnapshot & { readonly nodes: readonly N[] };
 type Known<N> = [N] extends [never] ? unknown : unknown extends N ? unknown : N;
 
 /**
- * Decides what to do next in a pool of nodes that have no Machine: which nodes to drain, when their agents may start, and when they return
- * to service. It follows the same policy, gates and health checks as `planPool`. `maxUnavailable` is 1 by default, and 200 at most.
+ * Decides what to do next in a pool of nodes that have no Machine: which nodes to drain, when their
+ * agents may start, and when they return to service. It follows the same policy, gates and health
+ * checks as `planPool`. `maxUnavailable` is 1 by default, and 200 at most.
  *
- * @throws TypeError if a field of the snapshot is missing or malformed, or the policy, the time or the answer of a gate is invalid
+ * @throws TypeError if a field of the snapshot is missing or malformed, or the policy, the time or
+ *   the answer of a gate is invalid
  * @example
- * const plan = planNodes({ nodes, pods, budgets, target: '1.36.2', record }, { canary: 1, soak: '1h' }, new Date());
+ * const plan = planNodes(
+ *   { nodes, pods, budgets, target: '1.36.2', record },
+ *   { canary: 1, soak: '1h' },
+ *   new Date(),
+ * );
  * await store(plan.record);
  * for (const { writes } of plan.decisions) await send(writes);
  */
@@ -91,7 +97,8 @@ export function planOf(
   const { selection } = summary;
   const calls = unreadable === undefined ? rollout.starts().calls : [];
   const isOver = (summary.isComplete || summary.isEmpty) && rollout.slots.size === 0;
-  // A closed slot stays until its node shows that, because the caller stores the record before the write that closes it.
+  // A closed slot stays until its node shows that, because the caller stores the record before the
+  // write that closes it.
   const closed = [...rollout.slots].filter(
     ([name]) => selection.closing.get(name)?.verb === 'patch',
   );
@@ -128,7 +135,10 @@ export function planOf(
   };
 }
 
-/** Other pools may have the same owner, so only the record shows that the taint on a node outside the pool is ours. */
+/**
+ * Other pools may have the same owner, so only the record shows that the taint on a node outside
+ * the pool is ours.
+ */
 const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
   (record?.progress?.closed ?? [])
     .filter(({ name }) => !nodes.some((each) => each.name === name))
@@ -136,7 +146,10 @@ const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): read
       cluster.nodes.filter((node) => nameOf(node) === name && isClosedBy(node, policy.owner)),
     );
 
-/** They stay in the record until they are open, because the caller stores it before it sends that write. */
+/**
+ * They stay in the record until they are open, because the caller stores it before it sends that
+ * write.
+ */
 function withClosedLeavers(
   rollout: RolloutContext,
   progress: RolloutProgress | undefined,
@@ -148,7 +161,9 @@ function withClosedLeavers(
     : { ...(progress ?? noProgress), closed: [...(progress?.closed ?? []), ...kept] };
 }
 
-/** A failed node that has left the pool and is set aside keeps its marks, and a person uncordons it. */
+/**
+ * A failed node that has left the pool and is set aside keeps its marks, and a person uncordons it.
+ */
 function rejoinings(rollout: UpdateContext): readonly Decision[] {
   const { setAside, cluster, nodes } = rollout;
   const excluded =

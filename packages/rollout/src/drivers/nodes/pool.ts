@@ -53,12 +53,18 @@ import { requestsOf } from './requests.js';
 import { isOutOfService, recordOf, setAsideOf, sharingOf, unbackedClaims } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
-/** The ready mark and the results are labels in this vocabulary, so an update leaves no condition behind. */
+/**
+ * The ready mark and the results are labels in this vocabulary, so an update leaves no condition
+ * behind.
+ */
 const defaults: Omit<PoolPolicy, 'window'> = withPodHold({ vocabulary: 'gep' });
 
 const defaultInterval = 5 * minute;
 
-/** The pool's policy, and what is wrong with the pool. Without its policy, not even a running update can be judged. */
+/**
+ * The pool's policy, and what is wrong with the pool. Without its policy, not even a running update
+ * can be judged.
+ */
 function readPool({ pool, review }: InPlacePoolSnapshot) {
   const checked = checkPolicy(pool.spec.policy ?? {});
   const ofPolicy = checked.ok
@@ -120,7 +126,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   };
   const overlapOf = (node: Node) =>
     sharing?.rivalsOn(nameOf(node)).length ? overlapOn(node, pool, [pool, ...rivals]) : undefined;
-  // A node may join with a later patch. One that a pool has taken there is another matter: the user may be hoping for a downgrade.
+  // A node may join with a later patch. One that a pool has taken there is another matter: the user
+  // may be hoping for a downgrade.
   const isReached = lazy(() =>
     selected.some((node) => patchesAhead(node, wanted.kubernetesVersion) === 0),
   );
@@ -182,13 +189,15 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const outdated = members.filter(
     (node) => answers.get(nameOf(node)) === 'outdated' && !isLeftOut(setAside, nameOf(node)),
   );
-  // A node on which an application fails may take our update. Until it has, that failure is the other pool's to judge.
+  // A node on which an application fails may take our update. Until it has, that failure is the
+  // other pool's to judge.
   const isSuspected = (node: string): boolean => sharing?.useOf(node) === 'suspect';
   const useOf = (node: string) =>
     isSuspected(node) && answers.get(node) === 'outdated' ? undefined : sharing?.useOf(node);
   const ours = [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)];
   const target = targetOf(revision, record, ours, outdated);
-  // Another pool has the node, or has marked it last and we have no use for it. Its marks are that pool's to change.
+  // Another pool has the node, or has marked it last and we have no use for it. Its marks are that
+  // pool's to change.
   function isForeign(node: Node): boolean {
     const [each, notes] = [nameOf(node), annotationsOf(node)];
     const owner = poolNamedIn(notes[marks.target] ?? notes[poolAnnotation] ?? notes[marks.attempt]);
@@ -215,7 +224,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   }
 
   const { invalid, policy } = readPool(snapshot);
-  // An edit that leaves the canaries up to date, or lost, must not cut their soak short. The new commands get their own canary afterwards.
+  // An edit that leaves the canaries up to date, or lost, must not cut their soak short. The new
+  // commands get their own canary afterwards.
   const soaked = own(targets, name) ?? record?.templateHash ?? target;
   const isBack = (node: string): boolean =>
     !members.some((each) => nameOf(each) === node && hasClaimed(each)) &&
@@ -249,8 +259,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const updateStrategy =
     pool.spec.orchestrationType === 'Manual' ? 'ManualInPlaceUpdate' : 'AutoInPlaceUpdate';
   const isPaused = pool.spec.paused === true;
-  // Other commands are another update, also for a node that holds a slot. But the pools that go first may wait for the repair of a
-  // control plane node, or of one that is in their way.
+  // Other commands are another update, also for a node that holds a slot. But the pools that go
+  // first may wait for the repair of a control plane node, or of one that is in their way.
   function pauseOf({ node, phase, marks: found }: NodeFacts): Blocker | undefined {
     const isAwaited =
       isControlPlaneNode(node) ||
@@ -262,13 +272,15 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   /** Whether another pool judges the node in our place. */
   function isLent(node: string): boolean {
     const use = useOf(node);
-    // The other pool may have its slot only because we call the node unhealthy, so we say so until the node is claimed.
+    // The other pool may have its slot only because we call the node unhealthy, so we say so until
+    // the node is claimed.
     if (use === 'granted' && own(ill, node) !== undefined) return false;
     return isSuspected(node) || isOutOfService(use);
   }
 
   function isUnavailableElsewhere(node: string): boolean {
-    // While we have unhealthy nodes, only their fixes start, and those do not wait for the unhealthy nodes of other pools.
+    // While we have unhealthy nodes, only their fixes start, and those do not wait for the
+    // unhealthy nodes of other pools.
     if (Object.keys(ill).length > 0 && sharing?.awaitsFixElsewhere(node) === true) return false;
     return isOutOfService(useOf(node));
   }
@@ -285,7 +297,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const isDisowned = answer === undefined || unknown(each.name)?.code === 'POOL_OVERLAP';
     const isWithheld =
       each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
-    // To the core, a finished node that waits again means a new version, which ends what is held against the old one.
+    // To the core, a finished node that waits again means a new version, which ends what is held
+    // against the old one.
     const isDone =
       (answer === 'up-to-date' && !requests.due.has(each.name)) ||
       (!isKnown &&

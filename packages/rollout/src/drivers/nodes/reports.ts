@@ -1,4 +1,5 @@
-// What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new round begins.
+// What the agents' reports mean for an InPlacePool: which nodes need the update, and when a new
+// round begins.
 import {
   type InPlacePoolSpec,
   type InPlacePool,
@@ -41,8 +42,9 @@ const reportLifetime = 24 * 60 * minute;
 const kubeletDelay = 5 * minute;
 
 /**
- * How long an agent has to confirm that its node is next. It may be busy with `upToDate` for two minutes. A drain is wasted without an
- * agent, so no pod is evicted until it confirms. After this time the node is uncordoned, and other nodes go first.
+ * How long an agent has to confirm that its node is next. It may be busy with `upToDate` for two
+ * minutes. A drain is wasted without an agent, so no pod is evicted until it confirms. After this
+ * time the node is uncordoned, and other nodes go first.
  */
 const answerDelay = 3 * minute;
 
@@ -53,7 +55,8 @@ export type Answer =
   | Blocker<'AGENT_TOO_OLD' | 'NO_REPORT' | 'HOST_ERROR' | 'POOL_OVERLAP'>;
 
 /**
- * Why a node that other pools select too does not obey this one. An agent that knows only one pool drops its report, and names the problem.
+ * Why a node that other pools select too does not obey this one. An agent that knows only one pool
+ * drops its report, and names the problem.
  *
  * @param node as the pool sees it
  */
@@ -95,7 +98,10 @@ interface Wanted {
   readonly since?: number;
 }
 
-/** When the pool got its work, as far as its status shows. An edit in the middle of a rollout leaves no time. */
+/**
+ * When the pool got its work, as far as its status shows. An edit in the middle of a rollout leaves
+ * no time.
+ */
 export function askedSince(pool: InPlacePool, now: string): number {
   const complete = findCondition(pool, 'Complete');
   if (complete?.status === 'True')
@@ -103,7 +109,10 @@ export function askedSince(pool: InPlacePool, now: string): number {
   return Date.parse(complete?.lastTransitionTime ?? pool.metadata?.creationTimestamp ?? '') || 0;
 }
 
-/** When the node got its latest claim, if its agent has not seen that yet. A claim that was given back counts until the agent answers. */
+/**
+ * When the node got its latest claim, if its agent has not seen that yet. A claim that was given
+ * back counts until the agent answers.
+ */
 export function unheardSince(node: Node): number | undefined {
   const [{ phase, marks: found }, heard] = [decodeNode(node), hostReportOf(node)?.heard];
   const latest = found.claim === undefined ? (found.lastUpdate ?? '') : claimId(found.claim);
@@ -157,7 +166,10 @@ export function answerOf(
     : blocked('HOST_ERROR', cause, { help: 'restart the kubelet, or correct the commands' });
 }
 
-/** Whether the node went down more than a day after its update, and its agent had answered until then. */
+/**
+ * Whether the node went down more than a day after its update, and its agent had answered until
+ * then.
+ */
 export function hasDiedLate(node: Node, wanted: Wanted): boolean {
   const downAt = findCondition(node, 'Ready')?.lastTransitionTime;
   if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true)
@@ -185,7 +197,9 @@ export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined 
       : undefined;
 }
 
-/** What a pool uses that the first agents do not know, each with the level of agent that it needs. */
+/**
+ * What a pool uses that the first agents do not know, each with the level of agent that it needs.
+ */
 export function agentNeeds(
   { upToDate, prepare = [], apply = [] }: Pick<InPlacePoolSpec, 'upToDate' | 'prepare' | 'apply'>,
   policy: PoolPolicy = {},
@@ -233,7 +247,10 @@ export function hasRun(node: Node, target: string): boolean {
   return attempt?.target === target && attempt.ended !== undefined;
 }
 
-/** Whether the node's latest slot in a round was given back. requests.ts knows what a withdrawn request leaves behind. */
+/**
+ * Whether the node's latest slot in a round was given back. requests.ts knows what a withdrawn
+ * request leaves behind.
+ */
 export const wasOnlyDrained = ({ lastUpdate, attempt }: NodeMarks): boolean =>
   lastUpdate !== undefined &&
   !isRequestTarget(lastUpdate) &&
@@ -268,15 +285,18 @@ function isRoundProven(
 export const hasRoundEnded = (record: NodesRecord | undefined): boolean =>
   record?.startedAt === undefined || record.onlyRequests === true;
 
-/** Whether a round in which no host asks for the update would be over, if there were no requests. */
+/**
+ * Whether a round in which no host asks for the update would be over, if there were no requests.
+ */
 export function isRoundSettled(record: NodesRecord | undefined, nodes: readonly Node[]): boolean {
   if (record === undefined) return claimsOfRounds(nodes).length === 0;
   return !isRoundBusy(record, nodes) && (hasRoundEnded(record) || isRoundProven(record, nodes));
 }
 
 /**
- * The target of the current round. A new round has canaries of its own. It begins when a node needs the update after the last round has
- * ended, or needs it again while that round only waits for nodes that cannot start.
+ * The target of the current round. A new round has canaries of its own. It begins when a node needs
+ * the update after the last round has ended, or needs it again while that round only waits for
+ * nodes that cannot start.
  */
 export function targetOf(
   revision: string,

@@ -1,5 +1,6 @@
-// Updates on request. The agent reports such a node as outdated, so it passes the same gates as any other. But its update is no new
-// version: it has a target of its own, begins no round, and leaves alone what the pool has learned about a version.
+// Updates on request. The agent reports such a node as outdated, so it passes the same gates as any
+// other. But its update is no new version: it has a target of its own, begins no round, and leaves
+// alone what the pool has learned about a version.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, isControlPlaneNode, selectsNode } from '@gardener-inplace/api/helpers';
 import { hostReportOf, poolView } from '@gardener-inplace/node-state/agent';
@@ -63,7 +64,10 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
     due,
     /** The nodes whose request the agent would serve in its next run. */
     valid,
-    /** Why a node that was claimed for a request is given back. A version must not get past the canaries under such a claim. */
+    /**
+     * Why a node that was claimed for a request is given back. A version must not get past the
+     * canaries under such a claim.
+     */
     whyCalledOff({ name, phase, marks: found }: NodeFacts): string | undefined {
       if (!isRequestTarget(found.claim?.target) || hasOpenAttempt(found)) return undefined;
       if (phase !== 'Draining' && phase !== 'Ready') return undefined;
@@ -112,7 +116,10 @@ function faultOf({ pool }: Facts, node: Node): Request['fault'] {
   return oldAgentOn(node, [['requests', agentLevel]]);
 }
 
-/** The pool judges a version by the nodes that are done. A node stays one of them for as long as a judgment depends on it. */
+/**
+ * The pool judges a version by the nodes that are done. A node stays one of them for as long as a
+ * judgment depends on it.
+ */
 function delayOf(facts: Facts, node: Node): string | undefined {
   const { stored, setAside, answers } = facts;
   const name = nameOf(node);
@@ -143,7 +150,10 @@ function isNeededAsCanary({ stored, answers }: Facts, node: Node): boolean {
   return !hasServed && [...answers.values()].includes('outdated');
 }
 
-/** The node's own target, where a request makes it differ from the round's. The core compares it with the claim and the last update. */
+/**
+ * The node's own target, where a request makes it differ from the round's. The core compares it
+ * with the claim and the last update.
+ */
 function targetFacts(
   { revision, stored, answers }: Facts,
   each: NodeFacts,
@@ -165,7 +175,8 @@ function targetFacts(
   const wasRequested = isRequestTarget(lastUpdate);
   const isJustBack =
     wasRequested && stored.running?.some(({ name }) => name === each.name) === true;
-  // This is the target of its last update unless the request was withdrawn, which tells the hooks what has happened.
+  // This is the target of its last update unless the request was withdrawn, which tells the hooks
+  // what has happened.
   if (isJustBack) return { target: formatRequestTarget(base, count), isOnRequest: true };
   const isOnRequest = count > 0;
   // No update has this target, so the nodes of a round that is over are not judged again.

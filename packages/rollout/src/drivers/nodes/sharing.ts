@@ -1,5 +1,6 @@
-// Nodes that several InPlacePools select. The claim is the lock, and the pool that made it keeps the node until that has proved well.
-// Each pool reads the others' records, so that they stay within each other's limits and take turns.
+// Nodes that several InPlacePools select. The claim is the lock, and the pool that made it keeps
+// the node until that has proved well. Each pool reads the others' records, so that they stay
+// within each other's limits and take turns.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
@@ -55,8 +56,8 @@ export function isNodeOf(
 }
 
 /**
- * Returns a function that says whether a node has the claim of an InPlacePool that neither selects it nor has it in its record. A node
- * writes its own marks, so such a claim proves nothing.
+ * Returns a function that says whether a node has the claim of an InPlacePool that neither selects
+ * it nor has it in its record. A node writes its own marks, so such a claim proves nothing.
  */
 export function unbackedClaims(pools: readonly InPlacePool[]): (node: Node) => boolean {
   const recordedBy = memoized((pool: InPlacePool): ReadonlySet<string> => {
@@ -225,7 +226,10 @@ export function sharingOf(
   const hasSlot = (name: string): boolean =>
     ['granted', 'claimed', 'failed'].includes(self.used.get(name) ?? '');
 
-  /** The other pool that has the node. A pool's opinion of a node counts here only if it was the last to update it. */
+  /**
+   * The other pool that has the node. A pool's opinion of a node counts here only if it was the
+   * last to update it.
+   */
   function holderOf(
     name: string,
     among: readonly Sharer[] = rivals,
@@ -245,7 +249,10 @@ export function sharingOf(
     return undefined;
   }
 
-  /** Who has which node out of service. A node that no longer exists may have been in any that shares nodes with its own. */
+  /**
+   * Who has which node out of service. A node that no longer exists may have been in any that
+   * shares nodes with its own.
+   */
   const awayUnder = (among: readonly Sharer[], { members, setAside }: Sharer) =>
     new Map(
       among.flatMap((by) =>
@@ -269,7 +276,8 @@ export function sharingOf(
     holderOf(name)?.use === 'ill' && isInService(byName.get(name));
 
   /**
-   * The limit of a pool that is complete, or may start no node, binds no other: it says how fast that pool's own updates may go.
+   * The limit of a pool that is complete, or may start no node, binds no other: it says how fast
+   * that pool's own updates may go.
    *
    * @param counts whether a node that is unavailable counts against the limits
    */
@@ -328,7 +336,10 @@ export function sharingOf(
     );
   }
 
-  /** A pool that has waited longer goes first if we are in its way, or if the slot that it waits for has come free. */
+  /**
+   * A pool that has waited longer goes first if we are in its way, or if the slot that it waits for
+   * has come free.
+   */
   const keyOf = ({ queued, name }: Sharer): string => `${queued?.since ?? '~'} ${name}`;
   const isIdle = (name: string): boolean =>
     [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every(
@@ -339,8 +350,9 @@ export function sharingOf(
   );
 
   /**
-   * The gate is asked before a slot is stored, and again before its node is claimed. So no exception for a node may depend on its use,
-   * which the slot itself changes: the slot would be granted and withdrawn without end.
+   * The gate is asked before a slot is stored, and again before its node is claimed. So no
+   * exception for a node may depend on its use, which the slot itself changes: the slot would be
+   * granted and withdrawn without end.
    */
   function gateAmong(among: readonly Sharer[]) {
     const limits = limitsFor(among, () => true);
@@ -361,7 +373,8 @@ export function sharingOf(
       );
       if (self.isManual && chosen !== undefined)
         return waitFor(`${name} is selected for pool ${chosen.name}`);
-      // Only another update helps an unhealthy node, so no stop holds it back. If it is out of service already, no limit does either.
+      // Only another update helps an unhealthy node, so no stop holds it back. If it is out of
+      // service already, no limit does either.
       const isUnhealthy = self.ill.includes(name) || ill.some((each) => each.name === name);
       if (isUnhealthy)
         return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;

@@ -4,7 +4,10 @@ import type { RolloutNode } from '../../core/node.js';
 import type { Success } from '../../core/steps/driver.js';
 import type { NodesOptions } from './types.js';
 
-/** Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node would be drained. */
+/**
+ * Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node
+ * would be drained.
+ */
 export function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
   if (isUpdated === undefined) return undefined;
   const answer: unknown = isUpdated(node) ?? false;
@@ -13,7 +16,10 @@ export function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean |
   return answer;
 }
 
-/** A success counts for the target that the agent's attempt names. Without an attempt, only the caller can confirm it. */
+/**
+ * A success counts for the target that the agent's attempt names. Without an attempt, only the
+ * caller can confirm it.
+ */
 export function judgeSuccess(
   { node, target, marks: { attempt, claim, ready } }: RolloutNode,
   options: NodesOptions,
@@ -28,6 +34,7 @@ export function judgeSuccess(
   if (claimed !== target)
     return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
   if (callerAnswer(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
-  // Without a ready mark, the success is left over from an earlier run, and no agent is going to add to it.
+  // Without a ready mark, the success is left over from an earlier run, and no agent is going to
+  // add to it.
   return { is: isNamed || ready ? 'unconfirmed' : 'for another target' };
 }

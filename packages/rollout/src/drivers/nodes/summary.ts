@@ -1,4 +1,5 @@
-// Where a pool of nodes without Machines stands: what each node waits for, and whether the rollout is complete.
+// Where a pool of nodes without Machines stands: what each node waits for, and whether the rollout
+// is complete.
 import type { Node } from '@gardener-inplace/api';
 import { isAtWork } from '@gardener-inplace/node-state/internal';
 import { isClosedBy } from '../../node/closed.js';
@@ -65,7 +66,10 @@ const isOverdue = ({ policy, now }: RolloutContext, each: Leavers[number]): bool
     policy.updateTimeoutMilliseconds
   );
 
-/** The selection of a plan, the status that follows from it, and the report, which is computed when it is asked for. */
+/**
+ * The selection of a plan, the status that follows from it, and the report, which is computed when
+ * it is asked for.
+ */
 export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remarks) {
   const { nodes, setAside, podsOn, driver, policy } = rollout;
   const selection = selectNodes(rollout, driver.unreadable === undefined);
@@ -148,7 +152,10 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
       ],
     };
   });
-  /** Nodes that wait for their turn say little about a pool, so this names what the first node that is away waits for. */
+  /**
+   * Nodes that wait for their turn say little about a pool, so this names what the first node that
+   * is away waits for.
+   */
   function behind(blocker: Blocker | undefined): Blocker | undefined {
     const away =
       blocker?.shownAs === 'QUEUED' ? lines.find(({ state }) => state === 'updating') : undefined;

@@ -21,55 +21,93 @@ import type { Budget } from '../../core/types.js';
 
 /** A pool of nodes without Machines. The objects may come from any client or cache. */
 export interface NodesSnapshot {
-  /** The nodes of the pool. One that disappears during its update, or as a canary during the soak, counts as lost. */
+  /**
+   * The nodes of the pool. One that disappears during its update, or as a canary during the soak,
+   * counts as lost.
+   */
   readonly nodes: readonly Input<Node>[];
   /** Pods of all nodes and namespaces. */
   readonly pods: readonly Input<Pod>[];
   /** PodDisruptionBudgets of all namespaces. */
   readonly budgets: readonly Input<PodDisruptionBudget>[];
-  /** What the nodes are to run, such as a version or a hash: 1 to 200 ASCII characters without spaces. Agents read it from the node. */
+  /**
+   * What the nodes are to run, such as a version or a hash: 1 to 200 ASCII characters without
+   * spaces. Agents read it from the node.
+   */
   readonly target: string;
   /** The `record` of the last plan. Undefined only before the first. */
   readonly record: string | undefined;
-  /** The other nodes of the cluster. They may take pods, their drains share budgets, and one that left the pool is given back. */
+  /**
+   * The other nodes of the cluster. They may take pods, their drains share budgets, and one that
+   * left the pool is given back.
+   */
   readonly otherNodes?: readonly Input<Node>[] | undefined;
-  /** The last eviction responses, by pod UID. Without them, a refused eviction is repeated with every plan. */
+  /**
+   * The last eviction responses, by pod UID. Without them, a refused eviction is repeated with
+   * every plan.
+   */
   readonly evictions?: Readonly<Record<string, EvictionAnswer>> | undefined;
   /** PersistentVolumes, to skip a node whose drain can only end by force. Default: not checked. */
   readonly volumes?: readonly object[] | undefined;
-  /** What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node objects alone. */
+  /**
+   * What the kubelets' Leases show, from `observeLeases`. Default: nodes are judged by their Node
+   * objects alone.
+   */
   readonly heartbeats?: Heartbeats | undefined;
-  /** The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are not compared. */
+  /**
+   * The ResourceSlices of the nodes, to notice DRA devices that an update loses. Default: they are
+   * not compared.
+   */
   readonly resourceSlices?: readonly object[] | undefined;
-  /** For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0 for one that is gone. */
+  /**
+   * For `waitForPods`: the desired replicas of the `awaitedWorkloads` that could be read, by UID. 0
+   * for one that is gone.
+   */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
-  /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. Without it, that window stays closed. */
+  /**
+   * For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. Without it, that
+   * window stays closed.
+   */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
   /** The answers to the calls that earlier plans listed, by id. Pass `{}` while there are none. */
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
-  /** Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it. Default: none. */
+  /**
+   * Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it.
+   * Default: none.
+   */
   readonly setAside?: Readonly<Record<string, SetAside>> | undefined;
-  /** The annotations of the pool's Lease, in which `kubectl inplace` pauses the pool and sets nodes aside. Default: it cannot. */
+  /**
+   * The annotations of the pool's Lease, in which `kubectl inplace` pauses the pool and sets nodes
+   * aside. Default: it cannot.
+   */
   readonly steering?: Readonly<Record<string, string>> | undefined;
   /**
-   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them and goes on with the others. Leave a
-   * node out now and then to try it again. Default: none.
+   * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them
+   * and goes on with the others. Leave a node out now and then to try it again. Default: none.
    */
   readonly unwritable?: Readonly<Record<string, string>> | undefined;
 }
 
-/** What `planNodes` cannot read from the objects. `N` is your type for a Node, such as `V1Node`. Its times are strings, not Dates. */
+/**
+ * What `planNodes` cannot read from the objects. `N` is your type for a Node, such as `V1Node`. Its
+ * times are strings, not Dates.
+ */
 export interface NodesOptions<N = unknown> {
-  /** Your own reasons to keep a node from starting. They are asked after holds, and before our other gates. Default: none. */
+  /**
+   * Your own reasons to keep a node from starting. They are asked after holds, and before our other
+   * gates. Default: none.
+   */
   readonly gates?: readonly ((node: Node & N, facts: GateFacts) => ReturnType<Gate>)[] | undefined;
   /**
-   * Whether a node runs the target, for example by its kubelet version. A success counts only once this is true. Default: whether a plan
-   * has noted the target on the node, so that a node which joins the pool is updated once.
+   * Whether a node runs the target, for example by its kubelet version. A success counts only once
+   * this is true. Default: whether a plan has noted the target on the node, so that a node which
+   * joins the pool is updated once.
    */
   readonly isUpdated?: ((node: Node & N) => boolean) | undefined;
   /**
-   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with the label `node.machine.sapcloud.io/selected-for-update`. It
-   * may change between plans, and updates that have begun go on. Default: `AutoInPlaceUpdate`.
+   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with the label
+   * `node.machine.sapcloud.io/selected-for-update`. It may change between plans, and updates that
+   * have begun go on. Default: `AutoInPlaceUpdate`.
    */
   readonly updateStrategy?: 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate' | undefined;
 }
@@ -77,15 +115,23 @@ export interface NodesOptions<N = unknown> {
 /** What to do next in a pool of nodes without Machines, and why. */
 export interface NodesPlan {
   /**
-   * Slots, canaries and baselines, at most about 200 kB. If it differs from the last one, store it before you send any write, with a
-   * precondition if a second process may be running. If that fails, drop the plan.
+   * Slots, canaries and baselines, at most about 200 kB. If it differs from the last one, store it
+   * before you send any write, with a precondition if a second process may be running. If that
+   * fails, drop the plan.
    */
   readonly record: string;
-  /** Independent of each other. Send the writes of each in order, and stop at the first that fails. */
+  /**
+   * Independent of each other. Send the writes of each in order, and stop at the first that fails.
+   */
   readonly decisions: readonly Decision[];
-  /** Every node runs the target and is back in service, and the last ones have passed all checks. Nodes that are set aside do not count. */
+  /**
+   * Every node runs the target and is back in service, and the last ones have passed all checks.
+   * Nodes that are set aside do not count.
+   */
   readonly isComplete: boolean;
-  /** Why no further node starts, or why the rollout is not complete although none is left to start. */
+  /**
+   * Why no further node starts, or why the rollout is not complete although none is left to start.
+   */
   readonly blocker: Blocker | undefined;
   /** Where the pool stands, and whether it needs a person. */
   readonly poolStatus: PoolStatus;
@@ -93,11 +139,17 @@ export interface NodesPlan {
   readonly nodes: readonly NodeReport[];
   /** Settings and states that need attention. */
   readonly warnings: readonly PoolWarning[];
-  /** Nodes whose health the plan rests on. A watch can be silent for minutes, so read them and their pods from the server, and plan again. */
+  /**
+   * Nodes whose health the plan rests on. A watch can be silent for minutes, so read them and their
+   * pods from the server, and plan again.
+   */
   readonly reliesOn: readonly string[];
   /** The checks and hooks to call once the record is stored. */
   readonly calls?: readonly Call[];
-  /** When to plan again even if no object changes, in milliseconds. Undefined if only a change can make a difference. */
+  /**
+   * When to plan again even if no object changes, in milliseconds. Undefined if only a change can
+   * make a difference.
+   */
   readonly requeueAfter: number | undefined;
 }
 
@@ -120,7 +172,9 @@ export interface InPlacePoolSnapshot extends Pick<
   readonly pools: readonly InPlacePool[];
   /** Every node of the cluster. */
   readonly nodes: readonly Input<Node>[];
-  /** What `judgeInPlacePool` of the admission-handlers package returns for the pool and these nodes. */
+  /**
+   * What `judgeInPlacePool` of the admission-handlers package returns for the pool and these nodes.
+   */
   readonly review: {
     /** With any of these, no node starts. */
     readonly errors: readonly { readonly field: string; readonly detail: string }[];
@@ -132,8 +186,8 @@ export interface InPlacePoolSnapshot extends Pick<
 /** What to do next in an InPlacePool, and why. */
 export interface InPlacePoolPlan extends Omit<NodesPlan, 'record'> {
   /**
-   * The next status. If its `record` differs from the stored one, store it first, with the pool's resourceVersion as a precondition. If
-   * that fails, drop the plan.
+   * The next status. If its `record` differs from the stored one, store it first, with the pool's
+   * resourceVersion as a precondition. If that fails, drop the plan.
    */
   readonly status: InPlacePoolStatus;
   /** @deprecated Use `poolStatus.nodes`. */

@@ -1,4 +1,5 @@
-// The hosts of an InPlacePool ask at different times, and the one whose drain a budget blocks may ask first.
+// The hosts of an InPlacePool ask at different times, and the one whose drain a budget blocks may
+// ask first.
 import { expect, it } from '@jest/globals';
 import type { PoolPolicy } from '../../../src/index.js';
 import { InPlace } from '../../stories/plain-pools.js';

@@ -1,4 +1,5 @@
-// Two replicas on one node leave in turn. That is shown as a plain drain, unless the wait lasts or has another cause.
+// Two replicas on one node leave in turn. That is shown as a plain drain, unless the wait lasts or
+// has another cause.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { describe, expect } from '@jest/globals';

@@ -157,7 +157,10 @@ function happen(pool: PoolDriver, { kind, pick }: Scene['events'][number]): void
   if (kind === 'pause' && pick < 4) pool.patchDeployment({ spec: { paused: true } });
 }
 
-/** For one plan after a change, nodes that are candidates already go before those that are about to be. The forecast treats them alike. */
+/**
+ * For one plan after a change, nodes that are candidates already go before those that are about to
+ * be. The forecast treats them alike.
+ */
 function isBecomingCandidate(pool: PoolDriver): boolean {
   const phases = viewPool(pool.world.snapshot()).members.flatMap(({ node, isUpdated, phase }) =>
     node === undefined || isUpdated ? [] : phase,
@@ -214,7 +217,8 @@ it.each([1, 2, 3, 4])(
   },
 );
 
-// Without budgets: the replay holds each node against the nodes that are away, but not against those and the closed ones together.
+// Without budgets: the replay holds each node against the nodes that are away, but not against
+// those and the closed ones together.
 it('so it does with marked jobs', () => {
   const fields = {
     metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },

@@ -16,7 +16,10 @@ addNewGates();
 
 const at = (minute: number): string => new Date(Date.UTC(2026, 10, 30, 12, minute)).toISOString();
 
-/** `0:12 10:3` says that nodes 1 and 2 start at once, and node 3 after ten minutes. The nodes that are left follow, with their codes. */
+/**
+ * `0:12 10:3` says that nodes 1 and 2 start at once, and node 3 after ten minutes. The nodes that
+ * are left follow, with their codes.
+ */
 const schedule = ({ waves, nodes }: RolloutForecast): string =>
   [
     ...waves.map((wave) => `${wave.afterMinutes}:${wave.nodes.toSorted().join('')}`),

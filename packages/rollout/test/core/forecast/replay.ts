@@ -22,7 +22,10 @@ import { awaitsAgent, SimulatedCluster } from './simulated-cluster.js';
 import { readSnapshot, type SnapshotInput } from '../../../src/drivers/machines/snapshot.js';
 import { type PoolView, viewPool } from '../../../src/drivers/machines/view.js';
 
-/** What `planRollout` has to predict: the whole of `planPool`, run on a simulated clock. It takes quadratic time. */
+/**
+ * What `planRollout` has to predict: the whole of `planPool`, run on a simulated clock. It takes
+ * quadratic time.
+ */
 export function replay(
   start: SnapshotInput,
   policy: PoolPolicy,
@@ -66,7 +69,10 @@ export function replay(
   };
 }
 
-/** The default policy stores no measurements, but the nodes that this rollout has updated show their own. */
+/**
+ * The default policy stores no measurements, but the nodes that this rollout has updated show their
+ * own.
+ */
 const measuredDurations = ({ record, members }: PoolView): readonly number[] =>
   (record?.progress?.expected === undefined ? undefined : record.progress.durations) ??
   members

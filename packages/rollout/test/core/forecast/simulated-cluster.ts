@@ -17,7 +17,10 @@ import { CheckedSnapshot, type PoolSnapshot } from '../../../src/drivers/machine
 
 const inProgress: ReadonlySet<string> = new Set(['Draining', 'Ready', 'Updating', 'Succeeded']);
 
-/** A pool under the real planner, with agents that succeed and pods that leave when they are evicted. */
+/**
+ * A pool under the real planner, with agents that succeed and pods that leave when they are
+ * evicted.
+ */
 export class SimulatedCluster {
   private readonly world: Rehearsal;
   private readonly budgets: BudgetModel;
@@ -39,7 +42,8 @@ export class SimulatedCluster {
   snapshot(): CheckedSnapshot {
     const snapshot = this.world.snapshot();
     if (snapshot.budgets?.length === 0) return new CheckedSnapshot(snapshot);
-    // Nothing updates the status of budgets here, so nodes that would have to wait for one are blocked instead.
+    // Nothing updates the status of budgets here, so nodes that would have to wait for one are
+    // blocked instead.
     const away = snapshot.nodes
       .filter((node) => inProgress.has(decodeNode(node).phase))
       .map(nameOf);
@@ -111,7 +115,10 @@ export function awaitsAgent(node: Node): boolean {
   return ready && result === undefined;
 }
 
-/** Removes what would pass by itself in a cluster: restarts, terminating pods, attached volumes, budgets used up by this rollout. */
+/**
+ * Removes what would pass by itself in a cluster: restarts, terminating pods, attached volumes,
+ * budgets used up by this rollout.
+ */
 function optimistic({ view, starts }: StepContext): PoolSnapshot {
   const { snapshot, members, record, holder } = view;
   const hasFailed = (name = ''): boolean =>

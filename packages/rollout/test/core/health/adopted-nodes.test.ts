@@ -1,4 +1,5 @@
-// The rollout also follows nodes that it has not just started. Their pods show what ran before only while they have the old version.
+// The rollout also follows nodes that it has not just started. Their pods show what ran before only
+// while they have the old version.
 import { marks } from '@gardener-inplace/api';
 import { expect, it } from '@jest/globals';
 import { kinds } from '../../stories/kinds.js';

@@ -1,4 +1,5 @@
-// A node can be outside its pool and still stop it. The decision that its blocker advises must be accepted, and must have an effect.
+// A node can be outside its pool and still stop it. The decision that its blocker advises must be
+// accepted, and must have an effect.
 import { describe, expect, it } from '@jest/globals';
 import { planNodes } from '../../../src/index.js';
 import { type Kind, kinds } from '../../stories/kinds.js';
@@ -8,7 +9,10 @@ import { first, gpus, type Rollout, second } from '../../stories/world.js';
 const moveTo = (pool: Rollout, name: string): Rollout =>
   pool.change(first, { metadata: { labels: pool.labels(name) } });
 
-/** The first node is deleted during its update, and its kubelet registers again without the pool's label. */
+/**
+ * The first node is deleted during its update, and its kubelet registers again without the pool's
+ * label.
+ */
 function returnedAsStranger<Pool extends Rollout>(pool: Pool): Pool {
   pool.after(0);
   pool.remove(first).after(1);

@@ -29,7 +29,10 @@ const loseGpus: Deed = (pool) => pool.change(first, gpus('0'));
 const goDown: Deed = (pool) => pool.change(first, notReady);
 const comeBack: Deed = (pool) => pool.change(first, { status: { conditions: [ready] } });
 
-/** The first of six nodes runs `web` on the new version, has soaked, and has then shown harm for six minutes. The others are held. */
+/**
+ * The first of six nodes runs `web` on the new version, has soaked, and has then shown harm for six
+ * minutes. The others are held.
+ */
 function harmed(kind: Kind, policy: PoolPolicy, harm: Deed, minutes = 6): Rollout {
   const pool = kinds[kind](policy, 6);
   pool.pods = [app('web', first)];

@@ -16,7 +16,10 @@ const isWarned = (pool: Rollout): boolean =>
 const blamed = (pool: Rollout): string | undefined =>
   pool.report().poolStatus.needsPerson?.action?.workload;
 
-/** The only pod of `web` has crashed on the first node, and has just been deleted. From now on three nodes could start. */
+/**
+ * The only pod of `web` has crashed on the first node, and has just been deleted. From now on three
+ * nodes could start.
+ */
 function afterDeletion<Pool extends Rollout>(pool: Pool, accused?: string): Pool {
   pool.pods = [app('web', first)];
   pool.release(first).change(first, kernel(accused));

@@ -17,7 +17,10 @@ class Rebooting extends InPlace {
   }
 }
 
-/** The first node has got the new kernel. The fourth has been there all along, and says that it is up to date, as does one that joins. */
+/**
+ * The first node has got the new kernel. The fourth has been there all along, and says that it is
+ * up to date, as does one that joins.
+ */
 function withUpToDateHosts(pool: Rollout, theirKernel: string): Rollout {
   for (const name of [first, second, third, fourth])
     pool.change(name, { ...kernel('old'), metadata: { creationTimestamp: pool.time(-9999) } });

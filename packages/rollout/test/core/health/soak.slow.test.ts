@@ -37,7 +37,10 @@ const stepIsOver = {
 };
 
 describe.each(planners)('under %s', (_, Rollout) => {
-  /** The canary is back at minute 10, and has these pods from minute 40 on. Returns the minute in which the next nodes start. */
+  /**
+   * The canary is back at minute 10, and has these pods from minute 40 on. Returns the minute in
+   * which the next nodes start.
+   */
   function soakEnd(pods: readonly Pod[], before: readonly Pod[] = [app({})]) {
     const pool = new Rollout(policy);
     pool.pods = before;

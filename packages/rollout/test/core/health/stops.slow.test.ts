@@ -28,7 +28,10 @@ const blamed = (pool: Rollout): string | undefined => needOf(pool)?.action?.work
 const isWarned = (pool: Rollout): boolean =>
   pool.report().warnings.some(({ code }) => code === 'WORKLOAD_GONE');
 
-/** A pod of `web` has crashed on the first node for a quarter of an hour. The others run on old nodes. */
+/**
+ * A pod of `web` has crashed on the first node for a quarter of an hour. The others run on old
+ * nodes.
+ */
 function stop<Pool extends Rollout>(
   pool: Pool,
   others: readonly Pod[] = [app('web', fourth)],

@@ -19,7 +19,10 @@ import {
 const day = 1440;
 const pools = [...matrixWith(every, {}), ...matrixWith(automatic, { canary: 1, soak: '10m' })];
 
-/** The first node is updated, and has run its pods for so many minutes. The others are held, so the rollout is open. */
+/**
+ * The first node is updated, and has run its pods for so many minutes. The others are held, so the
+ * rollout is open.
+ */
 function afterRunning(kind: Kind, policy: PoolPolicy, minutes: number): Rollout {
   const pool = kinds[kind](policy, 4);
   const pods = [app('web', first), app('shop', first), daemon(first)];

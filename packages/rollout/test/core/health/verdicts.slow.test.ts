@@ -31,7 +31,10 @@ function released(hash: string, node: string, status?: object): Pod {
   return { ...pod, metadata: { ...pod.metadata, labels: { 'pod-template-hash': hash } } };
 }
 
-/** The first node is updated, and the only pod of `web` has crashed on it for five minutes. From now on three nodes could start. */
+/**
+ * The first node is updated, and the only pod of `web` has crashed on it for five minutes. From now
+ * on three nodes could start.
+ */
 function withVerdict(kind: Kind, policy: PoolPolicy = {}): Rollout {
   const pool = afterFirst(kind, [app('web', first)], policy);
   land(pool, app('web', first, crashing)).after(0);

@@ -48,7 +48,9 @@ describe('crash and consistency', () => {
   });
 
   describe('what two old sets give to the new one', () => {
-    /** A pool whose nodes reached the third template, one from the first and one from the second. */
+    /**
+     * A pool whose nodes reached the third template, one from the first and one from the second.
+     */
     const beforeMove = () => {
       const pool = drive(poolBeforeUpdate({ nodes: 2 }));
       pool.settle();
@@ -56,7 +58,8 @@ describe('crash and consistency', () => {
       pool.settle();
       pool.useClass('metal-v3');
       pool.patchDeployment({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
-      // The agent of the other node still works for the second template, and is asked again for the third.
+      // The agent of the other node still works for the second template, and is asked again for the
+      // third.
       pool.report('node-02', 'failed');
       pool.settle();
       ['node-01', 'node-02'].forEach((name) => pool.report(name, 'successful'));

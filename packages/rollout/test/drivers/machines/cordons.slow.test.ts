@@ -27,8 +27,9 @@ const isUncordon = (write: Write): boolean =>
   (write.body as { spec?: { unschedulable?: boolean } }).spec?.unschedulable === false;
 
 /**
- * Agents succeed as soon as they are told; the controller dies right after so many writes, once, and another one goes on. At no time our
- * cordon is on a node that no update holds. True where it never died.
+ * Agents succeed as soon as they are told; the controller dies right after so many writes, once,
+ * and another one goes on. At no time our cordon is on a node that no update holds. True where it
+ * never died.
  */
 function runToTheEnd(pool: PoolDriver, vocabulary: 'gep' | 'shipped', last: number): boolean {
   let left = last;

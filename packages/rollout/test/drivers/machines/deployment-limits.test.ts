@@ -8,7 +8,10 @@ import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
 const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
 
-/** Three zones of four nodes. Gardener has changed only the first, which has node-01, node-04, node-07 and node-10. */
+/**
+ * Three zones of four nodes. Gardener has changed only the first, which has node-01, node-04,
+ * node-07 and node-10.
+ */
 function firstZoneChanged(options: Partial<PoolOptions> = {}, policy: PoolPolicy = {}): PoolDriver {
   const pool = drive(poolBeforeUpdate({ nodes: 12, zones: 3, ...options }), policy);
   for (const name of ['pool-z2', 'pool-z3'])

@@ -86,7 +86,9 @@ describe('pools of up to 200 nodes under random schedules', () => {
   });
 });
 
-/** Selected nodes never outnumber the budget; no machine is made or lost, and each has one owner. */
+/**
+ * Selected nodes never outnumber the budget; no machine is made or lost, and each has one owner.
+ */
 function expectKept(pool: PoolDriver, size: number, vocabulary: 'gep' | 'shipped'): void {
   const { machines } = pool.world.snapshot();
   const { maxUnavailable } = explain(pool.world.snapshot(), { vocabulary }, pool.now()).budget;

@@ -93,7 +93,10 @@ describe('an orchestrator that takes over', () => {
   });
 });
 
-/** A rollout of two nodes whose orchestrator is stopped after so many writes; another one goes on a minute later. */
+/**
+ * A rollout of two nodes whose orchestrator is stopped after so many writes; another one goes on a
+ * minute later.
+ */
 function playKilled(kill: number) {
   const pool = drive(poolBeforeUpdate({ nodes: 2 }));
   const inVain: string[] = [];

@@ -18,7 +18,10 @@ import {
 import { rehearse, type Rehearsal } from '../../../src/machines.js';
 import { nodeNamed, start } from './pool.js';
 
-/** A capital letter is a control plane node in the pool `control`, any other a node in the pool `metal`. */
+/**
+ * A capital letter is a control plane node in the pool `control`, any other a node in the pool
+ * `metal`.
+ */
 function nodeOf(name: string): Node {
   const node = nodeNamed(name);
   const labels =
@@ -26,7 +29,10 @@ function nodeOf(name: string): Node {
   return { ...node, metadata: { ...node.metadata, labels } };
 }
 
-/** InPlacePools and their nodes behind an API server that checks the versions of nodes, with agents and a clock. */
+/**
+ * InPlacePools and their nodes behind an API server that checks the versions of nodes, with agents
+ * and a clock.
+ */
 export class Cluster {
   minute = 0;
   review: InPlacePoolSnapshot['review'] = { errors: [], refusals: {} };

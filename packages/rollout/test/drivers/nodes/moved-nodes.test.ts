@@ -6,7 +6,9 @@ import { Cluster, label } from './in-place-pools.js';
 const claimOn = (cluster: Cluster): string | undefined =>
   decodeNode(cluster.node('a')).marks.claim?.target.split(':')[1];
 
-/** The node `a` moves from `metal` to a manual pool, which plans first. No person selects it there. */
+/**
+ * The node `a` moves from `metal` to a manual pool, which plans first. No person selects it there.
+ */
 function move(cluster: Cluster): Cluster {
   cluster
     .apply({ orchestrationType: 'Manual' }, 'gpus')

@@ -27,7 +27,10 @@ export const gpus = (count: number) => ({
 
 const nameOf = ({ metadata }: Node): string => metadata?.name ?? '';
 
-/** The nodes labelled `pool: metal` behind an API server that checks versions, with a caller that stores the record, and a clock. */
+/**
+ * The nodes labelled `pool: metal` behind an API server that checks versions, with a caller that
+ * stores the record, and a clock.
+ */
 export class Pool {
   minute = 0;
   target = 'v2';
@@ -79,7 +82,9 @@ export class Pool {
 
   plan = (): NodesPlan => planNodes(this.snapshot(), this.policy, this.now(), this.options);
 
-  /** Plans, stores the record, and sends at most so many writes. Returns whether anything changed. */
+  /**
+   * Plans, stores the record, and sends at most so many writes. Returns whether anything changed.
+   */
   step(writes = Infinity): boolean {
     const { record, decisions } = this.plan();
     const before = [this.record, ...this.all(), this.evicted.length];

@@ -6,7 +6,10 @@ import { Cluster, label } from './in-place-pools.js';
 
 export type Spec = Partial<InPlacePoolSpec> & { readonly nodes?: string };
 
-/** Pools over the same nodes, with agents that obey several. `needs` holds `POOL/NODE` for each update that is due. */
+/**
+ * Pools over the same nodes, with agents that obey several. `needs` holds `POOL/NODE` for each
+ * update that is due.
+ */
 export class Shared extends Cluster {
   readonly needs = new Set<string>();
   readonly done: string[] = [];
@@ -57,7 +60,9 @@ export class Shared extends Cluster {
     return this.patch(name, patch).answer().event(name, 'update-succeeded');
   }
 
-  /** Updates one node after the other until nothing is left. Returns the most nodes that were away. */
+  /**
+   * Updates one node after the other until nothing is left. Returns the most nodes that were away.
+   */
   roll(most = 40): number {
     let away = 0;
     for (let idle = 0; idle < 3 && this.done.length < most;) {

@@ -7,7 +7,9 @@ import { app, crashing, pulling } from '../../core/health/workloads.js';
 import { complete } from './in-place-pools.js';
 import { Shared, type Spec } from './shared-nodes.js';
 
-/** Each application has a pod outside the pools, and one on its node whenever that is in service. */
+/**
+ * Each application has a pod outside the pools, and one on its node whenever that is in service.
+ */
 class WithApplications extends Shared {
   places: Readonly<Record<string, string>> = {};
   /** The applications that crash on their nodes. */

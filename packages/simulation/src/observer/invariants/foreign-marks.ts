@@ -35,7 +35,10 @@ const ourCondition = 'InPlaceUpdate';
 const taintOwner = (node: Observed): string | undefined =>
   annotation(node, 'inplace.gardener.cloud/tainted-by');
 
-/** On a candidate without a recorded owner, the taint belongs to a rollout that machine-controller-manager began. */
+/**
+ * On a candidate without a recorded owner, the taint belongs to a rollout that
+ * machine-controller-manager began.
+ */
 function hasForeignSoftTaint(node: Observed): boolean {
   const isInRollout =
     label(node, 'node.machine.sapcloud.io/candidate-for-update') !== undefined || isTaken(node);

@@ -81,7 +81,10 @@ function leftOn(node: Observed, tainted: ReadonlySet<string>): readonly Complain
     : [{ object: `nodes/${node.metadata?.name ?? ''}`, detail: `left behind: ${left.join(', ')}` }];
 }
 
-/** Machines of the deployment that are not in the set of the desired template, or not as many as wanted. */
+/**
+ * Machines of the deployment that are not in the set of the desired template, or not as many as
+ * wanted.
+ */
 function unmoved(world: World, deployment: Observed): readonly Complaint[] {
   const object = `machinedeployments/${deployment.metadata?.name ?? ''}`;
   const wanted = classOf(deployment);
@@ -119,7 +122,10 @@ function unmoved(world: World, deployment: Observed): readonly Complaint[] {
 
 const classOf = ({ spec }: Observed): string | undefined => spec?.template?.spec?.class?.name;
 
-/** A node that was updated must have reached what its set stands for; one that never was came up that way. */
+/**
+ * A node that was updated must have reached what its set stands for; one that never was came up
+ * that way.
+ */
 function isReached(world: World, machine: Observed, set: Observed): boolean {
   const node = world.get('nodes', label(machine, 'node') ?? '');
   const attempt = attemptOf(node);

@@ -4,7 +4,10 @@ import { isNode, type Sight } from './invariant.js';
 
 export const restartTitle = 'Restarts: after a crash, no update is repeated or forgotten';
 
-/** Judges with a memory: what a process that starts from nothing must find in the cluster instead of doing it again. */
+/**
+ * Judges with a memory: what a process that starts from nothing must find in the cluster instead of
+ * doing it again.
+ */
 export function createRestartJudge(): (sight: Sight) => string | undefined {
   const begun = new Map<string, Set<string>>();
   const reached = new Map<string, string>();
@@ -59,7 +62,10 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
       : `dropped the selection of ${lost.map(([name]) => name).join(', ')}, whose update has not ended`;
   };
 
-  /** The next leader counts what the record holds: a claim that it does not hold yet may be one too many. */
+  /**
+   * The next leader counts what the record holds: a claim that it does not hold yet may be one too
+   * many.
+   */
   const unrecorded = ({ before, after, world, write, programs }: Sight): string | undefined => {
     const has = claimOf(after);
     // A node that holds a slot keeps it under another target.

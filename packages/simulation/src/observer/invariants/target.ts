@@ -39,7 +39,10 @@ const isFromBefore = (started: string | undefined, node: Observed | undefined): 
   return started !== undefined && Date.parse(started) < Date.parse(since);
 };
 
-/** gardener-node-agent leaves its result and the checksum of what it applied, and no record of the attempt. */
+/**
+ * gardener-node-agent leaves its result and the checksum of what it applied, and no record of the
+ * attempt.
+ */
 function judgeByNode({ world }: Sight, node: Observed | undefined): string | undefined {
   if (!hasSucceeded(node)) return 'moved without a finished attempt';
   return hasApplied(world, node) === false ? unreached : undefined;

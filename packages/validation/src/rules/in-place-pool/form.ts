@@ -1,4 +1,5 @@
-// The form of an InPlacePool. Its definition refuses the same, so these rules matter for files and for servers without that definition.
+// The form of an InPlacePool. Its definition refuses the same, so these rules matter for files and
+// for servers without that definition.
 import { type InPlacePool, inPlacePoolDefinition } from '@gardener-inplace/api';
 import { entriesOf, memberAt, membersOf, textOf } from '../../model/input.js';
 import { fieldPath, type FieldPath, forbidden, invalid, required, type Rule } from '../../rule.js';
@@ -17,7 +18,10 @@ export interface InPlacePoolState {
 const spec = fieldPath('spec');
 const definition = 'the CustomResourceDefinition of InPlacePool';
 
-/** The bounds and patterns of a structural schema. The policy is left to `checkPolicy`, which has better words for it. */
+/**
+ * The bounds and patterns of a structural schema. The policy is left to `checkPolicy`, which has
+ * better words for it.
+ */
 function outOfBounds(value: unknown, schema: unknown, path: FieldPath): Findings {
   const limit = (keyword: string): number => Number(memberAt(schema, keyword));
   if (typeof value === 'string') {

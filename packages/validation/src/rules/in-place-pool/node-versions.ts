@@ -1,4 +1,5 @@
-// Whether a node may take the Kubernetes version of its InPlacePool. Each message is the cause, a semicolon, and what to do.
+// Whether a node may take the Kubernetes version of its InPlacePool. Each message is the cause, a
+// semicolon, and what to do.
 import { orderVersions, parseVersion, minorSkipResult } from '@gardener-inplace/api';
 import { type Block, fieldPath, forbidden, type Params, type Rule } from '../../rule.js';
 
@@ -74,7 +75,10 @@ export const noNodeMinorSkip: Rule<NodeVersions> = {
   },
 };
 
-/** A kubelet must not be newer than any API server. A control plane node brings its own along, and API servers may differ by one minor. */
+/**
+ * A kubelet must not be newer than any API server. A control plane node brings its own along, and
+ * API servers may differ by one minor.
+ */
 export const notAheadOfApiServer: Rule<NodeVersions> = {
   id: 'V-POOL-12',
   sentence:

@@ -1,4 +1,5 @@
-// What an InPlacePool may ask of the controller, of other pools, and while its rollout runs. If a rule fails, no node of the pool starts.
+// What an InPlacePool may ask of the controller, of other pools, and while its rollout runs. If a
+// rule fails, no node of the pool starts.
 import { type InPlacePool, marks } from '@gardener-inplace/api';
 import {
   isSafeInCode,
@@ -147,7 +148,9 @@ export const noCycleOfPools: Rule<InPlacePoolState> = {
 
 const withoutV = (version: string | undefined): string | undefined => version?.replace(/^v/, '');
 
-/** A second change would leave the pool with three versions, and hide whether the first one worked. */
+/**
+ * A second change would leave the pool with three versions, and hide whether the first one worked.
+ */
 export const pendingPoolVersion: Rule<InPlacePoolState> = {
   id: 'V-POOL-08',
   sentence: 'The Kubernetes version of a pool stays until its rollout is complete.',
@@ -173,7 +176,10 @@ export const pendingPoolVersion: Rule<InPlacePoolState> = {
   },
 };
 
-/** The cordons and taints of a pool have to be recognised after a change of its policy, and after its deletion. */
+/**
+ * The cordons and taints of a pool have to be recognised after a change of its policy, and after
+ * its deletion.
+ */
 export const noOwnerOfPool: Rule<InPlacePoolState> = {
   id: 'V-POOL-13',
   sentence: 'The policy of a pool has no owner.',

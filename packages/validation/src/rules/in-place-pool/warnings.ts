@@ -1,4 +1,5 @@
-// What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of a warning, so the point comes first.
+// What is allowed in an InPlacePool, but probably not meant. An API server shows 120 characters of
+// a warning, so the point comes first.
 import {
   type InPlacePool,
   type InPlacePoolSpec,
@@ -25,7 +26,8 @@ const kubeletLabel =
 const topologyLabel = /^(?:topology|failure-domain\.beta)\.kubernetes\.io\/(?:zone|region)$/;
 
 /**
- * A kubelet may set and remove every label outside of Kubernetes' own domains, and a few inside them.
+ * A kubelet may set and remove every label outside of Kubernetes' own domains, and a few inside
+ * them.
  *
  * @source Kubernetes, the admission plugin NodeRestriction
  */
@@ -113,7 +115,10 @@ const callWarnings = ({ policy }: InPlacePoolSpec): readonly string[] =>
     }),
   );
 
-/** YAML takes a bare `!` for a tag, and drops it or leaves an empty string. Every healthy node would then ask for the update. */
+/**
+ * YAML takes a bare `!` for a tag, and drops it or leaves an empty string. Every healthy node would
+ * then ask for the update.
+ */
 const lacksNegation = (command: readonly string[]): boolean =>
   command[0] === 'test' &&
   !command.includes('!') &&

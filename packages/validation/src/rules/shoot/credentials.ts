@@ -105,7 +105,9 @@ const encryptionOf = ({ spec }: ShootView): unknown =>
 const resourcesOf = (shoot: ShootView): string =>
   [...new Set(textsOf(memberAt(encryptionOf(shoot), 'resources')))].sort().join();
 
-/** Both a key rotation and a change of the encryption rewrite what is stored, so they take turns. */
+/**
+ * Both a key rotation and a change of the encryption rewrite what is stored, so they take turns.
+ */
 export const noEncryptionChangeInRotation: Rule<ShootUpdate> = {
   id: 'V-SHOOT-61',
   sentence: 'Encryption at rest does not change during a rotation of the etcd key.',
@@ -174,8 +176,8 @@ const startFindings = (
 };
 
 /**
- * A rotation changes what every node trusts. Starting one during an update would leave nodes in three different states. Deleted pools count
- * until their names are pruned.
+ * A rotation changes what every node trusts. Starting one during an update would leave nodes in
+ * three different states. Deleted pools count until their names are pruned.
  */
 export const rotationStart: Rule<ShootState> = {
   id: 'V-SHOOT-28',

@@ -213,7 +213,9 @@ export const kubeletImages: Rule<ShootState> = {
 const maskOf = ({ spec }: ShootView): number =>
   numberAt(memberAt(spec, 'kubernetes', 'kubeControllerManager'), 'nodeCIDRMaskSize');
 
-/** Every pod takes an address from its node's subnet, whose first and last addresses are reserved. */
+/**
+ * Every pod takes an address from its node's subnet, whose first and last addresses are reserved.
+ */
 export const addressesForPods: Rule<ShootState & Partial<ShootUpdate>> = {
   id: 'V-SHOOT-52',
   sentence: 'The subnet of a node keeps its size and has an address for each of maxPods.',

@@ -20,7 +20,9 @@ import {
 } from '../../rule.js';
 import { collect, inKubelets, stringAt, type Findings } from '../field-checks.js';
 
-/** The server drops a cloudProfileName that an update keeps and that only repeats `cloudProfile`. */
+/**
+ * The server drops a cloudProfileName that an update keeps and that only repeats `cloudProfile`.
+ */
 const dropsProfileName = (
   old: ShootView | undefined,
   { spec, isInDeletion }: ShootView,
@@ -87,7 +89,10 @@ const autoscalerTaints = ({ spec, pools }: ShootView, minor: number): Findings =
   );
 };
 
-/** Gardener retires a field together with a Kubernetes minor, so an update can be refused for a field that it does not touch. */
+/**
+ * Gardener retires a field together with a Kubernetes minor, so an update can be refused for a
+ * field that it does not touch.
+ */
 export const fieldsOfMinor: Rule<ShootState & Partial<ShootUpdate>> = {
   id: 'V-SHOOT-53',
   sentence: 'A Shoot sets only fields that its Kubernetes minor supports.',
@@ -113,7 +118,10 @@ export const fieldsOfMinor: Rule<ShootState & Partial<ShootUpdate>> = {
 
 const histories = { featureGates, admissionPlugins, apis };
 
-/** A feature gate, admission plugin or API that a Shoot names, and the minor of the component that gets it. */
+/**
+ * A feature gate, admission plugin or API that a Shoot names, and the minor of the component that
+ * gets it.
+ */
 interface Feature {
   readonly table: keyof typeof histories;
   readonly name: string;
@@ -174,7 +182,10 @@ const lists = (names: string, name: string): boolean =>
 const historyOf = ({ table, name }: Feature) =>
   histories[table].find(([names]) => lists(names, name));
 
-/** A component does not start with a setting that its version lacks. Unknown names pass, as they may come from a newer Gardener. */
+/**
+ * A component does not start with a setting that its version lacks. Unknown names pass, as they may
+ * come from a newer Gardener.
+ */
 export const featuresOfMinor: Rule<ShootState> = {
   id: 'V-SHOOT-54',
   sentence:
@@ -202,7 +213,10 @@ export const featuresOfMinor: Rule<ShootState> = {
     }),
 };
 
-/** Fields that only older Gardener releases know, each with the minor from which those refuse it too. */
+/**
+ * Fields that only older Gardener releases know, each with the minor from which those refuse it
+ * too.
+ */
 const removedFields = [
   ['kubeAPIServer', 'oidcConfig', 32, 'structuredAuthentication'],
   [
@@ -234,7 +248,10 @@ const removedSettings = (shoot: ShootView): Findings => [
   ),
 ];
 
-/** In a manifest, an unknown name is probably a typo. Webhooks skip this rule, as the name may come from a newer Gardener. */
+/**
+ * In a manifest, an unknown name is probably a typo. Webhooks skip this rule, as the name may come
+ * from a newer Gardener.
+ */
 export const knownFeatures: Rule<ShootState> = {
   id: 'V-SHOOT-63',
   sentence:

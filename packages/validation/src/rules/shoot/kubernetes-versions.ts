@@ -77,7 +77,10 @@ export const controlPlaneVersion: Rule<ShootUpdate> = {
   },
 };
 
-/** Kubernetes does not support going back: the node would read state that a newer kubelet wrote. Suffixes are ignored. */
+/**
+ * Kubernetes does not support going back: the node would read state that a newer kubelet wrote.
+ * Suffixes are ignored.
+ */
 export const noPoolDowngrade: Rule<ShootUpdate> = {
   id: 'V-SHOOT-10',
   sentence: 'The effective Kubernetes version of a pool never goes down.',
@@ -92,7 +95,10 @@ export const noPoolDowngrade: Rule<ShootUpdate> = {
       .map((change) => forbidden(change.path, change.to, paramsOf(change))),
 };
 
-/** A node that is kept would miss the migrations of the skipped version. Rolling updates start from new machines and may skip. */
+/**
+ * A node that is kept would miss the migrations of the skipped version. Rolling updates start from
+ * new machines and may skip.
+ */
 export const noMinorVersionSkip: Rule<ShootUpdate> = {
   id: 'V-SHOOT-11',
   sentence: 'A pool that is updated in place moves at most one Kubernetes minor at a time.',
@@ -129,7 +135,8 @@ const skewFindings = (
     return [invalid(field, pinnedVersion, { problem: 'unparsable', ...about })];
   const ahead = comparisonResult(pinnedVersion, '>', controlPlane);
   const behind = comparisonResult(controlPlane, '>=', limit);
-  // A control plane at `1.x` is a range that a pool can be above, and no version that could be ahead of the pool.
+  // A control plane at `1.x` is a range that a pool can be above, and no version that could be
+  // ahead of the pool.
   return [
     ...(ahead.ok && ahead.value
       ? [forbidden(field, pinnedVersion, { problem: 'ahead', ...about })]
@@ -176,7 +183,10 @@ const isStepBack = ({ from, to }: VersionChange): boolean => {
   );
 };
 
-/** Suffixes are dropped before versions are compared, so going from a release back to a pre-release of it passes as no change. */
+/**
+ * Suffixes are dropped before versions are compared, so going from a release back to a pre-release
+ * of it passes as no change.
+ */
 export const noStepBackToPreRelease: Rule<ShootUpdate> = {
   id: 'STRICT-03',
   sentence: 'A Kubernetes version never goes from a release back to a pre-release of it.',

@@ -6,8 +6,9 @@ import { forbidden, invalid, type FieldPath, type Finding, type Rule } from '../
 import { collect } from '../field-checks.js';
 
 /**
- * Pools whose machine is frozen: updated in place before and after, by the very same strategy. Upstream asks no more of a pool
- * that switches between automatic and manual in the same update; STRICT-01 closes that.
+ * Pools whose machine is frozen: updated in place before and after, by the very same strategy.
+ * Upstream asks no more of a pool that switches between automatic and manual in the same update;
+ * STRICT-01 closes that.
  */
 const frozenPairs = (update: ShootUpdate): readonly ExistingPair[] =>
   existingPairs(update).filter(
@@ -125,7 +126,10 @@ export const frozenVolume: Rule<ShootUpdate> = {
   check: (update) => collect(frozenPairs(update), volume),
 };
 
-/** Gardener skips its immutability checks when the strategy changes in the same update, but the nodes still cannot change. */
+/**
+ * Gardener skips its immutability checks when the strategy changes in the same update, but the
+ * nodes still cannot change.
+ */
 export const frozenAcrossSwitch: Rule<ShootUpdate> = {
   id: 'STRICT-01',
   sentence:
@@ -144,7 +148,10 @@ export const frozenAcrossSwitch: Rule<ShootUpdate> = {
     ),
 };
 
-/** Upstream compares the image name only when both images are present, so an image that was not recorded can become any image. */
+/**
+ * Upstream compares the image name only when both images are present, so an image that was not
+ * recorded can become any image.
+ */
 export const frozenWhenUnset: Rule<ShootUpdate> = {
   id: 'STRICT-02',
   sentence: 'A pool that is updated in place does not gain an image name it did not have.',
@@ -181,7 +188,10 @@ interface ImageChange {
   readonly to: string;
 }
 
-/** The changes that are not clearly forward. A new pool is compared with itself. Gardener does not update unmanaged machines' images. */
+/**
+ * The changes that are not clearly forward. A new pool is compared with itself. Gardener does not
+ * update unmanaged machines' images.
+ */
 function unusualImageChanges({ shoot, pairs }: ShootUpdate): readonly ImageChange[] {
   const unusual: ImageChange[] = [];
   let usual: ImageChange | undefined;

@@ -25,7 +25,10 @@ const missingFields = (
   return missing.map((field) => required(path.child('machine', field), undefined, { pool: name }));
 };
 
-/** Machines cannot be created without these fields. The server, like `defaultMachineImages`, fills in a missing image first. */
+/**
+ * Machines cannot be created without these fields. The server, like `defaultMachineImages`, fills
+ * in a missing image first.
+ */
 export const machineFields: Rule<ShootState> = {
   id: 'V-SHOOT-35',
   sentence: 'A pool names its machine type and its machine image with a version.',
@@ -158,7 +161,10 @@ const poolVolumeFindings = ({ path, name: pool, volume, dataVolumes, worker }: P
   ];
 };
 
-/** The provider creates disks from these names and sizes, and the kubelet's volume is looked up by name. */
+/**
+ * The provider creates disks from these names and sizes, and the kubelet's volume is looked up by
+ * name.
+ */
 export const volumes: Rule<ShootState> = {
   id: 'V-SHOOT-38',
   sentence:

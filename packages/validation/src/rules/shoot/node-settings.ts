@@ -145,7 +145,10 @@ export const nodeSysctls: Rule<ShootState> = {
   },
 };
 
-/** Catches what goes wrong when a certificate is pasted: base64 of the whole file, lost line breaks, missing lines. */
+/**
+ * Catches what goes wrong when a certificate is pasted: base64 of the whole file, lost line breaks,
+ * missing lines.
+ */
 export const nodeCABundle: Rule<ShootState> = {
   id: 'V-SHOOT-47',
   sentence: 'The CA bundle of a pool starts with a PEM certificate.',

@@ -29,7 +29,10 @@ const order = (a: unknown, b: unknown): number => {
   return result.ok ? result.value : Number.NaN;
 };
 
-/** The provider could not create the machines. A pool may keep a machine type that has been withdrawn. */
+/**
+ * The provider could not create the machines. A pool may keep a machine type that has been
+ * withdrawn.
+ */
 export const machineTypeOffered: Rule<ProfileAdmission> = {
   id: 'V-ADM-09',
   sentence:
@@ -83,7 +86,10 @@ export const imageFitsMachineType: Rule<ProfileAdmission> = {
 export const volumeTypeOf = (pool: Pool | undefined): string | undefined =>
   textOf(memberAt(pool?.volume, 'type'));
 
-/** Undefined for an excerpt. Volume types are optional, so a profile with machine types and regions that lists none has none. */
+/**
+ * Undefined for an excerpt. Volume types are optional, so a profile with machine types and regions
+ * that lists none has none.
+ */
 export function volumeTypesIn({
   cloudProfile,
   machineTypes,
@@ -115,7 +121,9 @@ function undersizedVolume(
       ];
 }
 
-/** The provider could not create the root volume. Data volumes are left to the provider extension. */
+/**
+ * The provider could not create the root volume. Data volumes are left to the provider extension.
+ */
 export const volumeOffered: Rule<ProfileAdmission> = {
   id: 'V-ADM-11',
   sentence:

@@ -46,7 +46,9 @@ const outOfReach = ({ pool, before, offer }: ImageChoice): Finding =>
     ...(offer && { why: whyUnreachable(offer) }),
   });
 
-/** Machines can only be created from an image that the CloudProfile maps to one of the provider's. */
+/**
+ * Machines can only be created from an image that the CloudProfile maps to one of the provider's.
+ */
 export const knownImage: Rule<ShootAdmission> = {
   id: 'V-ADM-01',
   sentence: 'A pool chooses a machine image version that the CloudProfile has.',
@@ -69,7 +71,9 @@ export const knownImage: Rule<ShootAdmission> = {
       ),
 };
 
-/** A new pool starts on fresh machines, so only later updates matter: the version must support them. */
+/**
+ * A new pool starts on fresh machines, so only later updates matter: the version must support them.
+ */
 export const imageUsableForNewPool: Rule<ShootAdmission> = {
   id: 'V-ADM-02',
   sentence: 'A new pool that is updated in place chooses an image version that supports it.',
@@ -85,7 +89,10 @@ export const imageUsableForNewPool: Rule<ShootAdmission> = {
       .map(({ pool }) => invalidImage(pool)),
 };
 
-/** An operating system can only be updated in place from versions its makers tested. Only numbers are compared, not the image name. */
+/**
+ * An operating system can only be updated in place from versions its makers tested. Only numbers
+ * are compared, not the image name.
+ */
 export const imageReachableInPlace: Rule<ShootAdmission> = {
   id: 'V-ADM-03',
   sentence:
@@ -133,7 +140,10 @@ export const imageAvailable: Rule<ShootAdmission> = {
     }),
 };
 
-/** For Gardener a partial current version covers a range, so 1592.1 meets the minimum 1592.1.5 although the node may run 1592.1.0. */
+/**
+ * For Gardener a partial current version covers a range, so 1592.1 meets the minimum 1592.1.5
+ * although the node may run 1592.1.0.
+ */
 export const exactMinimum: Rule<ShootAdmission> = {
   id: 'STRICT-04',
   sentence: 'A partial current image version counts as the lowest version it may stand for.',
@@ -169,7 +179,9 @@ interface VersionChoice {
   readonly isNew: boolean;
 }
 
-/** A new pool may take the version that the control plane had, even if that is no longer offered. */
+/**
+ * A new pool may take the version that the control plane had, even if that is no longer offered.
+ */
 function changedVersions(admission: ProfileAdmission): readonly VersionChoice[] {
   const { old, shoot, pools } = admission;
   const ofShoot =
@@ -185,7 +197,10 @@ function changedVersions(admission: ProfileAdmission): readonly VersionChoice[] 
   return sameProvider.check(admission).length > 0 ? ofShoot : [...ofShoot, ...ofPools];
 }
 
-/** Existing clusters may move to any listed version, because forced updates pass through expired ones: gardener/gardener#8854. */
+/**
+ * Existing clusters may move to any listed version, because forced updates pass through expired
+ * ones: gardener/gardener#8854.
+ */
 export const kubernetesOffered: Rule<ProfileAdmission> = {
   id: 'V-ADM-06',
   sentence: 'The Shoot and its pools choose Kubernetes versions that the CloudProfile offers.',
@@ -223,7 +238,10 @@ export const kubernetesOffered: Rule<ProfileAdmission> = {
   },
 };
 
-/** Checked on every change, since a pool inherits its kubelet version from the Shoot: gardener/gardener#7853. */
+/**
+ * Checked on every change, since a pool inherits its kubelet version from the Shoot:
+ * gardener/gardener#7853.
+ */
 export const imageRunsKubelet: Rule<ProfileAdmission> = {
   id: 'V-ADM-07',
   sentence: "The image version of a pool supports the pool's Kubernetes version.",
@@ -271,7 +289,10 @@ function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readon
     : findings;
 }
 
-/** Pods cannot use a runtime that the image lacks. Checked when either side changes: gardener/gardener#4308. */
+/**
+ * Pods cannot use a runtime that the image lacks. Checked when either side changes:
+ * gardener/gardener#4308.
+ */
 export const imageHasRuntimes: Rule<ProfileAdmission> = {
   id: 'V-ADM-08',
   sentence: 'The image version of a pool has the container runtimes that the pool uses.',

@@ -60,7 +60,10 @@ const firstOf = (shoot: ShootView, asked: readonly RequestedOperation[]): readon
     .slice(0, 1);
 };
 
-/** Only the first problem is reported: the other rules cannot judge a request that is not understood. */
+/**
+ * Only the first problem is reported: the other rules cannot judge a request that is not
+ * understood.
+ */
 export const knownOperation: Rule<ShootState> = {
   id: 'V-SHOOT-27',
   sentence: 'Operations are known, and exclusive ones are not combined with others.',
@@ -95,7 +98,10 @@ const inBoth = (now: Operations, later: Operations): readonly Finding[] => {
     : [forbidden(annotationsPath, undefined, { problem: 'both', operation })];
 };
 
-/** Upstream reports it on the immediate annotation, whichever asked. A version that cannot be read may be a new one. */
+/**
+ * Upstream reports it on the immediate annotation, whichever asked. A version that cannot be read
+ * may be a new one.
+ */
 const retired = ({ name }: RequestedOperation, { version }: ShootView): readonly Finding[] =>
   retiredIn134.includes(name) && !isKnownBelow134(version)
     ? [forbidden(operationPath, name, { problem: 'retired', operation: name })]
@@ -229,7 +235,10 @@ const rolloutFindings = (
   ];
 };
 
-/** Each `*` may have an error for every pool, and a repeated operation only repeats its errors. So three of a kind are enough. */
+/**
+ * Each `*` may have an error for every pool, and a repeated operation only repeats its errors. So
+ * three of a kind are enough.
+ */
 const fewOfEach = (asked: Operations): Operations => {
   const counts = new Map<string, number>();
   return asked.filter(({ name, isMaintenance }) => {
@@ -285,7 +294,10 @@ const rotationFindings = (
   ];
 };
 
-/** This operation continues a rotation for pools that were left out. In-place pools get the new credentials in place. */
+/**
+ * This operation continues a rotation for pools that were left out. In-place pools get the new
+ * credentials in place.
+ */
 export const rotateRolloutWorkersOperation: Rule<ShootState> = {
   id: 'V-SHOOT-30',
   sentence:

@@ -15,7 +15,10 @@ import {
 } from '../../rule.js';
 import { volumeTypeOf, volumeTypesIn } from './offered-hardware.js';
 
-/** The operator decides where clusters may run. A Shoot may stay in a region that has been withdrawn. */
+/**
+ * The operator decides where clusters may run. A Shoot may stay in a region that has been
+ * withdrawn.
+ */
 export const regionOffered: Rule<ProfileAdmission> = {
   id: 'V-ADM-13',
   sentence: 'A Shoot chooses a region that the CloudProfile has.',
@@ -63,7 +66,10 @@ function keepsZones({ pool, before }: AdmittedPool): boolean {
   );
 }
 
-/** Each zone gets its own MachineDeployment. When the list of zones changes, the whole list is checked. */
+/**
+ * Each zone gets its own MachineDeployment. When the list of zones changes, the whole list is
+ * checked.
+ */
 export const zonesOffered: Rule<ProfileAdmission> = {
   id: 'V-ADM-14',
   sentence: "A pool chooses zones of the Shoot's region, each once.",
@@ -88,7 +94,10 @@ export const zonesOffered: Rule<ProfileAdmission> = {
   },
 };
 
-/** The minimums are always running. The maximums may add up to more, because the cluster autoscaler enforces the limit. */
+/**
+ * The minimums are always running. The maximums may add up to more, because the cluster autoscaler
+ * enforces the limit.
+ */
 export const withinNodeLimit: Rule<ProfileAdmission> = {
   id: 'V-ADM-15',
   sentence: 'The minimums of all pools add up to no more than the CloudProfile allows.',
@@ -141,7 +150,9 @@ export const unchangedInMigration: Rule<ProfileAdmission> = {
   },
 };
 
-/** With the profile of another provider, errors about machine types and images would only mislead. */
+/**
+ * With the profile of another provider, errors about machine types and images would only mislead.
+ */
 export const sameProvider: Rule<ProfileAdmission> = {
   id: 'V-ADM-17',
   sentence: 'A Shoot has the provider type of its CloudProfile.',
@@ -171,7 +182,10 @@ export const referenceOf = (shoot: ShootView | undefined) => ({
   isNamespaced: memberAt(shoot?.spec, 'cloudProfile', 'kind') === 'NamespacedCloudProfile',
 });
 
-/** What the Shoot uses and the new profile does not offer. Only a NamespacedCloudProfile has images that a switch can lose. */
+/**
+ * What the Shoot uses and the new profile does not offer. Only a NamespacedCloudProfile has images
+ * that a switch can lose.
+ */
 function lostInSwitch(admission: ProfileAdmission, leavesNamespaced: boolean): readonly string[] {
   const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
   const isUnavailable = (offer: Expirable): boolean =>
@@ -197,7 +211,10 @@ function lostInSwitch(admission: ProfileAdmission, leavesNamespaced: boolean): r
   return [...new Set([...kubernetes.map(({ version }) => `Kubernetes ${version}`), ...ofPools])];
 }
 
-/** A switch must not take away anything that running machines use. Only the server can check the parent of the new profile. */
+/**
+ * A switch must not take away anything that running machines use. Only the server can check the
+ * parent of the new profile.
+ */
 export const profileSwitch: Rule<ProfileAdmission> = {
   id: 'V-ADM-18',
   sentence:

@@ -84,7 +84,10 @@ const isTooSmall = ({ worker }: Pool): boolean =>
   isBelow(worker['maximum'], entriesOf(worker['zones']).length);
 const zoneSet = (pool: Pool): string => [...new Set(zonesOf(pool))].sort().join();
 
-/** System components are spread over zones, so each set of zones needs one pool that can have a node in all of them. */
+/**
+ * System components are spread over zones, so each set of zones needs one pool that can have a node
+ * in all of them.
+ */
 export const roomForSystemComponents: Rule<ShootState> = {
   id: 'V-SHOOT-42',
   sentence: 'System components have a pool to run on, with a node for each of its zones.',
@@ -132,13 +135,19 @@ const autoscalerLimits: Limits = {
   maxNodeProvisionTime: ['0s'],
 };
 
-/** Failed machines that are preserved count towards the maximum, and system components need one that works. */
+/**
+ * Failed machines that are preserved count towards the maximum, and system components need one that
+ * works.
+ */
 const preservable = (pool: Pool): number => {
   const maximum = numberAt(pool.worker, 'maximum');
   return maximum > 0 && allowsSystemComponents(pool) ? maximum - 1 : maximum;
 };
 
-/** The two controllers get these settings as is. Error paths name the sections as Gardener's errors do. */
+/**
+ * The two controllers get these settings as is. Error paths name the sections as Gardener's errors
+ * do.
+ */
 export const controllerSettings: Rule<ShootState> = {
   id: 'V-SHOOT-43',
   sentence: 'The machineControllerManager and clusterAutoscaler settings of a pool are in range.',

@@ -4,7 +4,8 @@ import { existingPairs, type ExistingPair, type ShootUpdate } from '../../model/
 import { zonesOf } from '../../model/shoot.js';
 import { fieldPath, invalid, type Block, type Finding, type Rule } from '../../rule.js';
 
-// The rules follow pkg/apis/PROVIDER/validation of provider-aws 1.76, provider-azure 1.66, provider-gcp 1.58 and provider-openstack 1.59.
+// The rules follow pkg/apis/PROVIDER/validation of provider-aws 1.76, provider-azure 1.66,
+// provider-gcp 1.58 and provider-openstack 1.59.
 const providers: readonly unknown[] = ['aws', 'azure', 'gcp', 'openstack'];
 
 const providerOf = ({ shoot }: ShootUpdate): string | undefined =>
@@ -13,7 +14,9 @@ const providerOf = ({ shoot }: ShootUpdate): string | undefined =>
 const checkedPairs = (update: ShootUpdate): readonly ExistingPair[] =>
   providers.includes(providerOf(update)) ? existingPairs(update) : [];
 
-/** Unlike Gardener, the extensions also compare a pool that switches between automatic and manual. */
+/**
+ * Unlike Gardener, the extensions also compare a pool that switches between automatic and manual.
+ */
 const changesOf = (update: ShootUpdate, field: string): readonly Finding[] =>
   checkedPairs(update)
     .filter(({ pool }) => pool.isInPlace)
@@ -31,7 +34,10 @@ const changesOf = (update: ShootUpdate, field: string): readonly Finding[] =>
       }),
     );
 
-/** The provider's settings are used when a machine is created, and nothing applies them to one that exists. */
+/**
+ * The provider's settings are used when a machine is created, and nothing applies them to one that
+ * exists.
+ */
 export const frozenProviderConfig: Rule<ShootUpdate> = {
   id: 'V-PROV-01',
   sentence: 'The providerConfig of a pool that is updated in place does not change.',
@@ -60,7 +66,10 @@ export const frozenDataVolumes: Rule<ShootUpdate> = {
   check: (update) => changesOf(update, 'dataVolumes'),
 };
 
-/** A MachineDeployment is named after the position of its zone, so another order would move machines. */
+/**
+ * A MachineDeployment is named after the position of its zone, so another order would move
+ * machines.
+ */
 export const zonesOnlyAppended: Rule<ShootUpdate> = {
   id: 'V-PROV-03',
   sentence: 'A pool keeps its zones and their order.',

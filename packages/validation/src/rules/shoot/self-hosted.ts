@@ -87,7 +87,10 @@ const placementFindings = (pool: Pool, first: Pool, zones: ReadonlySet<string>):
   ];
 };
 
-/** Gardener supports only this layout for a Shoot that runs its own control plane, in a pool with a `controlPlane` section. */
+/**
+ * Gardener supports only this layout for a Shoot that runs its own control plane, in a pool with a
+ * `controlPlane` section.
+ */
 export const selfHostedLayout: Rule<ShootState> = {
   id: 'V-SHOOT-55',
   sentence:

@@ -140,7 +140,10 @@ export const inPlaceTimeoutNotNegative: Rule<ShootState> = {
   check: ({ shoot }) => collect(shoot.pools, timeoutFindings),
 };
 
-/** A rolling pool relies on replacing unhealthy machines. During an in-place update, a machine is expected to be unhealthy. */
+/**
+ * A rolling pool relies on replacing unhealthy machines. During an in-place update, a machine is
+ * expected to be unhealthy.
+ */
 export const healthTimeoutOnlyInPlace: Rule<ShootState> = {
   id: 'V-SHOOT-26',
   sentence: 'Only a pool that is updated in place switches the health timeout off.',

@@ -58,7 +58,10 @@ export const featureGateOnCreation: Rule<ShootState> = {
           ),
 };
 
-/** Switching the gate off must not break pools that exist: only a pool that is new in this update is refused. */
+/**
+ * Switching the gate off must not break pools that exist: only a pool that is new in this update is
+ * refused.
+ */
 export const featureGateForNewPools: Rule<ShootUpdate> = {
   id: 'V-SHOOT-03',
   sentence:
@@ -85,7 +88,10 @@ export const featureGateForNewPools: Rule<ShootUpdate> = {
           ),
 };
 
-/** A node that was updated in place no longer matches what its machine was created from, so it cannot be compared with a fresh one. */
+/**
+ * A node that was updated in place no longer matches what its machine was created from, so it
+ * cannot be compared with a fresh one.
+ */
 export const noSwitchToRolling: Rule<ShootUpdate> = {
   id: 'V-SHOOT-04',
   sentence: 'A pool that is updated in place cannot switch to rolling updates.',
@@ -109,7 +115,10 @@ export const noSwitchToRolling: Rule<ShootUpdate> = {
       ),
 };
 
-/** Nodes of a rolled pool were never prepared to be updated in place: their secret, their machine class and their agent differ. */
+/**
+ * Nodes of a rolled pool were never prepared to be updated in place: their secret, their machine
+ * class and their agent differ.
+ */
 export const noSwitchToInPlace: Rule<ShootUpdate> = {
   id: 'V-SHOOT-05',
   sentence: 'A pool that is rolled is not switched to in-place updates.',
@@ -148,7 +157,10 @@ function lockedPairs(update: ShootUpdate): readonly ExistingPair[] {
 
 const isVersion = (text: string): boolean => parseVersion(text).ok;
 
-/** Whether two versions are the same release; spelling (`v1.31` and `1.31.0`) and build metadata are ignored. */
+/**
+ * Whether two versions are the same release; spelling (`v1.31` and `1.31.0`) and build metadata are
+ * ignored.
+ */
 function isSameVersion(a: string, b: string): boolean {
   const [left, right] = [parseVersion(a), parseVersion(b)];
   if (!left.ok || !right.ok) return false;
@@ -210,7 +222,10 @@ export const pendingLockPoolVersion: Rule<ShootUpdate> = {
 const ignoredForce = ({ shoot }: ShootUpdate) =>
   isForced(shoot.object, 'gep') ? { problem: 'vocabulary' } : {};
 
-/** A second change during an update would leave nodes in three different states. The whole pool is locked, including its size. */
+/**
+ * A second change during an update would leave nodes in three different states. The whole pool is
+ * locked, including its size.
+ */
 export const pendingLock: Rule<ShootUpdate> = {
   id: 'V-SHOOT-18',
   sentence: 'A pool that is being updated in place stays as it is until the update is done.',

@@ -21,7 +21,10 @@ export const noChangeInDeletion: Rule<ShootUpdate> = {
       : [],
 };
 
-/** A workerless Shoot has no node network or system components, and they cannot be added or removed later. */
+/**
+ * A workerless Shoot has no node network or system components, and they cannot be added or removed
+ * later.
+ */
 export const workersOrWorkerless: Rule<ShootUpdate> = {
   id: 'V-SHOOT-33',
   sentence: 'A Shoot with workers keeps at least one; a Shoot without workers gets none.',
@@ -100,7 +103,10 @@ const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] 
   return [];
 };
 
-/** Node-local DNS changes the DNS address of pods. Pods on a node that is not replaced would keep the old address. */
+/**
+ * Node-local DNS changes the DNS address of pods. Pods on a node that is not replaced would keep
+ * the old address.
+ */
 export const nodeLocalDNS: Rule<ShootUpdate> = {
   id: 'V-SHOOT-17',
   sentence: 'Node-local DNS is not switched while a pool that is updated in place cannot follow.',

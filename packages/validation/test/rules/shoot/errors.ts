@@ -5,7 +5,10 @@ import { ruleDescriptions, validateShootCreate, validateShootUpdate } from '../.
 const options = { featureGates: { InPlaceNodeUpdates: true } };
 const sentences = ruleDescriptions.map(({ sentence }) => sentence);
 
-/** All errors of a creation or an update, as type and path below the pools. Fails for an error that has no message of its own. */
+/**
+ * All errors of a creation or an update, as type and path below the pools. Fails for an error that
+ * has no message of its own.
+ */
 export const errorsOf = (shoot: Shoot, old?: Shoot): readonly string[] =>
   (old ? validateShootUpdate(old, shoot, options) : validateShootCreate(shoot, options)).map(
     ({ type, field, detail }) => {

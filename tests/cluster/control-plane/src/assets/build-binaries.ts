@@ -7,7 +7,8 @@ import { runGo } from './run-go.js';
 const secondsBetweenLines = 15;
 
 /**
- * Builds all programs into the folder, which is there only once it is complete. From nothing it takes minutes.
+ * Builds all programs into the folder, which is there only once it is complete. From nothing it
+ * takes minutes.
  * @throws ControlPlaneProblem with the last lines of Go when it fails
  */
 export const buildBinaries = async (

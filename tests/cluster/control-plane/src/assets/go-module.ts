@@ -21,8 +21,8 @@ const versionOf = (goMod: string, path: string): string => {
 };
 
 /**
- * Flags of `go build -ldflags` for a program of Kubernetes. Without them it takes itself for v0.0.0, and computes feature gates for
- * another release.
+ * Flags of `go build -ldflags` for a program of Kubernetes. Without them it takes itself for
+ * v0.0.0, and computes feature gates for another release.
  * @param version for example `v1.37.2`
  */
 export const linkerFlagsOf = (version: string): string => {
@@ -49,7 +49,10 @@ export const readGoModule = (
 export const cacheHome = (env: NodeJS.ProcessEnv): string =>
   join(env['XDG_CACHE_HOME'] || join(homedir(), '.cache'), 'gardener-inplace');
 
-/** Where the binaries of this module are kept, for every clone on the machine: another version is another folder. */
+/**
+ * Where the binaries of this module are kept, for every clone on the machine: another version is
+ * another folder.
+ */
 export const cacheFolder = (env: NodeJS.ProcessEnv = process.env): string => {
   const { kubernetes, etcd, linkerFlags } = readGoModule();
   const sums = readFileSync(join(moduleFolder, 'go.sum'));

@@ -53,7 +53,10 @@ function installFromApt(run: Run): void {
     run('apt-get', 'install', '--yes', '--no-install-recommends', 'golang-go');
 }
 
-/** Finds Go. If it is missing or too old, installs it with micromamba or apt-get, and adds it to the PATH in `env`. */
+/**
+ * Finds Go. If it is missing or too old, installs it with micromamba or apt-get, and adds it to the
+ * PATH in `env`.
+ */
 export function provideGo(
   report: (line: string) => void,
   env: NodeJS.ProcessEnv = process.env,

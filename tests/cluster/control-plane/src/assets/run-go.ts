@@ -3,7 +3,10 @@ import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import { ControlPlaneProblem } from '../problem.js';
 
-/** `auto` lets a Go from 1.21 on fetch the one that go.mod asks for. CGO would need a C compiler and gains nothing. */
+/**
+ * `auto` lets a Go from 1.21 on fetch the one that go.mod asks for. CGO would need a C compiler and
+ * gains nothing.
+ */
 const environment = { GOTOOLCHAIN: 'auto', GOFLAGS: '', GOWORK: 'off', CGO_ENABLED: '0' };
 
 /**

@@ -33,7 +33,10 @@ export interface AskedIdentity {
   readonly ipAddresses?: readonly string[];
 }
 
-/** A PEM certificate signing request as kubelets and agents make them, and the key that belongs to it. */
+/**
+ * A PEM certificate signing request as kubelets and agents make them, and the key that belongs to
+ * it.
+ */
 export async function signingRequest({
   user,
   groups = [],

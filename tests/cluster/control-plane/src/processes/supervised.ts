@@ -18,7 +18,10 @@ interface Waiting {
 
 /** Programs that never outlive this process, whatever ends it. */
 export interface Supervised {
-  /** Where their data and logs are (`NAME.log`). Removed with them, after the logs were copied to `logFolder()`. */
+  /**
+   * Where their data and logs are (`NAME.log`). Removed with them, after the logs were copied to
+   * `logFolder()`.
+   */
   readonly folder: string;
   readonly pid: number;
   /** @throws where the file can't be started */

@@ -25,8 +25,9 @@ export interface Plan {
 }
 
 /**
- * Controllers that node updates meet: budgets, owners, namespaces, pods of sets, certificates, accounts. Not the one that
- * taints nodes which don't report, `node-lifecycle-controller`: a test's nodes mostly have no kubelet.
+ * Controllers that node updates meet: budgets, owners, namespaces, pods of sets, certificates,
+ * accounts. Not the one that taints nodes which don't report, `node-lifecycle-controller`: a test's
+ * nodes mostly have no kubelet.
  */
 export const defaultControllers: readonly string[] = [
   'certificatesigningrequest-approving-controller',
@@ -67,7 +68,10 @@ export const etcdArguments = ({ folder, ports }: Plan): readonly string[] => [
   '--log-level=warn',
 ];
 
-/** ServiceAccount admission is off by default: it refuses pods until a controller has made the account of their namespace. */
+/**
+ * ServiceAccount admission is off by default: it refuses pods until a controller has made the
+ * account of their namespace.
+ */
 export const apiServerArguments = (plan: Plan, more: readonly string[]): readonly string[] => [
   ...serving(plan, plan.ports.api),
   '--advertise-address=127.0.0.1',

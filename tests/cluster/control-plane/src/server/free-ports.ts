@@ -2,7 +2,10 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 
-/** Below the ports that the kernel gives to outgoing connections, which could take one before a program listens or while it restarts. */
+/**
+ * Below the ports that the kernel gives to outgoing connections, which could take one before a
+ * program listens or while it restarts.
+ */
 const [first, last] = [20_000, 30_000];
 const mostAttempts = 3;
 
@@ -27,7 +30,8 @@ export async function freePorts(count: number): Promise<readonly number[]> {
 }
 
 /**
- * Another process may take a port between choosing and using it. That start, and no other failure, is tried again.
+ * Another process may take a port between choosing and using it. That start, and no other failure,
+ * is tried again.
  * @param start chooses its ports anew, and rejects with the last lines of the program that ended
  */
 export async function retryTakenPorts<T>(start: () => Promise<T>): Promise<T> {

@@ -12,7 +12,8 @@ const lastLines = async (file: string): Promise<string> => {
 /**
  * Asks again and again until the answer is yes; trouble in asking means no.
  * @param names the program, then those that it cannot become ready without
- * @throws ControlPlaneProblem with a program's last lines if one of them ends meanwhile, or the time is over
+ * @throws ControlPlaneProblem with a program's last lines if one of them ends meanwhile, or the
+ *   time is over
  */
 export async function untilReady(
   programs: Supervised,

@@ -19,7 +19,8 @@ import { prepare, type Prepared } from './write-files.js';
 
 /**
  * Starts the programs of a KUBEBUILDER_ASSETS folder, and answers when the last of them is ready.
- * @throws ControlPlaneProblem with a program's last words when one doesn't become ready; nothing is left running then
+ * @throws ControlPlaneProblem with a program's last words when one doesn't become ready; nothing is
+ *   left running then
  */
 export const startComponents = (
   binaries: string,

@@ -5,13 +5,16 @@ import { clusterOfFile } from './cluster-of-kubeconfig.js';
 import { startComponents } from './start-components.js';
 
 /**
- * Starts a real control plane of its own on loopback, from the binaries of KUBEBUILDER_ASSETS or those that
- * `npm run control-plane` built; with KUBECONFIG set, hands out that cluster instead. Nothing is left behind, even when the
- * process that called is killed.
+ * Starts a real control plane of its own on loopback, from the binaries of KUBEBUILDER_ASSETS or
+ * those that `npm run control-plane` built; with KUBECONFIG set, hands out that cluster instead.
+ * Nothing is left behind, even when the process that called is killed.
  * @throws ControlPlaneProblem when there are no binaries, or they don't become ready
  * @example
  * const cluster = await startControlPlane();
- * const client = await createKubeClient({ kubeconfig: cluster.kubeconfig(), userAgent: 'spec/1.0.0' });
+ * const client = await createKubeClient({
+ *   kubeconfig: cluster.kubeconfig(),
+ *   userAgent: 'spec/1.0.0',
+ * });
  * await cluster.stop();
  */
 export async function startControlPlane(options: ControlPlaneOptions = {}): Promise<ControlPlane> {

@@ -66,7 +66,10 @@ async function diff({ old, new: desired }: { readonly old: Content; readonly new
 
 type Lists = Readonly<Record<string, readonly string[]>>;
 
-/** Jobs in order, but for restarts and stops that belong to one phase; of files, those that the case names. */
+/**
+ * Jobs in order, but for restarts and stops that belong to one phase; of files, those that the case
+ * names.
+ */
 function compareDiff(expected: unknown, actual: unknown): readonly string[] {
   const [wanted, given] = [expected as Lists, actual as Lists];
   const missing = ['removed', 'kept', 'written'].flatMap((key) =>

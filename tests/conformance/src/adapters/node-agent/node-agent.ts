@@ -74,7 +74,10 @@ interface GateFields extends NodeFields {
   readonly desiredVersion?: string;
 }
 
-/** Where versions are given, the operating system's flag is decided by the plan, as on a node that booted meanwhile. */
+/**
+ * Where versions are given, the operating system's flag is decided by the plan, as on a node that
+ * booted meanwhile.
+ */
 function gate({ flags, osVersion, desiredVersion, ...node }: GateFields) {
   const isReached =
     flags.operatingSystem === true && osVersion !== undefined && desiredVersion !== undefined
@@ -194,8 +197,9 @@ interface PerformFields {
 const attemptKey = 'node-agent.gardener.cloud/updating-operating-system-version';
 
 /**
- * Upstream's executor stands behind the gate, so work that is flagged was ordered and begun. Its attempt annotation means that the
- * command ran before this boot; with a reason beside it, that the failure was told already.
+ * Upstream's executor stands behind the gate, so work that is flagged was ordered and begun. Its
+ * attempt annotation means that the command ran before this boot; with a reason beside it, that the
+ * failure was told already.
  */
 function pastOf({ flags, node, desiredVersion, specInPlaceUpdates }: PerformFields): {
   readonly run?: NonNullable<Journal['run']>;
@@ -277,7 +281,10 @@ async function perform(input: PerformFields) {
   };
 }
 
-/** Upstream's queue comes back at once after these, only to find that the attempt failed; our loop looks again by itself. */
+/**
+ * Upstream's queue comes back at once after these, only to find that the attempt failed; our loop
+ * looks again by itself.
+ */
 const looksAgain = ['OS_UPDATE_FAILED', 'OS_UPDATE_RETRIES_EXHAUSTED'];
 
 /** An annotation of upstream's agent stays where no success says otherwise. */

@@ -21,7 +21,10 @@ const flights = ({ machineSets = [], undergoing }: Fields) =>
     };
   });
 
-/** Upstream subtracts a machine that is being updated as in flight and misses it among the available ones. */
+/**
+ * Upstream subtracts a machine that is being updated as in flight and misses it among the available
+ * ones.
+ */
 const isCountedTwice = (test: CaseInput): boolean =>
   (test.area === 'reconcile-old' || test.area === 'select-count') &&
   flights(fieldsOf(test)).some(({ updating }) => updating > 0);
@@ -57,7 +60,10 @@ function selectedWhenCountedOnce(fields: Fields): number {
     : 0;
 }
 
-/** One machine after another reports; a slot is free as soon as it is, and failed machines keep theirs. */
+/**
+ * One machine after another reports; a slot is free as soon as it is, and failed machines keep
+ * theirs.
+ */
 function trace(fields: Fields): readonly object[] {
   const replicas = fields.deployment?.replicas ?? 0;
   const { unavailable } = limitsOf(fields);
@@ -89,7 +95,10 @@ const isSurplusEarly = (test: CaseInput): boolean => {
   );
 };
 
-/** Machines in flight stay; of the others those go that are down, and available ones as long as enough are left. */
+/**
+ * Machines in flight stay; of the others those go that are down, and available ones as long as
+ * enough are left.
+ */
 function surplusThatGoes(fields: Fields): { readonly gone: number; readonly left: number } {
   const found = flights(fields).map(({ set, down, inFlight }) => ({
     set,

@@ -62,7 +62,9 @@ interface LabelChange {
   readonly newLabels?: Readonly<Record<string, string>>;
 }
 
-/** Candidate or selected label taken away, nothing added and no result changed: upstream sleeps on. */
+/**
+ * Candidate or selected label taken away, nothing added and no result changed: upstream sleeps on.
+ */
 function losesMark({ area, input }: CaseInput): boolean {
   const { op, oldLabels = {}, newLabels = {} } = input as LabelChange;
   if (area !== 'wake-up' || op !== 'machineOnNodeUpdate') return false;

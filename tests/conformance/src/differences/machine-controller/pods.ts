@@ -25,7 +25,10 @@ const asked = (test: CaseInput): object => ({
     .map(({ name }) => name),
 });
 
-/** The evictions that fit into the drain's timeout, one every 20 seconds, if nothing else limits them. */
+/**
+ * The evictions that fit into the drain's timeout, one every 20 seconds, if nothing else limits
+ * them.
+ */
 function evictionsInTime(test: CaseInput): number {
   const { drainTimeoutSeconds = 0, maxEvictRetries } =
     test.area === 'drain-run' ? fieldsOf(test) : {};

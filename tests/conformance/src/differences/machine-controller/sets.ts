@@ -111,7 +111,10 @@ const byPlace = (a: Machines, b: Machines): number => {
   return at < 0 ? (a.name < b.name ? -1 : 1) : x[at]! - y[at]!;
 };
 
-/** Upstream lets an old set only shrink, and the new one only grow by marked machines whose success was copied. */
+/**
+ * Upstream lets an old set only shrink, and the new one only grow by marked machines whose success
+ * was copied.
+ */
 function isSizedOtherwise(fields: Fields, { name, role, spec }: Sets): boolean {
   const [size, owned] = [spec?.replicas ?? 0, ownedBy(fields, name)];
   const marked = (fields.machines ?? []).filter(
@@ -142,7 +145,10 @@ const isScaledMidRollout = ({ deployment, machineSets = [] }: Fields): boolean =
       desired !== undefined && Number(desired) !== deployment?.replicas,
   );
 
-/** Missing machines are made in the new set, surplus ones taken from the old; what is not up yet uses the budget. */
+/**
+ * Missing machines are made in the new set, surplus ones taken from the old; what is not up yet
+ * uses the budget.
+ */
 function afterScaling(fields: Fields): object {
   const { deployment, machineSets = [] } = fields;
   const wanted = deployment?.replicas ?? 0;

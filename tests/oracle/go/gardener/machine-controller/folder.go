@@ -24,7 +24,8 @@ type folder string
 
 func (f folder) file(machine string) string { return filepath.Join(string(f), machine+suffix) }
 
-// CreateMachine writes what the machine has to know of itself; a machine that exists stays as it is.
+// CreateMachine writes what the machine has to know of itself; a machine that exists stays as it
+// is.
 func (f folder) CreateMachine(_ context.Context, asked *driver.CreateMachineRequest) (*driver.CreateMachineResponse, error) {
 	name := asked.Machine.Name
 	content, err := json.Marshal(map[string]any{"template": asked.Machine.Spec.NodeTemplateSpec, "class": asked.MachineClass})

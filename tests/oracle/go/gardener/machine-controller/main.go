@@ -1,4 +1,5 @@
-// Runs upstream's machine controller, as each provider of Gardener does, with a driver whose machines are files.
+// Runs upstream's machine controller, as each provider of Gardener does, with a driver whose
+// machines are files.
 package main
 
 import (

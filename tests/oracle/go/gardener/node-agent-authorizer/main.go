@@ -1,4 +1,5 @@
-// Serves upstream's node-agent authorizer, a part of gardener-resource-manager, as an authorization webhook on loopback.
+// Serves upstream's node-agent authorizer, a part of gardener-resource-manager, as an authorization
+// webhook on loopback.
 package main
 
 import (
@@ -46,7 +47,8 @@ func connect(kubeconfig string) (client.Client, error) {
 	if err != nil {
 		return nil, err
 	}
-	// There is no cache, so every review reads from the server. A rate limit would slow the agent down.
+	// There is no cache, so every review reads from the server. A rate limit would slow the agent
+	// down.
 	access.QPS = -1
 	if err := machines.AddToScheme(scheme.Scheme); err != nil {
 		return nil, err

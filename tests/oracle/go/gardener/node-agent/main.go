@@ -1,4 +1,5 @@
-// Runs gardener-node-agent's controllers for configs, tokens and the heartbeat on a node whose root file system is a folder.
+// Runs gardener-node-agent's controllers for configs, tokens and the heartbeat on a node whose root
+// file system is a folder.
 package main
 
 import (
@@ -135,7 +136,8 @@ func run(node settings, access *rest.Config) error {
 	return manager.Start(ctx)
 }
 
-// readConfig reads the file that the operating system config itself keeps: a new Kubernetes version arrives there first.
+// readConfig reads the file that the operating system config itself keeps: a new Kubernetes version
+// arrives there first.
 func readConfig(files afero.Afero) (nodeagentconfig.ControllerConfiguration, error) {
 	content, err := files.ReadFile(nodeagenthelper.GetDefaultConfigFilePath())
 	if err != nil {

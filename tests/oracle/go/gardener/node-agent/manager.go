@@ -21,7 +21,8 @@ type watched struct {
 	nodeName string
 }
 
-// newManager follows what the agent may see: its Secret, its own Node and, once that is registered, the pods on it.
+// newManager follows what the agent may see: its Secret, its own Node and, once that is registered,
+// the pods on it.
 func newManager(ctx context.Context, access *rest.Config, node watched) (manager.Manager, error) {
 	named := func(name string) fields.Selector { return fields.OneTermEqualSelector(metav1.ObjectNameField, name) }
 	ownNode := cache.ByObject{Label: labels.SelectorFromSet(labels.Set{corev1.LabelHostname: node.hostName})}

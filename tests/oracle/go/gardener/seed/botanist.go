@@ -26,7 +26,8 @@ import (
 	logf "sigs.k8s.io/controller-runtime/pkg/log"
 )
 
-// newBotanist returns gardenlet's toolbox for one operation, with the components that concern nodes.
+// newBotanist returns gardenlet's toolbox for one operation, with the components that concern
+// nodes.
 func (r *shootReconciler) newBotanist(ctx context.Context, object *core.Shoot, profile *core.CloudProfile) (*botanist.Botanist, error) {
 	namespace := object.Status.TechnicalID
 	version, versionErr := semver.NewVersion(object.Spec.Kubernetes.Version)
@@ -83,7 +84,8 @@ func (r *shootReconciler) provideSecrets(ctx context.Context, namespace string) 
 	return nil
 }
 
-// oneAPIServer says that the Shoot's API server runs, which gardenlet asks before it scales a controller.
+// oneAPIServer says that the Shoot's API server runs, which gardenlet asks before it scales a
+// controller.
 type oneAPIServer struct{ apiserver.Interface }
 
 func (oneAPIServer) GetAutoscalingReplicas() *int32 { return new(int32(1)) }
@@ -93,7 +95,8 @@ type noAutoscaler struct{ clusterautoscaler.Interface }
 
 func (noAutoscaler) Destroy(context.Context) error { return nil }
 
-// deployment only states how many replicas of a program should run. The suite starts and stops the program.
+// deployment only states how many replicas of a program should run. The suite starts and stops the
+// program.
 type deployment struct {
 	component.Waiter
 	seed            client.Client

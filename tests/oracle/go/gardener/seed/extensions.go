@@ -19,7 +19,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/controller/controllerutil"
 )
 
-// provider is the part of a Worker controller that each provider extension writes itself. Its pools are all in place.
+// provider is the part of a Worker controller that each provider extension writes itself. Its pools
+// are all in place.
 type provider struct{ seed client.Client }
 
 // zones has a class and a deployment for each zone of each pool.
@@ -52,7 +53,8 @@ func (p provider) WorkerDelegate(_ context.Context, object *extensions.Worker, c
 	return all, nil
 }
 
-// deploymentOf divides a pool's numbers among its zones with Gardener's helpers, as the cloud providers do.
+// deploymentOf divides a pool's numbers among its zones with Gardener's helpers, as the cloud
+// providers do.
 func deploymentOf(pool extensions.WorkerPool, zone int32) worker.MachineDeployment {
 	count := int32(len(pool.Zones))
 	update := &machine.InPlaceUpdateMachineDeployment{OrchestrationType: machine.OrchestrationTypeAuto}
@@ -119,7 +121,8 @@ func (*zones) PostReconcileHook(context.Context) error         { return nil }
 func (*zones) PreDeleteHook(context.Context) error             { return nil }
 func (*zones) PostDeleteHook(context.Context) error            { return nil }
 
-// operatingSystem is the extension of the stand-in machines' system. Nothing migrates or deletes by force here.
+// operatingSystem is the extension of the stand-in machines' system. Nothing migrates or deletes by
+// force here.
 type operatingSystem struct {
 	operatingsystemconfig.Actuator
 	updateCommand string

@@ -1,5 +1,6 @@
-// Runs what a seed does for the nodes of one Shoot: gardenlet's tasks for them, its controllers for the Shoot's status
-// and the seed's heartbeat, and the controllers of a provider extension and an operating system extension.
+// Runs what a seed does for the nodes of one Shoot: gardenlet's tasks for them, its controllers for
+// the Shoot's status and the seed's heartbeat, and the controllers of a provider extension and an
+// operating system extension.
 package main
 
 import (

@@ -27,8 +27,9 @@ import (
 
 const retryAfter = 5 * time.Second
 
-// shootReconciler stands in for gardenlet's, which needs pods. Like that one, it finishes an operation before it looks
-// at a newer generation. Gardener: pkg/gardenlet/controller/shoot/shoot/reconciler.go.
+// shootReconciler stands in for gardenlet's, which needs pods. Like that one, it finishes an
+// operation before it looks at a newer generation. Gardener:
+// pkg/gardenlet/controller/shoot/shoot/reconciler.go.
 type shootReconciler struct {
 	garden      client.Client
 	seed, shoot kubernetes.Interface
@@ -85,7 +86,8 @@ func (r *shootReconciler) begin(ctx context.Context, shoot *core.Shoot) error {
 	return r.garden.Status().Update(ctx, shoot)
 }
 
-// forgetPoolsWithoutMachines takes removed pools off the pending lists, and all pools of a Shoot that hibernates.
+// forgetPoolsWithoutMachines takes removed pools off the pending lists, and all pools of a Shoot
+// that hibernates.
 func forgetPoolsWithoutMachines(shoot *core.Shoot) {
 	if shoot.Status.InPlaceUpdates == nil || shoot.Status.InPlaceUpdates.PendingWorkerUpdates == nil {
 		return
@@ -121,7 +123,8 @@ func (r *shootReconciler) operate(ctx context.Context, shoot *core.Shoot) error 
 	return reconcileNodes(ctx, gardenlet)
 }
 
-// end reports the result. The patch names only these fields, so the tasks' own changes of the status stay.
+// end reports the result. The patch names only these fields, so the tasks' own changes of the
+// status stay.
 func (r *shootReconciler) end(ctx context.Context, shoot *core.Shoot, failure error) error {
 	patch := client.StrategicMergeFrom(shoot.DeepCopy())
 	operation := shoot.Status.LastOperation

@@ -33,8 +33,9 @@ var absentGroups = []flow.TaskID{
 	botanist.TaskGroupReconcileSystemResources,
 }
 
-// reconcileNodes runs gardenlet's own task groups for configs, the machine controller and the Worker, in gardenlet's
-// order. Gardener: pkg/gardenlet/controller/shoot/shoot/reconciler_reconcile.go.
+// reconcileNodes runs gardenlet's own task groups for configs, the machine controller and the
+// Worker, in gardenlet's order. Gardener:
+// pkg/gardenlet/controller/shoot/shoot/reconciler_reconcile.go.
 func reconcileNodes(ctx context.Context, b *botanist.Botanist) error {
 	worker, err := b.Shoot.Components.Extensions.Worker.Get(ctx)
 	if apierrors.IsNotFound(err) {
@@ -106,7 +107,8 @@ func startAPIServer(ctx context.Context, b *botanist.Botanist) error {
 	return flow.Sequential(apiServerOf(b, 1).Deploy, answers.RetryUntilTimeout(time.Second, patience))(ctx)
 }
 
-// publishConfigs writes each pool's Secret into the Shoot's cluster, as gardener-resource-manager would.
+// publishConfigs writes each pool's Secret into the Shoot's cluster, as gardener-resource-manager
+// would.
 func publishConfigs(ctx context.Context, b *botanist.Botanist) error {
 	configs := b.Shoot.Components.Extensions.OperatingSystemConfig.WorkerPoolNameToOperatingSystemConfigsMap()
 	for _, pool := range b.Shoot.GetInfo().Spec.Provider.Workers {
@@ -127,8 +129,8 @@ func publishConfigs(ctx context.Context, b *botanist.Botanist) error {
 	return nil
 }
 
-// withoutImages replaces each file from an image by the image's version. No registry runs here, and the simulated
-// kubelet reads its version from its file.
+// withoutImages replaces each file from an image by the image's version. No registry runs here, and
+// the simulated kubelet reads its version from its file.
 func withoutImages(config *extensions.OperatingSystemConfig) *extensions.OperatingSystemConfig {
 	changed := config.DeepCopy()
 	for index, file := range changed.Spec.Files {

@@ -21,7 +21,8 @@ import (
 	"k8s.io/client-go/tools/cache"
 )
 
-// A garden is Gardener's admission plugins and the caches they read. The informers have no client and never start.
+// A garden is Gardener's admission plugins and the caches they read. The informers have no client
+// and never start.
 type garden struct {
 	core       coreinformers.SharedInformerFactory
 	security   securityinformers.SharedInformerFactory
@@ -59,7 +60,8 @@ func newGarden() *garden {
 	return g
 }
 
-// load fills the caches with the profiles of a request, and makes up the project, bindings and seeds that its Shoots name.
+// load fills the caches with the profiles of a request, and makes up the project, bindings and
+// seeds that its Shoots name.
 func (g *garden) load(r *request) {
 	kinds, namespace := g.core.Core().V1beta1(), r.Shoot.Namespace
 	profile := storedProfile(&r.CloudProfile)
@@ -100,7 +102,8 @@ func (g *garden) load(r *request) {
 	fill(g.security.Security().V1alpha1().CredentialsBindings().Informer(), credentialsBindings...)
 }
 
-// storedProfile is the profile as a garden holds it, with the versions that have expired since it was created.
+// storedProfile is the profile as a garden holds it, with the versions that have expired since it
+// was created.
 func storedProfile(given *v1beta1.CloudProfile) *v1beta1.CloudProfile {
 	internal, stored := &core.CloudProfile{}, &v1beta1.CloudProfile{}
 	scheme.Default(given)

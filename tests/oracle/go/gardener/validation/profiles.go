@@ -33,7 +33,8 @@ func allowLifeCycles() {
 	}
 }
 
-// judge leaves out one step of the server, which drops expired versions from a new profile before it validates.
+// judge leaves out one step of the server, which drops expired versions from a new profile before
+// it validates.
 func (c *profileChange) judge() []complaint {
 	allowLifeCycles()
 	profile, old := &core.CloudProfile{}, &core.CloudProfile{}

@@ -30,7 +30,8 @@ type request struct {
 	GKEFormula bool `json:"gkeFormula"`
 }
 
-// A response has the Shoot that would be stored, or the Status of a refusal and the step that refused.
+// A response has the Shoot that would be stored, or the Status of a refusal and the step that
+// refused.
 type response struct {
 	Shoot  *v1beta1.Shoot `json:"shoot,omitempty"`
 	Status *metav1.Status `json:"status,omitempty"`

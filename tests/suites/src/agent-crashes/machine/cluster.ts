@@ -22,7 +22,10 @@ export const newNode: Node = {
 export const resultOf = (node: Node | undefined): string | undefined =>
   node?.metadata?.labels?.[marks.updateResult];
 
-/** Stand-ins for the other users of the API server: gardenlet, the orchestrator, the signer and a DaemonSet controller. */
+/**
+ * Stand-ins for the other users of the API server: gardenlet, the orchestrator, the signer and a
+ * DaemonSet controller.
+ */
 export class Cluster {
   /** Checksum of the config in the Secret. */
   checksum: string | undefined;

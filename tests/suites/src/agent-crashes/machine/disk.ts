@@ -33,8 +33,8 @@ const inodeOf = (entry: Entry): Inode => ({
 });
 
 /**
- * A real folder, and a record of what in it has been synced. It keeps only what POSIX promises: fsync of a file saves its content and
- * mode, and fsync of a directory saves its names.
+ * A real folder, and a record of what in it has been synced. It keeps only what POSIX promises:
+ * fsync of a file saves its content and mode, and fsync of a directory saves its names.
  */
 export class Disk {
   #top = inodeOf(directory);
@@ -67,7 +67,10 @@ export class Disk {
     return this.#find(path)?.visible.entry.content;
   }
 
-  /** Writes for another program, such as the kubelet. The write is durable, and syncs nothing of the agent's. */
+  /**
+   * Writes for another program, such as the kubelet. The write is durable, and syncs nothing of the
+   * agent's.
+   */
   put(path: string, entry: Entry): void {
     if (this.#find(dirname(path)) === undefined) this.put(dirname(path), directory);
     if (entry.content === undefined) mkdirSync(join(this.root, path));

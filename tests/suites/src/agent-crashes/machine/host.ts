@@ -142,7 +142,10 @@ export class Host {
     if (unit === kubelet) this.kubeletVersion = this.#startKubelet();
   }
 
-  /** Like the real one, it needs credentials or a way to get them, and refuses the state of another CPU manager policy. */
+  /**
+   * Like the real one, it needs credentials or a way to get them, and refuses the state of another
+   * CPU manager policy.
+   */
   #startKubelet(): string | undefined {
     const disk = this.#disk;
     if (!disk.read(paths.kubeletKubeconfig) || !disk.read(paths.kubeletClientCertificate)) {

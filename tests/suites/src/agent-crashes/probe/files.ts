@@ -4,8 +4,9 @@ import { operation } from './channel.js';
 type Content = string | Uint8Array;
 
 /**
- * Reports the agent's file operations. They act on real files, but synchronously, so that none is in flight at a crash point. Only fsync
- * is not passed on: the harness's disk keeps track of it. A write that bypasses these functions fails the case.
+ * Reports the agent's file operations. They act on real files, but synchronously, so that none is
+ * in flight at a crash point. Only fsync is not passed on: the harness's disk keeps track of it. A
+ * write that bypasses these functions fails the case.
  */
 export function observeAgentFiles(processes: () => readonly number[]): void {
   const notALink = Object.assign(new Error('not a symbolic link'), { code: 'EINVAL' });

@@ -1,4 +1,5 @@
-// Loaded into the agent's process and into its supervisor, before their own code. It wraps Node's modules; the agent has no hooks for it.
+// Loaded into the agent's process and into its supervisor, before their own code. It wraps Node's
+// modules; the agent has no hooks for it.
 import childProcess, { type SpawnOptions } from 'node:child_process';
 import { EventEmitter } from 'node:events';
 import { existsSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
@@ -84,7 +85,10 @@ function spawnSupervisor(
   });
 }
 
-/** The code cache is saved at exit, when it also holds the functions that were compiled on first use. */
+/**
+ * The code cache is saved at exit, when it also holds the functions that were compiled on first
+ * use.
+ */
 function runBundle(file: string): void {
   const cache = `${file}.cache`;
   const script = new Script(readFileSync(file, 'utf8'), {

@@ -4,7 +4,10 @@ import { holdTime } from './time.js';
 
 type Listener = (response: Http.IncomingMessage) => void;
 
-/** Reports the agent's requests, and sends them one at a time so that there is a crash point between any two. */
+/**
+ * Reports the agent's requests, and sends them one at a time so that there is a crash point between
+ * any two.
+ */
 export function observeRequests(): void {
   // Loaded here because the supervisor does not need it.
   const http = process.getBuiltinModule('node:http');

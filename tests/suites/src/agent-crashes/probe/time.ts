@@ -13,12 +13,16 @@ let now = settings.now;
 let pending = 0;
 let nextCheck: NodeJS.Immediate | undefined;
 
-/** Time passes only while the agent is idle. Waiting costs nothing, and a busy computer cannot make a deadline expire. */
+/**
+ * Time passes only while the agent is idle. Waiting costs nothing, and a busy computer cannot make
+ * a deadline expire.
+ */
 export function useVirtualTime(): void {
   Date.now = () => now;
   process.hrtime.bigint = () => BigInt(now) * 1_000_000n;
   Object.assign(timers, { setTimeout: sleep });
-  // Keeps the process alive like a real sleep would, and asks again if an expected event did not wake the agent.
+  // Keeps the process alive like a real sleep would, and asks again if an expected event did not
+  // wake the agent.
   const keepAlive = setInterval(checkSoon, 5000).unref();
   process.on('beforeExit', () => sleepers.size > 0 && keepAlive.ref());
   const { subtle } = crypto;
@@ -47,7 +51,9 @@ export function checkSoon(): void {
   nextCheck = setImmediate(() => (nextCheck = setImmediate(reportIfIdle)));
 }
 
-/** The agent's own child that has not exited yet. The harness lets it run at the first idle report. */
+/**
+ * The agent's own child that has not exited yet. The harness lets it run at the first idle report.
+ */
 export const child: { state: 'none' | 'started' | 'awaited' } = { state: 'none' };
 
 function reportIfIdle(): void {

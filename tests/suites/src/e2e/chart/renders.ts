@@ -22,7 +22,10 @@ const workloads = {
   agent: 'DaemonSet node-agent',
 };
 
-/** Only the chart has the standard labels, the annotation that keeps the CRD, and requests below the limits. */
+/**
+ * Only the chart has the standard labels, the annotation that keeps the CRD, and requests below the
+ * limits.
+ */
 function comparable(key: string, value: unknown): unknown {
   if (key === 'labels' || key === 'requests') return undefined;
   if (

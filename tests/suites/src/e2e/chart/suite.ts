@@ -24,7 +24,8 @@ const rule = {
 };
 
 /**
- * Includes Helm's part of docs/upgrading.md, and of "Uninstall" in docs/without-gardener/install.md:
+ * Includes Helm's part of docs/upgrading.md, and of "Uninstall" in
+ * docs/without-gardener/install.md:
  *
  *     helm upgrade gardener-inplace ../gardener-inplace/charts/gardener-inplace \
  *       --namespace inplace --reuse-values --set image=IMAGE

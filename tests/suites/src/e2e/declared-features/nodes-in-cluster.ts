@@ -2,7 +2,10 @@ import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import type { Cluster } from '../in-cluster.js';
 import { eventually, unless } from '../../checks/eventually.js';
 
-/** Creates a node as a kubelet would leave it: ready, and without the taint that every new node gets. */
+/**
+ * Creates a node as a kubelet would leave it: ready, and without the taint that every new node
+ * gets.
+ */
 export const register = async ({ client }: Cluster, node: Node): Promise<void> => {
   const { status, ...rest } = node;
   const reference = { name: node.metadata?.name ?? '' };
@@ -20,8 +23,9 @@ export const register = async ({ client }: Cluster, node: Node): Promise<void> =
 };
 
 /**
- * Waits until the scheduler has seen this node, and with it all that were registered earlier. It watches nodes and pods separately, so it
- * could otherwise place a pod before it knows the node that the pod prefers.
+ * Waits until the scheduler has seen this node, and with it all that were registered earlier. It
+ * watches nodes and pods separately, so it could otherwise place a pod before it knows the node
+ * that the pod prefers.
  * @throws Error where it never places a pod on the node
  */
 export const untilScheduledOn = async ({ client }: Cluster, node: Node): Promise<void> => {

@@ -6,7 +6,10 @@ const count = 12;
 
 const allocatable = { cpu: '4k', memory: '4Ti', pods: '100k' };
 
-/** One node that declares nothing, and others that declare some, names nobody knows among them; few have what a demanding pod needs. */
+/**
+ * One node that declares nothing, and others that declare some, names nobody knows among them; few
+ * have what a demanding pod needs.
+ */
 export const randomNodes = (random: Random): readonly Node[] =>
   Array.from({ length: count }, (_, position): Node => {
     const some = position === 0 ? [] : random.some(featureNames, 0.2);

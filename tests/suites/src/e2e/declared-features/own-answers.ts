@@ -12,7 +12,9 @@ import { createLogger, type KubeClient } from '@gardener-inplace/kube-runtime';
 import { createAuthority } from '@gardener-inplace-tests/cluster/control-plane';
 import { featureGates, version } from './features.js';
 
-/** Our webhook and extender over TLS, for a control plane that has neither of upstream's plugins. */
+/**
+ * Our webhook and extender over TLS, for a control plane that has neither of upstream's plugins.
+ */
 export interface OwnAnswers {
   /** For a KubeSchedulerConfiguration. */
   readonly extenders: readonly object[];
@@ -38,7 +40,8 @@ export const startOwnAnswers = async (): Promise<OwnAnswers> => {
   const { files, authority } = await writeCertificate(folder);
   // Kinds of Gardener are not served there, and need not be.
   const log = createLogger({ level: 'error' });
-  // The scheduler wants to know where its extender is before the cluster is there that the extender looks at.
+  // The scheduler wants to know where its extender is before the cluster is there that the extender
+  // looks at.
   const routes: Record<string, Route> = {};
   const server: AdmissionServer = await startAdmissionServer({
     routes,

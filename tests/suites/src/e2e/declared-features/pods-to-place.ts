@@ -41,7 +41,9 @@ const preferences = (wanted: readonly string[]): readonly object[] =>
     },
   }));
 
-/** A pod that needs some features to run, or nearly: where it goes tells which nodes were ruled out. */
+/**
+ * A pod that needs some features to run, or nearly: where it goes tells which nodes were ruled out.
+ */
 export const podToPlace = (name: string, nodes: readonly Node[], random: Random): PodToPlace => {
   const wanted = shuffled(
     nodes.map(({ metadata }) => metadata?.name ?? ''),

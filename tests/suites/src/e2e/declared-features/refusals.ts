@@ -6,8 +6,8 @@ import type { Resize } from './resizes.js';
 const missing = /pod update requires features .* which are not available on node ".*"/u;
 
 /**
- * What the server says to a resize that is not carried out: `allowed`, or its words on missing features, or its whole answer where
- * it refused for another reason.
+ * What the server says to a resize that is not carried out: `allowed`, or its words on missing
+ * features, or its whole answer where it refused for another reason.
  */
 export const askToResize = async (
   { client }: Cluster,

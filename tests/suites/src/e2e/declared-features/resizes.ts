@@ -60,14 +60,19 @@ const cpu = [
   ['0.1', '100m'],
   ['0.15', '150m'],
 ] as const;
-/** Not 65536Ki: upstream happens to hold it in memory just as 64Mi, while here every other spelling counts as another. */
+/**
+ * Not 65536Ki: upstream happens to hold it in memory just as 64Mi, while here every other spelling
+ * counts as another.
+ */
 const memory = [
   ['128Mi', '128Mi'],
   ['64Mi', '64Mi'],
   ['0.0625Gi', '64Mi'],
 ] as const;
 
-/** Everything of a pod that a resize may change, with other amounts and other spellings of the same. */
+/**
+ * Everything of a pod that a resize may change, with other amounts and other spellings of the same.
+ */
 const targets = ({
   containers = [],
   initContainers = [],
@@ -117,8 +122,8 @@ export const resizeOf = (pod: Pod, random: Random): Resize => {
 };
 
 /**
- * The pod after a resize; its generation counts only real changes. A plugin inside the server sees the amounts as they were sent, a
- * webhook as the server writes them.
+ * The pod after a resize; its generation counts only real changes. A plugin inside the server sees
+ * the amounts as they were sent, a webhook as the server writes them.
  */
 export const resized = (before: Pod, { changes }: Resize, amounts: 'sent' | 'written'): Pod => {
   const pod = structuredClone(before) as { metadata?: { generation?: number } };

@@ -67,7 +67,10 @@ const ask = async (cluster: Cluster, { nodes, pods, bound, resizes }: Plan): Pro
   };
 };
 
-/** Only what a pod prefers counts: no other plugin has an opinion on which of the fitting nodes is better. */
+/**
+ * Only what a pod prefers counts: no other plugin has an opinion on which of the fitting nodes is
+ * better.
+ */
 const scoring = { disabled: [{ name: '*' }], enabled: [{ name: 'NodeAffinity' }] };
 
 const upstreamAnswers = async (plan: Plan): Promise<Answers> =>
@@ -110,8 +113,9 @@ const ownAnswers = async (plan: Plan): Promise<Answers> => {
 };
 
 /**
- * Two control planes with the same nodes, pods and resizes. One has upstream's scheduler and admission plugins; the other has them
- * switched off, and asks our extender and our webhook instead. Both must answer as our pure functions say.
+ * Two control planes with the same nodes, pods and resizes. One has upstream's scheduler and
+ * admission plugins; the other has them switched off, and asks our extender and our webhook
+ * instead. Both must answer as our pure functions say.
  */
 export async function* declaredFeatures(): AsyncGenerator<Check> {
   const plan = makePlan();

@@ -1,5 +1,6 @@
-// Small clusters from a seed. Many share one control plane: each has a namespace, and its pods select its nodes.
-// How often a rule occurs is an assumption, chosen so that every rule stops some drains.
+// Small clusters from a seed. Many share one control plane: each has a namespace, and its pods
+// select its nodes. How often a rule occurs is an assumption, chosen so that every rule stops some
+// drains.
 import { createRandom, type Random } from '@gardener-inplace-tests/oracle/random';
 import { marks, type Node } from '@gardener-inplace/api';
 
@@ -132,7 +133,9 @@ export function randomCluster(seed: number): SmallCluster {
   return { name, nodes, workloads, drained: `${name}-${random.below(nodes.length)}` };
 }
 
-/** Nearly empty nodes, none of which can be drained: a cordoned node still counts for the spread. */
+/**
+ * Nearly empty nodes, none of which can be drained: a cordoned node still counts for the spread.
+ */
 export const spreadDeadlock: SmallCluster = {
   name: 'spread',
   nodes: [0, 1, 2].map((index) => nodeOf('spread', index, 1, 8)),

@@ -1,4 +1,5 @@
-// A control plane on which Kubernetes' own scheduler, workload controllers and eviction API decide whether a drain ends.
+// A control plane on which Kubernetes' own scheduler, workload controllers and eviction API decide
+// whether a drain ends.
 import type { Undo } from '@gardener-inplace-tests/cluster';
 import { startControlPlane } from '@gardener-inplace-tests/cluster/control-plane';
 import { until } from '@gardener-inplace-tests/cluster/until';
@@ -16,7 +17,10 @@ export interface Stage {
   readonly client: KubeClient;
   readonly kubeconfig: string;
   readonly pods: () => readonly Pod[];
-  /** Repeats `act` until every pod runs or has been refused by the scheduler, and nothing has changed for a while. */
+  /**
+   * Repeats `act` until every pod runs or has been refused by the scheduler, and nothing has
+   * changed for a while.
+   */
   readonly settle: (act?: () => Promise<unknown>) => Promise<void>;
 }
 
@@ -58,7 +62,8 @@ export async function raiseStage(undo: Undo): Promise<Stage> {
         .patch(resources.pods, referenceTo(pod), started, { subresource: 'status' })
         .catch(unlessRefused),
     );
-    // If a pod of a StatefulSet is back before its budget has seen it go, the budget stays closed for two minutes.
+    // If a pod of a StatefulSet is back before its budget has seen it go, the budget stays closed
+    // for two minutes.
     const isUnseen = (pod: Pod): boolean =>
       budgets
         .list()
@@ -155,7 +160,10 @@ async function createWorkload(
   });
 }
 
-/** Creates the clusters. Replicas that fit nowhere are dropped, so that every drain begins in a healthy cluster. */
+/**
+ * Creates the clusters. Replicas that fit nowhere are dropped, so that every drain begins in a
+ * healthy cluster.
+ */
 export async function install(
   { client, pods, settle }: Stage,
   clusters: readonly SmallCluster[],
@@ -194,12 +202,16 @@ export async function install(
   await settle();
 }
 
-/** Drains the nodes as `kubectl drain` does, and returns those that still have pods when nothing moves any more. */
+/**
+ * Drains the nodes as `kubectl drain` does, and returns those that still have pods when nothing
+ * moves any more.
+ */
 export async function hangingDrains(
   { client, pods, settle }: Stage,
   nodes: readonly string[],
 ): Promise<ReadonlySet<string>> {
-  // The taint is the work of the node lifecycle controller, which would also take nodes without a kubelet for dead.
+  // The taint is the work of the node lifecycle controller, which would also take nodes without a
+  // kubelet for dead.
   const cordon = merge({
     spec: {
       unschedulable: true,

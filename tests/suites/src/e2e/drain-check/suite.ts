@@ -1,4 +1,5 @@
-// Real drains are the oracle for `checkDrain`. The scheduler breaks ties at random, so the figures vary a little between runs.
+// Real drains are the oracle for `checkDrain`. The scheduler breaks ties at random, so the figures
+// vary a little between runs.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

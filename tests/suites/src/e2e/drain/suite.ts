@@ -1,4 +1,5 @@
-// The real `kubectl drain` is the oracle: it and our two drains each get a node with the same pods, and must do the same to them.
+// The real `kubectl drain` is the oracle: it and our two drains each get a node with the same pods,
+// and must do the same to them.
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -22,7 +23,10 @@ import {
 import { version } from '../declared-features/features.js';
 import { refusal, startEvictionWebhook } from './webhook.js';
 
-/** Each name is that of a user and of the node that it drains. All are administrators, so no missing right prevents a deletion. */
+/**
+ * Each name is that of a user and of the node that it drains. All are administrators, so no missing
+ * right prevents a deletion.
+ */
 const ours = ['conductor', 'controller'];
 const drainers = ['kubectl', ...ours];
 const guestOn = (node: string): string => `guest-${node}`;

@@ -17,7 +17,10 @@ const configurations = {
   namespaced: false,
 };
 
-/** Refuses to evict the pods that are in the set. It answers 429, as KubeVirt does: `kubectl drain` gives up on any other code. */
+/**
+ * Refuses to evict the pods that are in the set. It answers 429, as KubeVirt does: `kubectl drain`
+ * gives up on any other code.
+ */
 export async function startEvictionWebhook(
   client: KubeClient,
   guarded: ReadonlySet<string>,

@@ -23,8 +23,9 @@ const repository = fileURLToPath(new URL('../../../../../', import.meta.url));
 const base = 'localhost/node:stand-in';
 
 /**
- * Builds the repository's Dockerfile without a container engine. Everything is written to `folder`. This is buildah's equivalent of
- * `docker build --tag registry.example/gardener-inplace:0.1.0 --push .` in docs/start/install.md.
+ * Builds the repository's Dockerfile without a container engine. Everything is written to `folder`.
+ * This is buildah's equivalent of `docker build --tag registry.example/gardener-inplace:0.1.0
+ * --push .` in docs/start/install.md.
  */
 export async function buildImage(folder: string): Promise<BuiltImage> {
   // In a mount namespace of its own, so that an interrupted build leaves no mounts.

@@ -13,7 +13,10 @@ import { limitSeconds } from '../real-node/stage.js';
 import { eventually, unless } from '../../checks/eventually.js';
 import { imageName } from './build.js';
 
-/** The unchanged manifests on a real node: with their service accounts, probes, Service and a pod network. */
+/**
+ * The unchanged manifests on a real node: with their service accounts, probes, Service and a pod
+ * network.
+ */
 export async function* podChecks(
   { controlPlane, client, machines }: Landscape,
   folder: string,
@@ -93,7 +96,10 @@ function pool(maxUnavailable: number): MachineDeployment {
   };
 }
 
-/** Does kube-proxy's job for the Service `kubernetes`. The address exists only in the suite's own network namespace. */
+/**
+ * Does kube-proxy's job for the Service `kubernetes`. The address exists only in the suite's own
+ * network namespace.
+ */
 async function forwardKubernetesService({ hostname, port }: URL): Promise<void> {
   const address = '10.0.0.1';
   await run('ip', ['address', 'add', `${address}/32`, 'dev', 'nodes']);

@@ -1,4 +1,5 @@
-// No public image registry is used, so this machine's Node, npm and shell stand in for the base of the Dockerfile.
+// No public image registry is used, so this machine's Node, npm and shell stand in for the base of
+// the Dockerfile.
 import { existsSync } from 'node:fs';
 import { copyFile, cp, mkdir, realpath, symlink, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -9,7 +10,8 @@ const forAgentPods = ['/bin/sleep', '/usr/bin/nsenter'];
 const trustedCertificates = '/etc/ssl/certs/ca-certificates.crt';
 
 /**
- * Names the architecture that the base claims. An image's own metadata cannot show which base it was built on.
+ * Names the architecture that the base claims. An image's own metadata cannot show which base it
+ * was built on.
  * @public the release rehearsal loads it from dist, which knip cannot see
  */
 export const architectureFile = '/etc/stand-in-architecture';

@@ -9,7 +9,10 @@ import { findParts } from '../real-node/suite.js';
 import { unless } from '../../checks/eventually.js';
 import { buildImage, type BuiltImage } from './build.js';
 
-/** Builds the Dockerfile, runs its programs with runc, and then as the pods of their manifests on a real node. */
+/**
+ * Builds the Dockerfile, runs its programs with runc, and then as the pods of their manifests on a
+ * real node.
+ */
 export async function* image({ undo, report }: StoryContext): AsyncIterable<Check> {
   await meetRequirements(report);
   await installPrograms({ buildah: 'buildah', runc: 'runc' }, report);
@@ -68,7 +71,10 @@ async function* containerChecks(built: BuiltImage, folder: string): AsyncIterabl
   };
 }
 
-/** With the image's own user and environment, and without capabilities or a network. Resolves to the output, or to the error. */
+/**
+ * With the image's own user and environment, and without capabilities or a network. Resolves to the
+ * output, or to the error.
+ */
 async function runContainer(
   { root, config }: BuiltImage,
   bundle: string,

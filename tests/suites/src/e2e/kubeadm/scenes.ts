@@ -88,7 +88,8 @@ const pool = (name: string, spec: object) => ({
 });
 
 /**
- * The steps of install.md and reboot.md in docs/without-gardener, with this cluster's values and the example pool:
+ * The steps of install.md and reboot.md in docs/without-gardener, with this cluster's values and
+ * the example pool:
  *
  *     helm install gardener-inplace ../gardener-inplace/charts/gardener-inplace \
  *       --namespace inplace --create-namespace --set image=IMAGE
@@ -150,7 +151,8 @@ const reboots: Scene = async function* (stage) {
 };
 
 /**
- * Ends with the first steps of "Uninstall" in docs/without-gardener/install.md. It deletes the only pool by its name.
+ * Ends with the first steps of "Uninstall" in docs/without-gardener/install.md. It deletes the only
+ * pool by its name.
  *
  *     kubectl delete inplacepools --all
  *     kubectl inplace release NODE --failed
@@ -331,7 +333,8 @@ const upgrade: Scene = async function* (stage) {
 };
 
 /**
- * Ends by removing the agents as docs/without-gardener/install.md does. It repeats the values instead of reusing them.
+ * Ends by removing the agents as docs/without-gardener/install.md does. It repeats the values
+ * instead of reusing them.
  *
  *     helm upgrade gardener-inplace ../gardener-inplace/charts/gardener-inplace \
  *       --namespace inplace --reuse-values --set agent.uninstall=true

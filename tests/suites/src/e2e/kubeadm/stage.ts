@@ -1,4 +1,5 @@
-// What the scenes do and see: kubectl, helm and the machines. The observer shares no code with the controller.
+// What the scenes do and see: kubectl, helm and the machines. The observer shares no code with the
+// controller.
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -77,12 +78,16 @@ export function createStage(cluster: Cluster) {
         `--namespace=${namespace}`,
         '--create-namespace',
       ];
-      // Helm repeats no request, so it talks to the one API server that never reboots during an upgrade of the chart.
+      // Helm repeats no request, so it talks to the one API server that never reboots during an
+      // upgrade of the chart.
       const server = `--kube-apiserver=${apiServerOf(controlPlaneNodes[0]!)}`;
       return cluster.asAdmin('helm', ...release, server, ...all.map((value) => `--set=${value}`));
     },
 
-    /** Looks every second until `stop`: which nodes are cordoned in which order, and how many pods of the workload serve. */
+    /**
+     * Looks every second until `stop`: which nodes are cordoned in which order, and how many pods
+     * of the workload serve.
+     */
     observe() {
       const seen = { order: [] as string[], mostOfControlPlane: 0, fewestPods: Infinity };
       const stopping = new AbortController();

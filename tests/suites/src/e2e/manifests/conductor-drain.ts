@@ -1,4 +1,5 @@
-// What the manifests allow a conductor's drain to do, asked of the real authorizer and the real admission policy.
+// What the manifests allow a conductor's drain to do, asked of the real authorizer and the real
+// admission policy.
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../../checks/check.js';

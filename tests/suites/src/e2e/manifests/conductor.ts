@@ -121,7 +121,10 @@ export async function accountKubeconfig(
   });
 }
 
-/** The command line that rolls a pool with the service account and the policy of its installed conductor. */
+/**
+ * The command line that rolls a pool with the service account and the policy of its installed
+ * conductor.
+ */
 export async function rollArguments(
   controlPlane: ControlPlane,
   installer: Installer,
@@ -166,7 +169,9 @@ export async function finishUpdate(client: KubeClient, name: string): Promise<vo
   await client.patch(resources.nodes, { name }, { type: 'merge', body });
 }
 
-/** Installs two conductors side by side, and runs them with the tokens of their service accounts. */
+/**
+ * Installs two conductors side by side, and runs them with the tokens of their service accounts.
+ */
 export async function* conductorChecks(
   controlPlane: ControlPlane,
   installer: Installer,
@@ -298,7 +303,10 @@ function nodes(): readonly Node[] {
   ];
 }
 
-/** Plays machine-controller-manager, which updates each selected node, until the conductors have ended. */
+/**
+ * Plays machine-controller-manager, which updates each selected node, until the conductors have
+ * ended.
+ */
 async function rolloutCheck(
   client: KubeClient,
   rolling: Promise<readonly PromiseSettledResult<string>[]>,

@@ -25,7 +25,10 @@ export const exampleFile = (path: string): string =>
 const names = ['metal-1', 'metal-2', 'metal-3'];
 const namespace = 'node-rollout';
 const ready = [{ type: 'Ready', status: 'True' }];
-/** Only a rollout that hangs takes this long. On a busy machine, each start of the program can take half a minute. */
+/**
+ * Only a rollout that hangs takes this long. On a busy machine, each start of the program can take
+ * half a minute.
+ */
 const hangMilliseconds = 480_000;
 const merge = (body: object) => ({ type: 'merge', body }) as const;
 
@@ -39,7 +42,10 @@ export interface Roller {
   readonly status: (client: KubeClient, output: string) => Promise<string | undefined>;
 }
 
-/** Creates the pool, and rolls it with examples/custom-controller. The namespace `node-rollout` must exist. */
+/**
+ * Creates the pool, and rolls it with examples/custom-controller. The namespace `node-rollout` must
+ * exist.
+ */
 export function rollWithExample(
   administrator: string,
   kubeconfig: string,
@@ -56,7 +62,8 @@ export function rollWithExample(
 }
 
 /**
- * Rolls three nodes, and kills the program while the second is away. Each node has a pod, and their disruption budget lets one go.
+ * Rolls three nodes, and kills the program while the second is away. Each node has a pod, and their
+ * disruption budget lets one go.
  *
  * @param administrator the kubeconfig that plays the cluster's components
  * @param kubeconfig the program's own

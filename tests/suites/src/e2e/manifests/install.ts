@@ -6,7 +6,10 @@ import { run } from '../real-node/parts/run.js';
 
 export const namespace = 'gardener-inplace';
 
-/** The steps of docs/gardener/{controller,webhook}.md, with the real kubectl. Commands are split at spaces; paths go into `more`. */
+/**
+ * The steps of docs/gardener/{controller,webhook}.md, with the real kubectl. Commands are split at
+ * spaces; paths go into `more`.
+ */
 export interface Installer {
   kubectl(command: string, ...more: string[]): Promise<string>;
   /** Applies what `kubectl inplace manifests` prints. A warning of the server is an error. */

@@ -10,7 +10,8 @@ import type { Installer } from './install.js';
 
 const namespace = 'node-rollout';
 
-// The rights that docs/libraries/controller.md names for `runNodeRollout`, without those for forced drains and volumes.
+// The rights that docs/libraries/controller.md names for `runNodeRollout`, without those for forced
+// drains and volumes.
 const clusterRules: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['get', 'list', 'watch', 'patch'] },
   { apiGroups: [''], resources: ['nodes/status'], verbs: ['patch'] },
@@ -44,7 +45,10 @@ const loop: Roller = {
   status: async (_, output) => output.trim().split('\n').at(-1),
 };
 
-/** Rolls nodes without Machines with the custom controller, and then again with `runNodeRollout`, each under its own rights. */
+/**
+ * Rolls nodes without Machines with the custom controller, and then again with `runNodeRollout`,
+ * each under its own rights.
+ */
 export async function* nodeRolloutChecks(
   controlPlane: ControlPlane,
   installer: Installer,

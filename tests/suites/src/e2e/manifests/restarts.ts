@@ -24,7 +24,10 @@ const size = 3;
 const midListBytes = 500_000;
 const limitMilliseconds = 6 * 60_000;
 
-/** Rolls two pools while kube-apiserver is killed: during the first list, and during the update of each node. */
+/**
+ * Rolls two pools while kube-apiserver is killed: during the first list, and during the update of
+ * each node.
+ */
 export async function* restartChecks(
   controlPlane: ControlPlane,
   installer: Installer,
@@ -158,7 +161,10 @@ function startRoll(words: readonly string[]) {
   return roll;
 }
 
-/** Passes connections on to the API server. Until `stopStalling`, it drops the rest of a long answer, so that the list cannot end. */
+/**
+ * Passes connections on to the API server. Until `stopStalling`, it drops the rest of a long
+ * answer, so that the list cannot end.
+ */
 async function startRelay({ hostname, port }: URL) {
   let [isStalling, stalled] = [true, 0];
   const server = createServer((client) => {

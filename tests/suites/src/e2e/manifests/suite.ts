@@ -15,7 +15,10 @@ import { type Installer, namespace, prepareInstallation } from './install.js';
 import { nodeRolloutChecks } from './node-rollout.js';
 import { restartChecks } from './restarts.js';
 
-/** What `kubectl inplace manifests` prints, applied to a real API server. The suite `image` also runs the pods. */
+/**
+ * What `kubectl inplace manifests` prints, applied to a real API server. The suite `image` also
+ * runs the pods.
+ */
 export async function* manifests(): AsyncIterable<Check> {
   const controllers = [...defaultControllers, 'validatingadmissionpolicy-status-controller'];
   const controlPlane = await startControlPlane({ controllers, serviceAccounts: true });

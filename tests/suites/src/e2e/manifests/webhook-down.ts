@@ -279,7 +279,10 @@ async function liveReadCheck({ client, controlPlane }: Cluster): Promise<Check> 
   }
 }
 
-/** The match conditions and live reads of the webhook, on a real API server without upstream's own check of declared features. */
+/**
+ * The match conditions and live reads of the webhook, on a real API server without upstream's own
+ * check of declared features.
+ */
 export const webhookDown = (): AsyncIterable<Check> =>
   checksInCluster(
     {

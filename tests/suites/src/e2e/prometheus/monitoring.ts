@@ -1,4 +1,5 @@
-// The shipped alerts and dashboard under a real Prometheus, which scrapes the real programs of every kind of pool in two playgrounds.
+// The shipped alerts and dashboard under a real Prometheus, which scrapes the real programs of
+// every kind of pool in two playgrounds.
 import { type ChildProcess, spawn } from 'node:child_process';
 import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
@@ -62,7 +63,10 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
         [inRepository('examples/playground/dist/install-kernel.js'), version],
         env,
       ),
-    /** Returns the target to scrape. The program's last argument is a file with these settings, or its port. */
+    /**
+     * Returns the target to scrape. The program's last argument is a file with these settings, or
+     * its port.
+     */
     async start(
       job: string,
       namespace: string,

@@ -17,7 +17,10 @@ interface Alert {
   readonly annotations: Readonly<Record<string, string>>;
 }
 
-/** A Prometheus behind basic authentication. Its alert `StorageDegraded` fires for each node that `degraded` holds. */
+/**
+ * A Prometheus behind basic authentication. Its alert `StorageDegraded` fires for each node that
+ * `degraded` holds.
+ */
 export interface Prometheus {
   readonly url: string;
   readonly degraded: Set<string>;
@@ -38,7 +41,10 @@ const succeeds = (running: Promise<unknown>): Promise<boolean> =>
     () => false,
   );
 
-/** Takes the one on the PATH. Otherwise Debian's package is only unpacked, because installing it would start a server. */
+/**
+ * Takes the one on the PATH. Otherwise Debian's package is only unpacked, because installing it
+ * would start a server.
+ */
 export async function providePrometheus(folder: string): Promise<string> {
   if (await succeeds(run('prometheus', ['--version']))) return 'prometheus';
   const download = (): Promise<boolean> =>

@@ -29,7 +29,10 @@ interface Cast {
   readonly folder: string;
 }
 
-/** A conductor with the rights of its manifests rolls a pool as the alerts of a real Prometheus allow. */
+/**
+ * A conductor with the rights of its manifests rolls a pool as the alerts of a real Prometheus
+ * allow.
+ */
 export async function* prometheusChecks(): AsyncIterable<Check> {
   const folder = await mkdtemp(join(tmpdir(), 'gardener-inplace-prometheus-'));
   const undo: (() => Promise<unknown>)[] = [() => rm(folder, { recursive: true })];

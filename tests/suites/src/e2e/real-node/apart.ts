@@ -55,7 +55,10 @@ interface ClusterProcess {
 }
 
 const prefix = 'gardener-inplace-real-node-';
-/** `--kill-child`: when `unshare` is killed, so is the first process, and with it the kernel ends every other. */
+/**
+ * `--kill-child`: when `unshare` is killed, so is the first process, and with it the kernel ends
+ * every other.
+ */
 const namespaces = ['--fork', '--kill-child', '--pid', '--mount-proc', '--mount', '--net'];
 
 /** Plays the plans with `inside.ts`. */
@@ -78,8 +81,9 @@ export function runApart(
 }
 
 /**
- * Runs the clusters side by side, each under the first process of its own namespaces. Processes, mounts and network interfaces end with
- * that process. Folders and control groups are removed by `undo`; those of a killed run are removed by the next one.
+ * Runs the clusters side by side, each under the first process of its own namespaces. Processes,
+ * mounts and network interfaces end with that process. Folders and control groups are removed by
+ * `undo`; those of a killed run are removed by the next one.
  */
 export async function* runProcesses(
   plans: readonly ClusterProcess[],

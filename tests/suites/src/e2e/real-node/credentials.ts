@@ -23,15 +23,19 @@ export const createGeneration = async (name: string): Promise<Generation> => ({
 });
 
 /**
- * The nodes have a certificate authority of their own, so that it can be replaced while the control plane and the suite keep theirs.
- * Nodes reach the API server as `localhost`, and get a certificate from their authority under that name.
+ * The nodes have a certificate authority of their own, so that it can be replaced while the control
+ * plane and the suite keep theirs. Nodes reach the API server as `localhost`, and get a certificate
+ * from their authority under that name.
  */
 export interface Credentials {
   readonly first: Generation;
   readonly options: Required<
     Pick<ControlPlaneOptions, 'authority' | 'apiServerFlags' | 'controllerManagerFlags'>
   >;
-  /** Trusts both generations. As in Gardener, the older one serves and the newer one signs. Restart the API server afterwards. */
+  /**
+   * Trusts both generations. As in Gardener, the older one serves and the newer one signs. Restart
+   * the API server afterwards.
+   */
   use(older: Generation, newer?: Generation): Promise<void>;
 }
 
@@ -94,7 +98,10 @@ export async function createBootstrapToken(client: KubeClient): Promise<string> 
 /** Name of a service account, and of the Secret from which agents copy its token. */
 export const tokenSecret = 'log-shipper';
 
-/** Puts a token that is signed with the current key into the Secret, as Gardener's token requestor does. */
+/**
+ * Puts a token that is signed with the current key into the Secret, as Gardener's token requestor
+ * does.
+ */
 export async function issueToken(kubectl: (...args: string[]) => Promise<string>): Promise<string> {
   const token = (await kubectl('--namespace=kube-system', 'create', 'token', tokenSecret)).trim();
   await kubectl(

@@ -12,7 +12,10 @@ import { CheckFailed, createStage } from './stage.js';
 // The first process of namespaces of its own: when it ends, everything that it started is over.
 process.once('disconnect', () => process.exit(1));
 
-/** systemd-nspawn keeps locks in /run, which are this machine's otherwise. The nodes' addresses belong to an interface that leads nowhere. */
+/**
+ * systemd-nspawn keeps locks in /run, which are this machine's otherwise. The nodes' addresses
+ * belong to an interface that leads nowhere.
+ */
 async function prepare({ groups, nodes }: Orders): Promise<void> {
   await enterGroups(groups);
   await run('mount', ['-t', 'tmpfs', 'tmpfs', '/run']);

@@ -74,7 +74,9 @@ export interface Landscape extends Pool {
 const log = createLogger({ level: 'error' });
 const firstSystem = '1.0.0';
 
-/** Starts everything but the nodes' own programs. Nothing is stopped: it all ends with this process. */
+/**
+ * Starts everything but the nodes' own programs. Nothing is stopped: it all ends with this process.
+ */
 export async function startLandscape(orders: Orders): Promise<Landscape> {
   const { folder } = orders;
   const registry = await startRegistry(imagesOf(orders), folder);
@@ -254,7 +256,8 @@ async function startController(
   await writeFile(kubeconfig, await controlPlane.kubeconfigFor({ user }), { mode: 0o600 });
   await writeFile(config, stringify({ namespace, kubeconfig }));
   const output = openSync(join(home, 'controller.log'), 'a');
-  // It exits if it loses its Lease while the API server restarts. A Deployment would start it again too.
+  // It exits if it loses its Lease while the API server restarts. A Deployment would start it again
+  // too.
   const start = (): void => {
     const child = spawn(process.execPath, [programOf('controller'), '--config', config], {
       stdio: ['ignore', output, output],

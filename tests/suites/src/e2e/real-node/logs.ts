@@ -4,7 +4,10 @@ import { logFolder } from '@gardener-inplace-tests/cluster/control-plane';
 import type { Landscape } from './landscape.js';
 import { agentUnit } from './pool/operating-system.js';
 
-/** Saves the machines' journals and the cluster's objects, which can only be read while the cluster runs. */
+/**
+ * Saves the machines' journals and the cluster's objects, which can only be read while the cluster
+ * runs.
+ */
 export async function keepLogs({ orders, machines, kubectl }: Landscape): Promise<void> {
   const folder = logFolder();
   if (folder === undefined) return;

@@ -22,7 +22,9 @@ export interface Stage extends Landscape {
   until(title: string, holds: () => boolean | Promise<boolean>): Promise<void>;
 }
 
-/** Starts with a settled pool and leaves it settled, so that any selection of scenes can be played. */
+/**
+ * Starts with a settled pool and leaves it settled, so that any selection of scenes can be played.
+ */
 export type Scene = (stage: Stage) => Promise<void>;
 
 export class CheckFailed extends Error {
@@ -50,7 +52,10 @@ export function createStage(landscape: Landscape, report: (check: Check) => void
   };
 }
 
-/** An error counts as a problem, because machines reboot and the API server restarts. Returns the figures. */
+/**
+ * An error counts as a problem, because machines reboot and the API server restarts. Returns the
+ * figures.
+ */
 async function figuresOnceFine(title: string, look: Look): Promise<string> {
   const begin = performance.now();
   const lookCalmly = async (): Promise<Finding> => {
@@ -135,7 +140,10 @@ export async function fails(stage: Stage, title: string, reason: RegExp): Promis
   );
 }
 
-/** Checks that the pool settles after a retry or a new template, either of which restarts a failed update. */
+/**
+ * Checks that the pool settles after a retry or a new template, either of which restarts a failed
+ * update.
+ */
 export async function recovers(stage: Stage, title: string): Promise<void> {
   await stage.until(
     'the failure is cleared',

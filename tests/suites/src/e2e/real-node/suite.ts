@@ -14,7 +14,10 @@ export const findParts = async (report: (line: string) => void): Promise<Parts> 
   agent: (await buildAgentBinary()).path,
 });
 
-/** Machines with systemd, containerd, a kubelet and our agent, under our controller and a real API server. */
+/**
+ * Machines with systemd, containerd, a kubelet and our agent, under our controller and a real API
+ * server.
+ */
 export async function* realNode({ undo, report }: StoryContext): AsyncIterable<Check> {
   await meetRequirements(report);
   yield* runApart(

@@ -1,4 +1,5 @@
-// The disk that every virtual machine starts from: Debian with GRUB, containerd and one kernel, and the packages of that and a newer one.
+// The disk that every virtual machine starts from: Debian with GRUB, containerd and one kernel, and
+// the packages of that and a newer one.
 import { createHash } from 'node:crypto';
 import { mkdir, readdir, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
@@ -152,7 +153,10 @@ async function fillRoot(root: string, key: string): Promise<void> {
   ]);
 }
 
-/** Only a machine that runs can install GRUB without a loop device, so the disk is booted once with a kernel from outside. */
+/**
+ * Only a machine that runs can install GRUB without a loop device, so the disk is booted once with
+ * a kernel from outside.
+ */
 async function makeDisk(draft: string): Promise<void> {
   const [root, disk] = [join(draft, 'root'), join(draft, 'disk.img')];
   const kernels = (await readdir(join(root, 'opt/kernels'))).map((file) =>

@@ -27,7 +27,10 @@ export interface Parts {
 
 export const nodeName = 'vm';
 
-/** An emulated machine takes two minutes to install a kernel, and as long to boot. A busy host makes that four times slower. */
+/**
+ * An emulated machine takes two minutes to install a kernel, and as long to boot. A busy host makes
+ * that four times slower.
+ */
 const limitSeconds = 1200;
 
 const kubeletConfig = {
@@ -73,7 +76,10 @@ export async function createStage(
       `https://${apiAddress}`,
     );
 
-  /** An error counts as a problem, because the machine reboots. A check that fails throws, since the next ones build on it. */
+  /**
+   * An error counts as a problem, because the machine reboots. A check that fails throws, since the
+   * next ones build on it.
+   */
   async function check(
     title: string,
     look: () => readonly string[] | Promise<readonly string[]>,
@@ -181,7 +187,8 @@ export async function createStage(
         same('cgroups', await started.run('stat -fc %T /sys/fs/cgroup'), 'cgroup2fs'),
       );
       await started.run('tar -xf /dev/vda -C / && systemctl enable --now kubelet');
-      // Under emulation on a busy host, the new executable may not start within the minute that `install` gives it.
+      // Under emulation on a busy host, the new executable may not start within the minute that
+      // `install` gives it.
       await check('the agent installs itself', () =>
         started
           .run('/opt/bin/download install --config /opt/bin/agent.json && sync')

@@ -25,7 +25,10 @@ const modes: Readonly<Record<string, (stage: Stage, context: StoryContext) => Pr
   pool: poolMode,
 };
 
-/** The agent on machines with a boot loader and a kernel of their own. Each of its modes gets one, side by side. */
+/**
+ * The agent on machines with a boot loader and a kernel of their own. Each of its modes gets one,
+ * side by side.
+ */
 export async function* virtualMachines(context: StoryContext): AsyncIterable<Check> {
   const { report } = context;
   if (process.platform !== 'linux' || process.arch !== 'x64' || process.getuid?.() !== 0)

@@ -1,4 +1,5 @@
-// A database of three replicas, each with a disk in its own node. One crashes on the new version, and the other two hold the quorum.
+// A database of three replicas, each with a disk in its own node. One crashes on the new version,
+// and the other two hold the quorum.
 import { type Pod, resources } from '@gardener-inplace/api';
 import { findCondition, isReady, nameOf } from '@gardener-inplace/api/helpers';
 import type { KubeClient } from '@gardener-inplace/kube-runtime';

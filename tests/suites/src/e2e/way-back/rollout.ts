@@ -17,7 +17,10 @@ export const blockOf = (title: string, output: string): string =>
 export const hold = ({ paste }: Stage, nodes: readonly string[]): Promise<string> =>
   paste(`kubectl patch node ${nodes.join(' ')} --type merge -p '${JSON.stringify(holdPatch({}))}'`);
 
-/** A rollout of the version `bad`. The controller's clock begins in the past and catches up, so that no step waits for minutes. */
+/**
+ * A rollout of the version `bad`. The controller's clock begins in the past and catches up, so that
+ * no step waits for minutes.
+ */
 export function createRollout(
   { client, versions, playKubelets }: Stage,
   { undo, report }: StoryContext,
@@ -70,7 +73,10 @@ export function createRollout(
     return eventually(title, look, 180, 1000);
   }
 
-  /** Advances the clock, and returns a function that says whether the controller has planned twice since. */
+  /**
+   * Advances the clock, and returns a function that says whether the controller has planned twice
+   * since.
+   */
   function skip(milliseconds: number): () => boolean {
     const enoughPlans = plans + 2;
     behind -= milliseconds;

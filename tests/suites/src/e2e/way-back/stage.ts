@@ -1,4 +1,5 @@
-// A real control plane with one pool. The stage plays the kubelets, and lets pods crash on the version `bad`.
+// A real control plane with one pool. The stage plays the kubelets, and lets pods crash on the
+// version `bad`.
 import { execFile } from 'node:child_process';
 import { mkdtemp, rm, symlink, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';

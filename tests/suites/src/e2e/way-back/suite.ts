@@ -1,4 +1,5 @@
-// What the plugin prints for a failing application is pasted into a shell, beside the real scheduler and our controller.
+// What the plugin prints for a failing application is pasted into a shell, beside the real
+// scheduler and our controller.
 import { createUndo } from '@gardener-inplace-tests/cluster';
 import type { Story } from '../../checks/check.js';
 import { withLocalVolumes } from './local-volumes.js';

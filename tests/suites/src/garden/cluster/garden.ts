@@ -14,7 +14,10 @@ import { type Place, startControllerManager, startServers } from './servers.js';
 /** Runs kubectl. `input` is sent as JSON. */
 type Kubectl = (args: readonly string[], input?: object) => Promise<Ran>;
 
-/** kube-apiserver, gardener-apiserver and gardener-controller-manager, with one project. `client` is an administrator's. */
+/**
+ * kube-apiserver, gardener-apiserver and gardener-controller-manager, with one project. `client` is
+ * an administrator's.
+ */
 export interface Garden extends Side, Place {
   readonly asAdministrator: Kubectl;
   readonly asMember: Kubectl;

@@ -36,7 +36,10 @@ const role = (name: string, rules: readonly object[]) => ({
 
 const reading = ['get', 'list', 'watch'];
 
-/** gardener-operator would create these. Members get only the rights that the manual asks for, and those to create and delete. */
+/**
+ * gardener-operator would create these. Members get only the rights that the manual asks for, and
+ * those to create and delete.
+ */
 const roles: readonly object[] = [
   role('gardener.cloud:system:project-member', [
     {

@@ -35,7 +35,8 @@ export interface StrictWebhookOptions {
 }
 
 /**
- * Serves and registers our webhook with `strict`. It runs in this process, since the program would listen on all addresses.
+ * Serves and registers our webhook with `strict`. It runs in this process, since the program would
+ * listen on all addresses.
  * @returns a function that lists what it has answered
  */
 export async function startStrictWebhook({

@@ -13,8 +13,8 @@ import { leftovers, reportProblems, restProblems } from './state.js';
 import { firstWishes, type Step, steps, withPool } from './steps.js';
 
 /**
- * The Worker controller waits five minutes for an old MachineSet, which machine-controller-manager deletes as soon as one zone is done.
- * Only the next reconciliation succeeds.
+ * The Worker controller waits five minutes for an old MachineSet, which machine-controller-manager
+ * deletes as soon as one zone is done. Only the next reconciliation succeeds.
  */
 const patienceSeconds = 600;
 
@@ -138,7 +138,10 @@ async function deletionCheck(stage: Stage): Promise<Check> {
   return eventually('delete', look, patienceSeconds, 1_000);
 }
 
-/** The users whose writes must have reached the webhook. Otherwise it would refuse nothing for want of being asked. */
+/**
+ * The users whose writes must have reached the webhook. Otherwise it would refuse nothing for want
+ * of being asked.
+ */
 const expectedWriters = { garden: [member, controllerManagerUser], seed: [seedUser] };
 
 function* webhookChecks({ reviews }: Stage): Iterable<Check> {

@@ -9,7 +9,10 @@ import {
 
 export const shootName = 'demo';
 
-/** The image versions in the order of the life. Maintenance leaves those after its own alone, since they are previews. */
+/**
+ * The image versions in the order of the life. Maintenance leaves those after its own alone, since
+ * they are previews.
+ */
 export const images = {
   first: '1443.8.0',
   second: '1592.4.0',

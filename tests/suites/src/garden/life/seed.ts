@@ -10,7 +10,9 @@ import type { SceneContext } from '../../interop/scenes/stage.js';
 import type { Garden } from '../cluster/garden.js';
 import { imageName, providerType, seedName } from '../cluster/project.js';
 
-/** The user of gardenlet's tasks and of the extensions' controllers, in the garden and in the seed. */
+/**
+ * The user of gardenlet's tasks and of the extensions' controllers, in the garden and in the seed.
+ */
 export const seedUser = 'gardenlet';
 
 interface Deployment extends KubeObject {
@@ -62,8 +64,9 @@ export interface ControlPlanePods {
 }
 
 /**
- * Stands in for the seed's kubelets: a program runs while Gardener wants a replica of its Deployment. machine-controller-manager
- * shares the machine controller's pod. Our controller has a Deployment of its own, so it also runs while the Shoot hibernates.
+ * Stands in for the seed's kubelets: a program runs while Gardener wants a replica of its
+ * Deployment. machine-controller-manager shares the machine controller's pod. Our controller has a
+ * Deployment of its own, so it also runs while the Shoot hibernates.
  */
 export async function followDeployments(
   landscape: Landscape,

@@ -14,13 +14,18 @@ export interface Step {
   readonly title: string;
   /** Changes the manifest, which is then applied. */
   readonly edit: (wishes: Wishes) => Wishes;
-  /** What Gardener itself changes in the Shoot. The owner copies it into the manifest afterwards. */
+  /**
+   * What Gardener itself changes in the Shoot. The owner copies it into the manifest afterwards.
+   */
   readonly follow?: (wishes: Wishes) => Wishes;
   /** Prepares the machines before the write. */
   readonly before?: (stage: Stage) => Promise<void>;
   /** What a person does after the write. */
   readonly after?: (stage: Stage) => AsyncIterable<Check>;
-  /** The report of a step that does not end at rest. Otherwise the Shoot succeeds, and its nodes fulfil the manifest. */
+  /**
+   * The report of a step that does not end at rest. Otherwise the Shoot succeeds, and its nodes
+   * fulfil the manifest.
+   */
   readonly stopsAt?: Report;
   /** How many machines it boots. Default: 0. */
   readonly boots?: number;
@@ -89,7 +94,10 @@ const refuse = (version: string) => async (stage: Stage) => {
     );
 };
 
-/** As docs/gardener/recover.md says. A failed node may take the fix by itself before the command runs. */
+/**
+ * As docs/gardener/recover.md says. A failed node may take the fix by itself before the command
+ * runs.
+ */
 async function* retryFailedNodes(stage: Stage): AsyncIterable<Check> {
   const isPublished = async (): Promise<Finding> => {
     const selection = { namespace: 'kube-system', labelSelector: `${marks.pool}=workers` };
@@ -128,8 +136,8 @@ async function* updateOneByHand(stage: Stage): AsyncIterable<Check> {
 }
 
 /**
- * machine-controller-manager does not scale a zone that has machines in two sets, so the hibernation would never end. This is the remedy
- * of docs/gardener/shoots.md.
+ * machine-controller-manager does not scale a zone that has machines in two sets, so the
+ * hibernation would never end. This is the remedy of docs/gardener/shoots.md.
  */
 async function* helpOriginal({ leader, landscape }: Stage): AsyncIterable<Check> {
   if (leader === 'ours') return;
@@ -230,7 +238,8 @@ export const steps: readonly Step[] = [
   { title: 'hibernate', edit: hibernate },
   { title: 'wake up', edit: wake, boots: 5 },
   {
-    // gardenlet finishes an operation first, so an automatic rollout can only be interrupted once it is stuck.
+    // gardenlet finishes an operation first, so an automatic rollout can only be interrupted once
+    // it is stuck.
     title: 'leave both pools in the middle of a rollout',
     before: refuse(images.interrupted),
     edit: withImage(images.interrupted),

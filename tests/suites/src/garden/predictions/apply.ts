@@ -27,7 +27,10 @@ export const storedShoot = ({ client }: Garden, name: string): Promise<Shoot | u
 export const storedProfile = ({ client }: Garden, { spec }: Shoot): Promise<CloudProfile> =>
   client.get<CloudProfile>(resources.cloudProfiles, { name: spec.cloudProfile?.name ?? '' });
 
-/** The effects on the pools that `impact -o json` has printed, or all that it printed if that is something else. */
+/**
+ * The effects on the pools that `impact -o json` has printed, or all that it printed if that is
+ * something else.
+ */
 function effectsOf({
   stdout,
   stderr,
@@ -46,8 +49,9 @@ export interface Comparison {
 }
 
 /**
- * Holds `impact -f` against `kubectl apply --dry-run=server`, both as the project's member. They must give the same verdict.
- * If the change is allowed, `impact -f` must report the effects of the object that kubectl got back.
+ * Holds `impact -f` against `kubectl apply --dry-run=server`, both as the project's member. They
+ * must give the same verdict. If the change is allowed, `impact -f` must report the effects of the
+ * object that kubectl got back.
  */
 export async function compareWithApply(garden: Garden, manifest: Shoot): Promise<Comparison> {
   const file = await garden.write('manifest.json', manifest);

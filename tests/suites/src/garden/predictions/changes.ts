@@ -47,7 +47,9 @@ const operation = (value: string): Edit => ({
   },
 });
 
-/** kubectl has no schema for a provider's configuration, and patches a change of it in another way. */
+/**
+ * kubectl has no schema for a provider's configuration, and patches a change of it in another way.
+ */
 export const withNetwork = (workers: string): Edit => ({
   title: `network ${workers}`,
   change: (shoot) => {

@@ -83,7 +83,10 @@ const versionsOf = ({ spec }: Shoot): string =>
     spec.provider.workers?.map((pool) => [pool.kubernetes?.version, pool.machine.image?.version]),
   ]);
 
-/** Sends the edited Shoot as a dry run. If both sides allow it, they must also have completed its versions alike. */
+/**
+ * Sends the edited Shoot as a dry run. If both sides allow it, they must also have completed its
+ * versions alike.
+ */
 async function compareWithJudge(
   garden: Garden,
   asMember: KubeClient,

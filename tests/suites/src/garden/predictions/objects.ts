@@ -102,7 +102,10 @@ export const shootOf = (
   },
 });
 
-/** Creates a profile, and resolves when gardener-controller-manager has seen it, and so all earlier changes of profiles. */
+/**
+ * Creates a profile, and resolves when gardener-controller-manager has seen it, and so all earlier
+ * changes of profiles.
+ */
 export async function createProfile({ client }: Garden, profile: CloudProfile): Promise<void> {
   const { name = '' } = (await client.create(resources.cloudProfiles, profile)).metadata ?? {};
   await until(

@@ -6,7 +6,10 @@ import { editChecks } from './edits.js';
 import { maintenanceCheck } from './maintenance.js';
 import { samplesCheck } from './samples.js';
 
-/** This garden has no seed, so a Shoot stays as it is. Nor has it our webhook, which would lend our verdicts to the server. */
+/**
+ * This garden has no seed, so a Shoot stays as it is. Nor has it our webhook, which would lend our
+ * verdicts to the server.
+ */
 export async function* predict(
   context: SceneContext & { readonly seed: number },
 ): AsyncIterable<Check> {

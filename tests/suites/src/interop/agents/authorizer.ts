@@ -48,7 +48,10 @@ const webhookConfig = (server: string): string =>
     clusters: [{ name: 'authorizer', cluster: { server } }],
   });
 
-/** As in a Shoot, the webhook comes after the Node and RBAC authorizers, and its answers are not cached. */
+/**
+ * As in a Shoot, the webhook comes after the Node and RBAC authorizers, and its answers are not
+ * cached.
+ */
 async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
   const folder = await mkdtemp(join(tmpdir(), 'interop-webhook-'));
   await context.undo.add(() => rm(folder, { recursive: true, force: true }));
@@ -81,7 +84,10 @@ async function startUnderAuthorizer(context: SceneContext): Promise<TestNode> {
   return node;
 }
 
-/** Creates what the machine controller creates for a new machine: its Machine object and a bootstrap token. */
+/**
+ * Creates what the machine controller creates for a new machine: its Machine object and a bootstrap
+ * token.
+ */
 async function provision({ cluster, disk }: TestNode): Promise<void> {
   await cluster.client.create(resources.machines, {
     metadata: { name: nodeName, namespace, labels: { node: nodeName } },
@@ -161,7 +167,10 @@ async function deniedCheck({ cluster }: TestNode): Promise<Check> {
   };
 }
 
-/** Our agent has no RBAC role here. It starts with a bootstrap token, and has only the rights that Gardener's authorizer grants. */
+/**
+ * Our agent has no RBAC role here. It starts with a bootstrap token, and has only the rights that
+ * Gardener's authorizer grants.
+ */
 export async function* liveUnderAuthorizer(context: SceneContext): AsyncIterable<Check> {
   const node = await retryTakenPorts(() => startUnderAuthorizer(context));
   const { cluster, disk } = node;

@@ -20,7 +20,10 @@ interface Participant extends Role {
   readonly node: TestNode;
 }
 
-/** The first node is the reference. On the last, each agent continues from what the other left behind. */
+/**
+ * The first node is the reference. On the last, each agent continues from what the other left
+ * behind.
+ */
 const roles: readonly Role[] = [
   { name: 'original', agentAt: () => 'original' },
   { name: 'ours', agentAt: () => 'ours' },
@@ -30,7 +33,10 @@ const roles: readonly Role[] = [
 /** Tokens, the heartbeat and the removal of bootstrap credentials may follow the agent's report. */
 const settleSeconds = 20;
 
-/** Returns a check that compares the nodes. It counts the jobs since its last call, and reports a lasting difference only once. */
+/**
+ * Returns a check that compares the nodes. It counts the jobs since its last call, and reports a
+ * lasting difference only once.
+ */
 function createComparison(participants: readonly Participant[]): (title: string) => Promise<Check> {
   const reported = new Set<string>();
   let earlierJobs = participants.map(() => 0);
@@ -65,7 +71,10 @@ function createComparison(participants: readonly Participant[]): (title: string)
   };
 }
 
-/** Gives the same configs to three nodes, and compares them whenever their agents have nothing left to do. */
+/**
+ * Gives the same configs to three nodes, and compares them whenever their agents have nothing left
+ * to do.
+ */
 async function* compareAgents(
   context: SceneContext,
   steps: readonly Step[],

@@ -180,7 +180,10 @@ const containerd =
     containerd: { sandboxImage: 'registry.example.com/pause:3.9', ...sample.containerd, ...fields },
   });
 
-/** Changes of containerd's settings. Agents probe `mirror`, so it must be the URL of a server of the scene. */
+/**
+ * Changes of containerd's settings. Agents probe `mirror`, so it must be the URL of a server of the
+ * scene.
+ */
 export function containerdEdits(mirror: string): readonly Edit[] {
   const probed = {
     upstream: 'registry.example.com',

@@ -22,8 +22,9 @@ const recorded = [
 ];
 
 /**
- * Fills in the placeholders of a recorded config: the API server, so that no other host is contacted, the CA bundles, and the
- * Gardener version in the name of the agent's settings. The rest of the text stays as gardenlet wrote it.
+ * Fills in the placeholders of a recorded config: the API server, so that no other host is
+ * contacted, the CA bundles, and the Gardener version in the name of the agent's settings. The rest
+ * of the text stays as gardenlet wrote it.
  */
 export function fillIn(
   config: string,
@@ -38,7 +39,8 @@ export function fillIn(
 }
 
 /**
- * Five consecutive Secrets of one pool that gardenlet's own code produced. They are not part of this repository.
+ * Five consecutive Secrets of one pool that gardenlet's own code produced. They are not part of
+ * this repository.
  * @throws Unavailable if they are missing
  */
 export async function gardenletSteps(

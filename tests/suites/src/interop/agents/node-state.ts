@@ -10,7 +10,10 @@ import { type Disk, nodePaths } from '../test-node/disk.js';
 import { clientCertificateOf, serverOf } from '../test-node/kubeconfig.js';
 import { nodeName, type TestNode } from '../test-node/test-node.js';
 
-/** What an agent did, as values under keys such as `file /etc/a`, `mode /etc/a`, `job restart a.service` and `label a`. */
+/**
+ * What an agent did, as values under keys such as `file /etc/a`, `mode /etc/a`,
+ * `job restart a.service` and `label a`.
+ */
 export type NodeState = ReadonlyMap<string, string>;
 type Entry = readonly [string, string];
 
@@ -28,7 +31,10 @@ const canonical = (value: unknown): string =>
 /** Keys differ between nodes, so certificates are compared by their subjects. */
 const subjectOf = (pem: string): string => new X509Certificate(pem).subject;
 
-/** Go omits some empty fields and adds others. Contents are decoded so that the cluster's address and CA can be masked. */
+/**
+ * Go omits some empty fields and adds others. Contents are decoded so that the cluster's address
+ * and CA can be masked.
+ */
 const reviveConfig = (mask: (text: string) => string) => (key: unknown, value: unknown) => {
   if (value === '' || JSON.stringify(value) === (key === 'metadata' ? '{}' : '[]'))
     return undefined;
@@ -64,8 +70,9 @@ function filesOf(node: TestNode, folder: string): readonly Entry[] {
 }
 
 /**
- * gardener-node-agent runs its jobs in parallel, so they are counted and their order is not compared. Reloads are not counted: it
- * repeats one whenever it starts during a change, to no effect.
+ * gardener-node-agent runs its jobs in parallel, so they are counted and their order is not
+ * compared. Reloads are not counted: it repeats one whenever it starts during a change, to no
+ * effect.
  */
 function jobsOf(disk: Disk, skipped: number): readonly Entry[] {
   const jobs = disk.jobs().slice(skipped);
@@ -75,7 +82,10 @@ function jobsOf(disk: Disk, skipped: number): readonly Entry[] {
   ]);
 }
 
-/** The checksum depends on the cluster's address. Each step has already checked it against the Secret. */
+/**
+ * The checksum depends on the cluster's address. Each step has already checked it against the
+ * Secret.
+ */
 const marksOf = ({ metadata, spec }: Node): readonly Entry[] => [
   ...Object.entries(metadata?.labels ?? {}).map(([key, value]): Entry => [`label ${key}`, value]),
   ...Object.entries(metadata?.annotations ?? {}).map(([key, value]): Entry => [

@@ -14,7 +14,10 @@ import {
 } from '../test-node/test-node.js';
 import { first, stepsOf } from './config-sequence.js';
 
-/** The API server's default for a Shoot, and gardenlet's for a pool that does not inherit it (`setConfigDefaults`). */
+/**
+ * The API server's default for a Shoot, and gardenlet's for a pool that does not inherit it
+ * (`setConfigDefaults`).
+ */
 const kubeReserved = { cpu: '80m', memory: '1Gi', pid: '20k' };
 
 const steps = stepsOf([

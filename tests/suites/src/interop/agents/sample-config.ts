@@ -35,7 +35,10 @@ export const dropIn = (name: string, nice: number) => ({
 });
 export const service = (program: string): string => `[Service]\nExecStart=${program}\n`;
 
-/** Belongs to the agent's unit, so the agent restarts when the Kubernetes version changes, as it does in a Shoot. */
+/**
+ * Belongs to the agent's unit, so the agent restarts when the Kubernetes version changes, as it
+ * does in a Shoot.
+ */
 const versionFile = '/run/kubernetes-version';
 export const hostFile: File = {
   path: '/etc/this-host',

@@ -38,7 +38,10 @@ interface Cast {
   readonly window: { endsAt: number };
 }
 
-/** Two conductors roll a manual pool through a canary, a failure, a closed window and a hold, and are killed again and again. */
+/**
+ * Two conductors roll a manual pool through a canary, a failure, a closed window and a hold, and
+ * are killed again and again.
+ */
 export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
   const { landscape } = stage;
   yield await restCheck('every node is in service', landscape.clusters, [manual], limitSeconds);

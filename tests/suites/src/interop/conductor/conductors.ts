@@ -7,7 +7,10 @@ import type { KubeObject, Manifest, Resource } from '@gardener-inplace/kube-runt
 import { manual } from '../landscape/example.js';
 import type { Landscape } from '../landscape/landscape.js';
 
-/** Two processes with the command, the policy and the rights of `kubectl inplace manifests conductor`. */
+/**
+ * Two processes with the command, the policy and the rights of
+ * `kubectl inplace manifests conductor`.
+ */
 export interface Conductors {
   /** Ends both with SIGKILL and starts them again. */
   killAndRestart(): Promise<void>;
@@ -109,8 +112,8 @@ function create({ clusters }: Landscape, object: Manifest): Promise<unknown> {
 }
 
 /**
- * Only milliseconds lie between storing a slot and cordoning its node. A webhook that never answers makes that a second, so that a kill
- * can hit the gap and the two conductors meet in it.
+ * Only milliseconds lie between storing a slot and cordoning its node. A webhook that never answers
+ * makes that a second, so that a kill can hit the gap and the two conductors meet in it.
  */
 async function delayNodeWrites(landscape: Landscape): Promise<() => void> {
   const server = createServer((socket) => socket.on('error', () => undefined).resume());

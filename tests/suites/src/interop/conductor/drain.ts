@@ -27,7 +27,10 @@ export const twoManualNodes = (pools: readonly ShootWorker[]): readonly ShootWor
     .filter(({ name }) => name === manual)
     .map((pool) => ({ ...pool, minimum: size, maximum: size, zones: ['rack-a'] }));
 
-/** A conductor with the default policy passes budgets that open only after the cordon. Its first drain is interrupted, then killed. */
+/**
+ * A conductor with the default policy passes budgets that open only after the cordon. Its first
+ * drain is interrupted, then killed.
+ */
 export async function* conductDrains(stage: Stage): AsyncIterable<Check> {
   const undo = createUndo();
   try {

@@ -17,7 +17,10 @@ export const drainMarksOn = (node: Node): readonly string[] => [
   ),
 ];
 
-/** Call it before a rollout. Returns the check for its end: machine-controller-manager got no pod but the conductor's own. */
+/**
+ * Call it before a rollout. Returns the check for its end: machine-controller-manager got no pod
+ * but the conductor's own.
+ */
 export async function followHandOvers(
   clusters: Clusters,
   signal: AbortSignal,
@@ -57,7 +60,10 @@ const isForeignRemoval = ({ verb, subresource, user, name }: AuditedCall): boole
     ? ![conductorUser, 'person'].includes(user) && !isConductorPod(name)
     : verb.startsWith('delete') && user !== 'simulation';
 
-/** Replays what was stored, and returns for each node what was wrong with the first version that was selected. */
+/**
+ * Replays what was stored, and returns for each node what was wrong with the first version that was
+ * selected.
+ */
 function problemsAtSelection(
   initial: readonly Pod[],
   changes: readonly StoredChange[],

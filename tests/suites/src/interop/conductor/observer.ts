@@ -14,7 +14,10 @@ interface NodeEvent {
   readonly at: number;
 }
 
-/** Sees every stored version of every node. It judges them with its own code, not with the conductor's. */
+/**
+ * Sees every stored version of every node. It judges them with its own code, not with the
+ * conductor's.
+ */
 export interface Observer {
   nodes(): readonly Node[];
   record(): ConductorRecord | undefined;

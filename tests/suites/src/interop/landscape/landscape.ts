@@ -27,7 +27,9 @@ import { followMachineFolder } from './machine-folder.js';
 import type { Example } from './example.js';
 import { admitReadyNodes } from './ready-nodes.js';
 
-/** A Shoot's control plane and nodes, with Gardener's own components where a scene asks for them. */
+/**
+ * A Shoot's control plane and nodes, with Gardener's own components where a scene asks for them.
+ */
 export interface Landscape {
   readonly clusters: Clusters;
   readonly leaders: Leaders;
@@ -38,7 +40,10 @@ export interface Landscape {
   access(program: string, side: 'control' | 'target'): Promise<string>;
   /** A client for a simulated component. */
   actorOn(side: 'control' | 'target'): Promise<KubeClient>;
-  /** Starts Gardener's machine controller, which boots the machines. The CRDs for machines must be installed. */
+  /**
+   * Starts Gardener's machine controller, which boots the machines. The CRDs for machines must be
+   * installed.
+   */
   startMachineController(): Promise<Program>;
   /** Names of the machines that run, whether or not a Machine stands for them. */
   runningMachines(): readonly string[];
@@ -60,7 +65,10 @@ export interface LandscapeOptions {
   readonly keep: boolean;
 }
 
-/** Starts both clusters, the data centre and the simulated parts of Kubernetes. Nothing of Gardener runs yet. */
+/**
+ * Starts both clusters, the data centre and the simulated parts of Kubernetes. Nothing of Gardener
+ * runs yet.
+ */
 export async function startLandscape({
   example,
   originals,

@@ -30,7 +30,10 @@ export interface MachineFolderOptions {
 /** Files that a driver is still writing begin with a dot. */
 const fileOf = /^([^.].*)\.json$/;
 
-/** The data centre behind the driver: boots a machine for every file, and wipes it when the file goes. */
+/**
+ * The data centre behind the driver: boots a machine for every file, and wipes it when the file
+ * goes.
+ */
 export function followMachineFolder({
   folder,
   machines,

@@ -5,8 +5,8 @@ const taint = 'node.gardener.cloud/critical-components-not-ready';
 const pauseMilliseconds = 500;
 
 /**
- * Stands in for the part of gardener-resource-manager that lets pods onto a node once its critical components run: takes the taint away
- * from nodes that are ready.
+ * Stands in for the part of gardener-resource-manager that lets pods onto a node once its critical
+ * components run: takes the taint away from nodes that are ready.
  */
 export function admitReadyNodes(
   client: KubeClient,

@@ -7,7 +7,10 @@ import { withOriginalAgent } from '../programs/original-agent.js';
 import type { Example } from './example.js';
 import type { Landscape } from './landscape.js';
 
-/** Gives a landscape our CRDs and the simulated gardenlet. The machine controller is Gardener's own, as in every seed. */
+/**
+ * Gives a landscape our CRDs and the simulated gardenlet. The machine controller is Gardener's own,
+ * as in every seed.
+ */
 export async function simulateSeed(
   landscape: Landscape,
   { secrets, cloudProfile }: Example,

@@ -33,7 +33,10 @@ export interface Leaders {
   readonly leader: Leader | undefined;
 }
 
-/** Starts machine-controller-manager or the machine controller. Both insist on a port for their metrics. */
+/**
+ * Starts machine-controller-manager or the machine controller. Both insist on a port for their
+ * metrics.
+ */
 export const startOriginal = (
   name: 'machine-controller-manager' | 'machine-controller',
   { programs, directory, access, originals }: LeadersOptions,
@@ -57,7 +60,10 @@ export const startOriginal = (
     );
   });
 
-/** The controller serves its probes on all addresses, as a pod must. This script starts it with that port on loopback. */
+/**
+ * The controller serves its probes on all addresses, as a pod must. This script starts it with that
+ * port on loopback.
+ */
 const controllerOnLoopback = (): string => `import { Server } from 'node:net';
 const { listen } = Server.prototype;
 Server.prototype.listen = function (port, _host, listening) {

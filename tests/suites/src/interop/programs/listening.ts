@@ -6,7 +6,8 @@ const patience = { seconds: 120, pauseMilliseconds: 200 };
 
 /**
  * Waits until one of Gardener's programs answers on its port.
- * @throws Error with the end of its log if it ends first; `retryTakenPorts` looks for the cause there
+ * @throws Error with the end of its log if it ends first; `retryTakenPorts` looks for the cause
+ *   there
  */
 export async function untilListening(
   program: Program,

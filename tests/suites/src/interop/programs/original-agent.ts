@@ -70,7 +70,10 @@ export const originalAgent = ({
   },
 });
 
-/** Adds what gardenlet puts into every config: the agent's own unit and settings, so that the agent starts anew for a new Kubernetes version. */
+/**
+ * Adds what gardenlet puts into every config: the agent's own unit and settings, so that the agent
+ * starts anew for a new Kubernetes version.
+ */
 export const withOriginalAgent =
   (system: OperatingSystemExtension): OperatingSystemExtension =>
   (osc, pool, shoot) => {

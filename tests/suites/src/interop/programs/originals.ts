@@ -40,7 +40,10 @@ export function buildOriginals(names: readonly GardenerProgram[]): Originals {
   };
 }
 
-/** Builds before the first story, since a build would hold up those beside it. Returns why this machine cannot, if so. */
+/**
+ * Builds before the first story, since a build would hold up those beside it. Returns why this
+ * machine cannot, if so.
+ */
 export function obstacleToBuilding(names: readonly GardenerProgram[]): string | undefined {
   try {
     buildOriginals(names);

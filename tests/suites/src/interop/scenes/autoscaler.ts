@@ -21,7 +21,10 @@ import type { Stage } from './stage.js';
 
 const limitSeconds = 240;
 
-/** The cluster autoscaler removes one machine: from a pool at rest, or in the middle of the rollout of `change`. */
+/**
+ * The cluster autoscaler removes one machine: from a pool at rest, or in the middle of the rollout
+ * of `change`.
+ */
 export async function* scaleDown(stage: Stage, change?: Change): AsyncIterable<Check> {
   const { clusters } = stage.landscape;
   yield await allowShrinking(stage);
@@ -72,7 +75,10 @@ async function allowShrinking(stage: Stage): Promise<Check> {
   });
 }
 
-/** Names the uncordoned machine that would otherwise go last, and lowers `replicas` in the same write, as the autoscaler does. */
+/**
+ * Names the uncordoned machine that would otherwise go last, and lowers `replicas` in the same
+ * write, as the autoscaler does.
+ */
 async function chooseMachine(clusters: Clusters): Promise<string> {
   const [world, { metadata, spec }] = await Promise.all([look(clusters), deploymentOf(clusters)]);
   const open = world

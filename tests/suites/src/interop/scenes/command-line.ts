@@ -60,10 +60,16 @@ const leases: Readonly<Record<Leader, string>> = {
   original: 'machine-controller-manager',
 };
 
-/** Until a killed controller's Lease is over, and another one is held, nobody can tell that it is gone. */
+/**
+ * Until a killed controller's Lease is over, and another one is held, nobody can tell that it is
+ * gone.
+ */
 const limitSeconds = 90;
 
-/** In the middle of a rollout a person is told who leads, and nothing as decided that this one doesn't decide. */
+/**
+ * In the middle of a rollout a person is told who leads, and nothing as decided that this one
+ * doesn't decide.
+ */
 export const truthCheck = (landscape: Landscape, pool: string): Promise<Check> => {
   const leader = leases[landscape.leaders.leader ?? 'ours'];
   const look = async () => {

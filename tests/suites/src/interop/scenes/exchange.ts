@@ -146,7 +146,10 @@ const firstConfigCheck = ({ landscape }: Stage): Promise<Check> =>
     limitSeconds,
   );
 
-/** Each agent takes over after the other has updated the nodes. In the end ours returns to a journal that is out of date. */
+/**
+ * Each agent takes over after the other has updated the nodes. In the end ours returns to a journal
+ * that is out of date.
+ */
 export async function* exchangeBetweenUpdates(stage: Stage): AsyncIterable<Check> {
   const takeOver = (agent: Leader, pods: number) =>
     plainChangeCheck(stage, agent, pods, () => stage.landscape.exchangeAgents(agent));
@@ -158,7 +161,10 @@ export async function* exchangeBetweenUpdates(stage: Stage): AsyncIterable<Check
   yield await takeOver('ours', 103);
 }
 
-/** One agent begins an update and the other finishes it: first across the reboot, then right after the order. */
+/**
+ * One agent begins an update and the other finishes it: first across the reboot, then right after
+ * the order.
+ */
 export async function* exchangeWithinRollouts(stage: Stage): AsyncIterable<Check> {
   const { landscape } = stage;
   const atOrder = (agent: Leader) => async (): Promise<Check> => {

@@ -9,7 +9,10 @@ import { restCheck } from './rest.js';
 import { changeCheck } from './rollout.js';
 import type { Stage } from './stage.js';
 
-/** Our controller's share of what machine-controller-manager's two programs write: it does the work of both. */
+/**
+ * Our controller's share of what machine-controller-manager's two programs write: it does the work
+ * of both.
+ */
 const goal = 0.38;
 
 /** By whom writes are counted, and who leads then. */
@@ -20,16 +23,25 @@ const columns = [
   { title: 'machines', leader: 'original', user: 'machine-controller' },
 ] as const satisfies readonly { title: string; leader: Leader; user: string }[];
 
-/** Questions are sent as writes and store nothing; evictions and events are as many as there are pods and news. */
+/**
+ * Questions are sent as writes and store nothing; evictions and events are as many as there are
+ * pods and news.
+ */
 const uncounted = ['selfsubjectaccessreviews', 'events', 'pods'];
 const limitSeconds = 300;
-/** Upstream's two programs race and retry, so one update takes them anything from 37 to 45 writes per node. */
+/**
+ * Upstream's two programs race and retry, so one update takes them anything from 37 to 45 writes
+ * per node.
+ */
 const updatesPerLeader = 3;
 
 const kindOf = ({ plural, subresource }: AuditedCall): string =>
   subresource === undefined ? plural : `${plural}/${subresource}`;
 
-/** Writes per node by kind, and how many our controller needs of what the two original programs need. */
+/**
+ * Writes per node by kind, and how many our controller needs of what the two original programs
+ * need.
+ */
 export function compare(
   writes: Readonly<Record<Leader, readonly AuditedCall[]>>,
   nodes: number,

@@ -26,7 +26,8 @@ async function objectsOf({ control: { client } }: Clusters, pool: string) {
     (await client.list<T>(resource)).items.filter(({ metadata }) =>
       metadata?.name?.includes(`-${pool}-`),
     );
-  // In this order: once the deployment is seen gone, any machine that is listed later has outlived it.
+  // In this order: once the deployment is seen gone, any machine that is listed later has outlived
+  // it.
   const deployments = await list<MachineDeployment>(resources.machineDeployments);
   return {
     deployments,
@@ -35,7 +36,10 @@ async function objectsOf({ control: { client } }: Clusters, pool: string) {
   };
 }
 
-/** Three machines fail under Gardener's machine controller: one annotated, one within `autoPreserveFailedMachineMax`, one beyond it. */
+/**
+ * Three machines fail under Gardener's machine controller: one annotated, one within
+ * `autoPreserveFailedMachineMax`, one beyond it.
+ */
 export async function* preserveMachines(stage: Stage): AsyncIterable<Check> {
   const { clusters, leaders } = stage.landscape;
   const { client } = clusters.target;
@@ -113,7 +117,10 @@ export async function* preserveMachines(stage: Stage): AsyncIterable<Check> {
   );
 }
 
-/** Exactly these machines are preserved, all others run, and the deployment's status lets Gardener's reconciliation succeed. */
+/**
+ * Exactly these machines are preserved, all others run, and the deployment's status lets Gardener's
+ * reconciliation succeed.
+ */
 const preservedCheck = (
   title: string,
   clusters: Clusters,
@@ -155,7 +162,10 @@ const preservedCheck = (
     limitSeconds,
   );
 
-/** machine-controller-manager has put its finalizers on everything, and is killed in the middle of a rollout. */
+/**
+ * machine-controller-manager has put its finalizers on everything, and is killed in the middle of a
+ * rollout.
+ */
 export async function* deletePoolAfterTakeOver(stage: Stage): AsyncIterable<Check> {
   const { clusters, leaders } = stage.landscape;
   const takeOver = actAt(ready, clusters, automatic, limitSeconds, () =>

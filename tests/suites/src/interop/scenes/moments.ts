@@ -45,7 +45,8 @@ export const moments: readonly Moment[] = [
 ];
 
 /**
- * Acts as soon as a node of the pool is there, since some moments are over within milliseconds. Returns whether that happened in time.
+ * Acts as soon as a node of the pool is there, since some moments are over within milliseconds.
+ * Returns whether that happened in time.
  */
 export async function actAt(
   { holds }: Moment,

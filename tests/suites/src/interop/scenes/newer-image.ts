@@ -16,8 +16,8 @@ import type { Stage } from './stage.js';
 const limitSeconds = 240;
 
 /**
- * A node is ordered to update for `first`, and its agent finds `second` in the Secret. Gardener's agent would never answer another order
- * for what it has applied.
+ * A node is ordered to update for `first`, and its agent finds `second` in the Secret. Gardener's
+ * agent would never answer another order for what it has applied.
  */
 export async function* overtake(stage: Stage, first: Change, second: Change): AsyncIterable<Check> {
   const { landscape, history } = stage;
@@ -53,7 +53,8 @@ export async function* overtake(stage: Stage, first: Change, second: Change): As
     [automatic],
     limitSeconds,
   );
-  // Orders are not counted: Gardener's agent reports success before its checksum, and in between the empty node may get another one.
+  // Orders are not counted: Gardener's agent reports success before its checksum, and in between
+  // the empty node may get another one.
   yield {
     title: 'every node was cordoned once',
     problems: [...history.countOf(isCordoned)].flatMap(([node, times]) =>
@@ -68,7 +69,10 @@ async function pidIn(file: string): Promise<number> {
   return pid;
 }
 
-/** Skips the ten minutes after which the controller trusts that a pool's Secret belongs to its newest template. */
+/**
+ * Skips the ten minutes after which the controller trusts that a pool's Secret belongs to its
+ * newest template.
+ */
 async function backdateTemplates({ control: { client } }: Clusters): Promise<void> {
   for (const { metadata } of (await client.list<MachineSet>(resources.machineSets)).items) {
     const [revision, since, ...rest] = metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];

@@ -25,7 +25,10 @@ const called: Readonly<Record<Leader, string>> = {
   original: 'machine-controller-manager',
 };
 
-/** From the change of the Shoot to rest: the automatic pool first, then a person selects the nodes of the manual one. */
+/**
+ * From the change of the Shoot to rest: the automatic pool first, then a person selects the nodes
+ * of the manual one.
+ */
 export async function* rollout(
   stage: Stage,
   change: Change,

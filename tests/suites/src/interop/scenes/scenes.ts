@@ -31,7 +31,10 @@ interface Heading {
 /** A scene either plays on a landscape of its own, or has a `run` that starts what it needs. */
 export type Scene = Heading & (StagePlay | { run(context: SceneContext): AsyncIterable<Check> });
 
-/** Gardener's programs that a scene runs. Its node agent takes the longest to build, and CI's scene does without. */
+/**
+ * Gardener's programs that a scene runs. Its node agent takes the longest to build, and CI's scene
+ * does without.
+ */
 export const programsOf = (scene: Scene): readonly GardenerProgram[] => [
   ...('run' in scene ? [] : (['machine-controller-manager', 'machine-controller'] as const)),
   ...('run' in scene || scene.agents === 'original' ? (['node-agent'] as const) : []),
@@ -74,7 +77,10 @@ const handOvers: readonly Scene[] = (['original', 'ours'] as const).flatMap((lea
     ),
 );
 
-/** Our agents read our claims, which machine-controller-manager neither writes nor removes: one without an order, and one with. */
+/**
+ * Our agents read our claims, which machine-controller-manager neither writes nor removes: one
+ * without an order, and one with.
+ */
 const withClaims: readonly string[] = [
   'from-us-cordoned-killed',
   'from-us-ready-killed',

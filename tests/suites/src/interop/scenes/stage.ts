@@ -65,7 +65,10 @@ async function raiseStage(
   return { landscape, example, history, report: options.report };
 }
 
-/** The leader makes machines, Gardener's machine controller boots them, their agents make nodes of them. */
+/**
+ * The leader makes machines, Gardener's machine controller boots them, their agents make nodes of
+ * them.
+ */
 async function birthCheck({ landscape, example }: Stage): Promise<Check> {
   const { clusters, leaders } = landscape;
   const wanted = poolsOf(example).reduce((sum, { minimum = 0 }) => sum + minimum, 0);

@@ -1,7 +1,10 @@
 import { chmodSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-/** Where Gardener keeps things on a node. They are not imported from our agent, so that a wrong path there is noticed. */
+/**
+ * Where Gardener keeps things on a node. They are not imported from our agent, so that a wrong path
+ * there is noticed.
+ */
 export const nodePaths = {
   agentKubeconfig: '/var/lib/gardener-node-agent/credentials/kubeconfig',
   bootstrapToken: '/var/lib/gardener-node-agent/credentials/bootstrap-token',

@@ -13,7 +13,10 @@ interface SigningRequest extends KubeObject {
   readonly status?: { readonly certificate?: string };
 }
 
-/** Requests a client certificate with the given kubeconfig, and stores it and a kubeconfig where a kubelet does. */
+/**
+ * Requests a client certificate with the given kubeconfig, and stores it and a kubeconfig where a
+ * kubelet does.
+ */
 export async function bootstrapKubelet(
   cluster: NodeCluster,
   disk: Disk,
@@ -85,7 +88,10 @@ const kubeconfigFor = (server: string): string =>
     ],
   });
 
-/** Does what a starting kubelet does: gets a certificate if it has none, registers the Node and reports its versions. */
+/**
+ * Does what a starting kubelet does: gets a certificate if it has none, registers the Node and
+ * reports its versions.
+ */
 export async function startKubelet(
   cluster: NodeCluster,
   disk: Disk,

@@ -8,11 +8,16 @@ export interface Step {
   readonly name: string;
   /** Whether the agent must wait for a drain. */
   readonly needsDrain: boolean;
-  /** Sets up what the config refers to, such as images and other Secrets, and returns the pool's Secret. */
+  /**
+   * Sets up what the config refers to, such as images and other Secrets, and returns the pool's
+   * Secret.
+   */
   prepare(node: TestNode): Promise<Secret>;
 }
 
-/** A point at which the agent has nothing left to do. If there are problems, it did not get there. */
+/**
+ * A point at which the agent has nothing left to do. If there are problems, it did not get there.
+ */
 export interface Checkpoint {
   readonly title: string;
   readonly problems: readonly string[];
@@ -51,7 +56,10 @@ async function setCondition({ cluster }: TestNode, reason: string): Promise<void
   );
 }
 
-/** Marks the node as machine-controller-manager does after a drain. One pod remains, as those of DaemonSets do. */
+/**
+ * Marks the node as machine-controller-manager does after a drain. One pod remains, as those of
+ * DaemonSets do.
+ */
 export async function orderUpdate(node: TestNode): Promise<void> {
   const { client } = node.cluster;
   await client.create(resources.pods, {
@@ -80,7 +88,10 @@ export async function release(node: TestNode): Promise<void> {
   );
 }
 
-/** Publishes the step's config and, if it needs a drain, orders the update. The node stays at a checkpoint until the next is asked for. */
+/**
+ * Publishes the step's config and, if it needs a drain, orders the update. The node stays at a
+ * checkpoint until the next is asked for.
+ */
 export async function* playStep(
   node: TestNode,
   { name, needsDrain, prepare }: Step,

@@ -23,7 +23,10 @@ import { type Disk, diskAt, nodePaths } from './disk.js';
 import { withEmbeddedAuthority } from './kubeconfig.js';
 import { bootstrapKubelet, startKubelet } from './kubelet.js';
 
-/** One machine in a cluster of its own. There is no controller: the scene publishes configs and orders updates. */
+/**
+ * One machine in a cluster of its own. There is no controller: the scene publishes configs and
+ * orders updates.
+ */
 export interface TestNode {
   readonly cluster: NodeCluster;
   readonly disk: Disk;
@@ -78,7 +81,10 @@ export function writeAgentSettings(
   disk.write(agentConfigFile, stringify(settings));
 }
 
-/** Our agent is configured with the stand-ins only. It finds its Node, Secret and tokens as it would in a Shoot. */
+/**
+ * Our agent is configured with the stand-ins only. It finds its Node, Secret and tokens as it would
+ * in a Shoot.
+ */
 function ourArguments(disk: Disk, kubeletHealthURL: string): readonly string[] {
   const config = {
     root: disk.root,
@@ -175,7 +181,10 @@ export async function createTestNode(
   };
 }
 
-/** Skips the first bootstrap: registers the Node, and gives the kubelet and the agent their certificates. */
+/**
+ * Skips the first bootstrap: registers the Node, and gives the kubelet and the agent their
+ * certificates.
+ */
 export async function joinCluster({ cluster, disk }: TestNode): Promise<void> {
   await grant(cluster, 'cluster-admin', agentIdentity.groups);
   disk.write(nodePaths.agentKubeconfig, await cluster.controlPlane.kubeconfigFor(agentIdentity));

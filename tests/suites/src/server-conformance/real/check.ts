@@ -5,7 +5,10 @@ import {
   type KubeObject,
 } from '@gardener-inplace/kube-runtime';
 
-/** Something that has to hold on the real server alone: it breaks that server on purpose, or asks what test-cluster has not. Throws where it does not. */
+/**
+ * Something that has to hold on the real server alone: it breaks that server on purpose, or asks
+ * what test-cluster has not. Throws where it does not.
+ */
 export interface Check {
   readonly title: string;
   readonly run: (plane: ControlPlane) => Promise<void>;

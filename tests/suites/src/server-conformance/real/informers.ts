@@ -14,7 +14,10 @@ import { amidOutages, type Check, configMap, configMaps, demand, withNamespace }
 const versions = (objects: readonly KubeObject[]): Readonly<Record<string, string | undefined>> =>
   Object.fromEntries(objects.map((object) => [keyOf(object), object.metadata?.resourceVersion]));
 
-/** Breaks the server under a running informer and writes on both sides of it; in the end cache, store and what handlers heard agree. */
+/**
+ * Breaks the server under a running informer and writes on both sides of it; in the end cache,
+ * store and what handlers heard agree.
+ */
 const survives = (
   title: string,
   name: string,

@@ -18,7 +18,10 @@ interface Lease extends KubeObject {
   };
 }
 
-/** On a busy machine, etcd needs longer to come back than the default of 10 s. The Lease outlasts every wait, so only a release frees it. */
+/**
+ * On a busy machine, etcd needs longer to come back than the default of 10 s. The Lease outlasts
+ * every wait, so only a release frees it.
+ */
 const lock = { name: 'lease', leaseMilliseconds: 120_000, renewDeadlineMilliseconds: 60_000 };
 
 export const leadership: readonly Check[] = [

@@ -18,7 +18,10 @@ interface Kubeconfig {
   ];
 }
 
-/** A kubeconfig that names certificate and key as files, as a kubelet's does. The certificate is written last. */
+/**
+ * A kubeconfig that names certificate and key as files, as a kubelet's does. The certificate is
+ * written last.
+ */
 async function issue(
   plane: ControlPlane,
   folder: string,

@@ -7,7 +7,10 @@ import { refusals } from './refusals.js';
 import type { Row } from './row.js';
 
 export interface BothServers {
-  /** Runs a row on both, and fails unless they answer alike. Rows have objects of their own, so several may run at once. */
+  /**
+   * Runs a row on both, and fails unless they answer alike. Rows have objects of their own, so
+   * several may run at once.
+   */
   compare(row: Row): Promise<void>;
   close(): Promise<void>;
 }
@@ -55,7 +58,8 @@ export async function connect(
       // Each side cleans up, even if the other has failed.
       await Promise.allSettled(asked);
       const [mine, real = []] = await Promise.all(asked);
-      // Requests name versions, which differ between servers. They only say where in the row an answer belongs.
+      // Requests name versions, which differ between servers. They only say where in the row an
+      // answer belongs.
       expect(mine?.map((seen, index) => ({ ...seen, what: real[index]?.what }))).toEqual(real);
       const [refused, wanted] = [refusedIn(real), refusals[row.title] ?? []].map(
         (codes) => codes.join(', ') || 'nothing',

@@ -22,7 +22,10 @@ const forgotten = async (
   };
 };
 
-/** What is told when the history is gone. These rows forget it for every other one, so they come last. */
+/**
+ * What is told when the history is gone. These rows forget it for every other one, so they come
+ * last.
+ */
 export const compacted: readonly Row[] = [
   {
     title: 'compacted: a list of exactly a forgotten version',

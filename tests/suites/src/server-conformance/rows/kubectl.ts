@@ -39,7 +39,9 @@ const apply = async (on: Session, input: object): Promise<void> => {
   demand(code === 0, stderr);
 };
 
-/** Takes pods that are on their way out from their node, as a kubelet does, until the work is done. */
+/**
+ * Takes pods that are on their way out from their node, as a kubelet does, until the work is done.
+ */
 const withKubelet = async (on: Session, work: () => Promise<unknown>): Promise<void> => {
   const path = `/api/v1/namespaces/${on.name}/pods`;
   let isDone = false;
@@ -236,7 +238,8 @@ export const kubectl: readonly Row[] = [
       await withKubelet(on, async () => {
         const draining = on.kubectlQuietly(['drain', on.name, '--force', '--timeout=35s']);
         await on.until(pods, ({ body }) => (at(body, 'items') as readonly Json[]).length === 1);
-        // Two evictions at once are one conflict, which the server tries again by itself for a while.
+        // Two evictions at once are one conflict, which the server tries again by itself for a
+        // while.
         await sleep(2_500);
         await add('c', 'elsewhere');
         const { code, stdout, stderr } = await draining;
@@ -276,7 +279,8 @@ export const kubectl: readonly Row[] = [
         body: configMap('a', { metadata: { name: 'a', finalizers: ['example.org/hold'] } }),
       });
       await on.kubectl(['delete', 'configmap', 'a', '-n', on.name, '--wait=false']);
-      // kubectl prints nothing if the object is gone before it looks. With -v=6 it logs each request, so we know when it watches.
+      // kubectl prints nothing if the object is gone before it looks. With -v=6 it logs each
+      // request, so we know when it watches.
       let [logged, isOver] = ['', false];
       const waiting = on
         .kubectlQuietly(

@@ -78,7 +78,10 @@ const deleteBodies: readonly object[] = [
   { kind: 'Pod', apiVersion: 'v1' },
 ];
 
-/** What comes beside the object of a request, or in its place. Where everything is listed it is secrets: no controller makes any in a new namespace. */
+/**
+ * What comes beside the object of a request, or in its place. Where everything is listed it is
+ * secrets: no controller makes any in a new namespace.
+ */
 export const options: readonly Row[] = [
   {
     title: 'list secrets: every kind of label selector',

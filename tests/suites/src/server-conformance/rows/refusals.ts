@@ -1,6 +1,7 @@
 /**
- * Which answers of a row are refusals, by code (of kubectl: its exit code), in order. A row that is not here is never refused. Servers that agree
- * may agree on a slip in the row itself, and then nothing of what its title says was tried.
+ * Which answers of a row are refusals, by code (of kubectl: its exit code), in order. A row that is
+ * not here is never refused. Servers that agree may agree on a slip in the row itself, and then
+ * nothing of what its title says was tried.
  */
 export const refusals: Readonly<Record<string, readonly number[]>> = {
   "list config maps: continue can't be read": [400],

@@ -12,7 +12,10 @@ const type = 'application/merge-patch+json';
 /** In its ninth year or later, an age is the same for a whole year. */
 const longAgo = '2001-01-01T00:00:00Z';
 
-/** The cells of each line. Ages of the row's own objects differ between the servers, and with them the width of their column. */
+/**
+ * The cells of each line. Ages of the row's own objects differ between the servers, and with them
+ * the width of their column.
+ */
 const cellsIn = (text: string): readonly (readonly string[])[] =>
   text
     .split('\n')

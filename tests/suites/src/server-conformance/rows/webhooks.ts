@@ -81,7 +81,10 @@ const configuration = (name: string, clientConfig: object, more: object = {}): o
   ],
 });
 
-/** A server takes a moment to take up a configuration: until then a creation that is to be denied is none. */
+/**
+ * A server takes a moment to take up a configuration: until then a creation that is to be denied is
+ * none.
+ */
 const untilInForce = (on: Session, path: string): Promise<unknown> =>
   on.untilPosted(
     `${path}?dryRun=All`,
@@ -115,10 +118,12 @@ export const webhooks: readonly Row[] = [
         await on.post(path, configMap('a', { data: { deny: 'yes' } }));
         await on.made('POST', path, { body: configMap('a') });
         await on.made('PATCH', `${path}/a`, { type: merge, body: { data: { x: 'y' } } });
-        // A deletion is first reviewed with the object from the server's cache, and a second time if that was stale.
+        // A deletion is first reviewed with the object from the server's cache, and a second time
+        // if that was stale.
         await on.until(`${path}/a?resourceVersion=0`, ({ body }) => at(body, 'data.x') === 'y');
         await on.made('DELETE', `${path}/a`);
-        // kube-controller-manager puts this ConfigMap into every new namespace, at a moment of its own.
+        // kube-controller-manager puts this ConfigMap into every new namespace, at a moment of its
+        // own.
         const ours = hook.asked
           .slice(before)
           .filter((request) => at(request, 'name') !== 'kube-root-ca.crt');

@@ -3,7 +3,10 @@ import { at, isObject, type Json } from '../session/json.js';
 import type { Written } from '../written/record-writes.js';
 import type { Row } from './row.js';
 
-/** Places of what was sent that the answer does not have: a schema that does not know a field drops it. */
+/**
+ * Places of what was sent that the answer does not have: a schema that does not know a field drops
+ * it.
+ */
 const lost = (sent: Json, got: Json | undefined, path = ''): readonly string[] => {
   if (Array.isArray(sent))
     return sent.flatMap((item: Json, index) =>
@@ -16,7 +19,10 @@ const lost = (sent: Json, got: Json | undefined, path = ''): readonly string[] =
   return sent === got ? [] : [path];
 };
 
-/** Each object that our writers wrote, given to a server that refuses unknown fields: it is taken, and nothing of it is dropped. */
+/**
+ * Each object that our writers wrote, given to a server that refuses unknown fields: it is taken,
+ * and nothing of it is dropped.
+ */
 export const writtenObjects = (written: readonly Written[]): readonly Row[] =>
   written.map(({ kind, object }, index) => ({
     title: `written object ${index + 1}, ${kind}${'status' in object ? ' with its status' : ''}: taken whole`,

@@ -32,7 +32,10 @@ interface Kubeconfig {
 const text = (base64: string | undefined): string | undefined =>
   base64 === undefined ? undefined : Buffer.from(base64, 'base64').toString('utf8');
 
-/** Reads what rows need: rows speak raw HTTP, so certificates and tokens have to stand in the file itself. */
+/**
+ * Reads what rows need: rows speak raw HTTP, so certificates and tokens have to stand in the file
+ * itself.
+ */
 export function accessOf(kubeconfig: string): Access {
   const config = parse(kubeconfig) as Kubeconfig;
   const { context } = config.contexts.find(({ name }) => name === config['current-context'])!;

@@ -17,8 +17,8 @@ const isEstablished = (definition: Json): boolean => {
 };
 
 /**
- * Installs the custom kinds that the test cluster serves in the other server, by the definitions given.
- * What was not there before goes again from a server that stays.
+ * Installs the custom kinds that the test cluster serves in the other server, by the definitions
+ * given. What was not there before goes again from a server that stays.
  */
 export async function installDefinitions(
   [from, to]: readonly [Server, Server],

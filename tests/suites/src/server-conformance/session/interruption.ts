@@ -1,6 +1,9 @@
 const controller = new AbortController();
 
-/** Aborts when somebody ends the run. Rows make nothing more then, but what they made is still removed from a server that stays. */
+/**
+ * Aborts when somebody ends the run. Rows make nothing more then, but what they made is still
+ * removed from a server that stays.
+ */
 export const interrupted: AbortSignal = controller.signal;
 
 /** Ends in order on the first SIGINT or SIGTERM; a second one of the kind ends the process. */

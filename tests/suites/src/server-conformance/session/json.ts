@@ -6,7 +6,10 @@ export interface JsonObject {
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The value at a path of fields and positions, as `metadata.uid` or `conditions.0.type`; undefined when there is none. */
+/**
+ * The value at a path of fields and positions, as `metadata.uid` or `conditions.0.type`; undefined
+ * when there is none.
+ */
 export const at = (value: unknown, path: string): Json | undefined =>
   path
     .split('.')

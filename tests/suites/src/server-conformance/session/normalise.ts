@@ -5,8 +5,9 @@ const uuid = /[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}/g;
 const time = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(\.\d+)?Z$/;
 
 /**
- * Replaces what differs between any two servers, so that the rest can be compared. One for each row and server: uids and
- * versions become `uid 1`, `version 1`, … in the order in which they appear, so that equal ones stay equal.
+ * Replaces what differs between any two servers, so that the rest can be compared. One for each row
+ * and server: uids and versions become `uid 1`, `version 1`, … in the order in which they appear,
+ * so that equal ones stay equal.
  */
 export interface Normaliser {
   (value: Json): Json;
@@ -70,7 +71,10 @@ export function createNormaliser(): Normaliser {
   return all;
 }
 
-/** Refusals of what can't be read or is not valid are told apart by reason, field and cause; their wording is for people. */
+/**
+ * Refusals of what can't be read or is not valid are told apart by reason, field and cause; their
+ * wording is for people.
+ */
 const worded = ['BadRequest', 'Invalid', 'UnsupportedMediaType', 'InternalError'];
 
 const withoutWording = (value: JsonObject): JsonObject => {

@@ -119,7 +119,10 @@ export class Session {
     return { code: response.statusCode ?? 0, body: parsed(text) };
   }
 
-  /** Prepares with something that has to succeed. @throws Error with the server's answer where it did not */
+  /**
+   * Prepares with something that has to succeed. @throws Error with the server's answer where it
+   * did not
+   */
   async made(method: string, path: string, sent: Sent = {}): Promise<Json> {
     const { code, body } = await this.quietly(method, path, sent);
     if (code >= 300)
@@ -129,7 +132,9 @@ export class Session {
     return body;
   }
 
-  /** Asks again until it is as wanted. Controllers need their time. @throws Error where it never is */
+  /**
+   * Asks again until it is as wanted. Controllers need their time. @throws Error where it never is
+   */
   until(path: string, isWanted: (answer: Answer) => boolean): Promise<Answer> {
     return this.repeat(path, () => this.quietly('GET', path), isWanted);
   }
@@ -220,7 +225,10 @@ export class Session {
     });
   }
 
-  /** Removes what the row made from a server that stays. @throws Error that names what could not be removed */
+  /**
+   * Removes what the row made from a server that stays. @throws Error that names what could not be
+   * removed
+   */
   async cleanUp(): Promise<void> {
     if (this.server.isOurs) return;
     const left: string[] = [];

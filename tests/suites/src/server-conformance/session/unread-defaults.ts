@@ -1,6 +1,9 @@
 import { isObject, type Json, type JsonObject } from './json.js';
 
-/** Values that a real server fills in and none of our packages reads; they are left out on both sides. By kind, as paths; `*` is every item. */
+/**
+ * Values that a real server fills in and none of our packages reads; they are left out on both
+ * sides. By kind, as paths; `*` is every item.
+ */
 const unread: Readonly<Record<string, readonly string[]>> = {
   Pod: [
     'spec.enableServiceLinks',

@@ -29,7 +29,10 @@ const shipped = join(
   'manifests/crds',
 );
 
-/** CustomResourceDefinitions by name: upstream's own, and those that api ships for what upstream's folder lacks. */
+/**
+ * CustomResourceDefinitions by name: upstream's own, and those that api ships for what upstream's
+ * folder lacks.
+ */
 export const knownDefinitions = (folder: string | undefined): ReadonlyMap<string, Json> =>
   new Map([
     ...definitionsIn(shipped, (file) => file.endsWith('.yaml')),

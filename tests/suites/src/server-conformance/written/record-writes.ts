@@ -36,7 +36,10 @@ const namespace = 'shoot--dev--demo';
 const customGroups = ['machine.sapcloud.io', 'extensions.gardener.cloud', 'core.gardener.cloud'];
 const patience = { seconds: 40, pauseMilliseconds: 20 };
 
-/** Fields that hold something, as paths without list positions: objects that agree in them ask the same of a schema. */
+/**
+ * Fields that hold something, as paths without list positions: objects that agree in them ask the
+ * same of a schema.
+ */
 const shapeOf = (value: unknown): readonly string[] => {
   if (typeof value !== 'object' || value === null) return [''];
   const entries: readonly (readonly [string, unknown])[] = Array.isArray(value)
@@ -48,8 +51,9 @@ const shapeOf = (value: unknown): readonly string[] => {
 };
 
 /**
- * Carries a Shoot from nothing through one update in memory, with builders, controller, machine provider and agents, and
- * keeps each custom object that any of them wrote; of objects with the same fields, one.
+ * Carries a Shoot from nothing through one update in memory, with builders, controller, machine
+ * provider and agents, and keeps each custom object that any of them wrote; of objects with the
+ * same fields, one.
  */
 export async function recordWrites(): Promise<readonly Written[]> {
   const cluster = await startTestCluster();
@@ -111,7 +115,8 @@ export async function recordWrites(): Promise<readonly Written[]> {
         body: { spec: { kubernetes: { version: '1.36.2' }, provider: { workers } } },
       },
     );
-    // The Worker changes before the MachineDeployment does, and in between the machines still have the wanted class.
+    // The Worker changes before the MachineDeployment does, and in between the machines still have
+    // the wanted class.
     await until(
       'the second rollout in memory',
       () => wantedClass(cluster) !== before && updatedMachines(cluster, '1.36.2') === 2,
@@ -136,7 +141,10 @@ function wantedClass(cluster: Cluster): string | undefined {
     .class.name;
 }
 
-/** Machines of the automatic pool that stand on nodes and have the class of the deployment as it is for this version. */
+/**
+ * Machines of the automatic pool that stand on nodes and have the class of the deployment as it is
+ * for this version.
+ */
 function updatedMachines(cluster: Cluster, version: string): number {
   const worker = cluster.store.list(resources.workers)[0] as unknown as
     | { readonly spec: { readonly pools: readonly { readonly kubernetesVersion?: string }[] } }

@@ -7,8 +7,9 @@ import type { DeploymentView } from '../view.js';
 import { machinePatch, setPatch } from '../writes.js';
 
 /**
- * Copies settings that start no update from a deployment to its current set, and from every set to its machines. Also removes the label
- * that machine-controller-manager leaves on a machine that it has moved.
+ * Copies settings that start no update from a deployment to its current set, and from every set to
+ * its machines. Also removes the label that machine-controller-manager leaves on a machine that it
+ * has moved.
  *
  * @source machine-controller-manager, machineset.go
  */

@@ -8,8 +8,8 @@ import { type PoolView, showsAllMachines } from '../view.js';
 import { deletion, deploymentPatch, setPatch, unchanged } from '../writes.js';
 
 /**
- * Deletes from the bottom up: the Machines of a deleted deployment or set, then its sets, then its finalizer. Nothing delays this: no
- * pause, no preservation and no running update.
+ * Deletes from the bottom up: the Machines of a deleted deployment or set, then its sets, then its
+ * finalizer. Nothing delays this: no pause, no preservation and no running update.
  *
  * @source machine-controller-manager, deployment.go and machineset.go
  */
@@ -65,8 +65,8 @@ const owns = ({ metadata }: MachineDeployment, set: MachineSet): boolean =>
   controllerUidOf(set) === metadata?.uid;
 
 /**
- * Writes the set first. That conflicts if the set was orphaned meanwhile, and a size of 0 keeps machine-controller-manager from refilling
- * it.
+ * Writes the set first. That conflicts if the set was orphaned meanwhile, and a size of 0 keeps
+ * machine-controller-manager from refilling it.
  */
 function deleteMachines({ snapshot }: PoolView, set: MachineSet): readonly Decision[] {
   const living = snapshot.machines.filter(
@@ -93,8 +93,9 @@ const withoutFinalizer = ({ metadata }: MachineDeployment | MachineSet) => ({
 });
 
 /**
- * Only our controller adds finalizers: another program that embeds the planner may not be running when they have to be removed. Sets get
- * none. Every rollout deletes one, and an earlier release would leave it terminating.
+ * Only our controller adds finalizers: another program that embeds the planner may not be running
+ * when they have to be removed. Sets get none. Every rollout deletes one, and an earlier release
+ * would leave it terminating.
  */
 export function planFinalizers({ view }: StepContext): readonly Decision[] {
   if (view.snapshot.leader !== 'gardener-inplace-controller') return [];

@@ -6,7 +6,8 @@ import type { Member } from '../view.js';
 import { machineStatus } from '../writes.js';
 
 /**
- * What happens to a member whose health timeout has expired. Undefined until then, or if the policy does not replace unhealthy machines.
+ * What happens to a member whose health timeout has expired. Undefined until then, or if the policy
+ * does not replace unhealthy machines.
  */
 export function healthOf(
   { view, policy, now, isMeltdown }: StepContext,
@@ -30,8 +31,8 @@ const mayBeOver = (phase: string | undefined): boolean =>
   phase === 'InPlaceUpdateFailed' || phase === 'InPlaceUpdateSuccessful' || phase === 'Unknown';
 
 /**
- * Updates the phase of machines whose health timeout has expired; at most one per plan turns `Failed`. Without `replaceUnhealthy` they are
- * left to an operator.
+ * Updates the phase of machines whose health timeout has expired; at most one per plan turns
+ * `Failed`. Without `replaceUnhealthy` they are left to an operator.
  *
  * @source machine-controller-manager, machine_util.go
  */

@@ -15,9 +15,13 @@ import type { MachineNode, StepContext } from '../context.js';
 import type { Member } from '../view.js';
 import { machinePatch, machineStatus } from '../writes.js';
 
-// The phase of a Machine follows the update of its node, as it does under machine-controller-manager.
+// The phase of a Machine follows the update of its node, as it does under
+// machine-controller-manager.
 
-/** The writes to a Machine at a point of its node's update. In the vocabulary of GEP-0031, Machines have no phases for that. */
+/**
+ * The writes to a Machine at a point of its node's update. In the vocabulary of GEP-0031, Machines
+ * have no phases for that.
+ */
 export function mirrorOnMachine(
   each: MachineNode,
   milestone: Milestone,
@@ -50,7 +54,10 @@ export function mirrorOnMachine(
   }
 }
 
-/** Only after the ready mark: machine-controller-manager counts an updating Machine whose node is not selected as unavailable for ever. */
+/**
+ * Only after the ready mark: machine-controller-manager counts an updating Machine whose node is
+ * not selected as unavailable for ever.
+ */
 export function markMachineUpdating(
   { name, member }: MachineNode,
   { policy, now }: Pick<StepContext, 'policy' | 'now'>,
@@ -65,7 +72,10 @@ export function markMachineUpdating(
   ]);
 }
 
-/** An agent may finish before the phase of its machine follows. Then only the operation shows that an update is under way. */
+/**
+ * An agent may finish before the phase of its machine follows. Then only the operation shows that
+ * an update is under way.
+ */
 const isBeingUpdated = ({ machine: { status }, machinePhase, isUpdated }: Member): boolean =>
   machinePhase === 'InPlaceUpdating' ||
   (!isUpdated &&
@@ -73,8 +83,9 @@ const isBeingUpdated = ({ machine: { status }, machinePhase, isUpdated }: Member
     status.lastOperation.state === 'Processing');
 
 /**
- * Writes to the Machine, so that a move which a former leader decided earlier fails on its version. Once per claim is enough; repeating it
- * would keep a controller that crashes after this write from ever reaching the next one.
+ * Writes to the Machine, so that a move which a former leader decided earlier fails on its version.
+ * Once per claim is enough; repeating it would keep a controller that crashes after this write from
+ * ever reaching the next one.
  */
 function fenceMachine(
   machine: Machine,
@@ -82,7 +93,8 @@ function fenceMachine(
   { vocabulary }: ResolvedPolicy,
   now: string,
 ): readonly Write[] {
-  // The failure of an earlier attempt has to go in either vocabulary, or this one would count as overdue.
+  // The failure of an earlier attempt has to go in either vocabulary, or this one would count as
+  // overdue.
   if (vocabulary !== 'shipped' && machine.status?.currentStatus?.phase !== 'InPlaceUpdateFailed')
     return machine.metadata?.annotations?.[marks.readyFor] === claim
       ? []
@@ -93,7 +105,10 @@ function fenceMachine(
     : [inPlaceStatus(machine, 'Running', 'Processing', now, description)];
 }
 
-/** The phases that no step of a node brings up to date: that of a machine whose node is gone, or has been released already. */
+/**
+ * The phases that no step of a node brings up to date: that of a machine whose node is gone, or has
+ * been released already.
+ */
 export const planMachinePhases = (context: StepContext): readonly Decision[] =>
   decideEach(context.view.members, (member) => {
     const { machine, machinePhase, phase, isGoing } = member;

@@ -17,9 +17,9 @@ import { deletion, setSize, unchanged } from '../writes.js';
 import { countsAsUp, mayBeDeleted, surplusOf } from './surplus.js';
 
 /**
- * Creates missing machines, and deletes those that failed permanently, were scaled down or are surplus. Does nothing while a set's size
- * differs from the number of machines it owns, because a move may be in progress. For the same reason, a machine that was just moved is
- * never surplus.
+ * Creates missing machines, and deletes those that failed permanently, were scaled down or are
+ * surplus. Does nothing while a set's size differs from the number of machines it owns, because a
+ * move may be in progress. For the same reason, a machine that was just moved is never surplus.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -67,7 +67,8 @@ export function planMachines(context: StepContext): readonly Decision[] {
     const isRemovable = ({ isGoing, isJustMoved }: Member): boolean => !isGoing && !isJustMoved;
     if (countOf(deployment.members, isRemovable) <= wanted) return [];
     const removable = distinct(deployment.members.filter(isRemovable));
-    // A machine that the autoscaler chose but that cannot go yet is deleted later. No other machine is deleted in its place.
+    // A machine that the autoscaler chose but that cannot go yet is deleted later. No other machine
+    // is deleted in its place.
     const surplus =
       removable.length - wanted - countOf(removable, ({ isScaledDown }) => isScaledDown);
     const chosen = surplus > 0 ? surplusOf(context, deployment, removable, surplus, spare) : [];
@@ -86,7 +87,10 @@ export const distinct = (members: readonly Member[]): readonly Member[] => [
   ).values(),
 ];
 
-/** Whether a machine failed permanently and may be replaced: it is not being updated, not preserved and was not just moved. */
+/**
+ * Whether a machine failed permanently and may be replaced: it is not being updated, not preserved
+ * and was not just moved.
+ */
 export const isLost = (member: Member, { preservation }: StepContext): boolean =>
   member.machinePhase === 'Failed' &&
   member.phase !== 'Updating' &&
@@ -97,7 +101,10 @@ export const isLost = (member: Member, { preservation }: StepContext): boolean =
 const nodesOf = (members: readonly Member[]): readonly string[] =>
   members.map(nodeNameOf).filter(Boolean);
 
-/** Whether a deployment is paused with all its machines in one set, even an old one. It still scales then: a pause only stops rollouts. */
+/**
+ * Whether a deployment is paused with all its machines in one set, even an old one. It still scales
+ * then: a pause only stops rollouts.
+ */
 const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
   deployment.spec.paused === true && members.every(({ set }) => set === members[0]?.set);
 
@@ -116,13 +123,17 @@ const hasMoveInFlight = (deployment: DeploymentView): boolean =>
   deployment.sets.some((set) => (set.spec.replicas ?? 0) !== numberOwned(deployment, set));
 
 /**
- * Each generation of a deployment has its own names. Otherwise the machines of a Shoot that wakes up would be named like the deleted ones,
- * and inherit what refers to those by name, such as local volumes and certificates.
+ * Each generation of a deployment has its own names. Otherwise the machines of a Shoot that wakes
+ * up would be named like the deleted ones, and inherit what refers to those by name, such as local
+ * volumes and certificates.
  */
 const firstOrdinal = ({ object }: DeploymentView): number =>
   ((object.metadata?.generation ?? 1) - 1) * 100_000;
 
-/** Writes the set's size first. That conflicts if the machines were counted from a stale cache, so no machine is created twice. */
+/**
+ * Writes the set's size first. That conflicts if the machines were counted from a stale cache, so
+ * no machine is created twice.
+ */
 function create(deployment: DeploymentView, set: MachineSet, count: number): readonly Decision[] {
   // A new machine must not reuse a name that is still on the autoscaler's deletion list.
   const taken = new Set([
@@ -156,7 +167,10 @@ function create(deployment: DeploymentView, set: MachineSet, count: number): rea
   ];
 }
 
-/** On a deployment, it overrides `creationTimeout` for new machines. The provider reads it from the Machine. */
+/**
+ * On a deployment, it overrides `creationTimeout` for new machines. The provider reads it from the
+ * Machine.
+ */
 const creationTimeout = 'node.machine.sapcloud.io/effective-creation-timeout';
 
 function machineOf({ object }: DeploymentView, set: MachineSet, name: string): Machine {
@@ -179,8 +193,9 @@ function machineOf({ object }: DeploymentView, set: MachineSet, name: string): M
 }
 
 /**
- * Writes the set's size first, then checks on the server that the other sets are unchanged. If two orchestrators race, at least one sees
- * the other's write and stops, whichever sets they chose. Deletes from one set only, so that a plan never fails its own check.
+ * Writes the set's size first, then checks on the server that the other sets are unchanged. If two
+ * orchestrators race, at least one sees the other's write and stops, whichever sets they chose.
+ * Deletes from one set only, so that a plan never fails its own check.
  */
 function deleteFrom(
   deployment: DeploymentView,

@@ -17,9 +17,10 @@ const isPhaseBehind = ({ machinePhase }: Member, { vocabulary }: ResolvedPolicy)
   (machinePhase === 'InPlaceUpdating' || machinePhase === 'InPlaceUpdateFailed');
 
 /**
- * Moves machines to the set whose template their node reached. For each set that they leave, the machines are patched and then its size;
- * the size of the new set follows in the next plan. Nothing is created or deleted while a size differs from the machines owned. That also
- * holds if machine-controller-manager takes over in between, because it reads the marks of moved machines.
+ * Moves machines to the set whose template their node reached. For each set that they leave, the
+ * machines are patched and then its size; the size of the new set follows in the next plan. Nothing
+ * is created or deleted while a size differs from the machines owned. That also holds if
+ * machine-controller-manager takes over in between, because it reads the marks of moved machines.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -39,7 +40,10 @@ export function planMoves(context: StepContext): readonly Decision[] {
   });
 }
 
-/** All machines that go to one set move in one decision. A second would find a size that the first has changed. */
+/**
+ * All machines that go to one set move in one decision. A second would find a size that the first
+ * has changed.
+ */
 function move(
   deployment: DeploymentView,
   to: MachineSet,
@@ -75,8 +79,9 @@ function move(
 }
 
 /**
- * Writes to an empty set, so that a deletion which was decided earlier fails on its version. The value is the time of the claim, not the
- * current time: after a crash the next plan sees that the write was made, and goes on to the machines.
+ * Writes to an empty set, so that a deletion which was decided earlier fails on its version. The
+ * value is the time of the claim, not the current time: after a crash the next plan sees that the
+ * write was made, and goes on to the machines.
  */
 function fenceSet(to: MachineSet, members: readonly Member[], now: string): readonly Write[] {
   const times = members.map(

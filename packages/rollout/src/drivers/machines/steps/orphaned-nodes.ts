@@ -10,7 +10,10 @@ import type { StepContext } from '../context.js';
 import { hashOfSet, poolNameOf } from '../template.js';
 import type { PoolView } from '../view.js';
 
-/** Gives back the nodes whose machine is gone or in another pool, if the record, a claim or the pool's label shows that they were ours. */
+/**
+ * Gives back the nodes whose machine is gone or in another pool, if the record, a claim or the
+ * pool's label shows that they were ours.
+ */
 export function planOrphanedNodes(context: StepContext): readonly Decision[] {
   const { view } = context;
   if (view.orphanedNodes.length === 0) return [];

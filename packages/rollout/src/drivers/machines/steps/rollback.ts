@@ -13,8 +13,8 @@ import type { DeploymentView } from '../view.js';
 import { deploymentPatch } from '../writes.js';
 
 /**
- * Handles `rollbackTo`: restores the template of an earlier revision, and clears the request in the same patch. If the revision is unknown
- * or already current, only the request is cleared.
+ * Handles `rollbackTo`: restores the template of an earlier revision, and clears the request in the
+ * same patch. If the revision is unknown or already current, only the request is cleared.
  *
  * @source machine-controller-manager, deployment_rollback.go
  */
@@ -49,7 +49,9 @@ function findRevision({ sets, newSet }: DeploymentView, revision: number): Machi
   return sets.filter((set) => set !== newSet).sort((a, b) => revisionOf(b) - revisionOf(a))[0];
 }
 
-/** A merge patch that replaces the template, and removes the fields that only the current one has. */
+/**
+ * A merge patch that replaces the template, and removes the fields that only the current one has.
+ */
 function replacing({ spec }: MachineDeployment, template: MachineTemplate): object {
   const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
   return over(spec.template, { ...template, metadata: { ...template.metadata, labels } }) as object;

@@ -16,12 +16,14 @@ export function planSelection(context: StepContext): readonly Decision[] {
   const { view } = context;
   if (view.holder === undefined || context.driver.unreadable !== undefined) return [];
   const former = formerHolders(view.snapshot.deployments);
-  // Two records would grant more than the limit. So a former holder's record is removed before anything is granted.
+  // Two records would grant more than the limit. So a former holder's record is removed before
+  // anything is granted.
   const { closing, selected, progress, grants, failures, reliesOn } = selectNodes(
     context,
     former.length === 0,
   );
-  // A write that keeps failing must not hold up the record, so such a slot stays until its node shows that it is closed.
+  // A write that keeps failing must not hold up the record, so such a slot stays until its node
+  // shows that it is closed.
   const refusing = [...closing].filter(
     ([name, { verb }]) => verb === 'patch' && own(view.snapshot.unwritable, name) !== undefined,
   );
@@ -75,7 +77,10 @@ export function planSelection(context: StepContext): readonly Decision[] {
   ];
 }
 
-/** The record's version does not show whether another deployment was paused meanwhile. A live read does. */
+/**
+ * The record's version does not show whether another deployment was paused meanwhile. A live read
+ * does.
+ */
 function claimsOf(
   { deployments, holder }: PoolView,
   grants: readonly Grant<MachineNode>[],

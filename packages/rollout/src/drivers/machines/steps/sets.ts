@@ -18,8 +18,8 @@ import type { DeploymentView } from '../view.js';
 import { deletion, isNotedOtherwise, setPatch, setSize } from '../writes.js';
 
 /**
- * Keeps the sets in line with the template: disables scale-up on old sets, creates the set for a new template, enables scale-up again when
- * a template returns, and deletes empty old sets.
+ * Keeps the sets in line with the template: disables scale-up on old sets, creates the set for a
+ * new template, enables scale-up again when a template returns, and deletes empty old sets.
  *
  * @source machine-controller-manager, deployment_inplace.go
  */
@@ -114,7 +114,10 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
 const highestRevision = (sets: readonly MachineSet[]): number =>
   Math.max(0, ...sets.map((set) => Number.parseInt(revisionOf(set), 10) || 0));
 
-/** A template that returns gets the newest revision, so that a rollback leads to the template before it. */
+/**
+ * A template that returns gets the newest revision, so that a rollback leads to the template before
+ * it.
+ */
 function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decision[] {
   if (newSet === undefined || !isGrowthOff(newSet)) return [];
   const revision = String(1 + highestRevision(oldSets));
@@ -132,7 +135,10 @@ function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decis
   ];
 }
 
-/** Annotates a current set that another controller created or enabled again. The template may have changed just now. */
+/**
+ * Annotates a current set that another controller created or enabled again. The template may have
+ * changed just now.
+ */
 const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly Decision[] =>
   newSet === undefined || isGrowthOff(newSet) || wantedOf(newSet) !== undefined
     ? []
@@ -146,10 +152,12 @@ const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly De
       ];
 
 /**
- * Until when, in milliseconds, a deployment keeps an old set although its `revisionHistoryLimit` is 0. After a change of the class,
- * Gardener waits up to five minutes for a moment at which the update is over and the deployment has more than one set.
+ * Until when, in milliseconds, a deployment keeps an old set although its `revisionHistoryLimit`
+ * is 0. After a change of the class, Gardener waits up to five minutes for a moment at which the
+ * update is over and the deployment has more than one set.
  *
- * @source gardener v1.155, genericactuator/actuator_reconcile.go (waitUntilWantedMachineDeploymentsAvailable); gardener/gardener#13522
+ * @source gardener v1.155, genericactuator/actuator_reconcile.go
+ *   (waitUntilWantedMachineDeploymentsAvailable); gardener/gardener#13522
  */
 export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now: string): number {
   if (object.spec.revisionHistoryLimit !== 0 || newSet === undefined || oldSets.length === 0)
@@ -162,8 +170,8 @@ export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now
 }
 
 /**
- * Deletes empty old sets beyond `revisionHistoryLimit`; without a limit all are kept. A set also stays while a node is being updated to its
- * template, because the machine may yet move there.
+ * Deletes empty old sets beyond `revisionHistoryLimit`; without a limit all are kept. A set also
+ * stays while a node is being updated to its template, because the machine may yet move there.
  */
 function removeEmpty(deployment: DeploymentView, now: string): readonly Decision[] {
   const { object, oldSets, members, newSet } = deployment;
@@ -181,8 +189,9 @@ function removeEmpty(deployment: DeploymentView, now: string): readonly Decision
 }
 
 /**
- * Sets the size of each set to the number of machines it owns. This repairs an interrupted move, creation or deletion. It also updates the
- * replica annotations of a non-empty set after its deployment was scaled.
+ * Sets the size of each set to the number of machines it owns. This repairs an interrupted move,
+ * creation or deletion. It also updates the replica annotations of a non-empty set after its
+ * deployment was scaled.
  */
 export function planSizes({ view }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) =>

@@ -9,12 +9,16 @@ import { isAutoPreserved } from '../preserved.js';
 import { type DeploymentView, type Member, showsAllMachines } from '../view.js';
 import { deploymentStatus, setStatus } from '../writes.js';
 
-/** The machines of each set of a deployment. Unlike the view, it includes sets that are being deleted. */
+/**
+ * The machines of each set of a deployment. Unlike the view, it includes sets that are being
+ * deleted.
+ */
 type MachinesBySet = ReadonlyMap<MachineSet, readonly Machine[]>;
 
 /**
- * Writes the status of sets and deployments as machine-controller-manager would, but only if it has changed. A machine counts until it is
- * gone: when a Shoot hibernates, Gardener stops the provider's machine controller as soon as `replicas` is 0.
+ * Writes the status of sets and deployments as machine-controller-manager would, but only if it has
+ * changed. A machine counts until it is gone: when a Shoot hibernates, Gardener stops the
+ * provider's machine controller as soon as `replicas` is 0.
  *
  * @source machine-controller-manager, machineset_util.go and deployment_sync.go
  */
@@ -35,7 +39,10 @@ export function planStatus(context: StepContext): readonly Decision[] {
   });
 }
 
-/** The provider sees faults that a ready node does not show. In other phases the node decides, so that a release needs no further write. */
+/**
+ * The provider sees faults that a ready node does not show. In other phases the node decides, so
+ * that a release needs no further write.
+ */
 const phasesOfUnfitMachines: readonly string[] = ['Pending', 'CrashLoopBackOff', 'Unknown'];
 
 function isRunning({ machinePhase, isAvailable, isGoing, holdsSlot }: Member): boolean {
@@ -112,7 +119,8 @@ function deploymentDecision(
     ...own,
     ...rareCounts({ preservedFailedReplicas: preserved.length }, object.status),
     updatedReplicas,
-    // Includes machines that are not created yet. Gardener does not compare `replicas` with the spec, and waits only for this number.
+    // Includes machines that are not created yet. Gardener does not compare `replicas` with the
+    // spec, and waits only for this number.
     unavailableReplicas: Math.max(replicas, numberLiving(deployment)) - own.availableReplicas,
     observedGeneration: object.metadata?.generation ?? 0,
   };
@@ -156,7 +164,10 @@ function deploymentDecision(
   ];
 }
 
-/** The `maxUnavailable` that applies to a deployment. A rollout that keeps to it does not make the deployment unavailable. */
+/**
+ * The `maxUnavailable` that applies to a deployment. A rollout that keeps to it does not make the
+ * deployment unavailable.
+ */
 function allowedUnavailable({ view, policy }: StepContext, deployment: DeploymentView): number {
   return maxUnavailableOf(
     isLimitShared(policy)
@@ -167,8 +178,8 @@ function allowedUnavailable({ view, policy }: StepContext, deployment: Deploymen
 }
 
 /**
- * A finished rollout stays finished while the pool is scaled or a machine is down. Gardener's health check reads any other reason as a
- * rollout.
+ * A finished rollout stays finished while the pool is scaled or a machine is down. Gardener's
+ * health check reads any other reason as a rollout.
  *
  * @source machine-controller-manager, deployment_progress.go
  */
@@ -196,7 +207,10 @@ function progressing(
   return condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.');
 }
 
-/** Gardener's reconciliation fails if a machine is listed here, so preserved ones are not. @source machine-controller-manager, deployment_sync.go */
+/**
+ * Gardener's reconciliation fails if a machine is listed here, so preserved ones are not. @source
+ * machine-controller-manager, deployment_sync.go
+ */
 function failedMachines(
   machines: MachinesBySet,
   preserved: ReadonlySet<Machine>,
@@ -217,7 +231,9 @@ function failedMachines(
   return failed.sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
 }
 
-/** The fields by which failures are compared. The API server may prune others that its schema lacks. */
+/**
+ * The fields by which failures are compared. The API server may prune others that its schema lacks.
+ */
 const textOf = (failures: readonly FailedMachine[]): string =>
   JSON.stringify(
     failures.map(({ name, ownerRef, lastOperation }) => [
@@ -232,8 +248,8 @@ const paused = 'DeploymentPaused';
 const complete = 'NewMachineSetAvailable';
 
 /**
- * Whether the progress deadline has passed since the last machine was updated. It does not apply to a manual pool, where users set the
- * pace. It restarts when a pause ends.
+ * Whether the progress deadline has passed since the last machine was updated. It does not apply to
+ * a manual pool, where users set the pace. It restarts when a pause ends.
  *
  * @source machine-controller-manager, deployment_progress.go
  */
@@ -271,7 +287,8 @@ const condition = (
 });
 
 /**
- * The new list of conditions, or undefined if nothing changes. Keeps conditions of other types. Progress restarts the progress deadline.
+ * The new list of conditions, or undefined if nothing changes. Keeps conditions of other types.
+ * Progress restarts the progress deadline.
  */
 function mergeConditions(
   deployment: DeploymentView,
@@ -280,8 +297,8 @@ function mergeConditions(
   hasProgressed: boolean,
 ): readonly Condition[] | undefined {
   const found = deployment.object.status?.conditions ?? [];
-  // machine-controller-manager sets this if it cannot create or delete a machine. Gardener treats the pool as unhealthy until it is
-  // removed.
+  // machine-controller-manager sets this if it cannot create or delete a machine. Gardener treats
+  // the pool as unhealthy until it is removed.
   const present = found.filter(
     ({ type }) => type !== 'ReplicaFailure' || numberLiving(deployment) !== deployment.replicas,
   );

@@ -6,8 +6,8 @@ import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
 import { type DeploymentView, hasSlot, type Member } from '../view.js';
 
 /**
- * Whether a machine that the autoscaler chose can be deleted now. It stays while it is being updated or moved, and while it is preserved,
- * unless the deployment is scaled to 0.
+ * Whether a machine that the autoscaler chose can be deleted now. It stays while it is being
+ * updated or moved, and while it is preserved, unless the deployment is scaled to 0.
  */
 export const mayBeDeleted = (member: Member, { preservation }: StepContext): boolean =>
   !member.isGoing &&
@@ -15,14 +15,19 @@ export const mayBeDeleted = (member: Member, { preservation }: StepContext): boo
   !['Ready', 'Updating', 'Succeeded'].includes(member.phase) &&
   (!preservation.kept.has(member) || member.deployment.replicas === 0);
 
-/** A preserved machine counts as up even if it is down. Otherwise a scale-down could spare no other machine than that one. */
+/**
+ * A preserved machine counts as up even if it is down. Otherwise a scale-down could spare no other
+ * machine than that one.
+ */
 export const countsAsUp = (member: Member, { view, preservation }: StepContext): boolean =>
   isWorking(view, member) || preservation.kept.has(member);
 
 /**
- * Chooses up to `count` machines to delete: first those with a low priority, then failed ones, then the rest in `deletionOrder`. Old
- * machines go before updated ones, and a machine that is being updated is never chosen. Available machines of normal priority go only as
- * far as the pool can spare them. A preserved machine goes only if there are too few others, even counting those that cannot go yet.
+ * Chooses up to `count` machines to delete: first those with a low priority, then failed ones, then
+ * the rest in `deletionOrder`. Old machines go before updated ones, and a machine that is being
+ * updated is never chosen. Available machines of normal priority go only as far as the pool can
+ * spare them. A preserved machine goes only if there are too few others, even counting those that
+ * cannot go yet.
  */
 export function surplusOf(
   context: StepContext,
@@ -44,9 +49,11 @@ export function surplusOf(
   const mayStay = (member: Member): boolean =>
     member.isUpdated || (isKept(member) && surgeOf(deployment) === 0);
   const old = idle.filter((member) => !mayStay(member));
-  // An updated machine is deleted only if there are more of them than `replicas`. Otherwise it would be created again.
+  // An updated machine is deleted only if there are more of them than `replicas`. Otherwise it
+  // would be created again.
   let spare = countOf(living, mayStay) - deployment.replicas;
-  // That also limits low-priority machines, but only with surge. Without surge nothing replaces them, so their priority always counts.
+  // That also limits low-priority machines, but only with surge. Without surge nothing replaces
+  // them, so their priority always counts.
   const isMarked = (member: Member): boolean =>
     isMarkedToGo(member.machine) &&
     !isKept(member) &&
@@ -81,8 +88,8 @@ export function surplusOf(
 }
 
 /**
- * Whether a scale-down does not wait for the update of a machine. Hibernation waits neither for a drain, whose pods have nowhere to go, nor
- * for a node that does not come back.
+ * Whether a scale-down does not wait for the update of a machine. Hibernation waits neither for a
+ * drain, whose pods have nowhere to go, nor for a node that does not come back.
  */
 function mayNeverFinish(member: Member, context: StepContext): boolean {
   const { phase, deployment } = member;
@@ -95,7 +102,10 @@ function mayNeverFinish(member: Member, context: StepContext): boolean {
   );
 }
 
-/** With surge, the last old machines are deleted instead of updated. That evicts their pods too, so holds and windows apply. */
+/**
+ * With surge, the last old machines are deleted instead of updated. That evicts their pods too, so
+ * holds and windows apply.
+ */
 function isKeptByPolicy(
   { node, deployment, isUpdated, isReady, phase }: Member,
   { starts }: StepContext,

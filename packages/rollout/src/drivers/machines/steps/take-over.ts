@@ -22,8 +22,9 @@ import {
 } from '../writes.js';
 
 /**
- * Gives sets and machines without an owner to the deployment or set that selects them. Gardener restores them that way after a control
- * plane migration. The owner is read from the server first, since it may have been deleted to orphan them.
+ * Gives sets and machines without an owner to the deployment or set that selects them. Gardener
+ * restores them that way after a control plane migration. The owner is read from the server first,
+ * since it may have been deleted to orphan them.
  *
  * @source machine-controller-manager, controller_ref_manager.go
  */
@@ -72,9 +73,9 @@ function adopt<T extends MachineSet | Machine>(
 }
 
 /**
- * Ends a freeze that machine-controller-manager began when a set had too many machines. A frozen set creates no machines, and Gardener
- * treats a frozen deployment as unhealthy. The condition is removed last, because it distinguishes such a freeze from a label that a user
- * set.
+ * Ends a freeze that machine-controller-manager began when a set had too many machines. A frozen
+ * set creates no machines, and Gardener treats a frozen deployment as unhealthy. The condition is
+ * removed last, because it distinguishes such a freeze from a label that a user set.
  *
  * @source machine-controller-manager, machine_safety.go
  */

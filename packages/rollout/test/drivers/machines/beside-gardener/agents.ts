@@ -3,9 +3,11 @@ import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { label, nameOf, prefix, type Stage, type Steps } from './stage.js';
 
 /**
- * Gardener's own node agent: it acts on the condition, records nothing, and stays silent where the configuration is applied already.
+ * Gardener's own node agent: it acts on the condition, records nothing, and stays silent where the
+ * configuration is applied already.
  *
- * @source gardener-node-agent v1.150.0, pkg/nodeagent/controller/operatingsystemconfig/reconciler.go
+ * @source gardener-node-agent v1.150.0,
+ *   pkg/nodeagent/controller/operatingsystemconfig/reconciler.go
  */
 export function* originalAgents(stage: Stage, updated: (node: string) => void): Steps {
   for (const node of stage.nodes()) {

@@ -4,7 +4,10 @@ import { poolBeforeUpdate } from '../../../support/pool-builder.js';
 import { complaints, type Leader, type Play, rest, round } from './play.js';
 import { nameOf, stageOf } from './stage.js';
 
-/** Two rollouts: the first changes hands after so many writes, the second is the new leader's. Undefined once the first is over by then. */
+/**
+ * Two rollouts: the first changes hands after so many writes, the second is the new leader's.
+ * Undefined once the first is over by then.
+ */
 function playFrom(first: Leader, play: Play, writes: number): readonly string[] | undefined {
   const stage = stageOf(
     poolBeforeUpdate({ nodes: 2, orchestrationType: play.orchestrationType }),

@@ -8,7 +8,9 @@ import { ourController } from './our-controller.js';
 import { choices, complaints } from './play.js';
 import { nameOf, stageOf, type Steps } from './stage.js';
 
-/** Everybody works at the same time: between any two writes of one program another one may write. */
+/**
+ * Everybody works at the same time: between any two writes of one program another one may write.
+ */
 function playInterleaved(
   orchestrationType: 'Auto' | 'Manual',
   isOriginal: boolean,
@@ -40,7 +42,8 @@ function playInterleaved(
     return !done;
   };
   for (const turn of turns) goOn(turn % programs.length);
-  // Afterwards they take turns, until none has anything to do for longer than a template takes to settle.
+  // Afterwards they take turns, until none has anything to do for longer than a template takes to
+  // settle.
   for (let idle = 0, count = 0; idle < 30; count += 1) {
     if (count === 2000) throw new Error(`never comes to rest:\n${log.slice(-40).join('\n')}`);
     idle = programs.map((_, index) => goOn(index)).includes(true) ? 0 : idle + 1;

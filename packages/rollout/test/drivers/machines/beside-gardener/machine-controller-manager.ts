@@ -8,9 +8,11 @@ const result = `${prefix}/update-result`;
 const hashLabel = 'machine-template-hash';
 
 /**
- * One sync of machine-controller-manager's deployment controller, then one of its set controller, which makes and deletes machines.
+ * One sync of machine-controller-manager's deployment controller, then one of its set controller,
+ * which makes and deletes machines.
  *
- * @source machine-controller-manager v0.63.1, pkg/controller/deployment_inplace.go and machineset.go
+ * @source machine-controller-manager v0.63.1, pkg/controller/deployment_inplace.go and
+ *   machineset.go
  */
 export function* machineControllerManager(stage: Stage): Steps {
   yield* syncDeployment(stage);

@@ -2,7 +2,8 @@ import type { Machine, Node } from '@gardener-inplace/api';
 import { label, nameOf, prefix, type Stage, type Steps } from './stage.js';
 
 /**
- * What a provider's machine controller does to machines and nodes in an in-place update, one reconcile of each machine.
+ * What a provider's machine controller does to machines and nodes in an in-place update, one
+ * reconcile of each machine.
  *
  * @source machine-controller-manager v0.63.1, pkg/util/provider/machinecontroller/machine_util.go
  */

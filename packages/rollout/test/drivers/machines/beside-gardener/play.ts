@@ -67,7 +67,10 @@ export function rest(stage: Stage, leader: Leader, play: Play, log: string[]): v
   }
 }
 
-/** What is wrong with a pool at rest, whose nodes were drained and updated so often; default once each. */
+/**
+ * What is wrong with a pool at rest, whose nodes were drained and updated so often; default once
+ * each.
+ */
 export function complaints(
   stage: Stage,
   log: readonly string[],

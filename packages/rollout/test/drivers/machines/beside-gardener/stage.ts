@@ -8,7 +8,10 @@ import type {
 import type { PoolSnapshot } from '../../../../src/index.js';
 import { rehearse, type Rehearsal } from '../../../../src/machines.js';
 
-/** A pool that several programs work on in turn. Each of their writes is a step, after which any of them may be killed. */
+/**
+ * A pool that several programs work on in turn. Each of their writes is a step, after which any of
+ * them may be killed.
+ */
 export interface Stage {
   readonly world: Rehearsal;
   readonly now: () => string;

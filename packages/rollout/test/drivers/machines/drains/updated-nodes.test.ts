@@ -10,7 +10,10 @@ const reportOf = (pool: PoolDriver, policy: PoolPolicy = {}) =>
 
 const uncompared = { compareWithBaseline: false };
 
-/** A pool of three whose first node reported success after ten minutes, with taints that it had before and has now. */
+/**
+ * A pool of three whose first node reported success after ten minutes, with taints that it had
+ * before and has now.
+ */
 const afterFirst = (
   before: readonly Taint[],
   now: readonly Taint[],

@@ -32,7 +32,9 @@ const totalOf = (sets: readonly Parameters<typeof sizeOf>[0][]): number =>
 const isNew = ({ spec }: Parameters<typeof sizeOf>[0]): boolean =>
   spec.template?.spec.class.name === 'wanted';
 
-/** What a rollout begins with. A manual pool makes only what is missing, whether or not one begins. */
+/**
+ * What a rollout begins with. A manual pool makes only what is missing, whether or not one begins.
+ */
 export function newSetSize(form: Summary): object {
   const scene = sceneOfCounts(form);
   const { writes } = decided(scene, { kinds: ['start', 'create-machine'], rounds: 2 });

@@ -127,7 +127,10 @@ function refusal(reason: string, former: EvictionAnswer | undefined): EvictionAn
   };
 }
 
-/** Drains one node whose API gives one answer to every eviction, until nothing is left to do at this moment. */
+/**
+ * Drains one node whose API gives one answer to every eviction, until nothing is left to do at this
+ * moment.
+ */
 export function runDrain(input: RunCase): object {
   const {
     evictionSupported = true,

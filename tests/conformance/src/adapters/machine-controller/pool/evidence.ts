@@ -17,7 +17,9 @@ export const held = ['SelectedForUpdate', 'DrainSuccessful', 'ReadyForUpdate'];
 /** Reasons that a node has once its agent reported. */
 const over = ['UpdateSuccessful', 'UpdateFailed'];
 
-/** A machine that succeeded waits for nothing but its phase once the node shows no result any more. */
+/**
+ * A machine that succeeded waits for nothing but its phase once the node shows no result any more.
+ */
 const isInPlacePhase = (machine: Machine | undefined, labels: object): boolean => {
   const phase = machine?.status?.currentStatus?.phase ?? '';
   return (
@@ -26,7 +28,9 @@ const isInPlacePhase = (machine: Machine | undefined, labels: object): boolean =
   );
 };
 
-/** Whether labels, the condition, its copy or the machine's phase say that an update holds the node. */
+/**
+ * Whether labels, the condition, its copy or the machine's phase say that an update holds the node.
+ */
 function showsHold({ labels = {}, status }: NodeForm, machine: Machine | undefined): boolean {
   const reasons = [...(status?.conditions ?? []), ...(machine?.status?.conditions ?? [])].flatMap(
     ({ type, reason = '' }) => (type === marks.inPlaceCondition ? [reason] : []),
@@ -45,8 +49,9 @@ function showsHold({ labels = {}, status }: NodeForm, machine: Machine | undefin
 }
 
 /**
- * A node with what the cases don't record, in agreement with what they do: who holds its slot and for which template, that a cordon
- * beside the selected label is ours, that the agent was told before it reported.
+ * A node with what the cases don't record, in agreement with what they do: who holds its slot and
+ * for which template, that a cordon beside the selected label is ours, that the agent was told
+ * before it reported.
  */
 export function nodeOf(
   form: NodeForm,

@@ -1,6 +1,9 @@
 import { compareKeys } from '../../../compare.js';
 
-/** Tells of upstream's loop: how often it looks again, what it writes when, on the way to the same place. */
+/**
+ * Tells of upstream's loop: how often it looks again, what it writes when, on the way to the same
+ * place.
+ */
 const loop = [
   'retry',
   'stopReconcile',
@@ -49,8 +52,8 @@ function asked(key: string, expected: unknown, actual: unknown, levels: number):
 }
 
 /**
- * Compares what a case tells of the place that is reached. Where nothing of it is left to compare the case only says that nothing is
- * to be done: then nothing may have been written.
+ * Compares what a case tells of the place that is reached. Where nothing of it is left to compare
+ * the case only says that nothing is to be done: then nothing may have been written.
  */
 export function judge(expected: unknown, actual: unknown): readonly string[] {
   if (!isRecord(expected) || !isRecord(actual)) return compareKeys(expected, actual);

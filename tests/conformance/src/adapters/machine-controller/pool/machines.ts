@@ -132,7 +132,10 @@ export interface SetOfMachines {
   readonly machines: readonly MachineForm[];
 }
 
-/** One set that counts what it owns, and a deployment that wants what the set is to have. A set that may not grow is an old one. */
+/**
+ * One set that counts what it owns, and a deployment that wants what the set is to have. A set that
+ * may not grow is an old one.
+ */
 export function machineSetReplicas({ machineSet, machines }: SetOfMachines): object {
   const replicas = machineSet.spec?.replicas ?? 0;
   const isOld = machineSet.labels?.[marks.scaleUpDisabled] !== undefined;

@@ -133,7 +133,10 @@ const targetOf = ({ deployments: [deployment], machineSets }: PoolSnapshot): str
     marks.templateHash
   ] ?? templateHashOf(deployment!);
 
-/** The set that a machine is told to have, else one that selects its labels: upstream looks at labels alone. */
+/**
+ * The set that a machine is told to have, else one that selects its labels: upstream looks at
+ * labels alone.
+ */
 function ownerIndex({ ownerSet, labels = {} }: MachineForm, sets: readonly SetForm[]): number {
   const named = sets.findIndex((set, index) => setName(set, index) === ownerSet);
   if (named >= 0) return named;
@@ -144,7 +147,10 @@ function ownerIndex({ ownerSet, labels = {} }: MachineForm, sets: readonly SetFo
   return Math.max(0, selecting);
 }
 
-/** A pool as objects of a cluster. Sets that no case names are made: one of the wanted template, one of a former. */
+/**
+ * A pool as objects of a cluster. Sets that no case names are made: one of the wanted template, one
+ * of a former.
+ */
 export function sceneOf({
   deployment,
   machineSets,

@@ -16,7 +16,10 @@ export interface Summary {
 
 type Standing = 'idle' | 'candidate' | 'draining' | 'updating' | 'down' | 'done';
 
-/** The pool that counts tell of: machines in flight are the first that are not available, the rest of those are down. */
+/**
+ * The pool that counts tell of: machines in flight are the first that are not available, the rest
+ * of those are down.
+ */
 export function sceneOfCounts({
   deployment,
   machineSets,

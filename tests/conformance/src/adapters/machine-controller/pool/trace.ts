@@ -11,7 +11,9 @@ interface TraceCase {
   readonly failing: readonly number[];
 }
 
-/** A whole rollout in memory: all that is decided, then one agent reports, until none is at work. */
+/**
+ * A whole rollout in memory: all that is decided, then one agent reports, until none is at work.
+ */
 export function rolloutTrace({ deployment, failing }: TraceCase): object {
   const sets = [
     { role: 'old' as const, replicas: deployment.replicas },

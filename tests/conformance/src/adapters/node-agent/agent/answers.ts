@@ -3,7 +3,10 @@ import type { Journal, MemoryNode, Run } from '@gardener-inplace/node-agent';
 import type { InPlaceFlags } from '@gardener-inplace/worker-pool';
 import { compareKeys } from '../../../compare.js';
 
-/** Upstream's annotation for an attempt names the version; ours names the config, which has the version. */
+/**
+ * Upstream's annotation for an attempt names the version; ours names the config, which has the
+ * version.
+ */
 const upstreamAttempt = 'node-agent.gardener.cloud/updating-operating-system-version';
 
 type Texts = Readonly<Record<string, string>>;
@@ -46,7 +49,9 @@ export function remainingFlags({ plan: { flags }, done }: Run): InPlaceFlags {
   };
 }
 
-/** Phrases of upstream's errors, and the codes that say the same here. The first that occurs counts. */
+/**
+ * Phrases of upstream's errors, and the codes that say the same here. The first that occurs counts.
+ */
 const codes: readonly (readonly [phrase: string, code: string])[] = [
   ['non-retriable error detected', 'OS_UPDATE_FAILED'],
   ['no specific error detected', 'OS_UPDATE_FAILED'],

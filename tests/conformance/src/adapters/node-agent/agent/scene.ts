@@ -79,7 +79,9 @@ export const inPlaceConfig = (
 
 export interface Scene extends Omit<MemoryNodeOptions, 'secrets'> {
   readonly config: OperatingSystemConfig;
-  /** What the agent was in the middle of; without it the config is the one that was applied last. */
+  /**
+   * What the agent was in the middle of; without it the config is the one that was applied last.
+   */
   readonly run?: Pick<Run, 'plan' | 'done'> & Partial<Run>;
   readonly answered?: string;
   readonly agent?: Partial<Omit<NodeAgentOptions, 'ports'>>;
@@ -138,7 +140,10 @@ export async function play({
   return { memory, end, journal: journalIn(memory) };
 }
 
-/** Upstream's cases of single steps leave out the ready mark, without which an order counts as withdrawn. */
+/**
+ * Upstream's cases of single steps leave out the ready mark, without which an order counts as
+ * withdrawn.
+ */
 const withAttempt = (node: Node | undefined): Node | undefined =>
   node && {
     ...node,

@@ -66,7 +66,10 @@ export async function startCluster(orders: Orders): Promise<Cluster> {
   };
 }
 
-/** Boots a machine, installs and holds the packages as Kubernetes' manual says, and imports the images. */
+/**
+ * Boots a machine, installs and holds the packages as Kubernetes' manual says, and imports the
+ * images.
+ */
 async function bootNode(
   { root, folder, groups, supplies, imageArchive }: Orders,
   name: string,
@@ -107,7 +110,10 @@ async function bootNode(
   return machine;
 }
 
-/** Saves the machines' journals and the cluster's objects, which can only be read while the cluster runs. */
+/**
+ * Saves the machines' journals and the cluster's objects, which can only be read while the cluster
+ * runs.
+ */
 export async function keepLogs({ machines, asAdmin }: Cluster): Promise<void> {
   const folder = logFolder();
   if (folder === undefined) return;

@@ -22,13 +22,16 @@ const ip = (line: string): Promise<string> => run('ip', line.split(' '));
 export async function createBridge(): Promise<void> {
   await run('mount', ['-t', 'tmpfs', 'tmpfs', '/run']);
   await ip('link set lo up');
-  // Without an address of its own, a bridge takes that of a port, and changes it when ports are added.
+  // Without an address of its own, a bridge takes that of a port, and changes it when ports are
+  // added.
   await ip('link add nodes address 02:00:00:00:00:fe type bridge');
   await ip(`address add ${gateway}/24 dev nodes`);
   await ip('link set nodes up');
 }
 
-/** Makes a network namespace on the bridge, which outlives the node's reboots. Resolves to its path. */
+/**
+ * Makes a network namespace on the bridge, which outlives the node's reboots. Resolves to its path.
+ */
 export async function createNetwork(node: string): Promise<string> {
   await ip(`netns add ${node}`);
   await ip(`link add ${node} type veth peer name eth0 netns ${node}`);
@@ -68,8 +71,9 @@ const probe = (node: string): Promise<ServerState> =>
   });
 
 /**
- * Sends each connection to the next ready API server, until this process ends. It closes those to a server that is no longer ready: one
- * without its etcd lets requests hang, and a kubelet that stays with it is taken for dead.
+ * Sends each connection to the next ready API server, until this process ends. It closes those to a
+ * server that is no longer ready: one without its etcd lets requests hang, and a kubelet that stays
+ * with it is taken for dead.
  */
 export async function startLoadBalancer(): Promise<void> {
   const states = new Map<string, ServerState>();

@@ -34,7 +34,10 @@ RestartSec=2
 WantedBy=multi-user.target
 `;
 
-/** Comes before the package's kubeadm on the PATH. It notes each upgrade, and excuses the kernel, the pod network and CoreDNS. */
+/**
+ * Comes before the package's kubeadm on the PATH. It notes each upgrade, and excuses the kernel,
+ * the pod network and CoreDNS.
+ */
 const kubeadmWrapper = `#!/bin/sh
 if [ "$1" = upgrade ]; then
   echo "$1 $2" >>${onNode.kubeadmCalls}
@@ -69,7 +72,8 @@ const clusterConfig = {
   },
   apiServer: {
     certSANs: ['127.0.0.1'],
-    // Without kube-proxy, the server has to call a webhook's pods directly. Open watches would delay each stop by 30 s.
+    // Without kube-proxy, the server has to call a webhook's pods directly. Open watches would
+    // delay each stop by 30 s.
     extraArgs: flags({
       'enable-aggregator-routing': 'true',
       'shutdown-watch-termination-grace-period': '2s',

@@ -18,7 +18,10 @@ export const etcdTag = '3.7.0-0';
 
 export const minorOf = (version: string): string => version.replace(/\.\d+$/, '');
 
-/** As the first process of a container, a shell ignores signals without a trap. kubeadm's test Job passes `-v`. */
+/**
+ * As the first process of a container, a shell ignores signals without a trap. kubeadm's test Job
+ * passes `-v`.
+ */
 const pauseScript = `#!/bin/sh
 [ "$1" = -v ] && exit
 trap 'exit 0' TERM INT
@@ -32,8 +35,8 @@ exec /etcd "$@"
 `;
 
 /**
- * A folder with what a cluster would download: an apt repository per minor in `packages/`, image archives in `images/`, and kubectl and
- * helm in `bin/`. Made once.
+ * A folder with what a cluster would download: an apt repository per minor in `packages/`, image
+ * archives in `images/`, and kubectl and helm in `bin/`. Made once.
  * @param root the nodes' root folder, for its busybox
  * @param etcd the program
  */
@@ -121,7 +124,10 @@ async function download(wanted: string, folder: string): Promise<string> {
   return join(folder, 'bin');
 }
 
-/** conda-forge's programs need the dynamic loader, which ldd lists only for a program that also uses a library. */
+/**
+ * conda-forge's programs need the dynamic loader, which ldd lists only for a program that also uses
+ * a library.
+ */
 const librariesOf = async (program: string): Promise<Record<string, string>> =>
   Object.fromEntries(
     ((await run('ldd', [program])).match(/\/\S+/g) ?? []).map((path) => [

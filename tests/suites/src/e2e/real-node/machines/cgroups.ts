@@ -16,7 +16,10 @@ export async function ownGroups(): Promise<readonly string[]> {
     .filter((folder) => existsSync(folder));
 }
 
-/** Makes a group below each parent. The processors of one with cpusets must be named before a process can enter it. */
+/**
+ * Makes a group below each parent. The processors of one with cpusets must be named before a
+ * process can enter it.
+ */
 export async function makeGroups(
   parents: readonly string[],
   name: string,
@@ -32,7 +35,10 @@ export async function makeGroups(
   return groups;
 }
 
-/** The scheduler weighs a group like a single process by default, which starves a whole cluster on a busy machine. */
+/**
+ * The scheduler weighs a group like a single process by default, which starves a whole cluster on a
+ * busy machine.
+ */
 export async function weighGroups(groups: readonly string[], processes: number): Promise<void> {
   const files = groups.map((group) => join(group, 'cpu.shares')).filter((file) => existsSync(file));
   for (const file of files) await writeFile(file, String(1024 * processes));
@@ -43,7 +49,10 @@ export async function enterGroups(groups: readonly string[]): Promise<void> {
   for (const group of groups) await writeFile(join(group, 'cgroup.procs'), '0');
 }
 
-/** Removes what is below each group, and with `self` the group too. A process that was killed holds its group for a moment. */
+/**
+ * Removes what is below each group, and with `self` the group too. A process that was killed holds
+ * its group for a moment.
+ */
 export async function removeGroups(
   groups: readonly string[],
   { self }: { readonly self: boolean },

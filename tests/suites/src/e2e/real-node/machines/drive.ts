@@ -2,7 +2,10 @@ import { mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { run } from '../parts/run.js';
 
-/** The root file system of a machine: the shared root folder, with the machine's changes on an ext4 image. Paths are the machine's. */
+/**
+ * The root file system of a machine: the shared root folder, with the machine's changes on an ext4
+ * image. Paths are the machine's.
+ */
 export interface Drive {
   /** Where the host has mounted it. */
   readonly path: string;

@@ -42,7 +42,8 @@ const wantsReboot = 133;
 /**
  * Boots a machine, and again when it asks for it: then with the same disk, as another boot.
  *
- * It may change its network, `/proc/sys/net` included, and use the keyring and BPF, which runc and systemd need.
+ * It may change its network, `/proc/sys/net` included, and use the keyring and BPF, which runc and
+ * systemd need.
  */
 export async function startMachine(options: MachineOptions): Promise<Machine> {
   const { name, root, folder, beforeBoot, shared, groups, network = '/proc/self/ns/net' } = options;
@@ -66,7 +67,8 @@ export async function startMachine(options: MachineOptions): Promise<Machine> {
     ...[`--bind=${home}/containerd:/var/lib/containerd`, `--bind=${home}/log:/var/log`],
     ...Object.entries(shared).map(([path, source]) => `--bind-ro=${source}:${path}`),
   ];
-  // A process can't be started in another group, so a shell enters the machine's and becomes systemd-nspawn.
+  // A process can't be started in another group, so a shell enters the machine's and becomes
+  // systemd-nspawn.
   const enter =
     'for group; do [ "$group" = -- ] && break; echo $$ >"$group/cgroup.procs"; shift; done; shift; exec systemd-nspawn "$@"';
   const environment = { ...process.env, SYSTEMD_NSPAWN_API_VFS_WRITABLE: 'network' };

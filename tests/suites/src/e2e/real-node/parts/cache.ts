@@ -16,15 +16,18 @@ const isAlive = (pid: number): boolean => {
   }
 };
 
-/** Names of files and folders that belong to a run end with its process id, so that a later run can tell which ones nobody needs. */
+/**
+ * Names of files and folders that belong to a run end with its process id, so that a later run can
+ * tell which ones nobody needs.
+ */
 export const isAbandoned = (name: string): boolean => {
   const pid = /-(\d+)(?:\.[^.]*)?$/.exec(name)?.[1];
   return pid !== undefined && !isAlive(Number(pid));
 };
 
 /**
- * A folder of the cache. Where it is missing, `fill` makes it in a draft that gets the name once it is complete, so a build that is
- * killed leaves no half of it.
+ * A folder of the cache. Where it is missing, `fill` makes it in a draft that gets the name once it
+ * is complete, so a build that is killed leaves no half of it.
  * @param name must change with everything that the content depends on
  */
 export async function cached(

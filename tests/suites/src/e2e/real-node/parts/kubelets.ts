@@ -14,8 +14,8 @@ export interface Kubelet {
 }
 
 /**
- * Folders of Go modules, one for each version, since a module holds a package only once. The API server accepts kubelets up to three
- * minors older than itself.
+ * Folders of Go modules, one for each version, since a module holds a package only once. The API
+ * server accepts kubelets up to three minors older than itself.
  */
 const modules = { old: 'v1.34', new: 'v1.37' } as const;
 const program = 'k8s.io/kubernetes/cmd/kubelet';

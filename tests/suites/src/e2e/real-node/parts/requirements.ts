@@ -17,7 +17,10 @@ const programs = {
 const isInstalled = (program: string): boolean =>
   (process.env['PATH'] ?? '').split(delimiter).some((folder) => existsSync(join(folder, program)));
 
-/** What a machine of this suite does first. A container without the rights for it can't run the suite. */
+/**
+ * What a machine of this suite does first. A container without the rights for it can't run the
+ * suite.
+ */
 const trial = `set -e
 folder=$(mktemp --directory)
 trap 'umount "$folder/disk" "$folder" 2>/dev/null; rmdir "$folder"' EXIT
@@ -34,7 +37,8 @@ ip link add trial0 type veth peer name trial1`;
 export async function meetRequirements(report: (line: string) => void): Promise<void> {
   if (process.platform !== 'linux') throw new Unavailable('it needs Linux');
   if (process.getuid?.() !== 0) throw new Unavailable('it needs root');
-  // Newer systemds run on version 2 alone; the machines' systemd and the way their groups are made are for version 1.
+  // Newer systemds run on version 2 alone; the machines' systemd and the way their groups are made
+  // are for version 1.
   if (!existsSync('/sys/fs/cgroup/systemd')) throw new Unavailable('it needs cgroup version 1');
   const go = findGo();
   if (!go.ok) throw new Unavailable(`the kubelets are built from source, and ${go.reason}`);

@@ -31,8 +31,9 @@ const network = {
 };
 
 /**
- * systemd-nspawn mounts the controllers of cgroup version 1 read-only, and containers need them. The kubelet sets three settings of
- * the kernel, which are the whole machine's: it finds files in their place that have the values it wants.
+ * systemd-nspawn mounts the controllers of cgroup version 1 read-only, and containers need them.
+ * The kubelet sets three settings of the kernel, which are the whole machine's: it finds files in
+ * their place that have the values it wants.
  */
 const prepare = `[Unit]
 DefaultDependencies=no
@@ -54,8 +55,8 @@ const files: Readonly<Record<string, string>> = {
 };
 
 /**
- * The folder that all nodes start from: Debian with systemd and containerd, without a kubelet and without our agent. Made once, from
- * Debian's packages.
+ * The folder that all nodes start from: Debian with systemd and containerd, without a kubelet and
+ * without our agent. Made once, from Debian's packages.
  */
 export async function findRootFolder(report: (line: string) => void): Promise<string> {
   const hash = createHash('sha256')

@@ -85,7 +85,10 @@ export async function chooseSystem(drive: Drive, root: string): Promise<void> {
 /** The machine's identity, and containerd's configuration. */
 const restored = ['/etc/hostname', '/etc/hosts', '/etc/machine-id', '/etc/containerd/config.toml'];
 
-/** Garden Linux does not restore the installed unit, but writes one that starts Gardener's own agent. */
+/**
+ * Garden Linux does not restore the installed unit, but writes one that starts Gardener's own
+ * agent.
+ */
 export const gardenersUnit = `[Service]
 ExecStart=/opt/bin/gardener-node-agent --config-dir=/var/lib/gardener-node-agent
 Restart=always

@@ -39,7 +39,10 @@ export interface PoolState {
   readonly containerd?: Partial<ContainerdConfig>;
 }
 
-/** Nodes share a network and a small machine: on loopback, without firewall rules, and without evictions for a full disk. */
+/**
+ * Nodes share a network and a small machine: on loopback, without firewall rules, and without
+ * evictions for a full disk.
+ */
 const kubeletConfig = (settings: PoolState['kubeletSettings']): object => ({
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   kind: 'KubeletConfiguration',
@@ -116,7 +119,10 @@ export const inlineFile = (path: string, data: string): File => ({
   content: { inline: { encoding: 'b64', data: Buffer.from(data).toString('base64') } },
 });
 
-/** The Secret that the pool's agents follow: what `worker-pool` builds, and what an extension for this operating system adds. */
+/**
+ * The Secret that the pool's agents follow: what `worker-pool` builds, and what an extension for
+ * this operating system adds.
+ */
 export function secretOf(state: PoolState): Secret {
   const shoot = shootOf(state);
   const built = demand(

@@ -52,7 +52,10 @@ export const executable: Scene = async (stage) => {
   await catchesUp('installed again, the agent applies the config that it missed');
 };
 
-/** The installer swaps the running unit in both directions. A script stands in for gardener-node-agent; `interop` runs the real one. */
+/**
+ * The installer swaps the running unit in both directions. A script stands in for
+ * gardener-node-agent; `interop` runs the real one.
+ */
 export const takeover: Scene = async (stage) => {
   const { machine } = stage;
   const standInRuns = async () =>

@@ -34,7 +34,10 @@ async function killAgent(stage: Stage): Promise<void> {
   });
 }
 
-/** The agent still writes its journal after it has reported, each time through a temporary file. A leftover is one that stays. */
+/**
+ * The agent still writes its journal after it has reported, each time through a temporary file. A
+ * leftover is one that stays.
+ */
 function checkNothingLeft(stage: Stage): Promise<void> {
   const { machine } = stage;
   const folders = ['/opt/bin', '/etc/systemd/system', onNode.agentState];

@@ -17,7 +17,9 @@ import {
 
 type Problem = Readonly<Record<'code' | 'place' | 'detail' | 'help', string>>;
 
-/** Checks that the Node gets a problem with this code that mentions the subject and says what to do. */
+/**
+ * Checks that the Node gets a problem with this code that mentions the subject and says what to do.
+ */
 export const nodeReports = (stage: Stage, code: string, subject: string): Promise<void> =>
   stage.eventually(`the Node reports ${code}`, async () => {
     const annotation = (await getNode(stage)).metadata?.annotations?.[marks.agentProblems] ?? '[]';
@@ -61,7 +63,10 @@ WantedBy=multi-user.target
   await unitsReady(stage, 'True');
 };
 
-/** A oneshot unit that works until the scene lets it finish, while the agent is killed. Another unit is queued behind it. */
+/**
+ * A oneshot unit that works until the scene lets it finish, while the agent is killed. Another unit
+ * is queued behind it.
+ */
 export const slowUnit: Scene = async (stage) => {
   const { machine } = stage;
   const service = (name: string, lines: string) => ({

@@ -4,7 +4,10 @@ import { onNode } from '../pool/disk.js';
 import { same, type Scene, settles, type Stage } from '../stage.js';
 import { createDaemonSet, readyPods } from '../workloads.js';
 
-/** Both phases of a rotation of the certificate authority and the service account key. A cluster can have one rotation. */
+/**
+ * Both phases of a rotation of the certificate authority and the service account key. A cluster can
+ * have one rotation.
+ */
 async function rotate(stage: Stage, meanwhile?: () => Promise<void>): Promise<void> {
   const { controlPlane, credentials, machines } = stage;
   const [older, newer] = [credentials.first, await createGeneration('nodes-2')];
@@ -64,7 +67,10 @@ async function isAccepted({ client }: Stage, token: string | undefined): Promise
 
 export const rotation: Scene = (stage) => rotate(stage);
 
-/** The power fails twice: while the kubelet has no certificate, and as soon as it relies on the new one, which it does not sync. */
+/**
+ * The power fails twice: while the kubelet has no certificate, and as soon as it relies on the new
+ * one, which it does not sync.
+ */
 export const cutRotation: Scene = async (stage) => {
   const { machine, kubectl } = stage;
   const pending = async (signer: string): Promise<string | undefined> =>

@@ -20,8 +20,8 @@ import { stockFiles } from './stock-files.js';
 import { busyMount, endedCommand, reservedCpus, resetEtc, update } from './updates.js';
 
 /**
- * The clusters run side by side and should take about equally long. Each can move to the new kubelet once (`update`, `kill`, `cut-download`,
- * `staging`) and rotate its credentials once.
+ * The clusters run side by side and should take about equally long. Each can move to the new
+ * kubelet once (`update`, `kill`, `cut-download`, `staging`) and rotate its credentials once.
  */
 const clusters: readonly {
   readonly name: string;

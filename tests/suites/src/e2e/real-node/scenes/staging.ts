@@ -79,7 +79,8 @@ export const staging: Scene = async (stage) => {
   await settles(stage, 'once the image is pushed, the node is updated');
   await stage.eventually('the pod runs again', podRuns);
   const { annotations = {} } = (await getNode(stage)).metadata ?? {};
-  // The controller cordons the node in the write that notes this time. All clocks are this machine's.
+  // The controller cordons the node in the write that notes this time. All clocks are this
+  // machine's.
   const cordoned = Date.parse(annotations[marks.lastUpdate]?.split('@')[1] ?? '');
   const times = [...registry.requestTimes.slice(first), ...(await stagingTimes(machine.drive, os))];
   const late = times.filter((time) => !(time < cordoned));

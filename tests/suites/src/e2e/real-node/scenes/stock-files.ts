@@ -49,7 +49,8 @@ export const stockFiles: Scene = async (stage) => {
     ],
   ] as const) {
     await drive.write(place, text);
-    // In this order, because the agent may be checking the files just now, and would repair a harmless config.toml.
+    // In this order, because the agent may be checking the files just now, and would repair a
+    // harmless config.toml.
     if (place !== path)
       await drive.write(path, 'version = 2\nimports = ["/etc/containerd/extra/*.toml"]\n');
     const arrives = await changeFile(stage);

@@ -92,7 +92,10 @@ WantedBy=local-fs.target
 `,
 };
 
-/** Like containerd, this service leaves a process behind when it is restarted. So the volume is never free. */
+/**
+ * Like containerd, this service leaves a process behind when it is restarted. So the volume is
+ * never free.
+ */
 const volumeUser = {
   name: 'volume-user.service',
   content: `[Service]
@@ -138,7 +141,10 @@ export const busyMount: Scene = async (stage) => {
   await removeQuirk(machine.drive, 'resets-etc');
 };
 
-/** A kubelet refuses to start if its checkpoint gives a reserved CPU to a pod, and a drain leaves the pods of DaemonSets. */
+/**
+ * A kubelet refuses to start if its checkpoint gives a reserved CPU to a pod, and a drain leaves
+ * the pods of DaemonSets.
+ */
 export const reservedCpus: Scene = async (stage) => {
   stage.check(
     'the host has a CPU to give to a pod',

@@ -27,7 +27,10 @@ interface SigningRequest extends KubeObject {
 const verdictOf = ({ status }: SigningRequest): string =>
   status?.conditions?.map(({ type, message }) => `${type}: ${message}`).join(', ') ?? 'no verdict';
 
-/** Asks the server as the kubelet of a node would, under its name. Returns the key that belongs to the request. */
+/**
+ * Asks the server as the kubelet of a node would, under its name. Returns the key that belongs to
+ * the request.
+ */
 async function ask(
   client: KubeClient,
   name: string,

@@ -3,7 +3,10 @@ import { unless } from '../../../checks/eventually.js';
 import type { AuditedCall } from '../../../checks/audit-log.js';
 import { users } from './rights.js';
 
-/** Only the eviction asks disruption budgets. That the controller may delete pods is for people who want a drain by force; here nobody does. */
+/**
+ * Only the eviction asks disruption budgets. That the controller may delete pods is for people who
+ * want a drain by force; here nobody does.
+ */
 export function evictionCheck(calls: readonly AuditedCall[]): Check {
   const onPods = calls.filter(
     ({ user, plural, code }) => user === users.controller && plural === 'pods' && code < 300,

@@ -13,7 +13,10 @@ import { grant, grantController } from '../../rights.js';
 import type { AuditedCall } from '../../../checks/audit-log.js';
 import type { Stage } from './stage.js';
 
-/** Users that the programs run as; nobody of them is an administrator. The controller is the account of its manifests. */
+/**
+ * Users that the programs run as; nobody of them is an administrator. The controller is the account
+ * of its manifests.
+ */
 export const users = {
   controller: `system:serviceaccount:${technicalID}:gardener-inplace-controller`,
   'node-agent': 'gardener-inplace-node-agent',
@@ -23,8 +26,9 @@ const reader = 'reader';
 const endsWithinMilliseconds = 60_000;
 
 /**
- * The Roles of the controller's manifests as they are, the rules that node-agent exports, of Secrets those of the pools alone, and no
- * more. A stranger may do all of the controller's work but delete machines.
+ * The Roles of the controller's manifests as they are, the rules that node-agent exports, of
+ * Secrets those of the pools alone, and no more. A stranger may do all of the controller's work but
+ * delete machines.
  */
 export async function grantRights(client: KubeClient, { spec }: Shoot): Promise<void> {
   const user = (name: string) => ({ kind: 'User', name }) as const;

@@ -24,7 +24,10 @@ const namespaces = ['garden-dev', technicalID, 'shop', 'research'];
 const { nodes, pods, machines, machineSets, machineDeployments } = resources;
 const recorded: readonly ResourceType[] = [nodes, pods, machines, machineSets, machineDeployments];
 
-/** The quickstart's landscape on a real API server: its Shoot, pools and workloads, with our controller, webhook and agents as processes. */
+/**
+ * The quickstart's landscape on a real API server: its Shoot, pools and workloads, with our
+ * controller, webhook and agents as processes.
+ */
 export const rolloutChecks = ({ undo }: StoryContext): AsyncIterable<Check> =>
   checksInCluster(
     {

@@ -15,7 +15,10 @@ const lostOn = ({ metadata, spec, status }: Node): readonly string[] =>
     ...unless(status?.conditions?.some(({ type }) => type === key) === true, 'condition'),
   ].map((mark) => `${metadata?.name} lost its ${mark}`);
 
-/** Gives every node a label, an annotation, a taint and a condition of another tool. Returns the check for after the rollout. */
+/**
+ * Gives every node a label, an annotation, a taint and a condition of another tool. Returns the
+ * check for after the rollout.
+ */
 export async function markNodes({ client }: Stage): Promise<() => Promise<Check>> {
   const before = await look(client);
   for (const { metadata: { name = '' } = {} } of before.nodes()) {

@@ -18,14 +18,18 @@ import { look } from './views.js';
 
 const limitSeconds = 120;
 /**
- * A server whose client is killed while it evicts may have counted the pod as gone and not deleted it: kube-controller-manager believes
- * so for two minutes, and the disruption budget refuses meanwhile.
+ * A server whose client is killed while it evicts may have counted the pod as gone and not deleted
+ * it: kube-controller-manager believes so for two minutes, and the disruption budget refuses
+ * meanwhile.
  */
 const afterKillSeconds = 200;
 /** When that many nodes were updated, the controller is killed. */
 const killedAfter = 4;
 
-/** From the change of the Shoot to updated nodes: one pool by the controller, which is killed halfway, one by a person. */
+/**
+ * From the change of the Shoot to updated nodes: one pool by the controller, which is killed
+ * halfway, one by a person.
+ */
 export async function* updateChecks(stage: Stage): AsyncIterable<Check> {
   const { client, landscape } = stage;
   const [shoot] = (await client.list<Shoot>(resources.shoots)).items;

@@ -5,15 +5,19 @@ import { eventually, unless } from '../../../checks/eventually.js';
 import type { Recording, StoredChange } from '../../../checks/recording.js';
 
 /**
- * Cordon ownership and foreign marks say what our programs may not do, while others may. A real server does not say who made a change,
- * so `npm start` checks each write on the in-memory server, and `update.ts` and `survivors.ts` check the end state here.
+ * Cordon ownership and foreign marks say what our programs may not do, while others may. A real
+ * server does not say who made a change, so `npm start` checks each write on the in-memory server,
+ * and `update.ts` and `survivors.ts` check the end state here.
  */
 const needAuthors: readonly number[] = [3, 8];
 const progress = 9;
 
 const verbs = { ADDED: 'create', MODIFIED: 'patch', DELETED: 'delete' } as const;
 
-/** Every change counts as the controller's. The controller may add and remove machines, so `survivors.ts` compares those. */
+/**
+ * Every change counts as the controller's. The controller may add and remove machines, so
+ * `survivors.ts` compares those.
+ */
 const writeOf = ({ plural, type, object, revision }: StoredChange): ObservedWrite => ({
   verb: verbs[type],
   resource: { plural },
@@ -24,7 +28,10 @@ const writeOf = ({ plural, type, object, revision }: StoredChange): ObservedWrit
   at: `version ${revision}`,
 });
 
-/** The invariants of the architecture, on every stored version. Machines are counted after the version `begin`. */
+/**
+ * The invariants of the architecture, on every stored version. Machines are counted after the
+ * version `begin`.
+ */
 function judge(manifests: Manifests, changes: readonly StoredChange[], begin: number) {
   const observer = createObserver(expectationsOf(manifests));
   const see = (some: readonly StoredChange[]): void =>
