@@ -45,10 +45,10 @@ describe('types (checked by the compiler)', () => {
   it('find typos and refuse writes', () => {
     // @ts-expect-error misspelt
     const image: MachineImageVersion = { version: '1', inPlaceUpdate: { supported: true } };
-    // @ts-expect-error no such strategy
     const worker: ShootWorker = {
       name: 'a',
       machine: { type: 'large' },
+      // @ts-expect-error no such strategy
       updateStrategy: 'InPlace',
     };
     const machineImage = { name: 'a', version: '1' };
