@@ -9,7 +9,8 @@ const idToken = (exp) =>
   [{ alg: 'RS256' }, { exp }, 'signature']
     .map((part) => Buffer.from(JSON.stringify(part)).toString('base64url'))
     .join('.');
-const [valid, expired] = [idToken(4_102_444_800), idToken(1)];
+const valid = idToken(4_102_444_800);
+const expired = idToken(1);
 
 const provider = (name, config) => ({ 'auth-provider': { name, config } });
 
@@ -86,7 +87,8 @@ export const checkAuthProviders = async (runPlugin, folder) => {
       sent.clear();
       writeFileSync(join(folder, 'kubeconfig'), kubeconfig(address, user));
       const { ok, stderr, loaded } = await runPlugin('lint', '--kubeconfig', 'kubeconfig');
-      const [got, wanted] = [[...sent].join(', '), token === undefined ? '' : `Bearer ${token}`];
+      const got = [...sent].join(', ');
+      const wanted = token === undefined ? '' : `Bearer ${token}`;
       if (got !== wanted || ok !== (token !== undefined))
         problems.push(`${title}: sent "${got}", expected "${wanted}". ${stderr}`);
       const isNeeded = 'auth-provider' in user;

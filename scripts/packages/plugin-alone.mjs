@@ -43,7 +43,8 @@ const packagesIn = (text) =>
 
 /** Runs the program, and lists the third-party packages whose code it has loaded. */
 const packagesLoadedBy = async (program, args, folder) => {
-  const [probe, list] = [join(folder, 'probe.cjs'), join(folder, 'loaded.txt')];
+  const probe = join(folder, 'probe.cjs');
+  const list = join(folder, 'loaded.txt');
   writeFileSync(
     probe,
     `process.on('exit', () => require('node:fs').writeFileSync(${JSON.stringify(list)}, Object.keys(require.cache).join('\\n')));`,

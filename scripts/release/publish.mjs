@@ -38,7 +38,8 @@ const unpackWithAddress = ({ folder, tarball }, target, repository) => {
   mkdirSync(target);
   execFileSync('tar', ['-xzf', tarball, '-C', target, '--strip-components=1']);
   const place = { repository, commit: git('rev-parse', 'HEAD'), directory: `packages/${folder}` };
-  const [manifest, readme] = [join(target, 'package.json'), join(target, 'README.md')];
+  const manifest = join(target, 'package.json');
+  const readme = join(target, 'README.md');
   writeFileSync(
     manifest,
     `${JSON.stringify({ ...readJson(manifest), ...addressFields(place) }, null, 2)}\n`,

@@ -215,7 +215,8 @@ const record = async (
     ...changes,
   }));
   const note = () => {
-    const [pool, nodes] = [world.pool(), world.nodes()];
+    const pool = world.pool();
+    const nodes = world.nodes();
     forController.add(byKey([pool, ...nodes, ...world.pods()]));
     forAgent.add({ spec: pool.spec, node: nodes[0], ...world.host('node-1') });
   };

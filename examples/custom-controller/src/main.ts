@@ -13,7 +13,8 @@ import {
 
 const config = new KubeConfig();
 config.loadFromDefault();
-const [core, policyApi] = [config.makeApiClient(CoreV1Api), config.makeApiClient(PolicyV1Api)];
+const core = config.makeApiClient(CoreV1Api);
+const policyApi = config.makeApiClient(PolicyV1Api);
 const configMap = { namespace: 'node-rollout', name: 'rollout' };
 const memory = createEvictionMemory();
 let dueAt = 0;
@@ -38,7 +39,8 @@ async function reconcile() {
   const isInPool = (node: KubernetesObject) =>
     pool !== undefined && node.metadata?.labels?.['pool'] === pool;
   const facts = { target, record, budgets: budgetCache.list(), evictions: memory.answers() };
-  let [nodes, pods] = [nodeCache.list(), podCache.list()];
+  let nodes = nodeCache.list();
+  let pods = podCache.list();
   const planNow = () =>
     planNodes(
       { ...facts, nodes: nodes.filter(isInPool), otherNodes: nodes, pods },

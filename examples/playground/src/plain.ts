@@ -21,7 +21,9 @@ import { runHost } from './hosts.js';
 import type { Scene } from './scene.js';
 import { skipTimeOnRequest } from './skip-time.js';
 
-const [names, labels, replicas] = [['metal-1', 'metal-2', 'metal-3', 'metal-4'], { app: 'web' }, 4];
+const names = ['metal-1', 'metal-2', 'metal-3', 'metal-4'];
+const labels = { app: 'web' };
+const replicas = 4;
 
 const pool: InPlacePool = {
   metadata: { name: 'reboot' },
@@ -51,7 +53,8 @@ export const plainScene = (cluster: TestCluster, client: KubeClient, log: Logger
 
   async begin(signal) {
     const patience = { seconds: 120, pauseMilliseconds: 100, signal };
-    const [metadata, selector] = [{ name: 'web', namespace: 'default' }, { matchLabels: labels }];
+    const metadata = { name: 'web', namespace: 'default' };
+    const selector = { matchLabels: labels };
     const template = {
       metadata: { labels },
       spec: { containers: [{ name: 'web', image: 'web' }] },

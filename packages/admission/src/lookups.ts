@@ -110,10 +110,8 @@ export function createLookups(client: KubeClient, sources: Sources): WithLookups
       const want = (name: SourceName, key: Key): undefined =>
         void wanted.set(name, (wanted.get(name) ?? new Set<Key>()).add(key));
       const result = await decide(<T extends KubeObject>(name: SourceName) => {
-        const [read, cache] = [
-          live.get(name),
-          sources.isCurrent(name) ? sources.informer<T>(name) : undefined,
-        ];
+        const read = live.get(name);
+        const cache = sources.isCurrent(name) ? sources.informer<T>(name) : undefined;
         if (cache === undefined) stale.add(name);
         const lookup: Lookup<KubeObject> = {
           get: (key) => {

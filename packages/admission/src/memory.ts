@@ -55,7 +55,8 @@ export function createShares(maximumBodyBytes = 0): () => Share {
       },
       release: () => {
         used -= own;
-        [own, isReleased] = [0, true];
+        own = 0;
+        isReleased = true;
       },
     };
   };

@@ -29,7 +29,8 @@ interface Registration extends KubeObject {
 
 /** Those of pods that have ended drop out in time. A running pod adds its own again. */
 const mostCertificates = 20;
-const [retryMilliseconds, repeatMilliseconds] = [2000, 30_000];
+const retryMilliseconds = 2000;
+const repeatMilliseconds = 30_000;
 const day = 86_400_000;
 
 async function createCertificate(host: string): Promise<CertificatePair> {
@@ -62,7 +63,8 @@ export function selfSigned(
   signal: AbortSignal,
   clock = systemClock,
 ): Promise<CertificatePair | undefined> {
-  const [kind, key] = [resources.validatingWebhookConfigurations, { name: selfSignedName }];
+  const kind = resources.validatingWebhookConfigurations;
+  const key = { name: selfSignedName };
   let pair: CertificatePair | undefined;
 
   async function register(): Promise<void> {
@@ -127,7 +129,8 @@ const fixedFields = [
  * to it.
  */
 export function selfSignedAdmission(user: string): readonly Manifest[] {
-  const [apiVersion, metadata] = ['admissionregistration.k8s.io/v1', { name: selfSignedName }];
+  const apiVersion = 'admissionregistration.k8s.io/v1';
+  const metadata = { name: selfSignedName };
   const { apiGroups, resources: plurals } = selfSignedAccess;
   const same = fixedFields.map(
     (field) => `object.webhooks[0].${field} == oldObject.webhooks[0].${field}`,

@@ -52,7 +52,8 @@ export async function reportStaleness(
       state.contrary =
         (health.hasSynced && !isCurrent(health)) === state.isStale ? 0 : state.contrary + 1;
       if (state.contrary === checksInARow) {
-        [state.isStale, state.contrary] = [!state.isStale, 0];
+        state.isStale = !state.isStale;
+        state.contrary = 0;
         const cause =
           health.consecutiveFailures > 0
             ? { err: health.lastFailure }

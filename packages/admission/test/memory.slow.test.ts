@@ -34,7 +34,8 @@ const release = (): void => waiting.splice(0).forEach((end) => end());
 afterEach(async () => {
   release();
   sockets.forEach((socket) => socket.destroy());
-  [sockets, waiting] = [[], []];
+  sockets = [];
+  waiting = [];
   await server.stop();
 });
 
@@ -163,7 +164,8 @@ describe('connections', () => {
     server = { url: '', port: (limited.address() as AddressInfo).port, stop };
     const busy = await open();
     await hold(busy);
-    const [used, unused] = [await open(), await open()];
+    const used = await open();
+    const unused = await open();
     used.write('GET / HTTP/1.1\r\nHost: a\r\n\r\n');
     await once(used, 'data');
     for (const next of [unused, used, busy]) {

@@ -96,7 +96,8 @@ describe('an object that can be created', () => {
       ','.repeat(count),
     );
     for (const text of [...commas, 'a'.repeat(3_000_000), 'a'.repeat(4_000_000)]) {
-      const [created, edited] = [objectWith({ text }), objectWith({ text, more: 1 })];
+      const created = objectWith({ text });
+      const edited = objectWith({ text, more: 1 });
       outcomes.push(
         (await ask(question, created)) === 200
           ? `edit: ${await ask(question, edited, created)}`

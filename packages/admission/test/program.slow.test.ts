@@ -73,7 +73,8 @@ describe('the program beside a cluster', () => {
 
   it('§7.b serves metrics of what it was asked', async () => {
     await start(cluster.url);
-    const [probes, webhook] = [await urlOf('Probes started'), await urlOf('Webhook started')];
+    const probes = await urlOf('Probes started');
+    const webhook = await urlOf('Webhook started');
     await fetch(`${webhook}/validate/shoots`, {
       method: 'POST',
       body: '{}',

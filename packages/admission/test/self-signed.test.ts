@@ -13,7 +13,8 @@ import { selfSigned, selfSignedName } from '../src/self-signed.js';
 import { openServer } from '../src/server.js';
 import { webhookManifests } from '../src/webhook-manifests.js';
 
-const [kind, key] = [resources.validatingWebhookConfigurations, { name: selfSignedName }];
+const kind = resources.validatingWebhookConfigurations;
+const key = { name: selfSignedName };
 const options = {
   image: 'inplace:1',
   namespace: 'ops',
@@ -33,10 +34,8 @@ let [cluster, client, stopping] = [] as unknown as [
 ];
 beforeEach(async () => {
   cluster = await startTestCluster();
-  [client, stopping] = [
-    await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' }),
-    new AbortController(),
-  ];
+  client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
+  stopping = new AbortController();
 });
 afterEach(async () => {
   stopping.abort();

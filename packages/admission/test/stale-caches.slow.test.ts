@@ -105,7 +105,8 @@ const ask = async (question: string, facts: Partial<AdmissionRequest>): Promise<
 const filter = async (Pod: object, NodeNames: readonly string[]) =>
   (await webhook.routes['/extender/filter']!({ Pod, NodeNames })).body;
 
-const [old, moved] = [shoot('1.35.4', '1443.8.0'), shoot('1.36.2', '1592.4.0')];
+const old = shoot('1.35.4', '1443.8.0');
+const moved = shoot('1.36.2', '1592.4.0');
 const update = { oldObject: old, object: moved };
 const withProfile = (profile: object) =>
   ({

@@ -76,7 +76,8 @@ export async function sendWrites(
   const [misspelt] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
   if (misspelt !== undefined) throw new TypeError(`sendWrites: ${misspelt}`);
   const { signal = new AbortController().signal } = options;
-  const [control, target] = [await clientOf(cluster), await clientOf(options.target ?? cluster)];
+  const control = await clientOf(cluster);
+  const target = await clientOf(options.target ?? cluster);
   let refusedEviction: SendWritesResult | undefined;
   const remember: EvictionMemory['remember'] = (uid, outcome) => {
     options.evictions?.remember(uid, outcome);

@@ -36,7 +36,8 @@ async function askedFor(
   const world = await startPoolWorld({ replicas: 3, agents });
   const open = (userAgent: string) =>
     createKubeClient({ server: { url: world.cluster.url }, userAgent });
-  const [control, target] = [await open('control'), await open('target')];
+  const control = await open('control');
+  const target = await open('target');
   const asked = new Set<string>();
   world.cluster.onRequest(({ verb, resource, subresource, namespace: at, name, userAgent }) => {
     // Only rules of leases name objects, and nothing that is created has a name yet.

@@ -240,10 +240,11 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
   }
 
   async function actAsAgent(name: string, node: Node): Promise<void> {
-    const [{ phase }, { revision }] = [
-      decodeNode(node),
-      assignmentOf(node, store.list(resources.inPlacePools) as unknown as InPlacePool[]),
-    ];
+    const { phase } = decodeNode(node);
+    const { revision } = assignmentOf(
+      node,
+      store.list(resources.inPlacePools) as unknown as InPlacePool[],
+    );
     const state = pool.updated.includes(name) ? 'up-to-date' : 'outdated';
     if (revision !== undefined && hostReportOf(node)?.state !== state) {
       await pool.annotate(name, {

@@ -46,7 +46,8 @@ it.each([400, 403, 404, 429, 500])(
 );
 
 it('gives the node back when it is interrupted', async () => {
-  const [stopping, purposes] = [new AbortController(), [] as string[]];
+  const stopping = new AbortController();
+  const purposes: string[] = [];
   const onWrite = ({ purpose }: { readonly purpose: string }) =>
     purposes.push(purpose) && purpose === 'cordon' && stopping.abort();
   await runConductor({ target: pool.client, pool: 'gpu', onWrite }, stopping.signal);

@@ -73,7 +73,8 @@ it.each([
         { type: 'merge', body },
       );
     while (!world.nodes().every(isUpdated)) {
-      [controller, writes] = [start(), 0];
+      controller = start();
+      writes = 0;
       await time.runUntil(() => writes >= lifetime || world.nodes().every(isUpdated));
       await controller.stop();
     }
@@ -83,7 +84,8 @@ it.each([
 
 it('a pool claims no control plane node on reads that may have missed the claim of another', () => {
   const turnOf = createControlPlaneTurns();
-  const [first, before] = [turnOf('a'), turnOf('b')];
+  const first = turnOf('a');
+  const before = turnOf('b');
   const taken = [first.take()];
   const during = turnOf('c');
   first.end();

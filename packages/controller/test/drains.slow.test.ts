@@ -36,7 +36,8 @@ describe('pods of nodes that are updated', () => {
     await start({ nodes: 3, maxUnavailable: 3 });
     await fleet.pin(nodes, 'osd');
     await guard('osd', 2);
-    let [fewest, mostCordoned] = [3, 0];
+    let fewest = 3;
+    let mostCordoned = 0;
     fleet.cluster.onWrite(() => {
       fewest = Math.min(fewest, fleet.pods().filter(isUp).length);
       mostCordoned = Math.max(

@@ -71,7 +71,12 @@ const createPool = (name: string, spec: Partial<InPlacePoolSpec> = {}) =>
 beforeEach(async () => {
   cluster = await startTestCluster();
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
-  [stops, events, updates, outdated, mostAway, areAgentsSlow] = [[], [], [], new Set(), 0, false];
+  stops = [];
+  events = [];
+  updates = [];
+  outdated = new Set();
+  mostAway = 0;
+  areAgentsSlow = false;
   cluster.onWrite(() => void (mostAway = Math.max(mostAway, away().length)));
 });
 
@@ -98,11 +103,9 @@ function start(): () => Promise<void> {
 }
 
 async function actAsAgent(node: Node): Promise<void> {
-  const [name, { phase }, { revision }] = [
-    nameOf(node),
-    decodeNode(node),
-    assignmentOf(node, pools()),
-  ];
+  const name = nameOf(node);
+  const { phase } = decodeNode(node);
+  const { revision } = assignmentOf(node, pools());
   const state = outdated.has(name) ? 'outdated' : 'up-to-date';
   if (
     revision !== undefined &&

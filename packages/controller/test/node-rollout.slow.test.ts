@@ -53,7 +53,10 @@ const putBudget = (disruptionsAllowed: number): unknown =>
 beforeEach(async () => {
   cluster = await startTestCluster();
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'rollout' });
-  [replicas, updates, mostAway, idle] = [[], [], 0, new Set()];
+  replicas = [];
+  updates = [];
+  mostAway = 0;
+  idle = new Set();
   for (const name of ['a', 'b', 'c']) putNode(name);
   cluster.onWrite(
     () =>
@@ -316,7 +319,8 @@ it('describes the pool in its Lease, with the answers of its own functions and w
   expect(stored()).toMatchObject({
     metadata: { labels: { 'inplace.gardener.cloud/nodes-pool': 'true' } },
   });
-  [isBackupRunning, checks.length] = [false, 0];
+  isBackupRunning = false;
+  checks.length = 0;
   putNode('d');
   await until(() => !reasons().includes('BACKUP') && reasons().split(',').length === 4);
 });
@@ -350,7 +354,8 @@ it('warns of a node that refuses a write, and stays ready', async () => {
 
 it('gives back a node that leaves the pool, also before the cache shows that', async () => {
   idle.add('a');
-  let [hasLeft, isPlanned] = [false, false];
+  let hasLeft = false;
+  let isPlanned = false;
   const isWatchBehind = (): boolean => hasLeft && !isPlanned;
   async function* watch(...given: Parameters<KubeClient['watch']>) {
     for await (const event of client.watch(...given)) {

@@ -187,7 +187,9 @@ it('an update that makes its node register again is not repeated, by no replica'
 });
 
 it('a new target waits for the call that has timed out, whichever replica makes it', async () => {
-  let [target, atOnce, most] = ['v2', 0, 0];
+  let target = 'v2';
+  let atOnce = 0;
+  let most = 0;
   const update: Update = async (found, version) => {
     most = Math.max(most, (atOnce += 1));
     if (version === 'v2') {

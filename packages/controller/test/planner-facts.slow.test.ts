@@ -275,10 +275,8 @@ it('passes the pods of a node that only the record of an InPlacePool still names
     spec: { nodeName: 'left', containers: [{ name: 'main' }] },
   });
   const selected = { left: { uid: 'left', target: 'v1', since: '2026-12-01T07:00:00Z' } };
-  const [spec, record] = [
-    { ...stored.spec, nodeSelector: { matchLabels: { pool: 'pool' } } },
-    { version: 1, templateHash: 'v1', selected },
-  ];
+  const spec = { ...stored.spec, nodeSelector: { matchLabels: { pool: 'pool' } } };
+  const record = { version: 1, templateHash: 'v1', selected };
   store.put(resources.inPlacePools, {
     ...stored,
     spec,

@@ -123,7 +123,8 @@ export async function startVirtualPool({
   const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
   const connect = (userAgent: string) =>
     createKubeClient({ server: { url: cluster.url }, userAgent, maximumRequestsInFlight: 50 });
-  const [ofPool, ofController] = [await connect('pool'), await connect('controller')];
+  const ofPool = await connect('pool');
+  const ofController = await connect('controller');
   const client = time.observe(ofPool);
   const surroundings = { client, log: silentLogger, clock: time.clock };
   const stopping = new AbortController();

@@ -15,7 +15,8 @@ import {
 } from '../src/index.js';
 import { node, pod, restartAllPod } from './pods.js';
 
-const [oldName, newName] = ['DRANodeAllocatableResources', 'DRAExtraNodeAllocatableResources'];
+const oldName = 'DRANodeAllocatableResources';
+const newName = 'DRAExtraNodeAllocatableResources';
 const withDevices: Pod = {
   ...pod({ nodeName: 'n' }),
   status: { extraNodeAllocatableResources: [{ containerName: 'c' }] },

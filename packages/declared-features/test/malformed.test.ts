@@ -104,7 +104,9 @@ it('no malformed pod or node makes anything throw', () => {
       anything,
       fc.constantFrom('1.35.2', '1.36.2', '1.37.0', '1.38.0'),
       (a, b, c, version) => {
-        const [pod, other, node] = [a as Pod, b as Pod, c as Node];
+        const pod = a as Pod;
+        const other = b as Pod;
+        const node = c as Node;
         const featureGates = {
           NodeDeclaredFeatures: true,
           DRANodeAllocatableResources: true,

@@ -44,7 +44,8 @@ export function withIdleReads(live: NodeApi): IdleReads {
       return secret;
     },
     patchNode: (body) => {
-      [lastNode, spare] = [undefined, {}];
+      lastNode = undefined;
+      spare = {};
       return live.patchNode(body);
     },
     listPods: () => live.listPods(),

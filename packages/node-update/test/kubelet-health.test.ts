@@ -121,7 +121,8 @@ describe.each(['await-kubelet-after-boot', 'record-applied', 'restart-pods'])(
       ['stays up', 0, ['successful', undefined]],
       ['is a new process at every look', 1, ['failed', 'KUBELET_UNHEALTHY']],
     ])('a kubelet that %s is judged again', async (_, restartsPerLook, answer) => {
-      let [mainPID, restarts] = [100, 0];
+      let mainPID = 100;
+      let restarts = 0;
       const memory = await settledNode(config(), {
         command: (__, node) => reboots(node),
         kubeletProcess: () => ({ mainPID: (mainPID += restarts), restartMilliseconds: 5000 }),

@@ -104,7 +104,8 @@ async function slowNode(
         .join(),
     /** Sets what the unit shows at each pause of the agent, by the minutes from now. */
     showOverTime: (shownAt: (minutes: number) => string): void => {
-      const [{ sleep }, start] = [memory.ports.clock, memory.now()];
+      const { sleep } = memory.ports.clock;
+      const start = memory.now();
       Object.assign(memory.ports.clock, {
         sleep: (...args: Parameters<typeof sleep>) => (
           (unit.shown = shownAt((memory.now() - start) / 60_000)),

@@ -295,7 +295,8 @@ describe('the images of a held-back config', () => {
     ['a revert', (memory: MemoryNode) => memory.setSecret(secretOf(config())), 'kubelet:1.31.1'],
   ])('leave nothing behind after %s, wherever the agent is killed', async (_, end, image) => {
     for (let point = 1, wasKilled = true; wasKilled; point += 1) {
-      let [left, stop] = [Infinity, new AbortController()];
+      let left = Infinity;
+      let stop = new AbortController();
       const beforeEffect = (): void => {
         if ((left -= 1) > 0) return;
         stop.abort();
@@ -305,7 +306,8 @@ describe('the images of a held-back config', () => {
       const survive = async (): Promise<void> => {
         await run({ signal: stop.signal });
         if (!stop.signal.aborted) return;
-        [left, stop] = [Infinity, new AbortController()];
+        left = Infinity;
+        stop = new AbortController();
         await run();
       };
       left = point;
@@ -434,7 +436,9 @@ describe('osStageCommand', () => {
     ],
   ])('that has outlived its agent is stopped before %s', async (_, change, expected) => {
     const { memory, mark } = await stagingNode();
-    const [events, alive, killed] = [[] as string[], new Set<string>(), new AbortController()];
+    const events: string[] = [];
+    const alive = new Set<string>();
+    const killed = new AbortController();
     const commands: Ports['commands'] = {
       isRunning: async (attempt) => alive.has(attempt),
       stop: async (attempt) => void (alive.delete(attempt) && events.push('stop')),

@@ -44,7 +44,8 @@ it('the Node stops naming the error of a config once a newer one is being applie
   expect(annotationsOf(memory)[marks.heldBack]).toMatch(/^PARSE/);
 
   memory.setSecret(secretOf(config({ files: [textFile('/etc/new', 'new')] })));
-  const [down, { files }] = [new AbortController(), memory.ports];
+  const down = new AbortController();
+  const { files } = memory.ports;
   const write: typeof files.write = async (path, ...rest) => {
     if (path === '/etc/new') down.abort(new Error('the agent stops before the config is applied'));
     down.signal.throwIfAborted();

@@ -180,7 +180,8 @@ describe('a simulated kubelet', () => {
 
 it('a server that drops declared features holds up nothing, and is not asked again and again', async () => {
   world = await startWorld();
-  const [sent, warnings] = [[] as unknown[], [] as unknown[]];
+  const sent: unknown[] = [];
+  const warnings: unknown[] = [];
   const patch: typeof world.client.patch = (resource, object, { type, body }, options) => {
     const { status } = body as Node;
     if (resource === resources.nodes && status !== undefined) sent.push(status.declaredFeatures);

@@ -12,7 +12,8 @@ let world: SimulatedWorld;
 let provider: { readonly stopped: Promise<void> };
 let said: string[];
 beforeEach(async () => {
-  [world, said] = [await startWorld(), []];
+  world = await startWorld();
+  said = [];
   await world.client.create(resources.machineClasses, {
     metadata: { name: 'class', namespace },
     nodeTemplate: {},

@@ -87,10 +87,8 @@ describe('10: the observer of restarts', () => {
   });
 
   it('sees a node claimed a second time, while it is taken or after it was updated', () => {
-    const [held, again] = [
-      write('nodes', 'n1', node(claim('1'))),
-      write('nodes', 'n1', node(claim('2'))),
-    ];
+    const held = write('nodes', 'n1', node(claim('1')));
+    const again = write('nodes', 'n1', node(claim('2')));
     expect(broken(held, again)).toEqual([10]);
     expect(broken(held, write('nodes', 'n1', node(claim('2', 'h3'))))).toEqual([]);
     const released = [

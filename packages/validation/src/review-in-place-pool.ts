@@ -189,10 +189,8 @@ function refusalsOf(
   }
   const refused = [...alike.keys()].sort().flatMap((key) => {
     const members = alike.get(key)!;
-    const [kubelet, isControlPlane] = [
-      readVersion(kubeletOf(members[0]!)),
-      isControlPlaneNode(members[0]!),
-    ];
+    const kubelet = readVersion(kubeletOf(members[0]!));
+    const isControlPlane = isControlPlaneNode(members[0]!);
     if (kubelet !== undefined && order(kubelet, version) === 0) return [];
     return runRules(nodeVersionRules, { version, kubelet, isControlPlane, server }).map(
       (error) => ({ error, members }),

@@ -190,7 +190,8 @@ function toError<Context>(
   { id: rule, sentence, messages }: Runnable<Context>,
   { type, path, value, params }: Finding,
 ): FieldError {
-  const [field, detail] = [path.toString(), describe(rule, params, sentence, messages)];
+  const field = path.toString();
+  const detail = describe(rule, params, sentence, messages);
   return value === undefined
     ? { rule, type, field, detail, params }
     : { rule, type, field, value, detail, params };

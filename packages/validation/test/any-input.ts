@@ -120,17 +120,16 @@ export const { value: anything } = fc.letrec<{ value: unknown; object: object; l
 export const broken = (good: object): fc.Arbitrary<unknown> =>
   fc.tuple(fc.array(fc.nat(5), { maxLength: 7 }), anything).map(([way, given]) => {
     const copy = structuredClone({ root: good }) as unknown;
-    let [parent, key]: [Record<string, unknown>, string] = [
-      copy as Record<string, unknown>,
-      'root',
-    ];
+    let parent: Record<string, unknown> = copy as Record<string, unknown>;
+    let key: string = 'root';
     for (const step of way) {
       const next = parent[key];
       if (typeof next !== 'object' || next === null) break;
       const keys = Object.keys(next);
       const chosen = keys[step % Math.max(keys.length, 1)];
       if (chosen === undefined) break;
-      [parent, key] = [next as Record<string, unknown>, chosen];
+      parent = next as Record<string, unknown>;
+      key = chosen;
     }
     parent[key] = given;
     return (copy as { readonly root: unknown }).root;

@@ -13,7 +13,8 @@ import {
 } from '../src/index.js';
 import { cloudProfile, inPlacePool, shoot } from './builders.js';
 
-const [tenMegabytes, oneMegabyte] = [10 * 1024 * 1024, 1024 * 1024];
+const tenMegabytes = 10 * 1024 * 1024;
+const oneMegabyte = 1024 * 1024;
 /** Texts that make a pattern with two ways to match try them all. */
 const texts: readonly (readonly [string, string])[] = [
   ['letters', 'x'.repeat(tenMegabytes)],
@@ -98,10 +99,10 @@ describe('a hundred thousand pools', () => {
       ...pool,
       name: `pool-${index}`,
     }));
-    const [old, current] = [
-      shoot({ pools }),
-      shoot({ pools: pools.map((each) => ({ ...each, updateStrategy: 'AutoRollingUpdate' })) }),
-    ];
+    const old = shoot({ pools });
+    const current = shoot({
+      pools: pools.map((each) => ({ ...each, updateStrategy: 'AutoRollingUpdate' })),
+    });
     expect(
       validateShootUpdate(old, current).filter(({ rule }) => rule === 'V-SHOOT-04'),
     ).toHaveLength(100_000);

@@ -136,10 +136,8 @@ describe('input of any shape', () => {
     const cyclic: Record<string, unknown> = { ...inPlacePool() };
     cyclic['labels'] = cyclic;
     cyclic['volume'] = cyclic;
-    const [old, current] = [
-      shoot({ pools: [cyclic], status }),
-      shoot({ pools: [{ ...cyclic, volume: { ...cyclic } }], status }),
-    ];
+    const old = shoot({ pools: [cyclic], status });
+    const current = shoot({ pools: [{ ...cyclic, volume: { ...cyclic } }], status });
     expect(() => validateShootUpdate(old, current)).not.toThrow();
     expect(() => checkStructure('Shoot', old)).not.toThrow();
   });
@@ -150,10 +148,8 @@ describe('input of any shape', () => {
       for (let level = 0; level < 20_000; level += 1) value = { volume: value };
       return value;
     };
-    const [old, current] = [
-      shoot({ pools: [inPlacePool({ volume: deep() })], status }),
-      shoot({ pools: [inPlacePool({ volume: deep() })], status }),
-    ];
+    const old = shoot({ pools: [inPlacePool({ volume: deep() })], status });
+    const current = shoot({ pools: [inPlacePool({ volume: deep() })], status });
     expect(validateShootUpdate(old, current).map(({ rule }) => rule)).not.toContain('V-SHOOT-09');
   });
 
@@ -247,7 +243,8 @@ describe('input of any shape', () => {
         Object.values(Object.freeze(value)).forEach(freeze);
       return value;
     };
-    const [a, b] = [freeze(structuredClone(good)), freeze(structuredClone(goodProfile))];
+    const a = freeze(structuredClone(good));
+    const b = freeze(structuredClone(goodProfile));
     expect(() => {
       for (const ask of Object.values(questions))
         ask(a as never, a as never, b as never, {

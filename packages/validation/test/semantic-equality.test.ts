@@ -144,7 +144,8 @@ describe('what means the same to the Kubernetes API', () => {
   });
 
   it('one object in two places means in each what it means there', () => {
-    const [text, number] = [{ cpu: '1000m' }, { cpu: '1' }];
+    const text = { cpu: '1000m' };
+    const number = { cpu: '1' };
     const twice = (cpu: object) => ({ kubeReserved: cpu, providerConfig: cpu });
     expect(semanticallyEqual(twice(text), twice(number))).toBe(false);
     const turned = (cpu: object) => ({ providerConfig: cpu, kubeReserved: cpu });

@@ -33,9 +33,7 @@ export function shareOfBudget(
   if (typeof budget === 'number') return shareOf(budget, zone, zones);
   const percent = typeof budget === 'string' ? /^(\d{1,1000})%$/.exec(budget)?.[1] : undefined;
   if (percent === undefined || total % zones === 0) return budget;
-  const [part, whole] = [
-    BigInt(percent) * BigInt(shareOf(total, zone, zones)) * BigInt(zones),
-    BigInt(total),
-  ];
+  const part = BigInt(percent) * BigInt(shareOf(total, zone, zones)) * BigInt(zones);
+  const whole = BigInt(total);
   return `${(part + whole - 1n) / whole}%`;
 }

@@ -25,7 +25,8 @@ export async function jsonFile(): Promise<Row> {
   );
   const folder = await mkdtemp(join(tmpdir(), 'bench-'));
   const file = join(folder, 'dump.json');
-  let [ours, floor] = [Infinity, Infinity];
+  let ours = Infinity;
+  let floor = Infinity;
   try {
     await writeFile(file, text);
     for (let round = 0; round < 5; round += 1) {
@@ -38,7 +39,8 @@ export async function jsonFile(): Promise<Row> {
   } finally {
     await rm(folder, { recursive: true });
   }
-  const [ratio, goal] = [Number((ours / floor).toFixed(2)), 6];
+  const ratio = Number((ours / floor).toFixed(2));
+  const goal = 6;
   return {
     name: 'reading a JSON file',
     input: `a List of ${Math.round(text.length / 1e6)} MB`,

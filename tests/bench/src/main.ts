@@ -78,7 +78,8 @@ const isAsked = (name: string): boolean => {
 
 type Measurement = () => Row | Promise<Row> | Iterable<Row> | AsyncIterable<Row>;
 
-const [isLong, hasProc] = [!values.smoke, !values.smoke && process.platform === 'linux'];
+const isLong = !values.smoke;
+const hasProc = !values.smoke && process.platform === 'linux';
 
 /** The names of its rows, whether it can run here, and how. */
 const measurements: readonly (readonly [readonly string[], boolean, Measurement])[] = [

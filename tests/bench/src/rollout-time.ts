@@ -62,10 +62,8 @@ export function* rolloutTimes(): Generator<Row> {
     const peer = minutesOf(loop);
     for (const [kind, driver] of Object.entries(kinds)) {
       const ours = minutesOf(driver);
-      const [ratio, met] = [
-        Number((ours / peer).toFixed(2)),
-        Number.isFinite(peer) && ours <= goal * peer,
-      ];
+      const ratio = Number((ours / peer).toFixed(2));
+      const met = Number.isFinite(peer) && ours <= goal * peer;
       yield {
         name: rolloutTimeRow,
         input: `${situation}; ${kind}`,
@@ -95,7 +93,8 @@ export function* timesAgainstWork(): Generator<Row> {
       const peer =
         world.names.reduce((sum, name) => sum + 1 + world.rebootMinutes(name), 0) / limit;
       const ours = rollOut(world, driver, 1440, limit);
-      const [ratio, met] = [Number((ours / peer).toFixed(2)), ours <= 1.15 * peer];
+      const ratio = Number((ours / peer).toFixed(2));
+      const met = ours <= 1.15 * peer;
       yield {
         name: totalWorkRow,
         input: `limit ${limit}; ${kind}`,

@@ -31,7 +31,8 @@ beforeEach(() => {
   const agentProgram = join(directory, 'agent.cjs');
   writeFileSync(agentProgram, agent);
   programs = createPrograms();
-  [said, failures] = [[], []];
+  said = [];
+  failures = [];
   machine = createMachine({
     node: { metadata: { name: 'n1' } },
     root,
@@ -67,7 +68,8 @@ const isAlive = (pid: number): boolean => {
 describe('a stand-in machine', () => {
   it('boots once, however often it is told to', async () => {
     await machine.boot(nodeOf('first'));
-    const [bootID, pid] = [file('run/boot-id'), file('run/agent.pid')];
+    const bootID = file('run/boot-id');
+    const pid = file('run/agent.pid');
     await machine.boot(nodeOf('second'));
     expect([file('run/boot-id'), file('run/agent.pid')]).toEqual([bootID, pid]);
     await until('the machine', () => machine.isHealthy());

@@ -27,10 +27,8 @@ describe('compareKeys', () => {
   });
 
   it('compares order only where asked to leave it aside', () => {
-    const [expected, actual] = [
-      { errors: [{ a: 1, b: 2 }, { a: 2 }] },
-      { errors: [{ a: 2 }, { b: 2, a: 1 }] },
-    ];
+    const expected = { errors: [{ a: 1, b: 2 }, { a: 2 }] };
+    const actual = { errors: [{ a: 2 }, { b: 2, a: 1 }] };
     expect(compareKeys(expected, actual)).not.toEqual([]);
     expect(compareKeys(expected, actual, { unordered: ['errors'] })).toEqual([]);
     expect(

@@ -6,10 +6,8 @@ import { isMainThread } from 'node:worker_threads';
 export const resolve: ResolveHook = async (specifier, context, next) => {
   const found = await next(specifier, context);
   if (specifier !== '@gardener-inplace/test-cluster') return found;
-  const [real, busy] = [
-    JSON.stringify(found.url),
-    JSON.stringify(new URL('busy-cluster.js', import.meta.url).href),
-  ];
+  const real = JSON.stringify(found.url);
+  const busy = JSON.stringify(new URL('busy-cluster.js', import.meta.url).href);
   const source = `export * from ${real};
     import { startTestCluster as start } from ${real};
     import { keepBusy } from ${busy};

@@ -57,10 +57,8 @@ function historyProblem(text: string): string | undefined {
 }
 
 function lengthProblem({ path, lines: { length } }: Page): string | undefined {
-  const [least, most] = [
-    readmeLines.least,
-    path === 'README.md' ? readmeLines.ofRoot : readmeLines.ofPackage,
-  ];
+  const least = readmeLines.least;
+  const most = path === 'README.md' ? readmeLines.ofRoot : readmeLines.ofPackage;
   return isReadme(path) && (length < least || length > most)
     ? `a README has ${least} to ${most} lines, not ${length}`
     : undefined;

@@ -121,7 +121,8 @@ async function startPlainCluster() {
 
 async function startCluster(name: string): Promise<Pick<Playground, 'kubeconfig' | 'stop'>> {
   if (name === 'plain') return startPlainCluster();
-  const [nodesOnly, noController] = [name === 'demo nodes-only', name === 'demo no-controller'];
+  const nodesOnly = name === 'demo nodes-only';
+  const noController = name === 'demo no-controller';
   const inPlacePool = name === 'demo in-place-pool';
   if (name === 'demo' || nodesOnly || noController || inPlacePool) {
     const { kubeconfig, cluster, stop } = await startPlayground({

@@ -24,11 +24,9 @@ const baselines = join(home, 'baselines');
 const written = ['controller: ControllerConfig', 'admission: AdmissionConfig'];
 
 async function check(): Promise<number> {
-  const [programs, readers, today] = [
-    await readSurface(root),
-    await readersOf(root),
-    readDeclarations(root),
-  ];
+  const programs = await readSurface(root);
+  const readers = await readersOf(root);
+  const today = readDeclarations(root);
   const misleading = misleadingNames(readDeclarations(root, String));
   for (const line of misleading) console.log(line);
   let open = misleading.length;

@@ -36,7 +36,8 @@ export const changedFiles = (
   after: ReadonlyMap<string, string>,
 ): readonly string[] =>
   [...new Set([...before.keys(), ...after.keys()])].filter((file) => {
-    const [old, current] = [before.get(file) ?? '', after.get(file) ?? ''];
+    const old = before.get(file) ?? '';
+    const current = after.get(file) ?? '';
     const matters =
       followed.test(file) ||
       /InPlace(?:Node)?Update|(?:Strategy|Manual|Auto)InPlace/.test(old + current);
@@ -62,7 +63,8 @@ function codeToReview(
   folders: readonly string[],
 ): readonly string[] {
   if (from === to) return [];
-  const [before, after] = [download(module, from), download(module, to)];
+  const before = download(module, from);
+  const after = download(module, to);
   return listing(
     `Decide which changes to follow. Compare these files in\n${before} and\n${after}:`,
     folders.flatMap((folder) =>
@@ -82,10 +84,8 @@ export function addGardener(wanted: string): Report {
       `"${wanted}" is not a Gardener version. Example: npm run upkeep -- gardener 1.156`,
     );
   const goMod = `${gardenerModule}/go.mod`;
-  const [previous, previousManager] = [
-    pinnedVersion(goMod, gardener),
-    pinnedVersion(goMod, machineControllerManager),
-  ];
+  const previous = pinnedVersion(goMod, gardener);
+  const previousManager = pinnedVersion(goMod, machineControllerManager);
   const version = resolveVersion(gardener, wanted.replace(/^v?/, 'v'));
   if (compareVersions(version, previous) < 0)
     throw new Error(`Gardener ${version} is older than ${previous}, which is already supported.`);

@@ -104,11 +104,14 @@ function updateSchemas(from: string, to: string, features: readonly UpstreamFeat
         'utf8',
       ),
     );
-  const [before, after] = [fieldsIn(from), fieldsIn(to)];
+  const before = fieldsIn(from);
+  const after = fieldsIn(to);
   const structs = new Set([...before.values()].map(({ struct }) => struct));
   const ourTypes = typeFiles.map(read).join('');
   const isOurs = ({ struct }: ApiField): boolean => ourTypes.includes(`interface ${struct} {`);
-  const [added, needed, others]: [string[], string[], string[]] = [[], [], []];
+  const added: string[] = [];
+  const needed: string[] = [];
+  const others: string[] = [];
   for (const [path, field] of after) {
     if (before.has(path) || !structs.has(field.struct)) continue;
     const reader = features.find(({ code }) => new RegExp(`\\.${field.goName}\\b`).test(code));

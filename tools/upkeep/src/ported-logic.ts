@@ -93,7 +93,8 @@ export function changedDeclarations(before: Files, after: Files, only?: RegExp):
   return [...new Set([...before.keys(), ...after.keys()])].sort().flatMap((file) => {
     const [oldSource = '', source = ''] = [before.get(file), after.get(file)];
     if (oldSource === source) return [];
-    const [old, current] = [readDeclarations(oldSource), readDeclarations(source)];
+    const old = readDeclarations(oldSource);
+    const current = readDeclarations(source);
     const names = [...new Set([...old.keys(), ...current.keys()])].filter((name) => {
       const codes = [old.get(name), current.get(name)];
       return (

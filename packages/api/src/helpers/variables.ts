@@ -61,7 +61,8 @@ export function scriptIndex(command: readonly string[]): number {
   for (const [start, word] of command.entries()) {
     const [, option, operands = 0] =
       interpreters.find(([program]) => program.test(word.slice(word.lastIndexOf('/') + 1))) ?? [];
-    let [isCode, left] = [false, operands];
+    let isCode = false;
+    let left = operands;
     for (let at = start + 1; option !== undefined && at < command.length; at += 1) {
       const isOption = /^[-+]/.test(command[at]!) || takesValue.test(command[at - 1]!);
       if (!isOption && isCode) return at;
@@ -233,7 +234,8 @@ export function unreplacedVariables(
   return Object.entries(fields).flatMap(([field, value]) => {
     const isCommand = ['command', 'upToDate', 'prepare', 'apply'].includes(field);
     if (!isCommand && !['url', 'query', 'headers', 'body'].includes(field)) return [];
-    const [words, names] = [stringsIn(value), isCommand && field !== 'command' ? ofPools : ofCalls];
+    const words = stringsIn(value);
+    const names = isCommand && field !== 'command' ? ofPools : ofCalls;
     const script = isCommand ? scriptIndex(words) : -1;
     const placeOf = (at: number) =>
       field === 'body'

@@ -18,7 +18,8 @@ export function editDistance(a: string, b: string): number {
         ),
       );
     }
-    [twoAbove, above] = [above, row];
+    twoAbove = above;
+    above = row;
   }
   return above[b.length] ?? 0;
 }

@@ -36,7 +36,8 @@ const isSpace = (character: string | undefined): boolean =>
 
 /** Spaces around the right side are ignored; around the left side they make it no version. */
 const trimmed = (text: string): string => {
-  let [from, to] = [0, text.length];
+  let from = 0;
+  let to = text.length;
   while (from < to && isSpace(text[from])) from += 1;
   while (from < to && isSpace(text[to - 1])) to -= 1;
   return text.slice(from, to);

@@ -50,7 +50,9 @@ const readVersion = cached((text): Result<Version> => {
       text,
       'is not a version: one to three numbers, then optionally -prerelease and +build',
     );
-  const [major, minor, patch] = [Number(match[1]), Number(match[2] ?? 0), Number(match[3] ?? 0)];
+  const major = Number(match[1]);
+  const minor = Number(match[2] ?? 0);
+  const patch = Number(match[3] ?? 0);
   if (![major, minor, patch].every(Number.isSafeInteger))
     return unparsable(text, 'has a number above 9007199254740991');
   const prerelease = match[4] ?? '';

@@ -2,7 +2,10 @@ import { expect, it } from '@jest/globals';
 import { durationText, readDuration } from '../../src/helpers.js';
 import { durationMilliseconds, formatDuration, parseDuration } from '../../src/index.js';
 
-const [second, minute, hour, day] = [1000, 60_000, 3_600_000, 86_400_000];
+const second = 1000;
+const minute = 60_000;
+const hour = 3_600_000;
+const day = 86_400_000;
 
 it.each([
   ['0', 0],

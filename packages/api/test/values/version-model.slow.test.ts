@@ -29,7 +29,9 @@ const numRuns = 100_000;
 
 it(`${numRuns} pairs of versions compare by their numbers, with a range on the right`, () => {
   const wrong = fc.sample(fc.tuple(version, version), { numRuns, seed: 13 }).filter(([a, b]) => {
-    const [left, lowest, highest] = [rank(a.numbers), rank(b.numbers), rank(b.numbers, 9_999)];
+    const left = rank(a.numbers);
+    const lowest = rank(b.numbers);
+    const highest = rank(b.numbers, 9_999);
     const answers = [
       [compareVersions(a.text, '<', b.text), left < lowest],
       [compareVersions(a.text, '<=', b.text), left <= highest],

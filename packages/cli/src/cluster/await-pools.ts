@@ -30,7 +30,8 @@ interface End {
 export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): Promise<End> {
   const deadline = performance.now() + (timeLimitOf(call, 'timeout') ?? Infinity);
   return withCluster(call, async (cluster) => {
-    let [loaded, last]: [LoadedPools | undefined, string] = [undefined, ''];
+    let loaded: LoadedPools | undefined;
+    let last: string = '';
     for (;;) {
       const started = performance.now();
       let progress: string;

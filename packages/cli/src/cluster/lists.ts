@@ -58,7 +58,8 @@ const maximumParallel = 8;
 /** Runs a few requests at a time. After a failure, those that still wait are not sent. */
 function createLimit(): <T>(request: () => Promise<T>) => Promise<T> {
   const lanes: Promise<unknown>[] = [];
-  let [count, failure]: [number, Promise<never> | undefined] = [0, undefined];
+  let count: number = 0;
+  let failure: Promise<never> | undefined;
   return <T>(request: () => Promise<T>) => {
     const lane = count++ % maximumParallel;
     const answer = (lanes[lane] ?? Promise.resolve()).then(() => failure ?? request());

@@ -32,7 +32,9 @@ export interface PoolWatcher {
 export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
   withCluster(call, async (cluster) => {
     const { signal } = call;
-    let [isStale, readAt, lastWarning] = [false, performance.now(), ''];
+    let isStale = false;
+    let readAt = performance.now();
+    let lastWarning = '';
     const onFailure = (error: unknown): void => {
       const warning = `note: the watch was interrupted, reconnecting: ${error instanceof Error ? error.message : ''}`;
       if (warning !== lastWarning && !signal?.aborted) watcher.warn(warning);

@@ -180,7 +180,8 @@ export function withSuggestedValue(error: unknown, command: Command, flags: Flag
   if (!(error instanceof Problem)) return error;
   const { where, detail, help } = error.facts;
   for (const name of command.flags) {
-    const [typed, values] = [flags[name], flagValues(command, name)];
+    const typed = flags[name];
+    const values = flagValues(command, name);
     if (
       typeof typed !== 'string' ||
       values.length === 0 ||

@@ -111,7 +111,8 @@ function secretOf(call: Call, file: FileObject): Secret {
  * Limits of the API server, in bytes: for the data of a Secret, and for annotations, where
  * `kubectl apply` keeps a copy of the object.
  */
-const [largestData, largestAnnotations] = [1024 * 1024, 256 * 1024];
+const largestData = 1024 * 1024;
+const largestAnnotations = 256 * 1024;
 
 function checkSize(call: Call, file: FileObject, secret: Secret): void {
   const size = Buffer.byteLength(secret.data?.['osc.yaml'] ?? '', 'base64');

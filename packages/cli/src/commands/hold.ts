@@ -31,7 +31,8 @@ const latestEnd = Date.parse('9999-12-31T23:59:59Z');
 
 /** `hold` and `release`. Every node is looked up before the first one is changed. */
 export async function execute(call: Call): Promise<number> {
-  const [names, dryRun] = [nodeNames(call), dryRunOf(call)];
+  const names = nodeNames(call);
+  const dryRun = dryRunOf(call);
   if (call.flags.failed) return withCluster(call, (cluster) => releaseFailed(call, cluster, names));
   const hold = call.command === 'hold' ? requestedHold(call) : undefined;
   if (hold?.cancelDrain === true)
@@ -160,7 +161,8 @@ async function releaseFailed(
   cluster: Cluster,
   names: readonly string[],
 ): Promise<number> {
-  const [{ target, options }, dryRun] = [cluster, dryRunOf(call)];
+  const { target, options } = cluster;
+  const dryRun = dryRunOf(call);
   const { items: pools } = await listAll<InPlacePool>(
     target,
     resources.inPlacePools,
@@ -174,7 +176,8 @@ async function releaseFailed(
     );
   const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
   for (const node of nodes) {
-    const [pool, { phase }] = [pools.find((each) => selectsNode(each, node)), decodeNode(node)];
+    const pool = pools.find((each) => selectsNode(each, node));
+    const { phase } = decodeNode(node);
     const refuse = (detail: string, help: string) =>
       new Problem('USAGE', { where: `node/${nameOf(node)}`, detail, help });
     if (pool !== undefined)

@@ -40,7 +40,8 @@ export async function execute(call: Call): Promise<number> {
   if (filename !== undefined && changed !== undefined)
     throw usage('-f and --new both name the new Shoot');
   if (filename === undefined && old === undefined) throw usage('--old FILE is missing');
-  const [paths, name] = [filename ?? [required(call, 'new')], call.positionals[0]];
+  const paths = filename ?? [required(call, 'new')];
+  const name = call.positionals[0];
   const objects = await readShootFiles(call, paths, name);
   const earlier = old === undefined ? undefined : await readShootFiles(call, [old], name);
   if (earlier === undefined && call.flags.cloudprofile !== undefined)
@@ -81,7 +82,8 @@ export async function execute(call: Call): Promise<number> {
 
 /** Manifests often leave the namespace to `kubectl -n`. */
 function maySame({ value: one }: FileObject, { value: other }: FileObject): boolean {
-  const [a, b] = [identityOf(one), identityOf(other)];
+  const a = identityOf(one);
+  const b = identityOf(other);
   return (
     a.name === b.name && (a.namespace === b.namespace || a.namespace === '' || b.namespace === '')
   );
@@ -94,10 +96,8 @@ function printAll(
 ): number {
   const titles = (holds: (impact: ShootChange | undefined) => boolean): readonly string[] =>
     answers.filter(({ answer }) => holds(answer)).map(({ title }) => title);
-  const [quiet, refused] = [
-    titles((impact) => impact !== undefined && isUntouched(impact)),
-    titles((impact) => impact?.allowed !== true),
-  ];
+  const quiet = titles((impact) => impact !== undefined && isUntouched(impact));
+  const refused = titles((impact) => impact?.allowed !== true);
   const drained = titles((impact) => impact?.pools.some(({ drains }) => drains) === true);
   const line = (title: string, names: readonly string[]) =>
     names.length === 0 ? [] : `${title}: ${names.join(', ')}`;

@@ -210,10 +210,8 @@ function blocksOf(
   isWide: boolean,
 ): readonly Block[] {
   const ifWide = (cell: string): readonly string[] => (isWide ? [cell] : []);
-  const [versions, open] = [
-    all.filter(({ version }) => version !== ''),
-    all.filter(({ version }) => version === ''),
-  ];
+  const versions = all.filter(({ version }) => version !== '');
+  const open = all.filter(({ version }) => version === '');
   const rows = versions.flatMap((each) => {
     const { pool = '(control plane)', image = 'kubernetes', version, next, unreachable } = each;
     if (next === undefined)

@@ -52,7 +52,9 @@ const onlyHeldNodesLeft = 3;
 /** Drains and selects the nodes of a manual pool one after another, as the policy allows. */
 export const execute = (call: Call): Promise<number> =>
   withProbes(call, async (probes) => {
-    const [pool, dryRun, isFinal] = [poolOf(call), dryRunOf(call), finalPlans(call)];
+    const pool = poolOf(call);
+    const dryRun = dryRunOf(call);
+    const isFinal = finalPlans(call);
     let policy = await readPolicy(call);
     if (call.flags['probe-port'] !== undefined) refuseCommands(policy, '--policy');
     let isReached = false;

@@ -33,7 +33,9 @@ const subjectOf = (name: string): string =>
 
 /** Sets one node or failed workload aside, or takes that back. */
 export async function execute(call: Call): Promise<number> {
-  const [[name = ''], decision, dryRun] = [nodeNames(call), decisionOf(call), dryRunOf(call)];
+  const [name = ''] = nodeNames(call);
+  const decision = decisionOf(call);
+  const dryRun = dryRunOf(call);
   const where = subjectOf(name);
   return withCluster(call, async (cluster) => {
     let isChanged = false;

@@ -50,7 +50,8 @@ export async function execute(call: Call): Promise<number> {
   const entries: (FileObject | Result)[] = [];
   const around: FileObject['value'][] = [];
   const podNamespaces = new Set<string>();
-  let [hasPool, hasLostPods] = [false, false];
+  let hasPool = false;
+  let hasLostPods = false;
   const visit = (object: FileObject): unknown => {
     const entry = isShootOrProfile(object.value) || isPool(object) ? object : check(object);
     const kind =

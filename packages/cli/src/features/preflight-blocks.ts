@@ -43,7 +43,8 @@ function alike(changes: Preflight['changes']): readonly (readonly (string | numb
     { readonly gains: string; readonly loses: string; readonly nodes: string[] }
   >();
   for (const { node, gained, lost } of changes) {
-    const [gains, loses] = [gained.join(','), lost.join(',')];
+    const gains = gained.join(',');
+    const loses = lost.join(',');
     const row = rows.get(`${gains}/${loses}`) ?? { gains, loses, nodes: [] };
     row.nodes.push(node);
     rows.set(`${gains}/${loses}`, row);

@@ -31,7 +31,11 @@ const afterString = (text: string, at: number): number => {
 };
 
 const scalar = /[^\s,\]}]*/y;
-const [quote, openBrace, closeBrace, openBracket, closeBracket] = [0x22, 0x7b, 0x7d, 0x5b, 0x5d];
+const quote = 0x22;
+const openBrace = 0x7b;
+const closeBrace = 0x7d;
+const openBracket = 0x5b;
+const closeBracket = 0x5d;
 
 /**
  * Where the value that begins at an offset ends. Well-formed JSON is passed over; anything else

@@ -83,14 +83,13 @@ function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const head = /^(["']?items["']?:(?:[ \t]*(?:#.*)?\r?\n)+)( *)-\s/m.exec(reader.bytes);
   if (head === null) return undefined;
   const [, key = '', indent = ''] = head;
-  const [dash, outside] = [
-    new RegExp(`^${indent}-\\s`),
-    new RegExp(`\\n {0,${indent.length}}[^\\s#\\]}\\xE2]`, 'g'),
-  ];
+  const dash = new RegExp(`^${indent}-\\s`);
+  const outside = new RegExp(`\\n {0,${indent.length}}[^\\s#\\]}\\xE2]`, 'g');
   const itemEnd = (bytes: string): number => search(outside, bytes, 0) + 1 || -1;
   // Two Lists without --- between them: the second key is enough for the error.
   const tailEnd = (bytes: string): number => {
-    const [end, again] = [yamlEnd(bytes, 0), bytes.indexOf('\nitems:')];
+    const end = yamlEnd(bytes, 0);
+    const again = bytes.indexOf('\nitems:');
     return again >= 0 && (end < 0 || again < end) ? again + '\nitems:'.length : end;
   };
   return {
@@ -185,7 +184,9 @@ class Shelf {
         .deflateRawSync(JSON.stringify(this.parts), { level: 4 }),
     );
     this.packs.push(pack);
-    [this.packed, this.parts, this.length] = [this.packed + pack.length, [], 0];
+    this.packed = this.packed + pack.length;
+    this.parts = [];
+    this.length = 0;
     if (this.packed < 256 * mebibyte) return;
     throw new Problem('TOO_LARGE', {
       where: `${part.name}:${part.line}`,

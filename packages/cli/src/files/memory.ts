@@ -71,7 +71,8 @@ export function createMemoryGuard(): (
   value: unknown,
   further?: number,
 ) => void {
-  let [used, room] = [0, Infinity];
+  let used = 0;
+  let room = Infinity;
   return (where, value, further = 0) => {
     used += sizeOf(value) + further;
     if (room === Infinity && used > mebibyte) room = allowance();

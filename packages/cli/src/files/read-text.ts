@@ -146,7 +146,8 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
       if (start.length < 3) continue;
       const { encoding, markLength } = encodingOf(start);
       if (encoding !== 'utf-8') decoder = new TextDecoder(encoding);
-      [chunk, start] = [start.subarray(markLength), undefined];
+      chunk = start.subarray(markLength);
+      start = undefined;
     }
     yield (decoder ? Buffer.from(decoder.decode(chunk, { stream: true })) : chunk).toString(
       'latin1',

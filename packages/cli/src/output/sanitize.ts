@@ -35,7 +35,8 @@ const longestSentence = 1000;
  */
 export function shorten(text: string): string {
   if (text.length <= longestSentence) return text;
-  const [start, end] = [text.slice(0, longestSentence / 2), text.slice(-longestSentence / 4)];
+  const start = text.slice(0, longestSentence / 2);
+  const end = text.slice(-longestSentence / 4);
   return `${start} [${text.length - start.length - end.length} characters left out] ${end}`;
 }
 

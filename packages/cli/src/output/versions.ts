@@ -95,7 +95,8 @@ export function nodeVersionText(
   { target, report }: ReportedPool,
   part: Part,
 ): string | undefined {
-  const [runs, to] = [versions?.[part], report.versions?.[part].to];
+  const runs = versions?.[part];
+  const to = report.versions?.[part].to;
   if (runs === undefined || (target !== undefined && to === undefined)) return runs;
   return isUpdated || phase === 'Idle' || phase === 'Succeeded'
     ? runs

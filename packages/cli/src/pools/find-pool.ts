@@ -267,7 +267,8 @@ export function inPlacePoolsOf(
 export function strandedNodes(call: Pick<Call, 'flags'>, loaded: LoadedPools) {
   const { nodes, inPlacePools = [], areInPlacePoolsHidden } = loaded.objects;
   return (areInPlacePoolsHidden === true ? [] : nodes).flatMap((node) => {
-    const [name, { phase, marks: found }] = [nameOf(node), decodeNode(node)];
+    const name = nameOf(node);
+    const { phase, marks: found } = decodeNode(node);
     if (
       phase !== 'Failed' ||
       planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0

@@ -22,11 +22,9 @@ export function otherPools({
   const found = new Map<string, OtherPool>();
   for (const deployment of deployments) {
     const { namespace = '', deletionTimestamp } = deployment.metadata ?? {};
-    const [pool, strategy, leader] = [
-      poolNameOf(deployment),
-      deployment.spec?.strategy?.type ?? 'RollingUpdate',
-      leaders?.get(namespace),
-    ];
+    const pool = poolNameOf(deployment);
+    const strategy = deployment.spec?.strategy?.type ?? 'RollingUpdate';
+    const leader = leaders?.get(namespace);
     if (
       strategy !== 'InPlaceUpdate' &&
       !deletionTimestamp &&
@@ -42,7 +40,8 @@ export function otherPoolLines(pools: readonly OtherPool[]): readonly string[] {
     pools
       .filter(({ leader }) => (leader !== undefined) === isKnown)
       .map(({ pool, strategy }) => `${pool} (${strategy})`);
-  const [unmanaged, unknown] = [names(true), names(false)];
+  const unmanaged = names(true);
+  const unknown = names(false);
   return [
     unmanaged.length > 0 &&
       `warning: nothing scales, repairs or updates ${listed(unmanaged, 10)}; remove such pools, or go back to machine-controller-manager`,

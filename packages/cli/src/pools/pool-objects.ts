@@ -29,10 +29,8 @@ export async function poolsOf(call: Call): Promise<LoadedPools> {
   const loaded = filename
     ? poolsIn(await readPoolObjects(call, filename))
     : await (await cluster()).poolsFromCluster(call);
-  const [pools, skipped] = [
-    loaded.pools.filter((pool) => 'plan' in pool),
-    loaded.pools.filter((pool) => !('plan' in pool)),
-  ];
+  const pools = loaded.pools.filter((pool) => 'plan' in pool);
+  const skipped = loaded.pools.filter((pool) => !('plan' in pool));
   tellMissing(call, { ...loaded, pools }, filename && whatIsMissing(loaded.objects));
   if (pools.length > 0 && skipped.length > 0 && call.positionals.length === 0)
     writeLine(

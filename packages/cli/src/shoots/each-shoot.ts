@@ -80,7 +80,8 @@ export async function forEachShoot<T>(
 ): Promise<readonly ShootAnswer<T>[]> {
   const answers: ShootAnswer<T>[] = [];
   for (const copies of groupBy(shoots, ({ value }) => keyOf(value)).values()) {
-    const [{ name, namespace }, title] = [identityOf(copies[0]!.value), titleOf(copies[0]!)];
+    const { name, namespace } = identityOf(copies[0]!.value);
+    const title = titleOf(copies[0]!);
     const write = (text: string) =>
       writeLine(
         call.stderr,

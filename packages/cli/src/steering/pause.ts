@@ -47,7 +47,8 @@ async function write(
   paused: boolean,
   dryRun: boolean,
 ): Promise<boolean> {
-  const [client, { resource }] = [cluster[pause.store], pause];
+  const client = cluster[pause.store];
+  const { resource } = pause;
   const reference = { namespace: first.metadata?.namespace, name: first.metadata?.name ?? '' };
   for (let attempt = 1, object = first; ; attempt += 1) {
     if (isPaused(object, pause) === paused) return false;

@@ -123,7 +123,9 @@ function unavailableRow({ nodes, limit }: Timeline, scale: Scale): string {
     add(from, 1);
     add(to, -1);
   }
-  let [count, peak, path] = [0, 0, 'M0 0'];
+  let count = 0;
+  let peak = 0;
+  let path = 'M0 0';
   for (const [time, change] of [...changes].sort(([a], [b]) => a - b)) {
     count += change;
     peak = Math.max(peak, count);

@@ -14,7 +14,10 @@ export interface Scale {
   format(time: string): string;
 }
 
-const [second, minute, hour, day] = [1_000, 60_000, 3_600_000, 86_400_000];
+const second = 1_000;
+const minute = 60_000;
+const hour = 3_600_000;
+const day = 86_400_000;
 const tickSteps = [
   ...[1, 2, 5, 10, 15, 30].map((count) => count * second),
   ...[1, 2, 5, 10, 15, 30].map((count) => count * minute),
@@ -36,7 +39,8 @@ export function scaleOf({ nodes, bands, timeZone = 'UTC' }: Timeline): Scale | u
     first + second,
   );
   const margin = (last - first) * 0.03;
-  const [start, length] = [first - margin, last - first + 2 * margin];
+  const start = first - margin;
+  const length = last - first + 2 * margin;
   const percent = (time: string | number): number =>
     Math.round(Math.min(1, Math.max(0, (new Date(time).getTime() - start) / length)) * 100_000) /
     1_000;

@@ -47,7 +47,8 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
   const kinds = new Set<unknown>();
   const keys = new Set<string>();
   const visit = (object: FileObject): OldObject | undefined => {
-    const [old, name] = [reduced(object), nameOf(object.value)];
+    const old = reduced(object);
+    const name = nameOf(object.value);
     if (keys.has(keyOf(old.value))) {
       writeLine(call.stderr, `warning: ${old.where}: ignoring a second ${name}`);
       return undefined;

@@ -35,7 +35,8 @@ export async function reportHost(
   host: HostFacts & { readonly hasAsked: boolean },
   now: number,
 ) {
-  const [{ revision }, last] = [assignmentOf(node, pools), hostReportOf(node)];
+  const { revision } = assignmentOf(node, pools);
+  const last = hostReportOf(node);
   const state = host.osImage === newImage || !host.hasAsked ? 'up-to-date' : 'outdated';
   const isShown =
     revision === undefined

@@ -97,7 +97,8 @@ export function createJudge(
    * node with one of them is started.
    */
   let countedAt = version.isMerelyUnready ? Infinity : 0;
-  let [lastStart, hasFlag] = [-Infinity, false];
+  let lastStart = -Infinity;
+  let hasFlag = false;
   let violation: string | undefined;
   let hasSoaked = false;
   let burst = { at: 0, requests: 0 };

@@ -98,7 +98,8 @@ export function createNoise(
 
   /** Each Job replaces the one before it, as `concurrencyPolicy: Replace` does. */
   const runJob = (count: number, everyMinutes: number): void => {
-    const [name, { metadata, spec }] = [`report-${count}`, workload('report').spec.template];
+    const name = `report-${count}`;
+    const { metadata, spec } = workload('report').spec.template;
     const ownerReferences = [
       { apiVersion: 'batch/v1', kind: 'Job', name, uid: name, controller: true },
     ];

@@ -277,7 +277,8 @@ export async function play(
   const report = (text: string, isDone: boolean): void => {
     if (text !== status) judge.note(`${planner}: ${text}`);
     if (isDone) judge.seeSuccess(!isSuccess);
-    [status, isSuccess] = [text, isDone];
+    status = text;
+    isSuccess = isDone;
   };
   let explained = '';
   const explainPool = (): void => {

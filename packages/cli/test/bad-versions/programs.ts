@@ -43,7 +43,10 @@ export interface Troubles {
 export function supervise(pool: Pool, program: Program, firstMinutesAhead: number): Troubles {
   const { clock } = pool.time;
   let minutesAhead = firstMinutesAhead;
-  let [offlineUntil, silentUntil, writesLeft, downMinutes] = [0, 0, Infinity, 0];
+  let offlineUntil = 0;
+  let silentUntil = 0;
+  let writesLeft = Infinity;
+  let downMinutes = 0;
   let life = new AbortController();
   pool.signal.addEventListener('abort', () => life.abort());
 
@@ -99,14 +102,16 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
         await connection.close();
       }
       const pause = life.signal.aborted ? downMinutes * minute : minute;
-      [life, writesLeft] = [new AbortController(), Infinity];
+      life = new AbortController();
+      writesLeft = Infinity;
       await sleep(clock, pause + 1000, pool.signal);
     }
   };
   pool.waitFor(run());
   return {
     kill: (afterWrites, minutes) => {
-      [writesLeft, downMinutes] = [afterWrites, minutes];
+      writesLeft = afterWrites;
+      downMinutes = minutes;
       if (afterWrites === 0) life.abort();
     },
     cutOff: (minutes, watchLag) => {
@@ -157,10 +162,8 @@ export const conductor =
     const liveNodes = async () => (await client.list<Node>(resources.nodes)).items;
     // Like `roll`, give up at once if the API server is away at the start.
     await readLease(client);
-    const [nodes, pods] = [
-      createInformer<Node>(client, resources.nodes),
-      createInformer<Pod>(client, resources.pods),
-    ];
+    const nodes = createInformer<Node>(client, resources.nodes);
+    const pods = createInformer<Pod>(client, resources.pods);
     let changed = new AbortController();
     const wake = (): void => changed.abort();
     signal.addEventListener('abort', wake);

@@ -48,7 +48,8 @@ export const appOf = (pod: Pod | undefined): string | undefined => pod?.metadata
 const affecting = (app: string) => (behavior: 'unready' | 'crash-looping' | 'completing') => ({
   podBehavior: (pod: Pod) => (appOf(pod) === app ? behavior : 'healthy'),
 });
-const [daemon, application] = [affecting('device-plugin'), affecting('web')];
+const daemon = affecting('device-plugin');
+const application = affecting('web');
 
 const bad = (name: string, facts: Version['facts']): Version => ({ name, isBad: true, facts });
 const good = (name: string, facts: Version['facts']): Version => ({ name, isBad: false, facts });
@@ -226,7 +227,8 @@ function surroundingsOf(
 export function storyOf(seed: number): Story {
   const { random, between, oneOf } = diceFrom(seed);
   const version = versions[seed % versions.length]!;
-  const [slowMinutes, quick] = [between(2, 4), diceFrom(seed + salt)];
+  const slowMinutes = between(2, 4);
+  const quick = diceFrom(seed + salt);
   const isQuick = version.stopsKubelet === true || quick.random() < 0.2;
   const rebootMinutes = isQuick ? quick.between(10, 30) / 60 : slowMinutes;
   const showsAfter =

@@ -90,10 +90,8 @@ describe('in a pool', () => {
     ['drain-check n4', 'on 2 nodes (n4, n5) with 16 nvidia.com/gpu'],
     ['drain-check gpu', 'and 1 job on 4 nodes affected'],
   ])('%s finds what it finds in a dump of all pods', async (command, finding) => {
-    const [live, saved] = [
-      await landscape.inplace(...command.split(' ')),
-      await runCommand([...command.split(' '), '-f', '-'], { stdin: dump }),
-    ];
+    const live = await landscape.inplace(...command.split(' '));
+    const saved = await runCommand([...command.split(' '), '-f', '-'], { stdin: dump });
     expect([live.code, live.stdout]).toEqual([saved.code, saved.stdout]);
     expect(live.stdout).toContain(finding);
   });

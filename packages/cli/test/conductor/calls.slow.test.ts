@@ -67,7 +67,8 @@ const startRoll = (...words: readonly string[]) =>
 
 /** Holds the answer to the next request back. */
 async function nextRequest(): Promise<ServerResponse> {
-  const [usual, arrivals] = [respond, new EventEmitter()];
+  const usual = respond;
+  const arrivals = new EventEmitter();
   respond = (response) => arrivals.emit('request', response);
   const [response] = (await once(arrivals, 'request')) as [ServerResponse];
   respond = usual;

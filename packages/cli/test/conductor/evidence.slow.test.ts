@@ -131,7 +131,8 @@ describe('roll', () => {
       name: 'inplace-conductor-gpu',
     });
     shoot.put('b', {}, 'UpdateSuccessful');
-    let [lists, last] = [0, 0];
+    let lists = 0;
+    let last = 0;
     shoot.cluster.onRequest(({ verb, resource }) => {
       if (verb === 'list' && resource === 'nodes' && ++lists === last)
         shoot.cluster.store.put(resources.leases, lease);

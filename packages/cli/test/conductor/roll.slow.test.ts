@@ -136,7 +136,8 @@ it('exits with 1 and names the node when a failure uses up the limit', async () 
 
 it('says once that a pool is stuck, goes on waiting, and ends when it is done', async () => {
   shoot.cluster.store.put(resources.nodes, { ...gpuNode('c', {}), spec: { unschedulable: true } });
-  let [now, stdout] = [Date.parse('2026-11-30T12:00:00Z'), ''];
+  let now = Date.parse('2026-11-30T12:00:00Z');
+  let stdout = '';
   const write = (line: string): void => {
     stdout += line;
     if (line.includes('needs manual action')) shoot.put('c', {});
@@ -218,10 +219,12 @@ it.each([
 });
 
 it('stays alive but is not ready while the API server fails', async () => {
-  const [output, interrupt] = [new EventEmitter(), new AbortController()];
+  const output = new EventEmitter();
+  const interrupt = new AbortController();
   const stream = (name: string) => ({ write: (text: string) => output.emit(name, text) });
   shoot.onSelected = () => undefined;
-  const [serving, selected] = [once(output, 'stderr'), once(output, 'stdout')];
+  const serving = once(output, 'stderr');
+  const selected = once(output, 'stdout');
   const running = shoot.run('roll gpu --yes --probe-port 0', {
     stdout: stream('stdout'),
     stderr: stream('stderr'),

@@ -111,7 +111,8 @@ describe('a long file', () => {
   });
 
   it.each([yaml, json])('yields its first object before its end is read (%#)', async (format) => {
-    let [sent, sentAtFirst] = [0, 0];
+    let sent = 0;
+    let sentAtFirst = 0;
     async function* stdin() {
       for await (const chunk of chunksOf(format(list))) yield ((sent += chunk.length), chunk);
     }

@@ -149,7 +149,8 @@ describe('two different copies', () => {
     readFileSync(new URL(`../../../../examples/quickstart/${name}.yaml`, import.meta.url), 'utf8');
   const changed = (text: string): string =>
     text.replace(/^metadata:\n/m, 'metadata:\n  uid: other\n');
-  const [shoot, profile] = [example('shoot'), example('cloudprofile')];
+  const shoot = example('shoot');
+  const profile = example('cloudprofile');
   const folder = folderWith({ s1: shoot, s2: changed(shoot), p1: profile, p2: changed(profile) });
 
   it.each([

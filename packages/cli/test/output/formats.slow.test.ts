@@ -67,7 +67,8 @@ describe.each(['status', 'plan', 'simulate', 'features', 'lint'])(
     });
 
     it('is one object, the same in JSON and YAML', async () => {
-      const [json, yaml] = [await printed(command, 'json'), await printed(command, 'yaml')];
+      const json = await printed(command, 'json');
+      const yaml = await printed(command, 'yaml');
       const value: unknown = JSON.parse(json);
       expect(value).toEqual(expect.any(Object));
       expect(value).not.toEqual({});

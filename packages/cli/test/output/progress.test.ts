@@ -9,7 +9,8 @@ describe('progress', () => {
   ])(
     'on a terminal (%s), a read of %d ms shows %j and leaves nothing behind',
     async (isTTY, duration, shown) => {
-      let [text, time] = ['', 0];
+      let text = '';
+      let time = 0;
       const read = async (report: (line: () => string) => void): Promise<void> => {
         for (; time < duration; time += 1) report(() => `after ${time}`);
       };

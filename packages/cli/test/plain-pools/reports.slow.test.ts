@@ -155,7 +155,8 @@ it('forecasts a pool after the control plane that it waits for', async () => {
 
 it('status --watch follows the reports', async () => {
   landscape = await startPlainCluster([workers, plainNode('w1', workers)]);
-  const [interrupt, frames] = [new AbortController(), [] as string[]];
+  const interrupt = new AbortController();
+  const frames: string[] = [];
   const report = (node: Node): Node => ({
     ...node,
     metadata: { ...node.metadata, ...plainNode('w1', workers, 'up-to-date').metadata },

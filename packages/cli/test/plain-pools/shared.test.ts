@@ -5,7 +5,8 @@ import type { Landscape } from '../landscape/landscape.js';
 import { failedNode, plainNode, plainPool, startPlainCluster } from './plain-cluster.js';
 
 const manual = { orchestrationType: 'Manual', nodeSelector: { matchLabels: { all: '' } } } as const;
-const [boot, os] = [plainPool('boot', manual), plainPool('os', manual)];
+const boot = plainPool('boot', manual);
+const os = plainPool('os', manual);
 
 /** The node with a report for each pool, from an agent that obeys several. */
 function shared(node: Node, pools: readonly InPlacePool[]): Node {

@@ -84,7 +84,8 @@ it.each<[Partial<InPlacePoolSpec>, number, string]>([
     'hooks[0].url: every node can read this token',
   ],
 ])('validate judges a pool with %j', async (spec, code, text) => {
-  const [pool, file] = [plainPool('workers', spec), join(folder, 'objects.json')];
+  const pool = plainPool('workers', spec);
+  const file = join(folder, 'objects.json');
   writeFileSync(
     file,
     JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [plainNode('w1', pool), pool] }),
@@ -110,10 +111,8 @@ it.each(['reboot', 'kubeadm', 'apt', 'dnf', 'zypper', 'bootc', 'k3s'])(
 it.each(['validate', 'plan', 'simulate'])(
   '%s names a refused version, and the pods that would lose a feature',
   async (command) => {
-    const [pool, file] = [
-      plainPool('workers', { kubernetesVersion: '1.34.3' }),
-      join(folder, 'objects.json'),
-    ];
+    const pool = plainPool('workers', { kubernetesVersion: '1.34.3' });
+    const file = join(folder, 'objects.json');
     const node = plainNode('w1', pool);
     const status = {
       ...node.status,

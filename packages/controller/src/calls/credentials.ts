@@ -89,12 +89,10 @@ function credentialsOf(values: Values, source: string): Credentials {
   if (empty !== undefined) throw found(`an empty ${empty}`);
   const { 'ca.crt': ca, 'tls.crt': cert, 'tls.key': key } = values;
   // Editors and `echo` end a file with a line break.
-  const [token, username, password, url] = [
-    values.token?.trim(),
-    values.username?.trim(),
-    values.password?.replace(/\r?\n$/, ''),
-    values.url?.trim(),
-  ];
+  const token = values.token?.trim();
+  const username = values.username?.trim();
+  const password = values.password?.replace(/\r?\n$/, '');
+  const url = values.url?.trim();
   if ((username === undefined) !== (password === undefined))
     throw found('only one of username and password');
   if ((cert === undefined) !== (key === undefined)) throw found('only one of tls.crt and tls.key');

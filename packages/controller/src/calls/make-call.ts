@@ -44,10 +44,8 @@ export async function makeCall(
     limit.signal.addEventListener('abort', () => reject(limit.signal.reason)),
   );
   // Servers and processes take real time, whatever the loop's clock is.
-  const [began, timer] = [
-    systemClock.now(),
-    systemClock.startTimer(call.timeoutMilliseconds, abort),
-  ];
+  const began = systemClock.now();
+  const timer = systemClock.startTimer(call.timeoutMilliseconds, abort);
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
   let output = '';

@@ -55,7 +55,8 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
     const make = (call: Call, signal: AbortSignal) =>
       makeCall({ ...call, pool: pool.slice(pool.indexOf('/') + 1) }, caller, signal);
     const onAnswer: RunnerOptions['onAnswer'] = (call, answer, { isNews, output }) => {
-      const [{ kind, name, when, node }, { isOk, detail }] = [call, answer];
+      const { kind, name, when, node } = call;
+      const { isOk, detail } = answer;
       options.count(pool, call, isOk);
       if (!isNews) return;
       log[isOk ? 'info' : 'warn'](

@@ -90,7 +90,8 @@ export function createCallRunner({
       if (isStopped) return;
       startQueued();
       if (aborting.signal.aborted) return;
-      const [at, now] = [new Date(clock.now()).toISOString(), clock.monotonic()];
+      const at = new Date(clock.now()).toISOString();
+      const now = clock.monotonic();
       for (const entry of served) answer(entry, result, at, now);
       enqueue();
     });

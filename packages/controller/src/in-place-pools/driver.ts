@@ -56,7 +56,8 @@ const referenceTo = ({ metadata = {} }: InPlacePool) => ({
 });
 
 function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
-  const [complete, blocked] = [findCondition(pool, 'Complete'), findCondition(pool, 'Blocked')];
+  const complete = findCondition(pool, 'Complete');
+  const blocked = findCondition(pool, 'Blocked');
   return {
     status,
     regarding: referenceTo(pool),
@@ -105,7 +106,9 @@ export function createInPlacePoolDriver(
       cache.get(key)?.spec.kubernetesVersion === undefined
         ? undefined
         : await readServerVersion(target, { signal });
-    const [pool, pools, { now: _, ...facts }] = [cache.get(key), cache.list(), pass.facts()];
+    const pool = cache.get(key);
+    const pools = cache.list();
+    const { now: _, ...facts } = pass.facts();
     if (pool === undefined) {
       status.forget(key);
       return poolIsGone();
@@ -174,7 +177,8 @@ export function createInPlacePoolDriver(
     added: () => loop.enqueue(orphansKey, orphansMilliseconds),
     updated(node, before) {
       // The loop does not look at labels, but any of them may decide the pool.
-      const [from, to] = [poolsOfNode(before), poolsOfNode(node)];
+      const from = poolsOfNode(before);
+      const to = poolsOfNode(node);
       if (from.join() !== to.join()) for (const pool of [...from, ...to]) loop.enqueue(pool);
       if (isTaken(before)) loop.enqueue(orphansKey, orphansMilliseconds);
     },

@@ -81,7 +81,8 @@ export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>) {
   return {
     /** The write that comes before all others of a plan, or the milliseconds until it is due. */
     plan(pool: InPlacePool, status: InPlacePoolStatus) {
-      const [name, replaced] = [nameOf(pool), pool.metadata?.resourceVersion];
+      const name = nameOf(pool);
+      const replaced = pool.metadata?.resourceVersion;
       const isUrgent = urgentPart(status) !== urgentPart(pool.status);
       const wait = isUrgent
         ? 0

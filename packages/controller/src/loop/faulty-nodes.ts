@@ -54,7 +54,8 @@ export function createFaultyNodes(
       : known.get(node);
   return {
     refused(kind: Decision['kind'], { write, isOvertaken, why, error }: Refusal): void {
-      const [node, now] = [nodeOf(write), clock.monotonic()];
+      const node = nodeOf(write);
+      const now = clock.monotonic();
       if (node === undefined) return;
       const version =
         'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;

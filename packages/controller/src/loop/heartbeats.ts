@@ -36,7 +36,11 @@ export function createHeartbeatReader(
 ) {
   let heartbeats: Heartbeats | undefined;
   let reading: Promise<void> | undefined;
-  let [readAt, lifetime, interval, refusedSince, hasWarned] = [0, 0, 2000, Infinity, false];
+  let readAt = 0;
+  let lifetime = 0;
+  let interval = 2000;
+  let refusedSince = Infinity;
+  let hasWarned = false;
 
   async function list(signal: AbortSignal): Promise<void> {
     // Taken first: a renewal that this list does not show has happened after this time.
@@ -49,7 +53,10 @@ export function createHeartbeatReader(
       });
       heartbeats = observeLeases(items, nodes.list(), heartbeats, new Date(now));
       interval = Math.min(Math.max(2 * items.length, 2000), 15_000);
-      [readAt, lifetime, refusedSince, hasWarned] = [now, interval, Infinity, false];
+      readAt = now;
+      lifetime = interval;
+      refusedSince = Infinity;
+      hasWarned = false;
     } catch (error) {
       refusedSince = isRefusal(error) ? Math.min(refusedSince, now) : Infinity;
       if (
@@ -63,7 +70,10 @@ export function createHeartbeatReader(
           'a stopped kubelet is noticed only when its node is not ready',
           error,
         );
-      [heartbeats, readAt, lifetime, hasWarned] = [undefined, now, refusalMilliseconds, true];
+      heartbeats = undefined;
+      readAt = now;
+      lifetime = refusalMilliseconds;
+      hasWarned = true;
     }
   }
 

@@ -34,7 +34,8 @@ export interface Outage {
 }
 
 export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
-  let [first, last] = [0, -Infinity];
+  let first = 0;
+  let last = -Infinity;
   return {
     failed() {
       const now = clock.monotonic();

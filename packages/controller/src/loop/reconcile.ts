@@ -176,11 +176,9 @@ export function createReconciler(
     signal: AbortSignal,
     onStored: () => void,
   ) {
-    const [applied, refusals, unstored] = [
-      [] as Step[],
-      [] as Refusal[],
-      new Set(steps.filter(({ isRecord }) => isRecord)),
-    ];
+    const applied: Step[] = [];
+    const refusals: Refusal[] = [];
+    const unstored = new Set(steps.filter(({ isRecord }) => isRecord));
     const isClosingDue = clock.monotonic() - lastClosing >= closingMilliseconds;
     if (unstored.size === 0) onStored();
     for (const step of steps) {
@@ -226,7 +224,8 @@ export function createReconciler(
     if (plan.work !== undefined)
       work = around.heartbeats.areNeeded(plan.work) ? plan.work : undefined;
     if (wasIdle && work !== undefined) return { againAfterMilliseconds: 0 };
-    const [steps, skipped] = [plan.begin(), Object.keys(facts().unwritable)];
+    const steps = plan.begin();
+    const skipped = Object.keys(facts().unwritable);
     // Such a plan expects its write to succeed, so its status would make alerts and Events come and
     // go.
     const isRetry = steps.some(({ writes }) => writes.some(faulty.isRetry));

@@ -25,7 +25,8 @@ export function createControlPlaneTurns(): (pool: string) => Turn {
     return {
       take() {
         if (seen !== taken) return false;
-        [writer, taken] = [pool, taken + 1];
+        writer = pool;
+        taken += 1;
         return true;
       },
       end,

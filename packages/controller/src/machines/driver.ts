@@ -118,7 +118,9 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   }
 
   async function planOf(pool: CheckedSnapshot, pass: PoolPass): Promise<Plan> {
-    const [{ key, policy }, { now }, { snapshot }] = [pass, pass.facts(), pool];
+    const { key, policy } = pass;
+    const { now } = pass.facts();
+    const { snapshot } = pool;
     // Reading a snapshot again would forget that a deployment is unreadable.
     const replicas =
       policy.waitForPods === true && !pool.isUnclear ? await pass.replicas(pool) : {};
@@ -137,10 +139,8 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
       // Among the pool's nodes, one of another pool would be taken for a node that has left, and
       // lose its claim.
       const names = new Set(own.map(nameOf));
-      const [nodes, otherNodes] = [
-        all.filter((node) => names.has(nameOf(node))),
-        all.filter((node) => !names.has(nameOf(node))),
-      ];
+      const nodes = all.filter((node) => names.has(nameOf(node)));
+      const otherNodes = all.filter((node) => !names.has(nameOf(node)));
       return planOf(readSnapshot({ ...snapshot, nodes, otherNodes, ...pods }), pass);
     };
     const stepOf = (decision: Decision): Step => ({
@@ -267,10 +267,8 @@ const viewOf = (
  * reconcile fails.
  */
 function withoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
-  const [cause, help] = [
-    error instanceof Error ? error.message : String(error),
-    'correct what the policy function returns',
-  ];
+  const cause = error instanceof Error ? error.message : String(error);
+  const help = 'correct what the policy function returns';
   const blocker = { code: 'POOL_INVALID', cause, help, detail: `${cause}; ${help}` } as const;
   return {
     ...nothingToDo(),

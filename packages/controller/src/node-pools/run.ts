@@ -194,7 +194,10 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     },
     onStep(step, refusal) {
       if (refusal !== undefined) onRefused(step, refusal);
-      else if (step.isRecord) [hasSeenLease, conflicts] = [true, 0];
+      else if (step.isRecord) {
+        hasSeenLease = true;
+        conflicts = 0;
+      }
     },
     onApplied(plan, snapshot) {
       onPassed();

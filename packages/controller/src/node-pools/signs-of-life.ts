@@ -151,7 +151,8 @@ export function createSignsOfLife(
       signal.addEventListener('abort', () => changed.abort());
       for (let isLast = false; !isLast;) {
         await sleep(clock, renewalMilliseconds, changed.signal);
-        [isLast, changed] = [signal.aborted, new AbortController()];
+        isLast = signal.aborted;
+        changed = new AbortController();
         const sent = [...notes];
         try {
           if (sent.length > 0) await write(sent);

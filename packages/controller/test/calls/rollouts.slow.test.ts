@@ -53,7 +53,8 @@ describe('a controller', () => {
   it('waits for its check, calls its hook around each node, and reveals no address or credential', async () => {
     pool = await startVirtualPool({ replicas: 2, maxUnavailable: 1, rebootMilliseconds: [60_000] });
     putSecret(pool.cluster);
-    const [shown, logged]: [unknown[], string[]] = [[], []];
+    const shown: unknown[] = [];
+    const logged: string[] = [];
     pool.cluster.onWrite(({ after }) => void shown.push(after));
     const write = (fields: object, message: string): void =>
       void [shown.push(fields), logged.push(message)];
@@ -141,7 +142,8 @@ describe('a controller', () => {
     await pool.time.runUntil(() => pool.isRolled('metal-v1'));
     await first.stop();
     await pool.useClass('metal-v2');
-    let [isClosed, refusals] = [false, 0];
+    let isClosed = false;
+    let refusals = 0;
     endpoint.respond = (response) => response.on('close', () => (isClosed = true));
     const control = {
       ...pool.client,
@@ -155,7 +157,8 @@ describe('a controller', () => {
             )
           : pool.client.patch(resource, object, patch, options)) as VirtualPool['client']['patch'],
     };
-    const [stopping, lost] = [new AbortController(), new AbortController()];
+    const stopping = new AbortController();
+    const lost = new AbortController();
     const policy = { hooks: [{ name: 'chat', url: endpoint.url, timeout: '30m' }] };
     const running = runPoolController(
       { control, namespace, policy, log: silentLogger, clock: pool.time.clock },

@@ -78,7 +78,8 @@ export async function goOnFrom(state: StoredState) {
     return (await sendWrites(next.patches, client)).applied;
   }
   async function actAsAgent(node: Node): Promise<void> {
-    const [{ revision }, { request, report }] = [assignmentOf(node, [pool()]), stagingOf(node)];
+    const { revision } = assignmentOf(node, [pool()]);
+    const { request, report } = stagingOf(node);
     const { target } = pool().spec;
     const onRequest = isRequested(node) || undefined;
     const answer =

@@ -51,10 +51,8 @@ export function admit(
       ? admitResourceSlice(request, state, release)
       : allowed;
   } catch (error) {
-    const [resource, name] = [
-      readable(() => request.resource),
-      readable(() => (request.object as Named).metadata?.name),
-    ];
+    const resource = readable(() => request.resource);
+    const name = readable(() => (request.object as Named).metadata?.name);
     return forbidden(
       textOf(resource),
       name,

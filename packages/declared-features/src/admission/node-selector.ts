@@ -102,7 +102,8 @@ const meetsExpression = (
     case 'DoesNotExist':
       return value === undefined;
     default: {
-      const [own, bound] = [integerOf(value), integerOf(given[0])];
+      const own = integerOf(value);
+      const bound = integerOf(given[0]);
       if (own === undefined || bound === undefined) return false;
       return operator === 'Gt' ? own > bound : own < bound;
     }

@@ -6,7 +6,8 @@ import { gated } from './gated.js';
 type Members = readonly { readonly name: string }[] | undefined;
 
 const haveSameNames = (a: Members, b: Members): boolean => {
-  const [before, after] = [entriesOf(a), entriesOf(b)];
+  const before = entriesOf(a);
+  const after = entriesOf(b);
   return (
     before.length === after.length &&
     before.every((member, position) => (member?.name ?? '') === (after[position]?.name ?? ''))

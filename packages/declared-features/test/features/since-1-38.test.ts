@@ -71,11 +71,9 @@ describe('to run', () => {
 });
 
 describe('to update', () => {
-  const [containers, volumes, memory] = [
-    'DynamicContainers',
-    'DynamicNodeLocalEphemeralVolumes',
-    'InPlacePodVerticalScalingMemoryBackedVolumes',
-  ];
+  const containers = 'DynamicContainers';
+  const volumes = 'DynamicNodeLocalEphemeralVolumes';
+  const memory = 'InPlacePodVerticalScalingMemoryBackedVolumes';
   const named = (...names: string[]) => names.map((name) => ({ name }));
   const inMemory = (sizeLimit?: string): PodVolume => ({
     name: 'm',

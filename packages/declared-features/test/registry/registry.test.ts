@@ -61,7 +61,8 @@ describe('releases', () => {
   });
 
   it('latest is 1.38, which has 17 features and renamed one', () => {
-    const [before, after] = [forVersion('1.37').names, forVersion('1.38').names];
+    const before = forVersion('1.37').names;
+    const after = forVersion('1.38').names;
     expect(forVersion('latest')).toBe(forVersion('1.38'));
     expect(after).toHaveLength(17);
     expect(before.filter((name) => !after.includes(name))).toEqual(['DRANodeAllocatableResources']);

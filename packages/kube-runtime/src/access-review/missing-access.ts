@@ -250,7 +250,8 @@ export class MissingAccessError extends Error {
           .filter((each) => (each.isDenied === true) === isDenied)
           .map(({ reason: _, isDenied: __, ...rule }) => rule),
       );
-    const [granted, denied] = [rules(false), rules(true)];
+    const granted = rules(false);
+    const denied = rules(true);
     return [
       ...(granted === '[]' ? [] : [`bind ${role} with the rules ${granted}`]),
       ...(denied === '[]'

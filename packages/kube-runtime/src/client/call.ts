@@ -127,7 +127,8 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
   const observed = async (method: string, send: () => Promise<WireAnswer>): Promise<WireAnswer> => {
     const started = clock.monotonic();
     const report = (code: number, date = ''): void => {
-      const [seconds, serverTime] = [(clock.monotonic() - started) / 1000, Date.parse(date)];
+      const seconds = (clock.monotonic() - started) / 1000;
+      const serverTime = Date.parse(date);
       onRequest?.({
         method,
         host: transport.host,

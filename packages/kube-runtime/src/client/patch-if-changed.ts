@@ -33,7 +33,8 @@ export const mergePatchOf = (before: object, after: object): Json | undefined =>
 const difference = (before: Json, after: Json): Json =>
   Object.fromEntries(
     [...new Set([...Object.keys(before), ...Object.keys(after)])].flatMap((key) => {
-      const [old, wanted] = [own(before, key), own(after, key)];
+      const old = own(before, key);
+      const wanted = own(after, key);
       if (isEqual(old, wanted)) return [];
       if (wanted === undefined) return [[key, null]];
       return [[key, isRecord(wanted) ? difference(isRecord(old) ? old : {}, wanted) : wanted]];

@@ -58,10 +58,8 @@ export const createTransport = (
     keepAliveMsecs: keepAliveProbeMilliseconds,
     timeout: idleMilliseconds,
   };
-  const [callAgent, watchAgent] = [
-    agentFor(server, proxy, agentOptions),
-    agentFor(server, proxy, agentOptions),
-  ];
+  const callAgent = agentFor(server, proxy, agentOptions);
+  const watchAgent = agentFor(server, proxy, agentOptions);
   const turns = createTurns(options.maximumRequestsInFlight || Infinity);
   const prefix = server.pathname.replace(/\/+$/, '');
   const running = new Set<(failure: Error) => void>();
@@ -223,7 +221,8 @@ export const untilAborted = <T>(work: Promise<T>, signal: AbortSignal): Promise<
  * that a proxy is still opening, and would forget the waiting requests if those fail.
  */
 const createTurns = (size: number) => {
-  const [waiting, started] = [new Set<() => void>(), new Set<() => void>()];
+  const waiting = new Set<() => void>();
+  const started = new Set<() => void>();
   const next = (): void => {
     for (const start of waiting) {
       if (started.size >= size) return;

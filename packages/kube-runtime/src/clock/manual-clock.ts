@@ -45,7 +45,8 @@ export const createManualClock = (
 
   /** Where a timer is, or belongs: thousands of them may wait. */
   const positionOf = (timer: Pending): number => {
-    let [low, high] = [0, pending.length];
+    let low = 0;
+    let high = pending.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if (isLater(pending[middle] ?? timer, timer)) low = middle + 1;

@@ -40,7 +40,8 @@ export function createServerClock(local: Clock = systemClock): ServerClock {
         : { least, most };
     },
     now: () => {
-      const [now, monotonic] = [local.now(), local.monotonic()];
+      const now = local.now();
+      const monotonic = local.monotonic();
       if (offset === undefined) return now;
       const isRight =
         now - monotonic >= offset.least - toleranceMilliseconds &&

@@ -121,7 +121,8 @@ export function lineFinder(text: string): (offset: number) => number {
   return (offset) => {
     if (offset <= 0) return 1;
     ends ??= Array.from(text.matchAll(/\n/g), ({ index }) => index);
-    let [low, high] = [0, ends.length];
+    let low = 0;
+    let high = ends.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
       if ((ends[middle] ?? 0) < offset) low = middle + 1;

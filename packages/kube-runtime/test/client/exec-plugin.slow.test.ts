@@ -214,7 +214,8 @@ describe('§9.r exec plugins', () => {
     const { tlsUrl } = await startServer();
     const pidFile = await write(`hanging-${reason}`, '');
     const script = `echo $$ > ${pidFile}; sleep 60; true`;
-    const [clock, caller] = [createManualClock(), new AbortController()];
+    const clock = createManualClock();
+    const caller = new AbortController();
     const client = await open({
       kubeconfig: kubeconfig(tlsUrl, { exec: { ...hanging, args: ['-c', script] } }),
       clock,

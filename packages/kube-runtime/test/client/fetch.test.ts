@@ -19,7 +19,8 @@ describe('a client that sends through a function', () => {
       fetch: (path, request) => fetch(cluster.url + path, request),
       userAgent: 'spec/1',
     });
-    const [informer, stopping] = [createInformer(client, nodes), new AbortController()];
+    const informer = createInformer(client, nodes);
+    const stopping = new AbortController();
     const stopped = informer.start(stopping.signal);
     await informer.synced;
     await client.create(nodes, { metadata: { name: 'late' } });

@@ -93,7 +93,8 @@ const users: [string, () => object | Promise<object>, string][] = [
 describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (scheme) => {
   /** Only the proxy can resolve the server's name. */
   const setUp = async (options?: Parameters<typeof startProxy>[1]) => {
-    const [server, proxy] = [await startServer(), await startProxy(scheme, options)];
+    const server = await startServer();
+    const proxy = await startProxy(scheme, options);
     const host = `api.cluster.test:${server.port}`;
     const config = (user: object, cluster: object = {}) =>
       kubeconfig(`https://${host}`, user, { 'tls-server-name': 'localhost', ...cluster });
@@ -211,14 +212,10 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
 
   it('holds neither a cancelled request nor a closed client if it is silent', async () => {
     const { proxy, config } = await setUp({ isSilent: true });
-    const [client, cancelling] = [
-      await open({ kubeconfig: config({}, { 'proxy-url': proxy.url }) }),
-      new AbortController(),
-    ];
-    const [cancelled, cutOff] = [
-      failureOf(client.list(nodes, { signal: cancelling.signal })),
-      failureOf(client.list(nodes)),
-    ];
+    const client = await open({ kubeconfig: config({}, { 'proxy-url': proxy.url }) });
+    const cancelling = new AbortController();
+    const cancelled = failureOf(client.list(nodes, { signal: cancelling.signal }));
+    const cutOff = failureOf(client.list(nodes));
     await until(() => proxy.openSockets() === 2);
     cancelling.abort();
     expect((await cancelled).reason).toBe('ClientAborted');
@@ -232,10 +229,8 @@ describe('plain HTTP', () => {
   it.each(['http', 'socks5'] as const)(
     'passes a proxy that speaks %s, without the credentials of the kubeconfig',
     async (scheme) => {
-      const [server, proxy] = [
-        await startStubServer((_, response) => json(response, 200, {})),
-        await startProxy(scheme, { login: 'a:b' }),
-      ];
+      const server = await startStubServer((_, response) => json(response, 200, {}));
+      const proxy = await startProxy(scheme, { login: 'a:b' });
       toStop.push(server.stop);
       const host = `api.cluster.test:${server.port}`;
       const env = { HTTP_PROXY: `${scheme}://a:b@${proxy.host}` };
@@ -252,10 +247,8 @@ describe('plain HTTP', () => {
   );
 
   it('of another client passes the same proxy with createHttpAgent', async () => {
-    const [server, proxy] = [
-      await startStubServer((_, response) => json(response, 200, {})),
-      await startProxy('http'),
-    ];
+    const server = await startStubServer((_, response) => json(response, 200, {}));
+    const proxy = await startProxy('http');
     toStop.push(server.stop);
     const url = `http://mirror.test:${server.port}/v2`;
     const [response] = (await once(

@@ -51,7 +51,8 @@ const calls = {
  */
 const start = async (trouble: Trouble, times: number) => {
   const manual = createManualClock();
-  const [waits, requests]: [number[], RequestFacts[]] = [[], []];
+  const waits: number[] = [];
+  const requests: RequestFacts[] = [];
   const clock: Clock = {
     ...manual,
     startTimer: (milliseconds, callback) => {
@@ -116,10 +117,8 @@ describe('a request is repeated', () => {
   it('unless it is cancelled or its client is closed during the wait', async () => {
     const { client, server, waits } = await start(answer(429, 20), Infinity);
     const cancelling = new AbortController();
-    const [cancelled, cutOff] = [
-      failureOf(client.list(nodes, { signal: cancelling.signal })),
-      failureOf(client.list(nodes)),
-    ];
+    const cancelled = failureOf(client.list(nodes, { signal: cancelling.signal }));
+    const cutOff = failureOf(client.list(nodes));
     await until(() => waits.length === 2);
     cancelling.abort();
     expect((await cancelled).reason).toBe('ClientAborted');

@@ -14,7 +14,8 @@ const listeners = (signal: AbortSignal) => getEventListeners(signal, 'abort').le
 
 describe('sleep', () => {
   it('ends after its time, or at once when the signal aborts, and leaves neither timer nor listener', async () => {
-    const [clock, controller] = [createManualClock(), new AbortController()];
+    const clock = createManualClock();
+    const controller = new AbortController();
     const woke: string[] = [];
     void sleep(clock, 1000, controller.signal).then(() => woke.push('in time'));
     void sleep(clock, 5000, controller.signal).then(() => woke.push('by signal'));
@@ -44,7 +45,8 @@ describe('sleep', () => {
 
 describe('a time limit', () => {
   it('says whether time or the caller ended it, and lets go of both', async () => {
-    const [clock, controller] = [createManualClock(), new AbortController()];
+    const clock = createManualClock();
+    const controller = new AbortController();
     const [late, cancelled, released] = [1000, 5000, 5000].map((limit) =>
       startTimeLimit(clock, limit, controller.signal),
     );

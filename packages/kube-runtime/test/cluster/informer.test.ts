@@ -31,7 +31,8 @@ afterEach(async () => {
 const run = async (
   test: (informer: Informer<Node>, told: string[], requests: string[]) => Promise<void>,
 ) => {
-  const [told, requests]: [string[], string[]] = [[], []];
+  const told: string[] = [];
+  const requests: string[] = [];
   cluster.onRequest(({ verb }) => requests.push(verb));
   const informer = createInformer<Node>(client, nodes, { clock, freeze: true, random: () => 0 });
   informer.onChange({

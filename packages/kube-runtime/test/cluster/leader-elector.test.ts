@@ -79,7 +79,8 @@ describe('§13.3 two replicas over the wire', () => {
   });
 
   it('a leader that the server no longer answers loses the lease, and the other takes it', async () => {
-    const [a, b] = [await candidate('a'), await candidate('b')];
+    const a = await candidate('a');
+    const b = await candidate('b');
     await until(() => [a.state(), b.state()].includes('leading'));
     const [leader, other] = a.state() === 'leading' ? [a, b] : [b, a];
     cluster.faults.add({

@@ -26,11 +26,9 @@ const expired = failure(410, 'Expired', { continue: 'newer' });
 
 /** An informer whose server takes a minute for every answer to a list. */
 const startSlowly = (answers: (ListResult<KubeObject> | KubeError)[]) => {
-  const [clock, source, stopping] = [
-    createManualClock(),
-    createFakeSource(answers),
-    new AbortController(),
-  ];
+  const clock = createManualClock();
+  const source = createFakeSource(answers);
+  const stopping = new AbortController();
   const list = async <T extends KubeObject>(_: unknown, options?: ListOptions) => {
     await sleep(clock, 60_000, stopping.signal);
     return source.list<T>(nodes, options);
@@ -154,7 +152,8 @@ describe('§2.1 waiting for a first list', () => {
 
   it('a controller starts its work after any time, if pages keep arriving', async () => {
     const { clock, informer, stop } = startSlowly([...pages(20), page('10')]);
-    const [queue, ending] = [createWorkQueue({ clock }), new AbortController()];
+    const queue = createWorkQueue({ clock });
+    const ending = new AbortController();
     queue.add('key');
     const reconcile = () => ending.abort();
     const ended = runController({

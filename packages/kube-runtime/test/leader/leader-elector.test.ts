@@ -5,7 +5,8 @@ import { createLeaseServer } from '../support/in-memory-lease.js';
 
 describe('§4 §12.3 taking the lease', () => {
   it('§4.4 creates it, with six fractional digits', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     const a = candidate(server, clock, 'a');
     await clock.advance(0);
     expect(server.current()).toEqual({
@@ -26,7 +27,8 @@ describe('§4 §12.3 taking the lease', () => {
   });
 
   it('§4.3 renews every 2 s, keeping acquireTime and transitions', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     const a = candidate(server, clock, 'a');
     await clock.advance(6000);
     expect(server.writes).toHaveLength(4);
@@ -40,7 +42,8 @@ describe('§4 §12.3 taking the lease', () => {
   });
 
   it('§13.3 of two candidates one leads; the other follows when the record stood still for its whole duration', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let isDown = false;
     const a = candidate(server, clock, 'a', {
       client: server.client(() => (isDown ? refused : undefined)),
@@ -95,7 +98,8 @@ describe('§4 §12.3 taking the lease', () => {
   });
 
   it('§4.3 writes under the version it read; on conflict it reads again', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     const failures: unknown[] = [];
     const a = candidate(server, clock, 'a', { onFailure: (error) => failures.push(error) });
     await clock.advance(0);

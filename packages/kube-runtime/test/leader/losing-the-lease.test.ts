@@ -6,7 +6,8 @@ import { createLeaseServer } from '../support/in-memory-lease.js';
 
 describe('§4.5 losing the lease', () => {
   it('cancels the work at once, when renewing failed for the whole deadline, and says lost', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let isDown = false;
     const a = candidate(server, clock, 'a', {
       client: server.client(() => (isDown ? refused : undefined)),
@@ -26,7 +27,8 @@ describe('§4.5 losing the lease', () => {
   });
 
   it('one failed renewal does not lose it', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let calls = 0;
     const a = candidate(server, clock, 'a', {
       client: server.client(() => (++calls === 3 ? refused : undefined)),
@@ -38,7 +40,8 @@ describe('§4.5 losing the lease', () => {
   });
 
   it('§4.1 one hung call does not lose it: each is given half the deadline', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let calls = 0;
     const failures: unknown[] = [];
     const a = candidate(server, clock, 'a', {
@@ -56,7 +59,8 @@ describe('§4.5 losing the lease', () => {
   });
 
   it('§4.6 a loop that was blocked past the deadline does not write again', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let jump = 0;
     const blocked: ManualClock = {
       ...clock,
@@ -72,7 +76,8 @@ describe('§4.5 losing the lease', () => {
   });
 
   it('somebody else in the record means lost, before any deadline', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     const a = candidate(server, clock, 'a');
     await clock.advance(0);
     server.edit((lease) => ({ ...lease, spec: { ...lease.spec, holderIdentity: 'thief' } }));
@@ -82,7 +87,8 @@ describe('§4.5 losing the lease', () => {
   });
 
   it('work that ignores the loss is not waited for beyond the lease', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let isDown = false;
     const a = candidate(server, clock, 'a', {
       client: server.client(() => (isDown ? refused : undefined)),
@@ -97,7 +103,8 @@ describe('§4.5 losing the lease', () => {
   });
 
   it('§4.7 health fails when a leader is long past expiry', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let jump = 0;
     const a = candidate(
       server,
@@ -115,7 +122,8 @@ describe('§4.5 losing the lease', () => {
 
 describe('§4.5 clean shutdown', () => {
   it('stops the work first, renewing meanwhile, and then releases: empty holder, 1 s', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let finish: () => void = () => undefined;
     const a = candidate(server, clock, 'a', {
       drain: () => new Promise((resolve) => (finish = resolve)),
@@ -135,7 +143,8 @@ describe('§4.5 clean shutdown', () => {
   });
 
   it('releases also after a renewal of which nobody knows whether it arrived', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     let isDown = false;
     const a = candidate(server, clock, 'a', {
       client: server.client(() => (isDown ? refused : undefined)),
@@ -150,7 +159,8 @@ describe('§4.5 clean shutdown', () => {
   });
 
   it('a candidate that never led leaves the lease alone', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     const a = candidate(server, clock, 'a');
     await clock.advance(0);
     const b = candidate(server, clock, 'b');
@@ -164,7 +174,8 @@ describe('§4.5 clean shutdown', () => {
   });
 
   it('rejects with what the work rejects with, and releases', async () => {
-    const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+    const server = createLeaseServer();
+    const clock = createManualClock({ now: start });
     const elector = createLeaderElector({
       client: server.client(),
       namespace: 'garden',
@@ -192,16 +203,15 @@ describe('§12.3 electors race', () => {
           maxLength: 40,
         }),
         async (steps) => {
-          const [server, clock] = [createLeaseServer(), createManualClock({ now: start })];
+          const server = createLeaseServer();
+          const clock = createManualClock({ now: start });
           const state = { a: 'ok', b: 'ok' };
           const clientOf = (name: 'a' | 'b') =>
             server.client(() =>
               state[name] === 'error' ? refused : state[name] === 'hang' ? 'hang' : undefined,
             );
-          const [a, b] = [
-            candidate(server, clock, 'a', { client: clientOf('a') }),
-            candidate(server, clock, 'b', { client: clientOf('b') }),
-          ];
+          const a = candidate(server, clock, 'a', { client: clientOf('a') });
+          const b = candidate(server, clock, 'b', { client: clientOf('b') });
           for (const [forA, forB, wait] of steps) {
             state.a = forA;
             state.b = forB;

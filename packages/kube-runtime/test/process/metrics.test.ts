@@ -40,7 +40,8 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
   });
 
   it('follows a queue', async () => {
-    const [metrics, clock] = [open(), createManualClock()];
+    const metrics = open();
+    const clock = createManualClock();
     const queue = createWorkQueue({ clock, observer: metrics.queue('pools') });
     queue.add('a');
     queue.add('b');
@@ -115,7 +116,8 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
   });
 
   it('takes a program’s own, and keeps two registries apart', async () => {
-    const [metrics, other] = [open(), open()];
+    const metrics = open();
+    const other = open();
     metrics.counter('nodes_updated_total', 'Nodes updated.', ['result']).add({ result: 'ok' }, 2);
     metrics.gauge('nodes_waiting', 'Nodes that wait.').set(3);
     metrics.histogram('drain_seconds', 'Drains.').observe(0.2);

@@ -38,7 +38,8 @@ describe('§3.1 three sets: queued, running, dirty', () => {
 
   it('whoever waits for a key gets the next one', async () => {
     const { queue } = open();
-    const [first, second] = [queue.take(), queue.take()];
+    const first = queue.take();
+    const second = queue.take();
     queue.add('a');
     queue.add('b');
     expect(await Promise.all([first, second])).toEqual(['a', 'b']);

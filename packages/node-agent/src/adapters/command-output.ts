@@ -41,7 +41,8 @@ const mostLines = 2000;
  * keeps an unfinished line back.
  */
 export function createRelay(onLine: (line: string) => void) {
-  let [seen, last] = [{ attempt: '', offset: 0 }, Promise.resolve()];
+  let seen = { attempt: '', offset: 0 };
+  let last = Promise.resolve();
   async function relay(path: string, attempt: string, isOver: boolean): Promise<void> {
     const offset = seen.attempt === attempt ? seen.offset : 0;
     const { bytes, end } = await endOfOutput(path, offset);

@@ -70,7 +70,8 @@ export async function processesOf(
  * tidy up gets that time too.
  */
 export async function stopProcesses(attempt: string, session: number | undefined): Promise<void> {
-  const [known, end] = [new Set<string>(), performance.now() + graceMilliseconds];
+  const known = new Set<string>();
+  const end = performance.now() + graceMilliseconds;
   // A process that waits for a dead disk outlasts SIGKILL.
   for (let [isFirst, kills] = [true, 0]; kills < 10; isFirst = false) {
     const found = await processesOf(attempt, session, known);

@@ -114,10 +114,8 @@ export function createRunnerWith(
   return {
     run: async ({ command, args, deadlineMilliseconds, attempt, environment }, signal) => {
       signal.throwIfAborted();
-      const [outputFile, traceFile] = [
-        await pathOf(files.commandOutput),
-        await pathOf(files.commandTrace),
-      ];
+      const outputFile = await pathOf(files.commandOutput);
+      const traceFile = await pathOf(files.commandTrace);
       const located = await locate(root, command);
       await makeDirectory(dirname(outputFile));
       await rm(outputFile, { force: true });
@@ -171,7 +169,8 @@ export function createRunnerWith(
       await recordKill(await pathOf(files.commandTrace), attempt);
     },
     traceOf: async (attempt) => {
-      const [traceFile, isAlive] = [await pathOf(files.commandTrace), await isRunning(attempt)];
+      const traceFile = await pathOf(files.commandTrace);
+      const isAlive = await isRunning(attempt);
       if (!isAlive) await removeTraceDraft(traceFile);
       const trace = await readTrace(traceFile, attempt);
       if (trace?.result !== undefined)

@@ -47,7 +47,10 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
         `${items.length} Nodes have the host name ${nodeName}; set nodeName in the agent's config`,
       );
     const name = items[0]?.metadata?.name;
-    if (name !== undefined) [nodeName, findByHostName] = [name, false];
+    if (name !== undefined) {
+      nodeName = name;
+      findByHostName = false;
+    }
     return items[0];
   };
   const getNode = async (): Promise<Node | undefined> => {

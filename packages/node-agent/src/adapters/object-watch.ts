@@ -96,12 +96,16 @@ export async function keepWatching<T extends KubeObject>(
   };
 
   const noteSuccess = (): void => {
-    [failures, readableSince, isReported] = [0, undefined, false];
+    failures = 0;
+    readableSince = undefined;
+    isReported = false;
     watch.working();
   };
 
   const noteFailure = async (error: unknown): Promise<void> => {
-    [resourceVersion, hasAnswered, failures] = [undefined, false, failures + 1];
+    resourceVersion = undefined;
+    hasAnswered = false;
+    failures += 1;
     watch.seen(undefined);
     // One failure is normal. A read is also how the agent learns that its certificate is no longer
     // accepted.

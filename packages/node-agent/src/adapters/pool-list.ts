@@ -84,7 +84,8 @@ const poolWith = (name: string, spec: unknown): InPlacePool =>
 export function readPools(items: readonly KubeObject[]): PoolList {
   const unreadable = new Map<string, string>();
   const pools = items.map((item) => {
-    const [name, spec] = [item.metadata?.name ?? '', Reflect.get(item, 'spec') as unknown];
+    const name = item.metadata?.name ?? '';
+    const spec = Reflect.get(item, 'spec') as unknown;
     const problems = check('InPlacePool', poolWith(name, spec), 'ignore');
     if (problems.length === 0) return poolWith(name, spec);
     unreadable.set(

@@ -30,7 +30,8 @@ export const leaveNode = (config: AgentConfig | undefined): Promise<string | und
 
 async function removeAnnotations(config: AgentConfig | undefined): Promise<void> {
   if (config === undefined) throw new Error('its config cannot be read');
-  const [nodeName, findByHostName] = [config.nodeName, isFoundByLabel(config)];
+  const nodeName = config.nodeName;
+  const findByHostName = isFoundByLabel(config);
   const client = await openClient((await withKubeconfig(config)) ?? config, {
     userAgent: program,
     fieldManager: program,

@@ -56,7 +56,8 @@ export function svgDiagram(): string {
 
 function arrow({ from, on, by, to }: Transition, index: number): string {
   const y = top + rowHeight * (index + 1);
-  const [x, end] = [xOf(from), xOf(to)];
+  const x = xOf(from);
+  const end = xOf(to);
   const way = from === to ? `M${x} ${y - 8}h30v8H${x}` : `M${x} ${y}H${end}`;
   const middle = from === to ? x + columnWidth / 2 + 30 : (x + end) / 2;
   return `<path d="${way}" fill="none" stroke="#000" marker-end="url(#to)"/><text x="${middle}" y="${y - 5}">${on} (${by})</text>`;

@@ -46,7 +46,8 @@ export function poolView(
   readonly keys: readonly string[];
 } {
   const node = hasDates(given) ? toPlain<Node>(given) : (given as Node);
-  const [found, suffixed] = [annotationsOf(node), suffixedKeys(node)];
+  const found = annotationsOf(node);
+  const suffixed = suffixedKeys(node);
   const ownKey = (mark: string): string => `${mark}.${suffixOf(pool)}`;
   const keyOf = (isShared ?? suffixed.length > 0) ? ownKey : (mark: string): string => mark;
   const keys = [...notes.filter((note) => note in found), ...suffixed];

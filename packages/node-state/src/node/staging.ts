@@ -72,7 +72,8 @@ const nothing: Staging = {};
 /** A stale report is left out, and one that cannot be read counts as a failure. */
 export function stagingOf({ metadata }: Node): Staging {
   const found = metadata?.annotations;
-  const [reported, requested] = [found?.[marks.staging], found?.[marks.stagingRequest]];
+  const reported = found?.[marks.staging];
+  const requested = found?.[marks.stagingRequest];
   if (reported === undefined && requested === undefined) return nothing;
   const report =
     reported === undefined

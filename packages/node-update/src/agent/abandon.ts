@@ -78,10 +78,8 @@ export async function sweepLeftovers(
  */
 export async function forgetUnstarted({ run }: Journal, files: FileSystem): Promise<void> {
   if (run?.failure !== undefined) return;
-  const [stored, applied] = [
-    await files.read(paths.inProgress),
-    await files.read(paths.lastApplied),
-  ];
+  const stored = await files.read(paths.inProgress);
+  const applied = await files.read(paths.lastApplied);
   if (stored && applied && Buffer.compare(stored, applied) !== 0)
     await files.write(paths.inProgress, applied, 0o600);
 }

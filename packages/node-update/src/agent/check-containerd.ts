@@ -68,7 +68,8 @@ async function needsRepair(
     text === undefined ? undefined : containerdSettingsOf(usable(await readApplied(ports.files)));
   if (text === undefined || settings === undefined) return false;
   await forwardCniPlugins([debianCniFolder], ports.files, unmanagedFiles).catch(() => undefined);
-  const [files, release] = [filesAfter(ports, []), await ports.containerd?.version(signal)];
+  const files = filesAfter(ports, []);
+  const release = await ports.containerd?.version(signal);
   const fault = await findFault(files, settings, release);
   if (fault === undefined) return false;
   if (!fault.stopsPods || !mayRepair) throw fault.error;

@@ -54,10 +54,8 @@ export async function readRunningOs(
   config: OperatingSystemConfig,
   { ports, settings: { osVersionField } }: Pick<StepContext, 'ports' | 'settings'>,
 ): Promise<RunningOs | PlanProblem> {
-  const [wanted, facts] = [
-    osVersionOf(config),
-    { osRelease: await ports.host.osRelease(), osVersionField },
-  ];
+  const wanted = osVersionOf(config);
+  const facts = { osRelease: await ports.host.osRelease(), osVersionField };
   const running = runningOs(wanted, facts);
   // Parsing the applied config is costly, and it is needed only to rule out a false match of
   // VERSION_ID.

@@ -45,7 +45,8 @@ export async function forwardCniPlugins(
     )
       continue;
     for (const name of (await files.list?.(folder)) ?? standardPlugins) {
-      const [from, to] = [`${containerdPaths.cniPlugins}/${name}`, `${folder}/${name}`];
+      const from = `${containerdPaths.cniPlugins}/${name}`;
+      const to = `${folder}/${name}`;
       if (unmanaged.includes(from) || !(await exists(files, to)) || (await exists(files, from)))
         continue;
       await files.write(from, `#!/bin/sh\nexec '${to.replaceAll("'", "'\\''")}' "$@"\n`, 0o755);

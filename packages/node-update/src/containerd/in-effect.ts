@@ -157,7 +157,8 @@ function check(config: Table, settings: ContainerdSettings, release: string | un
 
 /** @source containerd, `LoadConfig` and `mergeConfig` */
 function withImport(all: Table, file: Table, release: string | undefined): Table {
-  const [before, own] = [versionOf(all, release), versionOf(file, release)];
+  const before = versionOf(all, release);
+  const own = versionOf(file, release);
   const disabled = {
     disabled_plugins: [all, file].flatMap((each) => listOf(each['disabled_plugins'])),
   };

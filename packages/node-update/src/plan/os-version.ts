@@ -90,7 +90,8 @@ export const isComparable = (wanted: string): boolean => lineOf(wanted) !== unde
  * version lacks are 0.
  */
 export function isInLine(version: string, wanted: string): boolean {
-  const [numbers, line] = [numbersOf(version), lineOf(wanted)];
+  const numbers = numbersOf(version);
+  const line = lineOf(wanted);
   return numbers.length > 0 && line?.every((part, at) => part === (numbers[at] ?? 0n)) === true;
 }
 
@@ -111,7 +112,8 @@ function isExactlyInLine(version: string, wanted: string): boolean {
 }
 
 function refines(version: string, shorter: string): boolean {
-  const [numbers, fewer] = [numbersOf(version), numbersOf(shorter)];
+  const numbers = numbersOf(version);
+  const fewer = numbersOf(shorter);
   return numbers.length > fewer.length && fewer.every((part, at) => part === numbers[at]);
 }
 

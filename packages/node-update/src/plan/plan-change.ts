@@ -93,7 +93,8 @@ function needsOsUpdate(
   desired: OperatingSystemConfig,
   facts: PlanFacts,
 ): boolean | PlanProblem {
-  const [previous, wanted] = [osVersionOf(applied), osVersionOf(desired)];
+  const previous = osVersionOf(applied);
+  const wanted = osVersionOf(desired);
   if (wanted === '') return false;
   const running = runningOs(wanted, { ...facts, previous });
   if ('code' in running) return running;

@@ -132,7 +132,8 @@ interface Success {
   readonly relapses: number;
 }
 
-const [string, number] = [{ type: 'string' }, { type: 'number' }];
+const string = { type: 'string' };
+const number = { type: 'number' };
 const strings: ConfigSchema = { type: 'array', items: string };
 const moment = { bootID: string, since: number };
 const work = object(

@@ -158,7 +158,8 @@ async function removeUnusedRegistries({ ports, config, run }: StepContext): Prom
 
 async function writeHosts(registry: RegistryConfig, context: StepContext): Promise<void> {
   const { files } = context.ports;
-  const [path, wanted] = [hostsPath(registry.upstream), hostsToml(registry)];
+  const path = hostsPath(registry.upstream);
+  const wanted = hostsToml(registry);
   if (context.settings.unmanagedFiles?.includes(path) || (await readText(files, path)) === wanted)
     return;
   if (registry.readinessProbe === true) await probeHosts(registry, context);

@@ -192,7 +192,8 @@ async function note(
   bootID: string,
   moment: Moment,
 ): Promise<void> {
-  const [now, ticks] = [ports.clock.now(), monotonic(ports.clock)];
+  const now = ports.clock.now();
+  const ticks = monotonic(ports.clock);
   const { osUpdate, id } = run();
   const before = osUpdate?.bootID === bootID ? osUpdate : undefined;
   const runs = (osUpdate?.runs ?? 0) + (moment.state === 'running' ? 1 : 0);

@@ -22,7 +22,9 @@ it.each([
   'tokens are written at the start, %s, and at the next check after a failure',
   async (_, own, gardeners, minutes) => {
     const { ports, now, log, files } = createMemoryNode();
-    const [start, stop, reads] = [now(), new AbortController(), [] as number[]];
+    const start = now();
+    const stop = new AbortController();
+    const reads: number[] = [];
     const getSecret = async (): Promise<Secret> => {
       const count = reads.push((now() - start) / 60_000);
       if (count === 5) stop.abort();

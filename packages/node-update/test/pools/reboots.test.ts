@@ -21,7 +21,8 @@ async function play(
   host: Host,
   script: Readonly<Record<number, (host: Host) => void>>,
 ): Promise<void> {
-  const [began, left] = [host.memory.now(), Object.entries(script)];
+  const began = host.memory.now();
+  const left = Object.entries(script);
   await host.pass(60, () => {
     if (left[0] !== undefined && host.memory.now() - began >= Number(left[0][0]) * 60_000)
       left.shift()![1](host);

@@ -67,7 +67,8 @@ describe('the host report', () => {
   it('stays removed if its pool is deleted, although a cached list still has the pool', async () => {
     const host = createHost(pool());
     await host.pass(1);
-    [host.state.cached, host.state.pools] = [[pool()], []];
+    host.state.cached = [pool()];
+    host.state.pools = [];
     host.change((node) => annotated(node, { [marks.hostReport]: null }));
     await host.pass(0.2);
     expect(host.patches()).toBe(1);

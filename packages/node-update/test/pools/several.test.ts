@@ -4,7 +4,8 @@ import { hostReportOf, poolView, stagingOf } from '@gardener-inplace/node-state/
 import { annotated, pool, revisionOf } from './fixture.js';
 import { type Behaviour, createHost, type Host } from './host.js';
 
-const [boot, os] = [pool({ prepare: ['prepare'] }, 'boot'), pool({ prepare: ['prepare'] }, 'os')];
+const boot = pool({ prepare: ['prepare'] }, 'boot');
+const os = pool({ prepare: ['prepare'] }, 'os');
 const askedPool = ({ memory }: Host): string => memory.commands.at(-1)!.environment!['POOL']!;
 const seen = (host: Host, name: string) => poolView(host.node(), name).node;
 const states = (host: Host) => ['boot', 'os'].map((name) => hostReportOf(seen(host, name))?.state);

@@ -83,7 +83,8 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     hasLimit,
   } = facts;
   if (budgets.length === 0) return { on: () => [], coveredOn: () => new Map() };
-  const [budgetsOf, tiedClaims] = [indexBudgets(budgets), memoized(indexTiedClaims(volumes))];
+  const budgetsOf = indexBudgets(budgets);
+  const tiedClaims = memoized(indexTiedClaims(volumes));
   const byName = new Map(nodes.map((node) => [nameOf(node), node]));
   const searches = [indexHosts(() => nodes), indexHosts(otherNodes ?? (() => []))];
   const leaving = memoized((name: string) =>
@@ -116,7 +117,8 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     };
     const most = own.length === 1 ? mostAway(budget) : undefined;
     if (most === undefined) return eviction;
-    const [node, siblings] = [byName.get(name) ?? {}, coveredOn(name).get(budget)!];
+    const node = byName.get(name) ?? {};
+    const siblings = coveredOn(name).get(budget)!;
     const lacksHost = (each: Pod, away?: ReadonlySet<string>): boolean =>
       !toleratesCordon(each) &&
       !searches.some((hostsOf) =>

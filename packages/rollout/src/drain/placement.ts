@@ -42,10 +42,8 @@ function meets(
   requirement: Requirements[number],
   labels: Readonly<Record<string, string>> = {},
 ): boolean {
-  const [operator, excess]: [string, number] = [
-    requirement.operator,
-    Number(labels[requirement.key]) - Number(requirement.values?.[0]),
-  ];
+  const operator: string = requirement.operator;
+  const excess: number = Number(labels[requirement.key]) - Number(requirement.values?.[0]);
   return operator === 'Gt'
     ? excess > 0
     : operator === 'Lt'

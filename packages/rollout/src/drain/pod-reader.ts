@@ -88,7 +88,8 @@ export function createPodReader(
   options: PodReaderOptions = {},
 ): (pod: Input<Pod>) => CheckedObject<Pod> {
   const { keepsLocalVolumes, keepsPlacement = keepsLocalVolumes, needsFeatures } = options;
-  const [shared, sharedNodeName] = [createInterner(), createInterner()];
+  const shared = createInterner();
+  const sharedNodeName = createInterner();
   const withLocalVolumes = (kept: Volumes, pod: Pod = {}): Volumes => {
     const local = keepsLocalVolumes ? localVolumesOf(pod) : [];
     if (local.length === 0) return kept;

@@ -232,7 +232,8 @@ export function runsToCompletion(pod: Pod): boolean {
 }
 
 const singleReplica: Check = (pod, { replicasOf }) => {
-  const [owner, replicas] = [controllerOf(pod), replicasOf(pod)];
+  const owner = controllerOf(pod);
+  const replicas = replicasOf(pod);
   if (owner === undefined || runsToCompletion(pod) || replicas?.nodes.size !== 1) return undefined;
   const isAlone = replicas.count === 1;
   const role = isAlone

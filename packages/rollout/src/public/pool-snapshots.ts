@@ -72,10 +72,8 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const budgets = plainList<PodDisruptionBudget>('PodDisruptionBudget', objects.budgets);
   const machineSets = plainList<MachineSet>('MachineSet', objects.machineSets);
   const setsByOwner = byKeys(machineSets, ownersOf);
-  const [unownedSets, unownedMachines] = [
-    machineSets.filter(isUnowned),
-    machines.filter(isUnowned),
-  ];
+  const unownedSets = machineSets.filter(isUnowned);
+  const unownedMachines = machines.filter(isUnowned);
   const machinesByOwner = byKeys(machines, ownersOf);
   const nodesByName = byKeys(nodes, (node) => [nameOf(node)]);
   const pods = plainList<Pod>('Pod', objects.pods).map((pod) => {
@@ -128,7 +126,8 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       // A machine that comes back under another name may lack the pool's label. `explain` names
       // that node.
       const twins = ownMachines.flatMap((machine) => {
-        const [name, { providerID = '' }] = [nodeNameOf(machine), readableMachine(machine).spec];
+        const name = nodeNameOf(machine);
+        const { providerID = '' } = readableMachine(machine).spec;
         const twin = twinOf(
           readableNode(nodesByName.get(name)?.[0] ?? { metadata: { name }, spec: { providerID } }),
         );

@@ -206,7 +206,8 @@ function placeOfLeasedPool(
   { nodes: given, record }: LeasedPool,
   lease: ConductorSnapshot['lease'],
 ): Place {
-  const [nodes, metadata] = [given.map(readableNode), readableMetadata(lease)];
+  const nodes = given.map(readableNode);
+  const metadata = readableMetadata(lease);
   const { namespace = '', name = '', uid, resourceVersion } = metadata;
   const address = {
     store: 'target',

@@ -189,11 +189,9 @@ describe('text of any length that a node writes stays out of the records', () =>
     const start = labelledPool({ nodes: 2 });
     const driver = drive(start, policy);
     const sizes: number[] = [];
-    let [node, lease, record]: [Node, unknown, string | undefined] = [
-      start.nodes[0]!,
-      undefined,
-      undefined,
-    ];
+    let node: Node = start.nodes[0]!;
+    let lease: unknown;
+    let record: string | undefined;
     for (const step of steps) {
       node = patched(node, step, text);
       const objects = {

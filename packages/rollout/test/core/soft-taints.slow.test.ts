@@ -151,7 +151,8 @@ describe.each([
     ],
     ['is added although an old owner is on record', annotated({ [owner]: 'other' }), ours, clean],
   ])('%s', (__, before, waiting, after) => {
-    const [finished, reverted] = [started(before), started(before)];
+    const finished = started(before);
+    const reverted = started(before);
     expect(marksOn(finished.second())).toEqual(waiting);
     expect(lint(finished.second())).toEqual([]);
     finished.finish();
@@ -268,7 +269,8 @@ describe('with Machines', () => {
 
   it('a manual pool is tainted and reported alike, and a conductor writes no taint', () => {
     const pool = started({ orchestrationType: 'Manual' });
-    const [snapshot, now] = [pool.world.snapshot(), pool.now()];
+    const snapshot = pool.world.snapshot();
+    const now = pool.now();
     for (const { nodes } of [
       explain(snapshot, {}, now),
       explainNodePool(nodePools(objectsOf(snapshot))[0]!, { now }),

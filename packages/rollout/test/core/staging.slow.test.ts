@@ -34,7 +34,9 @@ const reporting = (
 const request = (owner: string, checksum = 'new'): Annotations => ({
   [marks.stagingRequest]: JSON.stringify({ owner, checksum, since: '2026-01-01T00:00:00Z' }),
 });
-const [a, b, c] = ['node-01', 'node-02', 'node-03'] as const;
+const a = 'node-01';
+const b = 'node-02';
+const c = 'node-03';
 const names = [a, b, c];
 
 /** Three outdated nodes under one of the drivers. */
@@ -83,7 +85,8 @@ function withoutMachines(policy: PoolPolicy): World {
   const nodes = new Map(
     labelledPool({ nodes: 3 }).nodes.map((node) => [node.metadata!.name!, node]),
   );
-  let [record, minutes]: [string | undefined, number] = [undefined, 0];
+  let record: string | undefined;
+  let minutes: number = 0;
   const now = (): string => new Date(Date.UTC(2026, 11, 1, 0, minutes)).toISOString();
   const plan = () =>
     planNodes(

@@ -16,7 +16,8 @@ const named = (name: string, { metadata, spec, status }: Pod = {}): Pod => ({
   status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }], ...status },
 });
 const critical = { priority: 2_000_001_000, terminationGracePeriodSeconds: 300 };
-const [app, store] = [named('app'), named('store', { spec: critical })];
+const app = named('app');
+const store = named('store', { spec: critical });
 const leaving = (until: number, more: Pod = {}): Pod =>
   named('app', { ...more, metadata: { deletionTimestamp: at(until), ...more.metadata } });
 const guardedApp = named('app', { metadata: { labels: { app: 'store' } } });

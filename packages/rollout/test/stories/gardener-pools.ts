@@ -39,7 +39,8 @@ export class Controlled extends Rollout {
     const isHere = ({ spec }: Pod): boolean =>
       nodes.some((node) => nameOf(node) === spec?.nodeName);
     const all = this.pods.map(trimPod);
-    const [pods, otherPods] = [all.filter(isHere), all.filter((pod) => !isHere(pod))];
+    const pods = all.filter(isHere);
+    const otherPods = all.filter((pod) => !isHere(pod));
     return {
       ...this.control,
       ...this.facts,

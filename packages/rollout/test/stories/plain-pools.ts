@@ -106,7 +106,8 @@ export class Plain extends WithoutGardener {
   }
 
   protected reconcile(): boolean {
-    const [before, { record, decisions }] = [this.stored, this.plan()];
+    const before = this.stored;
+    const { record, decisions } = this.plan();
     return (
       this.setRecord(record).send(...decisions.map(({ writes }) => writes)) || record !== before
     );
@@ -185,7 +186,8 @@ export class InPlace extends WithoutGardener {
 
   protected reconcile(): boolean {
     this.renewReports();
-    const [before, { status, decisions }] = [JSON.stringify(this.object.status), this.plan()];
+    const before = JSON.stringify(this.object.status);
+    const { status, decisions } = this.plan();
     this.object = { ...this.object, status };
     return this.send(...decisions.map(({ writes }) => writes)) || JSON.stringify(status) !== before;
   }
@@ -199,7 +201,8 @@ export class InPlace extends WithoutGardener {
   private renewReports(): void {
     const { pools } = this.snapshot();
     for (const node of this.nodes.filter((each) => !this.silent.has(nameOf(each)))) {
-      const [{ revision }, last] = [assignmentOf(node, pools), hostReportOf(node)];
+      const { revision } = assignmentOf(node, pools);
+      const last = hostReportOf(node);
       const state = this.updated.has(nameOf(node)) ? 'up-to-date' : 'outdated';
       if (
         revision === undefined ||

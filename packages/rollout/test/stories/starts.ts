@@ -37,7 +37,8 @@ export const healthyReplicas = (currentHealthy: number) => (pool: Rollout) => {
     spec: { selector: {} },
     status,
   };
-  [pool.pods, pool.budgets] = [[podOf('ReplicaSet', 'web', first)], [budget]];
+  pool.pods = [podOf('ReplicaSet', 'web', first)];
+  pool.budgets = [budget];
 };
 
 /** The control plane node of another pool, and the static pods of all. */
@@ -48,7 +49,8 @@ const peer =
       { metadata: { name: 'cp', labels: controlPlane }, ...isReady },
       patch,
     ) as Node;
-    [pool.otherNodes, pool.pods] = [[node], pods];
+    pool.otherNodes = [node];
+    pool.pods = pods;
   };
 
 const healthyPods = [

@@ -20,7 +20,10 @@ import {
 import { rehearse } from '../../src/machines.js';
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 
-export const [first, second, third, fourth] = ['node-01', 'node-02', 'node-03', 'node-04'] as const;
+export const first = 'node-01';
+export const second = 'node-02';
+export const third = 'node-03';
+export const fourth = 'node-04';
 export const ready = { type: 'Ready', status: 'True' } as const;
 export const notReady = { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
 export const gpus = (amount: string | null) => ({
@@ -381,10 +384,8 @@ export abstract class Rollout {
   }
 
   protected end(name: string, result: 'successful' | 'failed'): this {
-    const [vocabulary, { target = '' }] = [
-      this.policy.vocabulary ?? this.vocabulary,
-      readiness(this.node(name)),
-    ];
+    const vocabulary = this.policy.vocabulary ?? this.vocabulary;
+    const { target = '' } = readiness(this.node(name));
     const attempt = { target, bootID: 'after', started: this.time(), ended: this.time() };
     return this.change(
       name,

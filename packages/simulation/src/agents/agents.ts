@@ -69,7 +69,8 @@ export function startAgents(
   const time = (): string => new Date(clock.now()).toISOString();
 
   const reconcile = async (name: string, abort: AbortSignal): Promise<ReconcileResult> => {
-    const [node, host] = [nodes.get(name), hosts(name)];
+    const node = nodes.get(name);
+    const host = hosts(name);
     if (node === undefined || host === undefined || away.has(name)) return;
     const { ready, result, vocabulary, target, claim = '', attempt } = readiness(node);
     if (!ready && options.staging !== undefined && (await host.facts()).isUp) {

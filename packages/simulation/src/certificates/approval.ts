@@ -140,6 +140,7 @@ function judgeNodeAgent(question: QuestionInput): Approval | undefined {
 }
 
 const isSameSet = (a: readonly string[], b: readonly string[]): boolean => {
-  const [one, other] = [new Set(a), new Set(b)];
+  const one = new Set(a);
+  const other = new Set(b);
   return one.size === other.size && [...one].every((value) => other.has(value));
 };

@@ -38,7 +38,8 @@ interface SigningRequest extends KubeObject {
 }
 
 /** Of a certificate, as kube-controller-manager bounds them; who asks for none gets the longest. */
-const [shortestSeconds, longestSeconds] = [600, 365 * 86_400];
+const shortestSeconds = 600;
+const longestSeconds = 365 * 86_400;
 const { certificateSigningRequests: requests } = resources;
 
 /**

@@ -128,10 +128,8 @@ async function writeOperation(
   signal: AbortSignal,
 ): Promise<void> {
   const key = 'gardener.cloud/operation';
-  const [before, wanted] = [
-    written.metadata?.annotations?.[key],
-    after.metadata?.annotations?.[key],
-  ];
+  const before = written.metadata?.annotations?.[key];
+  const wanted = after.metadata?.annotations?.[key];
   if (before === wanted) return;
   const { namespace, name = '', resourceVersion } = written.metadata ?? {};
   const body = { metadata: { resourceVersion, annotations: { [key]: wanted ?? null } } };

@@ -162,10 +162,8 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
       tellsDown,
     });
     if (status === undefined) return node;
-    const [name, patch] = [
-      node.metadata?.name ?? '',
-      { type: 'strategic', body: { status } },
-    ] as const;
+    const name = node.metadata?.name ?? '';
+    const patch = { type: 'strategic', body: { status } } as const;
     const stored = await client.patch<Node>(resources.nodes, { name }, patch, {
       signal: abort,
       subresource: 'status',

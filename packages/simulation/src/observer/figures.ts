@@ -100,10 +100,8 @@ export function createFigures(world: World): FigureKeeper {
       const tally = tallyOf(pool);
       const program = programOf(write.userAgent);
       tally.writes.set(program, (tally.writes.get(program) ?? 0) + 1);
-      const [before, after] = [
-        write.before as Observed | undefined,
-        write.after as Observed | undefined,
-      ];
+      const before = write.before as Observed | undefined;
+      const after = write.after as Observed | undefined;
       if (
         write.resource.plural === 'machines' &&
         before !== undefined &&

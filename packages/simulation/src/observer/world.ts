@@ -131,10 +131,8 @@ export const ownerOf = (object: Observed | undefined): string | undefined =>
 export function claimOf(
   node: Observed | undefined,
 ): { readonly target: string; readonly since: string } | undefined {
-  const [target, since] = [
-    annotation(node, `${prefix}/target`),
-    annotation(node, `${prefix}/selected-since`),
-  ];
+  const target = annotation(node, `${prefix}/target`);
+  const since = annotation(node, `${prefix}/selected-since`);
   return target === undefined ? undefined : { target, since: since ?? '' };
 }
 

@@ -12,7 +12,8 @@ export interface FailedPodBackoff {
 }
 
 /** @source Kubernetes, `failedPodsBackoff` of the DaemonSet controller */
-const [firstMilliseconds, longestMilliseconds] = [1000, 900_000];
+const firstMilliseconds = 1000;
+const longestMilliseconds = 900_000;
 
 /** A workload's first failure on a node is free. After that the delay doubles. */
 export function createFailedPodBackoff(clock: Clock): FailedPodBackoff {

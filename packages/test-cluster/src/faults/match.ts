@@ -19,7 +19,8 @@ const wantedVerbs = ({ verb }: FaultMatch): readonly Verb[] | undefined =>
 export function checkFault({ match = {}, effect }: Fault): void {
   const lack = lackOf(effect);
   if (lack) throw new TypeError(`a fault of type ${effect.type} needs ${lack}`);
-  const [possible, wanted] = [verbsOf(effect), wantedVerbs(match)];
+  const possible = verbsOf(effect);
+  const wanted = wantedVerbs(match);
   if (
     possible === undefined ||
     wanted === undefined ||

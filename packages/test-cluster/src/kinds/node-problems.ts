@@ -32,7 +32,8 @@ export function updatedNodeProblems(
   before: KubeObject,
   after: KubeObject,
 ): readonly FieldProblem[] {
-  const [was, is] = [objectAt(before, 'spec'), objectAt(after, 'spec')];
+  const was = objectAt(before, 'spec');
+  const is = objectAt(after, 'spec');
   const addresses = arrayAt(objectAt(after, 'status'), 'addresses');
   return [
     ...addresses.flatMap((address, index) =>

@@ -54,7 +54,8 @@ const statusTypes = {
 export const nodeRules: KindRules = {
   decode: (node, cannot) => {
     demandTypes(node, { spec: isObject, status: isObject }, '', cannot);
-    const [spec, status] = [objectAt(node, 'spec'), objectAt(node, 'status')];
+    const spec = objectAt(node, 'spec');
+    const status = objectAt(node, 'status');
     demandTypes(spec, specTypes, 'spec.', cannot);
     demandTypes(status, statusTypes, 'status.', cannot);
     for (const taint of arrayAt(spec, 'taints'))

@@ -5,7 +5,8 @@ import type { KubeObject } from '../kube-object.js';
 
 /** Little of a pod's spec may change after creation. */
 export function podUpdateProblems(before: KubeObject, after: KubeObject): readonly FieldProblem[] {
-  const [was, is] = [objectAt(before, 'spec'), objectAt(after, 'spec')];
+  const was = objectAt(before, 'spec');
+  const is = objectAt(after, 'spec');
   for (const field of ['containers', 'initContainers']) {
     if (arrayAt(was, field).length !== arrayAt(is, field).length)
       return [forbiddenValue(`spec.${field}`, 'pod updates may not add or remove containers')];
@@ -20,7 +21,8 @@ export function podUpdateProblems(before: KubeObject, after: KubeObject): readon
 
 /** A deadline may come, and come nearer. */
 function deadlineProblems(was: JsonObject, is: JsonObject): readonly FieldProblem[] {
-  const [old, next] = [was['activeDeadlineSeconds'], is['activeDeadlineSeconds']];
+  const old = was['activeDeadlineSeconds'];
+  const next = is['activeDeadlineSeconds'];
   const refuse = (why: string) => [invalidValue('spec.activeDeadlineSeconds', next ?? null, why)];
   if (typeof next !== 'number')
     return old === undefined ? [] : refuse('must not update from a positive integer to nil value');

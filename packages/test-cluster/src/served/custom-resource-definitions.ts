@@ -120,12 +120,10 @@ export function definedBy(definition: JsonObject): CustomResource | undefined {
   const spec = objectAt(definition, 'spec');
   const names = objectAt(spec, 'names');
   const version = storageVersion(spec);
-  const [group, name, plural, kind] = [
-    stringAt(spec, 'group'),
-    stringAt(version, 'name'),
-    stringAt(names, 'plural'),
-    stringAt(names, 'kind'),
-  ];
+  const group = stringAt(spec, 'group');
+  const name = stringAt(version, 'name');
+  const plural = stringAt(names, 'plural');
+  const kind = stringAt(names, 'kind');
   if (!group || !name || !plural || !kind) return undefined;
   return {
     group,

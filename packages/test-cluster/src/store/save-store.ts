@@ -62,7 +62,8 @@ function objectOf(
   findKind: (apiVersion: string, kind: string) => ResourceType | undefined,
 ): readonly [ResourceType, KubeObject] {
   const object = isJsonObject(item) ? item : {};
-  const [apiVersion, kind] = [stringAt(object, 'apiVersion'), stringAt(object, 'kind')];
+  const apiVersion = stringAt(object, 'apiVersion');
+  const kind = stringAt(object, 'kind');
   const resource = apiVersion && kind ? findKind(apiVersion, kind) : undefined;
   if (!resource)
     throw new Error(

@@ -61,7 +61,8 @@ const versionMatch = 'resourceVersionMatch';
 
 /** How a version is meant must be told only together with one, and in words the server knows. */
 function listProblems(query: URLSearchParams): readonly FieldProblem[] {
-  const [match, version] = [query.get(versionMatch), query.get('resourceVersion')];
+  const match = query.get(versionMatch);
+  const version = query.get('resourceVersion');
   const ofMatch = match
     ? [
         ...(version

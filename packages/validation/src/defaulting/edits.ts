@@ -128,10 +128,8 @@ export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot 
     if (value !== undefined && memberAt(spec, ...path) === undefined)
       spec = withValueAt(spec, path, value);
   }
-  const [before, after] = [
-    membersOf(memberAt(stored, 'metadata')),
-    membersOf(memberAt(manifest, 'metadata')),
-  ];
+  const before = membersOf(memberAt(stored, 'metadata'));
+  const after = membersOf(memberAt(manifest, 'metadata'));
   const merged = (name: string): Members => ({
     ...membersOf(before[name]),
     ...membersOf(after[name]),

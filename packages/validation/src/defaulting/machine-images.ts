@@ -175,7 +175,8 @@ function offeredImage(
 
 /** The best guess without a CloudProfile. */
 function assumedImage(pool: Pool, before: Pool | undefined): Completion {
-  const [value, path] = [imageOf(pool), pool.path.child('machine', 'image')];
+  const value = imageOf(pool);
+  const path = pool.path.child('machine', 'image');
   const { name = '', version = '' } = pool.image ?? {};
   const prefix = imagePrefixOf(version);
   // An old manifest that left its image to the server can't be compared with.

@@ -13,7 +13,8 @@ import {
 } from './edits.js';
 
 const fixedAmounts = { cpu: '80m', memory: '1Gi', pid: '20k' };
-const [mebibyte, gibibyte] = [1_048_576, 1_073_741_824];
+const mebibyte = 1_048_576;
+const gibibyte = 1_073_741_824;
 
 const reservedIn = (specOrPool: unknown): unknown =>
   memberAt(specOrPool, 'kubernetes', 'kubelet', 'kubeReserved');

@@ -88,7 +88,9 @@ export function choicesOf<Offer extends { readonly version: string }, State>(
   const choices = Array.from<VersionChoice>({ length: offers.length });
   const stops: Stop<State>[] = [];
   for (const { offer, index } of ascending) {
-    const [{ version }, state, classification] = [offer, choose(offer), classify(offer)];
+    const { version } = offer;
+    const state = choose(offer);
+    const classification = classify(offer);
     const reasons = judge(stored, state);
     const current = state === draft;
     const allowed = reasons.length === 0;

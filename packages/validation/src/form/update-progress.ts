@@ -236,7 +236,8 @@ export function updateProgress(shoot: unknown): UpdateProgress {
       pools: [],
     };
   const view = readShoot(shoot, 'shipped');
-  const [operation, isOutdated] = [operationCode(view), hasOutdatedNodes(view)];
+  const operation = operationCode(view);
+  const isOutdated = hasOutdatedNodes(view);
   const pools = view.pools.map((pool) => ({
     name: pool.name,
     ...progressOf(poolCode(operation, listedCode(view, pool), isOutdated)),

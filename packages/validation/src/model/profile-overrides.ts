@@ -31,10 +31,8 @@ function mergeLists(
 
 /** A life cycle replaces the parent's. An expiration date moves only its end. */
 function mergeLifeCycle(inherited: Members, own: Members): Members {
-  const [lifecycle, expirationDate] = [
-    entriesOf(memberAt(own, 'lifecycle')),
-    memberAt(own, 'expirationDate'),
-  ];
+  const lifecycle = entriesOf(memberAt(own, 'lifecycle'));
+  const expirationDate = memberAt(own, 'expirationDate');
   if (lifecycle.length > 0) {
     const { classification: _classification, expirationDate: _expirationDate, ...rest } = inherited;
     return { ...rest, lifecycle };

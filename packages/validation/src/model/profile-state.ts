@@ -79,7 +79,8 @@ export function profileState(
   options: ValidationOptions & { readonly old?: unknown },
 ): ProfileState & VersionLists {
   const settings = settingsOf(options);
-  const [own, capabilities] = [readImageCatalog(profile, settings), capabilitiesIn(profile)];
+  const own = readImageCatalog(profile, settings);
+  const capabilities = capabilitiesIn(profile);
   const old = isGiven(options?.old) ? readImageCatalog(options.old, settings) : undefined;
   const isMigration =
     old !== undefined && capabilitiesIn(options.old).size > 0 !== capabilities.size > 0;
@@ -147,7 +148,8 @@ export function namespacedProfileState(
     settings,
   );
   const offered = byVersion(stored.kubernetes);
-  const [inherited, earlier] = [byVersion(parent.kubernetes), byVersion(old.kubernetes)];
+  const inherited = byVersion(parent.kubernetes);
+  const earlier = byVersion(old.kubernetes);
 
   const shared: readonly OverriddenVersion[] = versions
     .filter(({ image, version }) => parent.find(image, version))

@@ -85,7 +85,8 @@ const sameQuantity = (left: unknown, right: unknown): boolean => {
 };
 
 const sameDuration = (left: unknown, right: unknown): boolean => {
-  const [one, other] = [parseDuration(left as string), parseDuration(right as string)];
+  const one = parseDuration(left as string);
+  const other = parseDuration(right as string);
   return one.ok && other.ok && one.value === other.value;
 };
 
@@ -110,7 +111,8 @@ const sameScalar = (pair: Pair): boolean => {
   if (sameTime(pair)) return true;
   if (isOpaque) return false;
   const fallback = defaultOf(pair);
-  const [one, other] = [left ?? fallback, right ?? fallback];
+  const one = left ?? fallback;
+  const other = right ?? fallback;
   if (Object.is(one, other)) return true;
   if (quantityMaps.has(parent) || (name === 'containerLogMaxSize' && !maps.has(parent)))
     return sameQuantity(one, other);

@@ -198,10 +198,8 @@ export const lifeCycleOf = (entry: unknown): Expirable => ({
 
 /** What is unreadable in the life cycle of one entry of a `versions` list. */
 export function lifeCycleDefects(entry: unknown, path: FieldPath): readonly Defect[] {
-  const [classification, stages] = [
-    memberAt(entry, 'classification') ?? '',
-    memberAt(entry, 'lifecycle') ?? [],
-  ];
+  const classification = memberAt(entry, 'classification') ?? '';
+  const stages = memberAt(entry, 'lifecycle') ?? [];
   const time = (parent: unknown, at: FieldPath, name: string): readonly Defect[] => {
     const value = memberAt(parent, name);
     return isUnreadable(value)

@@ -88,7 +88,8 @@ export function chooseVersion(
   if (!isForced && !autoUpdate) return undefined;
   const current = parseVersion(version);
   const listed = offers.flatMap((offer): readonly Candidate[] => {
-    const [parsed, stage] = [parseVersion(offer.version), stageOf(offer, time)];
+    const parsed = parseVersion(offer.version);
+    const stage = stageOf(offer, time);
     return parsed.ok ? [{ ...parsed.value, version: offer.version, stage }] : [];
   });
   const higher = listed.filter(

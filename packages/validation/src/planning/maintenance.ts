@@ -267,10 +267,8 @@ function maintain(
   // In an autoUpdate section that is given, an omitted kubernetesVersion is false and an omitted
   // machineImageVersion is true.
   const automatic = membersOf(memberAt(shoot.spec, 'maintenance', 'autoUpdate'));
-  const [types, images] = [
-    machineTypesIn(cloudProfile),
-    byName(memberAt(cloudProfile, 'spec', 'machineImages')),
-  ];
+  const types = machineTypesIn(cloudProfile);
+  const images = byName(memberAt(cloudProfile, 'spec', 'machineImages'));
   const kubernetes = (version: string): Choice | undefined =>
     catalog.kubernetes.length === 0
       ? undefined
@@ -300,10 +298,8 @@ function maintain(
   };
   const hasImages = !isUnmanaged(shoot);
   const pools = shoot.pools.map((pool) => {
-    const [own, system] = [
-      pool.pinnedVersion === undefined ? undefined : pinned(pool.version),
-      hasImages ? image(pool) : undefined,
-    ];
+    const own = pool.pinnedVersion === undefined ? undefined : pinned(pool.version);
+    const system = hasImages ? image(pool) : undefined;
     const worker = applied(
       applied(pool.worker, ['kubernetes', 'version'], own),
       ['machine', 'image', 'version'],

@@ -67,7 +67,8 @@ function costsToTheEnd(
   while (wave.size > 0) {
     const changed = new Set<number>();
     for (const stop of wave) {
-      const [k, i] = [Math.floor(stop / image.length), stop % image.length];
+      const k = Math.floor(stop / image.length);
+      const i = stop % image.length;
       const ahead = (rest[i]?.[k] ?? 0) + (together[k]?.[i] ?? 0) + weights.update;
       lower(halfway[k] ?? new Float64Array(), image[i], ahead, (from) =>
         changed.add(k * image.length + from),
@@ -75,7 +76,8 @@ function costsToTheEnd(
     }
     wave = new Set();
     for (const stop of changed) {
-      const [k, i] = [Math.floor(stop / image.length), stop % image.length];
+      const k = Math.floor(stop / image.length);
+      const i = stop % image.length;
       const reached = wave;
       lower(rest[i] ?? new Float64Array(), kubernetes[k], halfway[k]?.[i] ?? 0, (from) =>
         reached.add(from * image.length + i),

@@ -170,10 +170,8 @@ function refusedExpiry(
   about: Params = {},
 ): readonly Finding[] {
   const hasStages = version.lifecycle.length > 0;
-  const [field, expirationDate] = [
-    version.path.child(hasStages ? 'lifecycle' : 'expirationDate'),
-    expiryOf(version),
-  ];
+  const field = version.path.child(hasStages ? 'lifecycle' : 'expirationDate');
+  const expirationDate = expiryOf(version);
   const params = { ...about, version: version.version };
   const mayStayOpen = before !== undefined && 'image' in version;
   if (!hasStages && expirationDate === undefined)

@@ -25,7 +25,8 @@ function runtimeFindings({
   entry,
   kubeletVersionConstraint: constraint,
 }: ImageVersion): Findings {
-  const [cris, at] = [entriesOf(memberAt(entry, 'cri')), path.child('cri')];
+  const cris = entriesOf(memberAt(entry, 'cri'));
+  const at = path.child('cri');
   const names = cris.map((cri) => textOf(memberAt(cri, 'name')) ?? '');
   return [
     ...repeated(names, (value, index) =>
@@ -33,10 +34,9 @@ function runtimeFindings({
     ),
     ...outside(names, ['containerd'], (index) => at.index(index).child('name')),
     ...cris.flatMap((cri, place) => {
-      const [types, typeAt] = [
-        runtimeTypesOf(cri),
-        (index: number) => at.index(place).child('containerRuntimes').index(index).child('type'),
-      ];
+      const types = runtimeTypesOf(cri);
+      const typeAt = (index: number) =>
+        at.index(place).child('containerRuntimes').index(index).child('type');
       return [
         ...types.flatMap((value, index) =>
           value !== '' && isLabelValue(value)
@@ -90,14 +90,10 @@ function flavorFindings(
   { path, entry }: ImageVersion,
   { capabilities, parent, isMigration }: VersionLists,
 ): Findings {
-  const [listed, given] = [
-    textsOf(memberAt(entry, 'architectures')),
-    entriesOf(memberAt(entry, 'capabilityFlavors')),
-  ];
-  const [at, architectureAt] = [
-    path.child('capabilityFlavors'),
-    (index: number) => path.child('architectures').index(index),
-  ];
+  const listed = textsOf(memberAt(entry, 'architectures'));
+  const given = entriesOf(memberAt(entry, 'capabilityFlavors'));
+  const at = path.child('capabilityFlavors');
+  const architectureAt = (index: number) => path.child('architectures').index(index);
   if (capabilities.size === 0) {
     const refused =
       given.length > 0 && parent === undefined && !isMigration

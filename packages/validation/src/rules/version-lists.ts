@@ -159,7 +159,8 @@ function lifeCycleFindings({ path, classification, expirationDate, lifecycle }: 
         }),
     ),
     ...lifecycle.flatMap(({ classification: stage, start }, index) => {
-      const [at, earlier] = [path.child('lifecycle').index(index), latest];
+      const at = path.child('lifecycle').index(index);
+      const earlier = latest;
       const isEarly =
         stages.indexOf(stage) < stages.indexOf(lifecycle[index - 1]?.classification ?? '');
       if (start !== undefined) latest = instantOf(start);

@@ -3,7 +3,8 @@ import { forbidden, mergeCloudProfile, type Rule, type ShootUpdate } from '../..
 import { shoot, type ShootPart } from '../builders.js';
 
 const now = '2026-06-01T00:00:00Z';
-const [past, future] = ['2026-01-01T00:00:00Z', '2027-01-01T00:00:00Z'];
+const past = '2026-01-01T00:00:00Z';
+const future = '2027-01-01T00:00:00Z';
 
 /** The first value most of the time, so that many cases have nothing else wrong. */
 const mostly = <T>(weight: number, usual: T, ...odd: readonly T[]): fc.Arbitrary<T> =>

@@ -2,7 +2,8 @@ import { describe, expect, it } from '@jest/globals';
 import { lifeCycleOf, stageOf } from '../../src/model/versions.js';
 
 const now = Date.parse('2026-01-01T00:00:00Z');
-const [past, future] = ['2020-01-01T00:00:00Z', '2099-01-01T00:00:00Z'];
+const past = '2020-01-01T00:00:00Z';
+const future = '2099-01-01T00:00:00Z';
 const stages = (starts: object) => ({
   lifecycle: Object.entries(starts).map(([classification, startTime]) => ({
     classification,

@@ -3,7 +3,8 @@ import { mergeCloudProfile } from '../../src/index.js';
 
 const merged = (parent: object, own: object) =>
   mergeCloudProfile({ spec: parent }, { spec: own }).spec;
-const [march, june] = ['2027-03-01T00:00:00Z', '2027-06-01T00:00:00Z'];
+const march = '2027-03-01T00:00:00Z';
+const june = '2027-06-01T00:00:00Z';
 const supported = { classification: 'supported' };
 const images = (...versions: readonly object[]) => ({
   machineImages: [{ name: 'gardenlinux', versions }],

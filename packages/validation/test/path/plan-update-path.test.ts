@@ -279,7 +279,8 @@ describe('no allowed way: the chain that breaks the fewest rules', () => {
       kubernetes,
     );
     const onlyExpired = cloudProfile([expired, from('1.2.0', '1.0.0')], kubernetes);
-    const [newer, target] = [at('1.30.1', '1.2.0'), at('1.30.1', '1.1.0')];
+    const newer = at('1.30.1', '1.2.0');
+    const target = at('1.30.1', '1.1.0');
     expect(told(plan(newer, target, older))).toEqual(['1.30.1 1.0.0 (V-SHOOT-15)', '1.30.1 1.1.0']);
     expect(told(plan(newer, target, onlyExpired))).toEqual(['1.30.1 1.1.0 (V-SHOOT-15, V-ADM-05)']);
   });
@@ -329,7 +330,8 @@ describe('a version that is not available yet', () => {
 });
 
 describe('the request', () => {
-  const [current, target] = [at('1.30.1', '1.0.0'), at('1.31.5', '1.1.0')];
+  const current = at('1.30.1', '1.0.0');
+  const target = at('1.31.5', '1.1.0');
 
   it('may spell versions as kubectl prints them', () => {
     expect(told(plan(at('v1.30.1', '1.0.0'), at('v1.31.5', 'v1.1.0')))).toEqual(['1.31.5 1.1.0']);

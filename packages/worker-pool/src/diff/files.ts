@@ -40,7 +40,8 @@ export interface FileChanges {
  * @source gardener-node-agent, `computeFileDiffs`
  */
 export function diffFiles(applied: readonly File[], desired: readonly File[]): FileChanges {
-  const [before, after] = [byPath(listOf(applied)), byPath(listOf(desired))];
+  const before = byPath(listOf(applied));
+  const after = byPath(listOf(desired));
   return {
     changed: [...after.values()].filter((file) => !sameContent(file, before.get(file.path))),
     deleted: [...before.values()].filter(({ path }) => !after.has(path)),

@@ -14,7 +14,8 @@ import { ok } from '../result.js';
  */
 export function minorUpdateResult(from: string, to: string): Result<boolean> {
   if (from === to) return ok(false);
-  const [before, after] = [parseVersion(from), parseVersion(to)];
+  const before = parseVersion(from);
+  const after = parseVersion(to);
   if (!before.ok) return before;
   return after.ok ? ok(before.value.minor !== after.value.minor) : after;
 }

@@ -107,12 +107,14 @@ export function osMatchResult(
 }
 
 function isExactly(current: string, desired: string): Result<boolean> | undefined {
-  const [running, wanted] = [numbersOf(current), numbersOf(desired)];
+  const running = numbersOf(current);
+  const wanted = numbersOf(desired);
   if (running === undefined || wanted === undefined) return undefined;
   const sameNumbers = Array.from({ length: Math.max(running.length, wanted.length) }).every(
     (_, at) => (running[at] ?? 0n) === (wanted[at] ?? 0n),
   );
-  const [suffix, wantedSuffix] = [suffixOf(current), suffixOf(desired)];
+  const suffix = suffixOf(current);
+  const wantedSuffix = suffixOf(desired);
   return ok(sameNumbers && (suffix === '' || wantedSuffix === '' || suffix === wantedSuffix));
 }
 

@@ -80,7 +80,8 @@ export function buildMachineDeployments(
   requireOptions('buildMachineDeployments', input, ['technicalID'], ['worker', 'pool']);
   const options = toPlain<BuildMachineDeployments>(input);
   const { pool, credentials, additionalData, additionalDataInPlace } = options;
-  const [name, prefix] = [textOf(pool?.name), textOf(options.technicalID)];
+  const name = textOf(pool?.name);
+  const prefix = textOf(options.technicalID);
   if (!name.ok) return name;
   if (!prefix.ok) return prefix;
   const hash = workerPoolHash({

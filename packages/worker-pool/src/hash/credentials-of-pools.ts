@@ -14,10 +14,8 @@ export function credentialsOfPools(
 ): (poolName: string) => Credentials | undefined {
   const rotation = credentials?.rotation;
   if (!rotation) return () => undefined;
-  const [ofAuthorities, ofKey] = [
-    rotationOfPools(rotation.certificateAuthorities),
-    rotationOfPools(rotation.serviceAccountKey),
-  ];
+  const ofAuthorities = rotationOfPools(rotation.certificateAuthorities);
+  const ofKey = rotationOfPools(rotation.serviceAccountKey);
   return (poolName) => ({
     rotation: {
       certificateAuthorities: ofAuthorities(poolName),

@@ -29,7 +29,8 @@ export function atOnceChanges(before: PlacedPool, after: PlacedPool): readonly T
   const versions = [before, after].map(({ shoot, pool }) =>
     effectiveKubernetesVersion(shoot, pool),
   );
-  const [old, current] = [settingsOf(before), settingsOf(after)];
+  const old = settingsOf(before);
+  const current = settingsOf(after);
   const settings = [...new Set([...Object.keys(old), ...Object.keys(current)])].filter(
     (name) => !hashedSettings.includes(name),
   );

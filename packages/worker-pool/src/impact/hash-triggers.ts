@@ -50,7 +50,8 @@ const differences = (
   map(all([itemsOf(before), itemsOf(after)]), ([old = [], current = []]) => {
     const names = [...new Set([...old, ...current].map(({ name }) => name))];
     return names.flatMap((name) => {
-      const [was, is] = [textOf(old, name), textOf(current, name)];
+      const was = textOf(old, name);
+      const is = textOf(current, name);
       return was === is ? [] : [trigger(name, pathOfItem(name, after.pool, after.path), was, is)];
     });
   });

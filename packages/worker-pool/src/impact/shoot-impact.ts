@@ -73,7 +73,8 @@ export function shootImpact(
   cloudProfile?: Input<CloudProfile>,
   options: ShootImpactOptions = {},
 ): ShootImpact {
-  const [old, changed] = [toPlain<Shoot>(stored), toPlain<Shoot>(wanted)];
+  const old = toPlain<Shoot>(stored);
+  const changed = toPlain<Shoot>(wanted);
   const { providerData, ...rules } = options ?? {};
   const takesStatus =
     isAbsent(changed?.status) &&

@@ -16,11 +16,13 @@ export const isHibernated = ({ shoot }: PlacedPool): boolean =>
 export function shrinkingChanges(before: PlacedPool, after: PlacedPool): readonly string[] {
   if (isHibernated(before)) return [];
   if (isHibernated(after)) return ['spec.hibernation.enabled'];
-  const [was, is] = [before.pool.maximum, after.pool.maximum];
+  const was = before.pool.maximum;
+  const is = after.pool.maximum;
   if (typeof was !== 'number' || typeof is !== 'number') return [];
   if (is < was) return [`${after.path}.maximum`];
   // Each zone has a MachineDeployment, named after its position, with a share of the maximum.
-  const [old, zones] = [listOf(before.pool.zones), listOf(after.pool.zones)];
+  const old = listOf(before.pool.zones);
+  const zones = listOf(after.pool.zones);
   const loses = old.some(
     (zone, index) =>
       (zones[index] === zone ? shareOf(is, index, zones.length) : 0) <

@@ -10,7 +10,9 @@ export const modeHelp =
  * the owner, others no more than the group.
  */
 function isOrdinary(mode: number): boolean {
-  const [owner, group, others] = [(mode >> 6) & 7, (mode >> 3) & 7, mode & 7];
+  const owner = (mode >> 6) & 7;
+  const group = (mode >> 3) & 7;
+  const others = mode & 7;
   const writesOnly = (bits: number): boolean => (bits & 6) === 2;
   return (
     mode <= 0o7777 &&

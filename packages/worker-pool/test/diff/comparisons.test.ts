@@ -114,7 +114,8 @@ describe('credential rotations', () => {
       serviceAccountKey: sa === undefined ? {} : { lastInitiationTime: sa },
     },
   });
-  const [early, late] = ['2024-01-01T11:30:00Z', '2024-01-01T12:30:00Z'];
+  const early = '2024-01-01T11:30:00Z';
+  const late = '2024-01-01T12:30:00Z';
 
   it.each([
     ['both moved', at(early, early), at(late, late), true, true],

@@ -370,7 +370,8 @@ describe('the fate of a pool and its machine class agree', () => {
     fc.assert(
       fc.property(pool, pool, (before, after) => {
         fc.pre(before.updateStrategy === after.updateStrategy);
-        const [old, current] = [shootWith({ pools: [before] }), shootWith({ pools: [after] })];
+        const old = shootWith({ pools: [before] });
+        const current = shootWith({ pools: [after] });
         const isTouched = shootImpact(old, current).pools[0]?.fate !== 'untouched';
         expect(classesOf(old).join() !== classesOf(current).join()).toBe(isTouched);
       }),

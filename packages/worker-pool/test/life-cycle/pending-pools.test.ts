@@ -126,7 +126,8 @@ describe('before a Worker is touched', () => {
       );
     fc.assert(
       fc.property(pool, pool, (before, after) => {
-        const [old, shoot] = [shootWith({ pools: [before] }), shootWith({ pools: [after] })];
+        const old = shootWith({ pools: [before] });
+        const shoot = shootWith({ pools: [after] });
         const isPending = pendingOf(valueOf(addPendingPools(shoot, finishedWorker(old)))) !== null;
         expect(isPending).toBe(
           valueOf(desiredHashOf(old, before)) !== valueOf(desiredHashOf(shoot, after)),

@@ -179,10 +179,8 @@ describe('whether a write makes a Shoot reconcile', () => {
       true,
     ],
   ])('%s', (_, before, after, increased) => {
-    const [old, shoot] = [
-      shootWith({ pools: [poolWith(before)] }),
-      shootWith({ pools: [poolWith(after)] }),
-    ];
+    const old = shootWith({ pools: [poolWith(before)] });
+    const shoot = shootWith({ pools: [poolWith(after)] });
     expect(generationChange(old, shoot).increased).toBe(increased);
   });
 

@@ -204,7 +204,8 @@ describe('what a provider extension makes of a pool', () => {
     const credentials = {
       rotation: { certificateAuthorities: { lastInitiationTime: '2025-01-01T00:00:00Z' } },
     };
-    const [before, after] = [build(poolWith()), build(poolWith(), { credentials })];
+    const before = build(poolWith());
+    const after = build(poolWith(), { credentials });
     expect(after.machineClasses[0]?.metadata?.name).not.toBe(
       before.machineClasses[0]?.metadata?.name,
     );

@@ -7,7 +7,8 @@ import { fleetOf, type Fleet } from './feature-fleet.js';
 export type Library = (workload: Workload) => Timings;
 
 /** The size that goals are about. */
-const [goalNodes, goalSignatures] = [5_000, 64];
+const goalNodes = 5_000;
+const goalSignatures = 64;
 
 export interface Size {
   readonly nodes: number;
@@ -81,8 +82,10 @@ const countMatching = (nodes: Fleet['nodes'], required: readonly string[]): numb
 
 /** How the index grows: twenty times as many nodes should take no longer to ask. */
 export const featureIndexGrowth = (): Comparison => {
-  const [small, large] = [fleetOf(goalNodes, goalSignatures), fleetOf(100_000, goalSignatures)];
-  const [few, many] = [createNodeFeatureIndex(small.nodes), createNodeFeatureIndex(large.nodes)];
+  const small = fleetOf(goalNodes, goalSignatures);
+  const large = fleetOf(100_000, goalSignatures);
+  const few = createNodeFeatureIndex(small.nodes);
+  const many = createNodeFeatureIndex(large.nodes);
   return {
     name: 'which nodes fit: the index of a larger cluster',
     input: `100000 nodes against ${goalNodes}, ${goalSignatures} different lists`,

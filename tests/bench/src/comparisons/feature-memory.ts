@@ -4,7 +4,8 @@ import { createNodeFeatureIndex } from '@gardener-inplace/declared-features';
 import type { Row } from '../row.js';
 import { fleetOf } from './feature-fleet.js';
 
-const [count, signatures] = [100_000, 64];
+const count = 100_000;
+const signatures = 64;
 
 const collectGarbage = (): (() => void) => {
   setFlagsFromString('--expose-gc');

@@ -3,10 +3,8 @@ import type { Comparison } from '../row.js';
 import { cloudProfile, shootOf } from './shoot-update.js';
 
 const verdictOn = (pools: number): (() => unknown) => {
-  const [old, shoot] = [
-    shootOf(pools, '1.33.4', '1877.10.0'),
-    shootOf(pools, '1.34.1', '1877.12.0'),
-  ];
+  const old = shootOf(pools, '1.33.4', '1877.10.0');
+  const shoot = shootOf(pools, '1.34.1', '1877.12.0');
   return () => reviewShoot({ old, shoot, cloudProfile }, { now: '2026-03-01T00:00:00Z' });
 };
 

@@ -2,7 +2,8 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import { forVersion, preflight } from '@gardener-inplace/declared-features';
 import type { Comparison } from '../row.js';
 
-const [nodeCount, podCount] = [5_000, 100_000];
+const nodeCount = 5_000;
+const podCount = 100_000;
 const features = forVersion('1.36').names;
 
 const downgradeOf = (nodesAsked: number, podsAsked: number): (() => unknown) => {

@@ -9,7 +9,8 @@ const options = { featureGates: { InPlaceNodeUpdates: true } };
  * need a CloudProfile.
  */
 export const shootStructure = (): Comparison => {
-  const [old, shoot] = [shootOf(10, '1.33.4', '1877.10.0'), shootOf(10, '1.34.1', '1877.12.0')];
+  const old = shootOf(10, '1.33.4', '1877.10.0');
+  const shoot = shootOf(10, '1.34.1', '1877.12.0');
   const ours = () => checkStructure('Shoot', shoot);
   const peer = () => validateShootUpdate(old, shoot, options);
   if (ours().length + peer().length > 0) throw new Error('the update is meant to be allowed');

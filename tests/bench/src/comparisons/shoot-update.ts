@@ -81,10 +81,12 @@ const options = {
  * looks at own members only.
  */
 export const shootUpdate = (isShort: boolean): Comparison => {
-  const [old, shoot] = [shootOf(10, '1.33.4', '1877.10.0'), shootOf(10, '1.34.1', '1877.12.0')];
+  const old = shootOf(10, '1.33.4', '1877.10.0');
+  const shoot = shootOf(10, '1.34.1', '1877.12.0');
   const ajv = new Ajv({ allErrors: true, ownProperties: true, allowUnionTypes: true });
   const compile = (schema: JsonSchema) => ajv.compile(schema);
-  const [isShoot, isCloudProfile] = [compile(schemas.Shoot), compile(schemas.CloudProfile)];
+  const isShoot = compile(schemas.Shoot);
+  const isCloudProfile = compile(schemas.CloudProfile);
   const { errors } = reviewShoot({ old, shoot, cloudProfile }, options);
   if (errors.length > 0 || !isShoot(shoot) || !isCloudProfile(cloudProfile))
     throw new Error('the update is meant to be allowed');

@@ -17,7 +17,8 @@ const cloudProfile: CloudProfile = {
 
 /** Every answer for a form, with reasons and paths, against the verdict on one of its choices. */
 export const versionChoicesOfPool = (): Comparison => {
-  const [old, shoot] = [shootOf(3, '1.33.4', '1877.10.0'), shootOf(3, '1.33.4', '1877.12.0')];
+  const old = shootOf(3, '1.33.4', '1877.10.0');
+  const shoot = shootOf(3, '1.33.4', '1877.12.0');
   const options = { now: '2026-03-01T00:00:00Z', unknownFields: 'ignore' } as const;
   const ours = () => versionChoices({ shoot: old, pool: 'pool-0', cloudProfile }, options);
   const floor = () => judgeShoot({ old, shoot, cloudProfile }, options);
@@ -61,11 +62,9 @@ export const kubernetesChoicesOfManyPools = (): Comparison => {
       })) ?? [];
     return { ...rest, spec: { ...spec, provider: { type: 'metal', workers } } };
   };
-  const [old, shoot, options] = [
-    withKubelets('1.35.4'),
-    withKubelets('1.36.2'),
-    { now: '2026-03-01T00:00:00Z' },
-  ];
+  const old = withKubelets('1.35.4');
+  const shoot = withKubelets('1.36.2');
+  const options = { now: '2026-03-01T00:00:00Z' };
   const ours = () => versionChoices({ shoot: old, pool: 'pool-0', cloudProfile: profile }, options);
   const floor = () => judgeShoot({ old, shoot, cloudProfile: profile }, options);
   const { images, controlPlane } = ours();

@@ -19,7 +19,9 @@ import { plainNodeRows, plainNodes, pool } from './plain-nodes.js';
 
 export const chartRow = 'chart: peak memory';
 
-const [mebibytes, podsPerNode, reviews] = [512, 30, 10];
+const mebibytes = 512;
+const podsPerNode = 30;
+const reviews = 10;
 const { group, version, plural, kind } = resources.inPlacePools;
 const registration = {
   metadata: { name: 'gardener-inplace-pools-self-signed' },
@@ -54,11 +56,9 @@ async function webhookSize(nodes: number): Promise<Row> {
   const cluster = await startLargeCluster(nodes, 0, 0, false);
   cluster.store.put(resources.validatingWebhookConfigurations, registration);
   const folder = mkdtempSync(join(tmpdir(), 'chart-sizes-'));
-  const [kubeconfig, config, [port = 0]] = [
-    join(folder, 'kubeconfig'),
-    join(folder, 'config.json'),
-    await freePorts(1),
-  ];
+  const kubeconfig = join(folder, 'kubeconfig');
+  const config = join(folder, 'config.json');
+  const [port = 0] = await freePorts(1);
   const settings = {
     kubernetesVersion: '1.36.2',
     inPlacePools: true,

@@ -16,7 +16,9 @@ export const conductorRows = {
 export const conductorTimeRow =
   'processor time of the conductor for a change of a pod in another pool';
 
-const [nodes, memoryMebibytes, maxUnavailable] = [1_000, 256, 5];
+const nodes = 1_000;
+const memoryMebibytes = 256;
+const maxUnavailable = 5;
 /** Every tenth node, and so every tenth pod, is in this pool. */
 const pool = 'pool-0';
 const pollMilliseconds = 10_000;

@@ -11,7 +11,10 @@ import { startLimitedProgram } from './limited-program.js';
 
 export const controllerMemoryRow = 'peak memory of the controller';
 
-const [nodes, pods, memoryMebibytes, maxUnavailable] = [1_000, 100_000, 256, 5];
+const nodes = 1_000;
+const pods = 100_000;
+const memoryMebibytes = 256;
+const maxUnavailable = 5;
 
 /** The heap limits that the manifests of every program set for a container of this size. */
 export function nodeOptions(mebibytes: number): string {
@@ -30,7 +33,8 @@ export function nodeOptions(mebibytes: number): string {
 export async function* controllerMemory(): AsyncGenerator<Row> {
   const cluster = await startLargeCluster(nodes, pods, 4500);
   const folder = mkdtempSync(join(tmpdir(), 'controller-memory-'));
-  const [kubeconfig, config] = [join(folder, 'kubeconfig'), join(folder, 'config.json')];
+  const kubeconfig = join(folder, 'kubeconfig');
+  const config = join(folder, 'config.json');
   writeFileSync(kubeconfig, cluster.kubeconfig);
   writeFileSync(
     config,

@@ -100,10 +100,8 @@ export async function startLargeCluster(
   };
   const server = createServer((request, response) => {
     const { pathname, search, searchParams } = new URL(request.url ?? '/', cluster.url);
-    const [from, limit] = [
-      Number(searchParams.get('continue')),
-      Number(searchParams.get('limit') ?? pods),
-    ];
+    const from = Number(searchParams.get('continue'));
+    const limit = Number(searchParams.get('limit') ?? pods);
     const eviction = /-(\d+)\/eviction$/.exec(pathname);
     requests += 1;
     response.setHeader('content-type', 'application/json');

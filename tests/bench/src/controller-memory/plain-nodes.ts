@@ -131,7 +131,8 @@ export async function* plainNodes(
   store.put(resources.inPlacePools, { ...pool, metadata: { ...pool.metadata, generation: 1 } });
 
   const folder = mkdtempSync(join(tmpdir(), 'plain-nodes-'));
-  const [kubeconfig, config] = [join(folder, 'kubeconfig'), join(folder, 'config.json')];
+  const kubeconfig = join(folder, 'kubeconfig');
+  const config = join(folder, 'config.json');
   writeFileSync(kubeconfig, cluster.kubeconfig);
   writeFileSync(
     config,
@@ -163,7 +164,8 @@ export async function* plainNodes(
     let first = 0;
     for (const { outdated: most, maxUnavailable } of rollouts) {
       const outdated = Math.min(most, nodes / 2);
-      const [before, { metadata, spec }] = [agents.writes(), stored()];
+      const before = agents.writes();
+      const { metadata, spec } = stored();
       for (const node of all().slice(first, (first += outdated))) agents.report(node, 'outdated');
       const generation = (metadata?.generation ?? 0) + 1;
       store.put(resources.inPlacePools, {

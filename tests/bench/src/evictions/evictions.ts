@@ -42,7 +42,8 @@ async function rowOf(
     input: runs === 1 ? input : `${input}; mean of ${runs} runs`,
     unit: 'evictions',
   } as const;
-  const [ours, floor] = [await mean('ours'), await mean('anchor')];
+  const ours = await mean('ours');
+  const floor = await mean('anchor');
   return {
     name,
     ...about,

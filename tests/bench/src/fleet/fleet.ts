@@ -4,7 +4,9 @@ import { messageFrom } from '../message-from.js';
 import type { Row } from '../row.js';
 import type { FleetFinding } from './fleet-probe.js';
 
-const [pools, nodesPerPool, wavePerPool] = [50, 100, 2];
+const pools = 50;
+const nodesPerPool = 100;
+const wavePerPool = 2;
 const input = `${pools * nodesPerPool} nodes in ${pools} pools, in one process with their API server and controller`;
 
 /** How large a fleet one process carries. */

@@ -12,7 +12,8 @@ import { nodeName, poolSecret, secretName, startMachine } from './machine.js';
 export const idleAgentRow = 'idle node agent';
 
 const limitMegabytes = 90;
-const [settleSeconds, idleSeconds] = [35, 60];
+const settleSeconds = 35;
+const idleSeconds = 60;
 
 /**
  * Measures the single executable after its first config, and the same process after an update.

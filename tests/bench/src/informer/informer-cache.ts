@@ -5,7 +5,8 @@ import { messageFrom } from '../message-from.js';
 import type { Row } from '../row.js';
 import type { Finding } from './probe.js';
 
-const [nodes, pods] = [5_000, 100_000];
+const nodes = 5_000;
+const pods = 100_000;
 const input = `${nodes} nodes, ${pods} pods`;
 const rounds = 3;
 
@@ -40,11 +41,9 @@ export async function* informerCache(isShort: boolean): AsyncGenerator<Row> {
       }
       return found;
     };
-    const [parse, array, informer] = [
-      await best('parse'),
-      await best('array'),
-      await best('informer'),
-    ];
+    const parse = await best('parse');
+    const array = await best('array');
+    const informer = await best('informer');
     yield compared(
       'heap of the informer cache',
       'MB',

@@ -134,7 +134,8 @@ const measureLatencies = async ({ nodes }: Caches): Promise<readonly number[]> =
 };
 
 const before = heap();
-const [began, cpu] = [performance.now(), process.cpuUsage()];
+const began = performance.now();
+const cpu = process.cpuUsage();
 const kept = await (way === 'informer' ? asInformers() : way === 'array' ? asArray() : parseOnly());
 const wallMilliseconds = performance.now() - began;
 const { user, system } = process.cpuUsage(cpu);

@@ -14,7 +14,10 @@ import type { Row } from '../row.js';
 
 export const slowListRow = 'a first list that outlasts its continue token';
 
-const [pods, pageSize, pageSeconds, historySeconds] = [10_000, 50, 5, 300];
+const pods = 10_000;
+const pageSize = 50;
+const pageSeconds = 5;
+const historySeconds = 300;
 const goal = 1.05;
 
 const podAt = (index: number, state = 'old') => ({
@@ -31,7 +34,8 @@ const podAt = (index: number, state = 'old') => ({
  * quick one.
  */
 export async function slowList(): Promise<Row> {
-  const [quick, slow] = [await requestsUntilCurrent(0), await requestsUntilCurrent(pageSeconds)];
+  const quick = await requestsUntilCurrent(0);
+  const slow = await requestsUntilCurrent(pageSeconds);
   const input = `${pods / pageSize} pages of ${pageSeconds} s, a history of ${historySeconds} s, pods that change meanwhile`;
   const ratio = Number((slow / quick).toPrecision(3));
   return {
@@ -54,7 +58,8 @@ async function requestsUntilCurrent(secondsPerPage: number): Promise<number> {
   let requests = 0;
   cluster.onRequest(() => void (requests += 1));
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'bench/1' });
-  const [clock, stopping] = [createManualClock(), new AbortController()];
+  const clock = createManualClock();
+  const stopping = new AbortController();
   const list: KubeClient['list'] = async (resource, options) => {
     if (requests > (3 * pods) / pageSize) stopping.abort();
     // This pod was on an earlier page.

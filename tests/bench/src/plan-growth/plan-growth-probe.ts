@@ -4,7 +4,8 @@ import { measure } from '../measure.js';
 import type { PlanGrowthQuestion } from './plan-growth.js';
 
 const { effort, goal, setting } = JSON.parse(process.argv[2] ?? '{}') as PlanGrowthQuestion;
-const [few, many] = [1_000, 10_000];
+const few = 1_000;
+const many = 10_000;
 
 const row = measure(
   {

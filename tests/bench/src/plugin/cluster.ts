@@ -6,7 +6,8 @@ import { nodeAt, podAt } from '../informer/objects.js';
 // Deployment, and every tenth has a budget.
 
 export const podsPerNode = 30;
-const [replicas, namespaces] = [5, 40];
+const replicas = 5;
+const namespaces = 40;
 
 const hashOf = (text: string): string =>
   `f${createHash('sha256').update(text).digest('hex').slice(1)}`;

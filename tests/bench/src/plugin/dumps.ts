@@ -63,7 +63,8 @@ async function checkDump(
 /** A dump as YAML against the same dump as JSON. */
 export async function* dumps(isSmoke: boolean): AsyncGenerator<Row> {
   for (const nodes of isSmoke ? [50] : [500, 5000]) {
-    const [json, yaml] = [await checkDump('json', nodes), await checkDump('yaml', nodes)];
+    const json = await checkDump('json', nodes);
+    const yaml = await checkDump('yaml', nodes);
     yield rowOf(
       dumpRows.cpu,
       `${yaml.input}, against JSON`,

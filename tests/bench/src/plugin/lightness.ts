@@ -30,7 +30,8 @@ export function installedSize(): Row {
     (sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size,
     0,
   );
-  const [ours, goal] = [Number((bytes / 1e6).toFixed(1)), 20];
+  const ours = Number((bytes / 1e6).toFixed(1));
+  const goal = 20;
   return {
     name: lightnessRows.size,
     input: `${files.length} files`,
@@ -77,13 +78,12 @@ export function validateStart(): Row {
     floor: timesOf(['-e', '0']),
   }));
   const best = (clock: keyof Times) => {
-    const [ours, floor] = [
-      Math.min(...runs.map((run) => run.ours[clock])),
-      Math.min(...runs.map((run) => run.floor[clock])),
-    ];
+    const ours = Math.min(...runs.map((run) => run.ours[clock]));
+    const floor = Math.min(...runs.map((run) => run.floor[clock]));
     return { clock, ours, floor, ratio: Number((ours / floor).toFixed(2)) };
   };
-  const [wall, processor] = [best('wall'), best('processor')];
+  const wall = best('wall');
+  const processor = best('processor');
   const { clock, ...worse } = wall.ratio > processor.ratio ? wall : processor;
   // Node 20 reads these certificates at every start, which more than doubles the floor. The goal of
   // 2.5 was set with them.

@@ -78,7 +78,8 @@ export function checkStopped(
   );
   const runs = (image: string) =>
     views.nodes(manual).filter(({ status }) => status?.nodeInfo?.osImage?.includes(image));
-  const [broken, spared] = [runs(badImage), runs(wanted.image)];
+  const broken = runs(badImage);
+  const spared = runs(wanted.image);
   check(
     broken.length === 1 && gpusOf(broken[0]!) === 0,
     where,

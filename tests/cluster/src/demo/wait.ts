@@ -156,7 +156,9 @@ export function createWaits(
       return wait('running workloads', () => workloads.every(isServed), progress);
     },
     forCommand: async (name, start) => {
-      let [output, errors, hasEnded] = ['', '', false];
+      let output = '';
+      let errors = '';
+      let hasEnded = false;
       const interrupt = new AbortController();
       const running = start({
         stdout: { write: (text) => (output += text) },
@@ -164,7 +166,8 @@ export function createWaits(
         env: {},
         signal: interrupt.signal,
       }).finally(() => (hasEnded = true));
-      const [isOver, progress] = [() => hasEnded, () => output];
+      const isOver = () => hasEnded;
+      const progress = () => output;
       const waiting = wait(`the end of ${name}`, isOver, progress);
       const [code] = await Promise.all([running, waiting]).finally(() => interrupt.abort());
       return { code, errors };

@@ -54,10 +54,8 @@ export async function makeCertificates(directory: string): Promise<Certificates>
       new x509.ExtendedKeyUsageExtension([x509.ExtendedKeyUsage.serverAuth]),
     ],
   });
-  const [certificateFile, keyFile] = [
-    join(directory, 'webhook.crt'),
-    join(directory, 'webhook.key'),
-  ];
+  const certificateFile = join(directory, 'webhook.crt');
+  const keyFile = join(directory, 'webhook.key');
   await writeFile(certificateFile, certificate.toString('pem'));
   await writeFile(keyFile, pem('PRIVATE KEY', await subtle.exportKey('pkcs8', keys.privateKey)), {
     mode: 0o600,

@@ -42,7 +42,8 @@ export const wantedTarget: Invariant = (before, step, { classOf }) => {
   return begunPlan(before, step)
     .flatMap(({ writes }) => writes.filter(setsReadyMark))
     .flatMap(({ object: { name } }) => {
-      const [claimed, wanted] = [classOf(nodeNamed(seen, name)?.target), wantedClass(seen, name)];
+      const claimed = classOf(nodeNamed(seen, name)?.target);
+      const wanted = wantedClass(seen, name);
       return claimed === wanted
         ? []
         : `4 target: ${name} is marked ready for ${claimed} although ${wanted} is wanted`;
@@ -108,10 +109,8 @@ export const foreignMarks: Invariant = (before, step) => {
         problems.push(`8 foreign marks: ${key} lost a condition`);
       if (labels?.[foreign.label] === undefined)
         problems.push(`8 foreign marks: ${key} lost a label`);
-      const [was, is] = [
-        nodeNamed(before, object.metadata.name!),
-        nodeNamed(next, object.metadata.name!),
-      ];
+      const was = nodeNamed(before, object.metadata.name!);
+      const is = nodeNamed(next, object.metadata.name!);
       if (hasOwnSoftTaint(object.metadata.uid) && is?.isAvoided !== true)
         problems.push(`8 foreign marks: ${key} lost its own soft taint`);
       if (was?.result !== 'successful' && is?.result === 'successful')

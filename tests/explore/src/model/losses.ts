@@ -39,7 +39,8 @@ export const withoutAccounted = (model: Model, state: State): State =>
       };
 
 export function isAccountedFor(_: Model, state: State, name: string): boolean {
-  const [node, machine] = [nodeNamed(state, name), machineOf(state, name)];
+  const node = nodeNamed(state, name);
+  const machine = machineOf(state, name);
   if (machine === undefined) return false;
   // Its update has ended after all.
   if (

@@ -30,7 +30,10 @@ export const longAgo = '2025-01-01T00:00:00.000Z';
 
 /** Whether moments have the names that `namesInOrder` gives them. */
 export function areInOrder(ticks: ReadonlySet<number>): boolean {
-  let [running, latest, old, latestOld] = [0, -1, 0, -aged - 1];
+  let running = 0;
+  let latest = -1;
+  let old = 0;
+  let latestOld = -aged - 1;
   for (const tick of ticks) {
     if (tick < 0) {
       old += 1;

@@ -65,7 +65,8 @@ export function opensOnCordon(world: World, template: PodTemplate, homes: Homes)
     const next = world.healthy(app).find(({ node }) => !world.isCordoned(node!));
     if (!next || !world.isCordoned(primary.node!) || world.healthy(app).length < homes.length)
       return;
-    [primary.role, next.role] = ['replica', 'primary'];
+    primary.role = 'replica';
+    next.role = 'primary';
     primary = next;
   });
 }
@@ -181,7 +182,8 @@ export function migrates(world: World, template: PodTemplate, homes: Homes): voi
       if (source.isMoving) copy ??= create(home);
       if (copy === undefined || !world.isHealthy(copy)) return;
       world.stop(source);
-      [source, copy] = [copy, undefined];
+      source = copy;
+      copy = undefined;
     });
   }
 }

@@ -11,7 +11,8 @@ import {
   type World,
 } from './world.js';
 
-const [namespace, hostname] = ['apps', 'kubernetes.io/hostname'];
+const namespace = 'apps';
+const hostname = 'kubernetes.io/hostname';
 const apiVersions: Readonly<Record<string, string>> = {
   ReplicaSet: 'apps/v1',
   StatefulSet: 'apps/v1',
@@ -174,7 +175,8 @@ export function clientOf(world: World) {
   }
 
   function perform(write: Write): boolean {
-    const [{ plural }, { name }] = [write.resource, write.object];
+    const { plural } = write.resource;
+    const { name } = write.object;
     const pod = world.pods.find(({ uid }) => 'uid' in write && uid === write.uid);
     switch (write.verb) {
       case 'create':

@@ -98,7 +98,8 @@ const node = (index: number): Node => ({
  */
 export const poolOf = (nodes: number): PoolSnapshot => {
   const each = Array.from({ length: nodes }, (_, index) => index);
-  const [former, wanted] = [deployment('metal-v1', nodes), deployment('metal-v2', nodes)];
+  const former = deployment('metal-v1', nodes);
+  const wanted = deployment('metal-v2', nodes);
   const pool: PoolSnapshot = {
     deployments: [wanted],
     machineSets: [setFor('pool-old', nodes, former), setFor('pool-new', 0, wanted)],

@@ -24,7 +24,10 @@ export function rollOut(world: World, driver: Driver, limit: number, maxUnavaila
   for (let last = '', changedAt = 0; world.minute <= limit; world.tick()) {
     if (driver !== loop) {
       const state = stateOf(world);
-      if (state !== last) [last, changedAt] = [state, world.minute];
+      if (state !== last) {
+        last = state;
+        changedAt = world.minute;
+      }
       if (world.minute > changedAt + 1 && world.minute % quietMinutes !== 0) continue;
     }
     const isComplete = act();

@@ -31,7 +31,8 @@ export class Store {
     body: object,
     type: 'merge' | 'strategic' = 'merge',
   ): boolean {
-    const [old, { metadata, status }] = [this.get(plural, name), body as Stored];
+    const old = this.get(plural, name);
+    const { metadata, status } = body as Stored;
     if (
       old === undefined ||
       (metadata?.resourceVersion && metadata.resourceVersion !== old.metadata?.resourceVersion)

@@ -17,7 +17,8 @@ export const crashesUpstream = (
   pod: Pod,
   release: Library['release'],
 ): string | undefined => {
-  const [before, after] = [oldPod.spec ?? {}, pod.spec ?? {}];
+  const before = oldPod.spec ?? {};
+  const after = pod.spec ?? {};
   if (release === '1.35')
     return lengthOf(after.containers) < lengthOf(before.containers)
       ? 'a container is gone'

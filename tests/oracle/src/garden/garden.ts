@@ -169,7 +169,8 @@ async function play(program: string, folder: string, each: Case): Promise<Outcom
     writeFileSync(join(folder, name), JSON.stringify(object));
     return join(folder, name);
   };
-  const [old, changed] = [store(program, each), file('new.json', each.shoot)];
+  const old = store(program, each);
+  const changed = file('new.json', each.shoot);
   const asked = await withStandIn(program, { old, cloudProfile }, (server) => {
     const contexts = [{ name: 'garden', context: { cluster: 'garden', user: 'ci' } }];
     const kubeconfig = {

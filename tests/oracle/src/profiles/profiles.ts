@@ -96,10 +96,8 @@ function judge(
 export const profiles = ({ count, seed }: Effort): readonly Outcome[] => {
   const built = buildGardenerProgram('validation', (line) => console.error(line));
   if (!built.ok) return [{ ok: false, lines: [built.reason] }];
-  const [program, random] = [
-    { run: (input: string) => runProgram(built.file, input) },
-    createRandom(seed),
-  ];
+  const program = { run: (input: string) => runProgram(built.file, input) };
+  const random = createRandom(seed);
   const kinds = [
     ['CloudProfiles', 'cloudProfile', () => askProfile(random)],
     [

@@ -242,7 +242,8 @@ export function askProfile(random: Random): Change {
 
 /** @param isSound whether Gardener would have stored this parent */
 export function askNamespaced(random: Random, isSound: (change: Change) => boolean): Change {
-  const [offered, sound] = [architectures(random), drawing(random, 0)];
+  const offered = architectures(random);
+  const sound = drawing(random, 0);
   let parent = sound.profile(offered);
   while (!isSound({ profile: parent })) parent = sound.profile(offered);
   const profile = drawing(random, random.pick([0.002, 0.01, 0.04])).namespaced(offered);

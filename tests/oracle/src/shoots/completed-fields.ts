@@ -34,7 +34,8 @@ const zeroIsAbsent =
 function spelled(value: unknown, path: string): string {
   const text = String(value).trim();
   if (path.endsWith('/version')) return text;
-  const [duration, quantity] = [parseDuration(text), canonicalQuantity(text)];
+  const duration = parseDuration(text);
+  const quantity = canonicalQuantity(text);
   if (duration.ok && /Age|Period\b|Time/.test(path)) return String(duration.value);
   return quantity.ok ? quantity.value : text;
 }

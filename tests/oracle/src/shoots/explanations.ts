@@ -144,7 +144,8 @@ export function explainRefusal(difference: Difference): string | undefined {
 }
 
 export function explainCrash({ request, completed, ours }: Difference): string | undefined {
-  const [pools, profile] = [poolsOf(completed), request.cloudProfile['spec'] as Json];
+  const pools = poolsOf(completed);
+  const profile = request.cloudProfile['spec'] as Json;
   if (ours.step !== 'validation' && profile['machineCapabilities']) {
     const types = listAt(profile, 'machineTypes').map(({ name }) => name);
     if (pools.some((pool) => !types.includes(valueAt(pool, 'machine', 'type'))))

@@ -91,11 +91,10 @@ function canonicalSpec(given: object): Json {
 }
 
 function compareShoots(about: string, ours: unknown, theirs: unknown): Verdict {
-  const [left, right] = [completedFields(ours), completedFields(theirs)];
-  const [onlyOurs, onlyTheirs] = [
-    left.filter((each) => !right.includes(each)),
-    right.filter((each) => !left.includes(each)),
-  ];
+  const left = completedFields(ours);
+  const right = completedFields(theirs);
+  const onlyOurs = left.filter((each) => !right.includes(each));
+  const onlyTheirs = right.filter((each) => !left.includes(each));
   return onlyOurs.length + onlyTheirs.length === 0
     ? same(about, 'allowed, and completed alike')
     : different(about, onlyOurs, onlyTheirs);

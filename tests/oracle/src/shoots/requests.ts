@@ -133,7 +133,8 @@ function edited(base: Json, random: Random): Json {
  * new one has it.
  */
 function chooseProfile(shoot: Json, old: Json | undefined, random: Random): boolean {
-  const [spec, before] = [objectAt(shoot, 'spec'), objectAt(old ?? {}, 'spec')];
+  const spec = objectAt(shoot, 'spec');
+  const before = objectAt(old ?? {}, 'spec');
   put(spec, 'cloudProfileName', undefined);
   if (random.chance(0.15)) {
     for (const each of random.chance(0.8) ? [spec, before] : [spec])

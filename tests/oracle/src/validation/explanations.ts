@@ -118,10 +118,8 @@ const isOfUnknownMinor = (complaint: string, ours: Complaints, { current }: Case
 };
 
 const keepsProfileName = ({ old, current }: Case): boolean => {
-  const [before, after] = [
-    objectAt(structuredClone(old), 'spec'),
-    objectAt(structuredClone(current), 'spec'),
-  ];
+  const before = objectAt(structuredClone(old), 'spec');
+  const after = objectAt(structuredClone(current), 'spec');
   return [before, after].every(
     (spec) => spec['cloudProfileName'] === objectAt(after, 'cloudProfile')['name'],
   );

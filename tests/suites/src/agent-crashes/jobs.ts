@@ -23,7 +23,8 @@ export function jobDifferences(
   const orders = Math.max(0, actual.orders - uninterrupted.orders);
   return [...new Set([...uninterrupted.jobs, ...actual.jobs])].flatMap((job) => {
     const count = (jobs: readonly string[]): number => jobs.filter((other) => other === job).length;
-    const [wanted, found] = [count(uninterrupted.jobs), count(actual.jobs)];
+    const wanted = count(uninterrupted.jobs);
+    const found = count(actual.jobs);
     const afterBoot = ending.startsWith('boot') ? 2 * Math.min(1, wanted + count(setupJobs)) : 0;
     const most = wanted + count(actual.interruptedJobs) + afterBoot + orders * wanted;
     // A fresh /etc leaves no old unit to stop.

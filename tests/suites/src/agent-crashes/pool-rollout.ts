@@ -78,7 +78,8 @@ export class PoolRollout implements Driver {
     }
     server.onWrite(({ resource, before, after }) => {
       if (resource.plural !== 'nodes') return;
-      const [was, is] = [readiness(before as Node), readiness(after as Node)];
+      const was = readiness(before as Node);
+      const is = readiness(after as Node);
       if (is.result !== was.result || is.attempt?.ended !== was.attempt?.ended)
         this.events.push(is.result ?? 'no result');
       if (is.result !== undefined && marks.updateRequest in annotationsOf(after as Node))

@@ -133,9 +133,11 @@ function factsOf({ image: { files, node, enabled }, running, deletedPods }: Outc
 
 /** How the end of a run differs from that of the uninterrupted run. */
 export function differences(expected: Outcome, actual: Outcome): readonly string[] {
-  const [wanted, found] = [factsOf(expected), factsOf(actual)];
+  const wanted = factsOf(expected);
+  const found = factsOf(actual);
   return differingKeys(wanted, found).map((key) => {
-    const [a, b] = [wanted.get(key), found.get(key)];
+    const a = wanted.get(key);
+    const b = found.get(key);
     let common = 0;
     while (a?.[common] === b?.[common] && common < (a?.length ?? 0)) common += 1;
     const excerpt = (text?: string): string =>

@@ -57,11 +57,9 @@ const told = (errors: readonly FieldError[]): readonly string[] =>
 
 /** What every pure package says to a small question: the same in a browser as in Node. */
 export const answers = () => {
-  const [old, good, bad] = [
-    shoot('1.33.2', '1877.1.0'),
-    shoot('1.34.1', '1877.2.0'),
-    shoot('1.35.0', '1877.0.0', 'm5.xlarge'),
-  ];
+  const old = shoot('1.33.2', '1877.1.0');
+  const good = shoot('1.34.1', '1877.2.0');
+  const bad = shoot('1.35.0', '1877.0.0', 'm5.xlarge');
   const path = planUpdatePath({
     cloudProfile,
     current: { kubernetes: '1.32.4', image: { name: 'gardenlinux', version: '1877.1.0' } },

@@ -87,7 +87,8 @@ export async function samplePage(
 ): Promise<string> {
   const nodes = sampleNodes(count, prefix, failure);
   const pods = hasPods === true ? nodes.map(samplePod) : [];
-  let [page, errors] = ['', ''];
+  let page = '';
+  let errors = '';
   const code = await run([...args, '-f', '-', '-o', 'html'], {
     stdin: Readable.from([
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [shootInfo, ...nodes, ...pods] }),

@@ -83,7 +83,8 @@ export async function startStorageOperator(
   nodes: readonly string[],
   undo: StoryContext['undo'],
 ): Promise<void> {
-  const [guarded, stopping] = [new Set(nodes), new AbortController()];
+  const guarded = new Set(nodes);
+  const stopping = new AbortController();
   async function operate(): Promise<void> {
     for (
       ;

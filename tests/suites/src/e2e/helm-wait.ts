@@ -92,7 +92,8 @@ async function* checks(
   helm: string,
   folder: string,
 ): AsyncIterable<Check> {
-  const [chart, kubeconfig] = [join(folder, 'chart'), join(folder, 'kubeconfig')];
+  const chart = join(folder, 'chart');
+  const kubeconfig = join(folder, 'kubeconfig');
   await mkdir(join(chart, 'templates'), { recursive: true });
   await writeFile(join(chart, 'Chart.yaml'), '{ apiVersion: v2, name: pool, version: 1.0.0 }');
   await writeFile(join(chart, 'templates/pool.yaml'), template);
@@ -167,10 +168,8 @@ async function* checks(
     const waiting = await deploy('v2', closed, 30);
     yield { title: 'that wait fails no upgrade', problems: unless(waiting === 'passed', waiting) };
 
-    const [failed, stalled] = [
-      await deploy('broken', { canary: 1 }, 45),
-      await condition('Stalled'),
-    ];
+    const failed = await deploy('broken', { canary: 1 }, 45);
+    const stalled = await condition('Stalled');
     yield {
       title: 'a failed update fails the upgrade',
       figures: stalled?.message ?? '',

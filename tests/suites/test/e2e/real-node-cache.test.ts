@@ -38,7 +38,8 @@ describe('the cache of real nodes', () => {
   });
 
   it('removes drafts of processes that are gone, and of no others', async () => {
-    const [mine, theirs] = [`draft-other-${process.pid}.a1B2c3`, `draft-other-${ended}.a1B2c3`];
+    const mine = `draft-other-${process.pid}.a1B2c3`;
+    const theirs = `draft-other-${ended}.a1B2c3`;
     for (const name of [mine, theirs]) await mkdir(join(folder, name));
     await cached('thing', fillWith('text'), folder);
     expect((await readdir(folder)).toSorted()).toEqual([mine, 'thing']);

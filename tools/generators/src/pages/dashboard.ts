@@ -310,7 +310,8 @@ const variable = (name: string) => ({
   current: { text: 'All', value: '$__all' },
 });
 
-let [x, y] = [0, 0];
+let x = 0;
+let y = 0;
 
 export const dashboard = {
   uid: 'gardener-inplace',

@@ -29,10 +29,8 @@ export function comparePackages(
     for (const [entry, file] of entriesOf(before)) {
       const now = exportsOf('after', entry);
       if (now === undefined) tell(entry, 'can no longer be imported');
-      const [wereTypes, areTypes] = [
-        typesPassedOn(before.get(file)),
-        typesPassedOn(after.get(entriesOf(after).get(entry) ?? '')),
-      ];
+      const wereTypes = typesPassedOn(before.get(file));
+      const areTypes = typesPassedOn(after.get(entriesOf(after).get(entry) ?? ''));
       for (const [name, exported] of (now && exportsOf('before', entry)) ?? []) {
         const place = `${entry}: ${name}`;
         const counterpart = now?.get(name);
@@ -41,7 +39,8 @@ export function comparePackages(
           continue;
         }
         if (isDeclaredAlike(name)) continue;
-        const [old, current] = [resolve(exported), resolve(counterpart)];
+        const old = resolve(exported);
+        const current = resolve(counterpart);
         const isLost = (kind: number): boolean =>
           (old.flags & kind) !== 0 && (current.flags & kind) === 0;
         const isOnlyType = (old.flags & value) !== 0 && areTypes.has(name) && !wereTypes.has(name);

@@ -38,16 +38,15 @@ function compareSignature(
 ): void {
   const { trees, compare, tell } = comparison;
   const { checker } = trees;
-  const [old, now] = [before.getParameters(), after.getParameters()];
+  const old = before.getParameters();
+  const now = after.getParameters();
   const arguments_ = otherRole(role);
   old.forEach((parameter, index) => {
     const inner = `${place}(${parameter.name})`;
     const counterpart = now[index];
     if (counterpart === undefined && !after.hasRestParameter) return tell(inner, 'is gone');
-    const [was, is] = [
-      checker.getParameterType(before, index),
-      checker.getParameterType(after, index),
-    ];
+    const was = checker.getParameterType(before, index);
+    const is = checker.getParameterType(after, index);
     const isNeeded =
       counterpart !== undefined &&
       !canBeLeftOut(trees, counterpart, after.hasRestParameter && index === now.length - 1);
@@ -66,10 +65,8 @@ function compareSignature(
       if (!canBeLeftOut(trees, parameter, isRest))
         tell(`${place}(${parameter.name})`, 'is new and must be given');
     });
-  const [was, is] = [
-    checker.getReturnTypeOfSignature(before),
-    checker.getReturnTypeOfSignature(after),
-  ];
+  const was = checker.getReturnTypeOfSignature(before);
+  const is = checker.getReturnTypeOfSignature(after);
   if (was !== undefined && is !== undefined) compare(was, is, role, `${place}()`);
 }
 

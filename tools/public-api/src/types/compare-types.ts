@@ -142,7 +142,8 @@ export function createComparison(trees: Trees): Comparison {
     });
     const types = checker.getTypeOfSymbol(pairs.flat());
     pairs.forEach(([property, counterpart], index) => {
-      const [was, is] = [types[2 * index], types[2 * index + 1]];
+      const was = types[2 * index];
+      const is = types[2 * index + 1];
       const inner = `${place}.${property.name}`;
       const [source, target] = role === 'gives' ? [counterpart, property] : [property, counterpart];
       if (isOptional(source) && !isOptional(target))

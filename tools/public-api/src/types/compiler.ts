@@ -52,10 +52,8 @@ export function openTrees(trees: Readonly<Record<Tree, Declarations>>): Trees {
     if (project === undefined) throw new Error('TypeScript did not open the declarations');
     const { checker, program } = project;
     rememberAnswers(checker);
-    const [changed, generic] = [
-      changedNames(trees.before, trees.after),
-      genericNames(trees.before),
-    ];
+    const changed = changedNames(trees.before, trees.after);
+    const generic = genericNames(trees.before);
     /** Path below its tree. */
     const fileOf = ({ declarations }: Symbol): string | undefined => {
       const path = declarations[0]?.path ?? '';

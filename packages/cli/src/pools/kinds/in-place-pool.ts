@@ -29,7 +29,8 @@ import type { Absence, Doubt, Pool, PoolFigures } from '../pool.js';
 const lastWritesMilliseconds = 15_000;
 
 export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
-  const [name, isAuto] = [nameOf(stored), stored.spec.orchestrationType !== 'Manual'];
+  const name = nameOf(stored);
+  const isAuto = stored.spec.orchestrationType !== 'Manual';
   const absence = absenceOf(stored, objects);
   const snapshotWith = (policy?: PoolPolicy) => snapshotOf(stored, objects, policy);
   function drainPolicy(given: PoolPolicy): PoolPolicy | undefined {
@@ -124,7 +125,8 @@ function snapshotOf(stored: InPlacePool, objects: ClusterObjects, policy: PoolPo
 function errorsInStatus(
   pool: InPlacePool,
 ): readonly { readonly field: string; readonly detail: string }[] {
-  const [blocked, policy] = [findCondition(pool, 'Blocked'), checkPolicy(pool.spec.policy ?? {})];
+  const blocked = findCondition(pool, 'Blocked');
+  const policy = checkPolicy(pool.spec.policy ?? {});
   const hasCalls = policy.ok && (policy.value.checks ?? policy.value.hooks) !== undefined;
   const isRefused = hasCalls && blocked?.reason === 'PoolInvalid' && doubtAbout(pool) === undefined;
   return isRefused

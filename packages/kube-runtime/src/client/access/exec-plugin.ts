@@ -140,11 +140,9 @@ const read = (
     throw failed(`the credential plugin ${command} returned neither JSON nor YAML`);
   }
   const text = (value: unknown) => (typeof value === 'string' && value !== '' ? value : undefined);
-  const [token, certificate, key] = [
-    text(status?.token),
-    text(status?.clientCertificateData),
-    text(status?.clientKeyData),
-  ];
+  const token = text(status?.token);
+  const certificate = text(status?.clientCertificateData);
+  const key = text(status?.clientKeyData);
   if (token === undefined && (certificate === undefined || key === undefined))
     throw failed(`the credential plugin ${command} returned no credential`);
   const expires = Date.parse(text(status?.expirationTimestamp) ?? '');

@@ -64,7 +64,8 @@ export const accessThroughFiles = async (
       JSON.stringify(next) === JSON.stringify(target)
     )
       return;
-    [current, target] = [await open(next), next];
+    current = await open(next);
+    target = next;
   };
   let renewing: Promise<void> = Promise.resolve();
 

@@ -145,7 +145,8 @@ const notRenewed = (): never => {
  */
 const withLoginOf = (server: string, user: KubeconfigUser): KubeconfigUser => {
   if (!URL.canParse(server) || new URL(server).username === '') return user;
-  const [{ username, password }, { token: _, tokenFile: __, ...rest }] = [new URL(server), user];
+  const { username, password } = new URL(server);
+  const { token: _, tokenFile: __, ...rest } = user;
   return { ...rest, username: unescape(username), password: unescape(password) };
 };
 

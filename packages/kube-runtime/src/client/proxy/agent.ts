@@ -27,11 +27,9 @@ export const agentFor = (
   const isSecure = server.protocol === 'https:';
   const agent = new (isSecure ? https : http).Agent(options) as Pool;
   if (proxy === undefined) return agent;
-  const [secure, add, destroy] = [
-    agent.createConnection.bind(agent),
-    agent.addRequest.bind(agent),
-    agent.destroy.bind(agent),
-  ];
+  const secure = agent.createConnection.bind(agent);
+  const add = agent.addRequest.bind(agent);
+  const destroy = agent.destroy.bind(agent);
   const connecting = new Set<AbortController>();
 
   const connect = async (target: http.ClientRequestArgs): Promise<Duplex> => {

@@ -21,7 +21,8 @@ export const connectThrough = async (
   const { address, login } = proxy;
   const destination = { host: hostOf(server), port: portOf(server) };
   const isSecure = address.protocol === 'https:';
-  const [host, port] = [hostOf(address), portOf(address)];
+  const host = hostOf(address);
+  const port = portOf(address);
   const options = { ...(isSecure && (await tlsOfProxy(host, facts))), host, port, signal };
   // Node dials even if the signal has aborted, and that socket then keeps the process alive.
   signal.throwIfAborted();

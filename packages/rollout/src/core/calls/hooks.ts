@@ -70,7 +70,8 @@ function eventOf(
   node: string,
   told: HookEvent | undefined,
 ): HookEvent | undefined {
-  const [found, keptSlot] = [context.nodeNamed(node), keptSlots.get(node)];
+  const found = context.nodeNamed(node);
+  const keptSlot = keptSlots.get(node);
   if (found?.state === 'failed') return 'failed';
   // It has not ended: it may recover or fail.
   if (keptSlot !== undefined && keptSlot.isCheck !== true) return told;

@@ -77,8 +77,10 @@ export class Capacity {
 
   /** The new nodes arrive. */
   join(): void {
-    for (const tally of this.tallies.values())
-      [tally.available, tally.joining] = [tally.available + tally.joining, 0];
+    for (const tally of this.tallies.values()) {
+      tally.available = tally.available + tally.joining;
+      tally.joining = 0;
+    }
   }
 
   get isJoining(): boolean {

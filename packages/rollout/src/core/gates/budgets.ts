@@ -228,7 +228,8 @@ export function* fitting(
 ): Iterable<Node> {
   const reservations = rollout.disruptions.reservations();
   const ranked = nodes.map((each) => {
-    const [resists, refusal] = [goesLast(rollout, each) !== undefined, refusalOf(each.node)];
+    const resists = goesLast(rollout, each) !== undefined;
+    const refusal = refusalOf(each.node);
     // Nodes that were given back go last, the longest rested first. One whose obstacle has gone is
     // nearly empty, and gets one turn ahead.
     const isFreed = !resists && refusal !== undefined && drainNoteOf(each.node).obstacle;

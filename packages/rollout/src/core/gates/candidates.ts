@@ -77,7 +77,9 @@ export function startsOf(rollout: RolloutContext): Starts {
     resourceSlices,
   } = rollout.cluster;
   const { targets, changing } = rollout.targets();
-  const [halt, candidates, waits] = [rollout.halt(), rollout.candidates(), minReadyWaits(rollout)];
+  const halt = rollout.halt();
+  const candidates = rollout.candidates();
+  const waits = minReadyWaits(rollout);
   const isHalted =
     (halt !== undefined && halt.code !== 'NO_FREE_SLOT') ||
     changing !== undefined ||

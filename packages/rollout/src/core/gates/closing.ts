@@ -188,7 +188,8 @@ export function closeForJobs(
     (returning.includes(name) || added.includes(name)) && !waits.has(name);
   const picked = chosen.filter(({ name }) => isNext(name));
   const skipped = withJobs.flatMap(({ node }): [string, BlockerOfPolicy][] => {
-    const [name, turn] = [nameOf(node), waits.get(nameOf(node))];
+    const name = nameOf(node);
+    const turn = waits.get(nameOf(node));
     if (turn !== undefined)
       return [[name, jobBlocker(context, node, turn, timestamp(endOf(turn)))]];
     const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';

@@ -286,7 +286,8 @@ export function rebootBlocker(
   rollout: RolloutContext,
   each: RolloutNode,
 ): BlockerOfPolicy | undefined {
-  const [members, { heartbeats }] = [[...(rollout.controlPlane()?.keys() ?? [])], rollout.cluster];
+  const members = [...(rollout.controlPlane()?.keys() ?? [])];
+  const { heartbeats } = rollout.cluster;
   const isUnheard = (name: string): boolean =>
     name !== each.name &&
     !(Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));

@@ -159,10 +159,8 @@ function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
   const { name, obstacle } = setback;
   const budget = obstacle?.room && tightBudgetOn(rollout, name, obstacle.budget);
   if (obstacle?.room === undefined || budget === undefined) return false;
-  const [before, { nodes, pods, hash }] = [
-    obstacle.room,
-    roomAround(rollout, name, budget, setback.at),
-  ];
+  const before = obstacle.room;
+  const { nodes, pods, hash } = roomAround(rollout, name, budget, setback.at);
   // A new version of the workload may need less.
   const isReplaced = !rollout.podsOn(name).some((pod) => podName(pod) === obstacle.pod);
   return (

@@ -150,7 +150,8 @@ interface Turn {
  */
 export function stageFirst(context: StartContext, turn: Turn) {
   const { picked, places, freeSlots, blocker } = turn;
-  const [ready, ask]: [Track[], Node[]] = [[], []];
+  const ready: Track[] = [];
+  const ask: Node[] = [];
   const waits = new Map<string, BlockerOfPolicy>();
   if (context.staging === undefined) return { picked, waits, ask };
   const facts = { ...context.staging, policy: context.policy, now: context.now };

@@ -378,7 +378,9 @@ export function witnessesOf(
     const entries = new Map(known);
     const onNodes = nodes.flatMap(podsOn).filter(isActive);
     for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
-      const [here, peers, key] = [[pod!, ...others], peersOf(pod!), witnessKey(pod!)];
+      const here = [pod!, ...others];
+      const peers = peersOf(pod!);
+      const key = witnessKey(pod!);
       const isWitness =
         here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
       const count = Math.max(

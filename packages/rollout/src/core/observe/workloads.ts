@@ -160,7 +160,8 @@ export function recoveryProblem(
     if (crashes.length > crashing) return { cause: problemOf(crashes[0]!) };
     const desired = own(replicas, uid);
     const isUp = (pod: Pod): boolean => (isFinite === true ? !isUnready(pod) : isReady(pod));
-    const [ready, wanted] = [countOf(pods, isUp), Math.min(before, desired ?? before)];
+    const ready = countOf(pods, isUp);
+    const wanted = Math.min(before, desired ?? before);
     if (ready >= wanted) continue;
     const unready = pods.find((pod) => !isUp(pod));
     if (unready !== undefined) return { cause: problemOf(unready) };

@@ -175,11 +175,9 @@ export function unhealthyCanary(
 ): BlockerOfPolicy | undefined {
   const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
   for (const name of progress.canaries) {
-    const [found, track, keptSlot] = [
-      context.nodeNamed(name),
-      tracks.get(name),
-      keptSlots.get(name),
-    ];
+    const found = context.nodeNamed(name);
+    const track = tracks.get(name);
+    const keptSlot = keptSlots.get(name);
     if (keptSlot !== undefined)
       return blocked(
         'CANARY_UNHEALTHY',

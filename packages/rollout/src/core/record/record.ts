@@ -66,7 +66,8 @@ export function recordOf(value: unknown): PoolRecord | undefined {
   const slots = Object.entries(selected).filter((entry): entry is [string, Slot] =>
     isSlot(entry[1]),
   );
-  const [progress, stall] = [readProgress(storedProgress(value)), readStall(clock)];
+  const progress = readProgress(storedProgress(value));
+  const stall = readStall(clock);
   return {
     templateHash,
     selected: Object.fromEntries(slots),
@@ -79,7 +80,8 @@ export function recordOf(value: unknown): PoolRecord | undefined {
 export function wholeRecordOf(value: unknown): PoolRecord | undefined {
   const record = recordOf(value);
   if (record === undefined || !isRecord(value)) return undefined;
-  const [progress, selected] = [storedProgress(value), value['selected']];
+  const progress = storedProgress(value);
+  const selected = value['selected'];
   const hasSlots =
     isRecord(selected) && Object.keys(selected).length === Object.keys(record.selected).length;
   return hasSlots && (progress === undefined || record.progress !== undefined) ? record : undefined;

@@ -29,10 +29,8 @@ export type PoolVersions = Readonly<Record<'kubelet' | 'os', VersionChange>>;
 
 /** Undefined if the node reports none. */
 export function versionsOf({ status }: Node): NodeVersions | undefined {
-  const [kubelet, os] = [
-    status?.nodeInfo?.kubeletVersion?.replace(/^v/, ''),
-    status?.nodeInfo?.osImage,
-  ];
+  const kubelet = status?.nodeInfo?.kubeletVersion?.replace(/^v/, '');
+  const os = status?.nodeInfo?.osImage;
   const kernel = status?.nodeInfo?.kernelVersion;
   return kubelet || os || kernel
     ? { ...(kubelet && { kubelet }), ...(os && { os }), ...(kernel && { kernel }) }

@@ -125,7 +125,8 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
 
 /** The wait may be long and is not the update's fault, so its timeout starts again afterwards. */
 function answerReboot(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const [request, { now }] = [rebootRequest(each), rollout];
+  const request = rebootRequest(each);
+  const { now } = rollout;
   const answer = (why: string, notes: Record<string, string>) =>
     decide('configure', `Node/${each.name}`, why, [annotateNode(each.node, notes)])!;
   if (request === undefined || !isAtWork(each)) return undefined;

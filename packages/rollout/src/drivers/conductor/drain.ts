@@ -92,7 +92,8 @@ export function drainStep(
   each: ConductedNode,
 ): readonly DrainingWrite[] {
   const { name, node, marks: found } = each;
-  const [{ now, cluster, disruptions }, since] = [rollout, conductedSince(node)];
+  const { now, cluster, disruptions } = rollout;
+  const since = conductedSince(node);
   if (
     found.cordonOwner === undefined &&
     !each.isCandidate &&
@@ -158,7 +159,8 @@ export function drainStep(
   const note: DrainNote = {
     handedOver: { reasonSince: found.reasonSince, lastUpdate: found.lastUpdate },
   };
-  const [pods, { podSelector }] = [rollout.podsOn(name), disruptions.facts];
+  const pods = rollout.podsOn(name);
+  const { podSelector } = disruptions.facts;
   const check = checkDrained(
     name,
     since,

@@ -22,7 +22,8 @@ export function nodeStatuses(
   view: ConductorView,
   rollout: ConductorRollout,
 ): readonly ConductorNode[] {
-  const [gate, { now }] = [rollout.starts(), rollout];
+  const gate = rollout.starts();
+  const { now } = rollout;
   const nodes = new Map(
     rollout.nodes.map((each) => {
       const obstacle = isWaiting(each) ? nodeBlocker(rollout, each) : undefined;

@@ -26,11 +26,9 @@ export function awaitedPool(
     const other = pools.find((each) => nameOf(each) === name);
     if (other === undefined)
       return wait('but does not exist', 'create it, or remove it from after');
-    const [complete, stuck, setAside] = [
-      findCondition(other, 'Complete'),
-      findCondition(other, 'Blocked'),
-      setAsideOf(other, nodes),
-    ];
+    const complete = findCondition(other, 'Complete');
+    const stuck = findCondition(other, 'Blocked');
+    const setAside = setAsideOf(other, nodes);
     const members = nodes.filter(
       (node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)),
     );

@@ -44,7 +44,8 @@ export function conditionsOf(
     holds: boolean,
     [reason, message]: Wording,
   ): InPlacePoolCondition => {
-    const [status, before] = [holds ? 'True' : 'False', findCondition(pool, type)] as const;
+    const status = holds ? 'True' : 'False';
+    const before = findCondition(pool, type);
     const lastTransitionTime =
       before?.status === status
         ? before.lastTransitionTime

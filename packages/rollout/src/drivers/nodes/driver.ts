@@ -160,10 +160,8 @@ export function rolloutOfNodes(
   const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
   const left = claimed.filter((each) => !stays(each));
   for (const { node } of kept) names.add(nameOf(node));
-  const [states, others] = [
-    [...given.map(stateOf), ...kept],
-    outside.filter((node) => !names.has(nameOf(node))),
-  ];
+  const states = [...given.map(stateOf), ...kept];
+  const others = outside.filter((node) => !names.has(nameOf(node)));
   const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));
   const slots = new Map(
     slotsOf(record, (name) => byName.get(name), [

@@ -76,7 +76,8 @@ export function forecastInPlacePool(
 }
 
 function asOutdated(node: Node, pool: InPlacePool, at: string): Node {
-  const [revision, view] = [revisionOf(pool), poolView(node, nameOf(pool))];
+  const revision = revisionOf(pool);
+  const view = poolView(node, nameOf(pool));
   // An agent that has never reported is taken to know every key.
   const { agentLevel } = hostReportOf(view.node) ?? { agentLevel: Number.MAX_SAFE_INTEGER };
   const annotations = {

@@ -99,7 +99,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const rivals = pools.filter((each) => nameOf(each) !== name);
   const all = inOrder(given.map(readableNode));
   const selected = all.filter((node) => selectsNode(pool, node));
-  const [revision, record, setAside] = [revisionOf(pool), recordOf(pool), setAsideOf(pool, all)];
+  const revision = revisionOf(pool);
+  const record = recordOf(pool);
+  const setAside = setAsideOf(pool, all);
   const memory = record === undefined ? memoryOnNodes(selected) : record.memory;
   const {
     tracked: tracks = [],
@@ -199,7 +201,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   // Another pool has the node, or has marked it last and we have no use for it. Its marks are that
   // pool's to change.
   function isForeign(node: Node): boolean {
-    const [each, notes] = [nameOf(node), annotationsOf(node)];
+    const each = nameOf(node);
+    const notes = annotationsOf(node);
     const owner = poolNamedIn(notes[marks.target] ?? notes[poolAnnotation] ?? notes[marks.attempt]);
     const isOutdated = answers.get(each) === 'outdated' || requests.due.has(each);
     const isWanted =
@@ -286,7 +289,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   }
 
   function asReported(each: NodeFacts): NodeFacts {
-    const [answer, claim] = [answers.get(each.name), parseTarget(each.marks.claim?.target)];
+    const answer = answers.get(each.name);
+    const claim = parseTarget(each.marks.claim?.target);
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
     // A node that another pool has left half updated changes hands when a person retries it.

@@ -65,11 +65,9 @@ export function overlapOn(
   pool: InPlacePool,
   pools: readonly InPlacePool[],
 ): Blocker<'POOL_OVERLAP'> | undefined {
-  const [found, report, name] = [
-    pools.filter((each) => selectsNode(each, node)),
-    hostReportOf(node),
-    nameOf(node),
-  ];
+  const found = pools.filter((each) => selectsNode(each, node));
+  const report = hostReportOf(node);
+  const name = nameOf(node);
   const obeyed = withoutConflicts(found);
   const names = (some: readonly InPlacePool[]): string => listed(some.map(nameOf).sort());
   if (!obeyed.includes(pool)) {
@@ -114,7 +112,8 @@ export function askedSince(pool: InPlacePool, now: string): number {
  * back counts until the agent answers.
  */
 export function unheardSince(node: Node): number | undefined {
-  const [{ phase, marks: found }, heard] = [decodeNode(node), hostReportOf(node)?.heard];
+  const { phase, marks: found } = decodeNode(node);
+  const heard = hostReportOf(node)?.heard;
   const latest = found.claim === undefined ? (found.lastUpdate ?? '') : claimId(found.claim);
   const hasBegun = found.claim !== undefined && (phase !== 'Draining' || hasOpenAttempt(found));
   return heard === undefined || heard === latest || hasBegun
@@ -133,7 +132,8 @@ export function answerOf(
   { revision, kubernetesVersion, since = 0 }: Wanted,
   now: string,
 ): Answer {
-  const [name, report] = [nameOf(node), hostReportOf(node)];
+  const name = nameOf(node);
+  const report = hostReportOf(node);
   if (report?.revision !== revision) {
     const isEarly =
       Date.parse(now) <
@@ -179,10 +179,8 @@ export function hasDiedLate(node: Node, wanted: Wanted): boolean {
 
 /** Whether the kubelet has the pool's version (0), a later patch of it (1), or neither. */
 export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined {
-  const [kubelet, wanted] = [
-    parseVersion(status?.nodeInfo?.kubeletVersion ?? ''),
-    parseVersion(version),
-  ];
+  const kubelet = parseVersion(status?.nodeInfo?.kubeletVersion ?? '');
+  const wanted = parseVersion(version);
   if (
     !kubelet.ok ||
     !wanted.ok ||

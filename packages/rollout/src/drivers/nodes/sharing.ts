@@ -108,7 +108,9 @@ const isInService = (node: Node | undefined): boolean =>
   startingTaint(node) === undefined;
 
 function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
-  const [name, record, all] = [nameOf(pool), recordOf(pool), [...nodes.values()]];
+  const name = nameOf(pool);
+  const record = recordOf(pool);
+  const all = [...nodes.values()];
   const {
     tracked = [],
     ill = {},

@@ -6,7 +6,8 @@ import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { askedUntil, drive } from '../../support/pool-driver.js';
 import { begun, budget, member, volume } from './workloads.js';
 
-const [minute, hour] = [60, 3600];
+const minute = 60;
+const hour = 3600;
 const usedUp = [budget({ most: 1, missing: 1 })];
 const open = [budget({ most: 1 })];
 const refused = (
@@ -117,10 +118,8 @@ describe('at the deadline, under an override, the last pod that is tied to the n
     ['is deleted if its sibling on the node has used the budget up', [member(0), member(1)], 1],
     ['stays if something else has', [member(0)], 0],
   ])('%s', (_, pods, deleted) => {
-    const [policy, volumes] = [
-      { drainDespiteImpossibleBudgets: true },
-      [volume('data-store-0'), volume('data-store-1')],
-    ];
+    const policy = { drainDespiteImpossibleBudgets: true };
+    const volumes = [volume('data-store-0'), volume('data-store-1')];
     const evictions = refused(1, 'blocked', '2099-01-01T00:00:00Z');
     const start = drive(
       { ...poolBeforeUpdate({ nodes: 1 }), pods, budgets: open, volumes, ...evictions },

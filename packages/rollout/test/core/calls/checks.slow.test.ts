@@ -187,10 +187,8 @@ describe('without the policy', () => {
   }
 
   it('the reports show the stored result', () => {
-    const [conducted, controlled] = [
-      failing(new Conducted(checked('before'))),
-      failing(new Controlled(checked('before'))),
-    ];
+    const conducted = failing(new Conducted(checked('before')));
+    const controlled = failing(new Controlled(checked('before')));
     const { answers: _, ...machines } = controlled.snapshot();
     const { lease, nodes } = conducted.snapshot();
     const now = conducted.time(60);

@@ -198,7 +198,8 @@ function compare(scene: Scene, snapshot: PoolSnapshot): void {
     scene.policy,
     { now: pool.now(), minutesPerNode: 10 },
   ] as const;
-  const [forecast, replayed] = [planRollout(...given), replay(...given)];
+  const forecast = planRollout(...given);
+  const replayed = replay(...given);
   expect(essence(forecast)).toEqual(essence(replayed));
   const codes = new Map(forecast.nodes.map(({ name, blocker }) => [name, blocker?.code]));
   const decisive = replayed.nodes.filter(({ blocker }) => !passing.includes(blocker?.code ?? ''));

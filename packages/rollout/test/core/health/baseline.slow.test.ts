@@ -252,7 +252,8 @@ it.each([
   [0, []],
   [30, ['node-01', 'node-02', 'node-03', 'node-04']],
 ])('a forecast %i minutes after a node came back worse leaves out %j', (minutes, left) => {
-  const [conducted, controlled] = [new Conducted(), new Controlled()];
+  const conducted = new Conducted();
+  const controlled = new Controlled();
   for (const pool of [conducted, controlled]) pool.update(first, gpus('0'));
   const now = conducted.time(10 + minutes);
   const forecasts = [

@@ -231,7 +231,8 @@ it.each<[string, (pool: Conducted, isFirst: boolean) => unknown]>([
 });
 
 it('the end of a soak names the canary, so that the caller reads it from the server', () => {
-  const [conducted, controlled] = [new Conducted(policy), new Controlled(policy)];
+  const conducted = new Conducted(policy);
+  const controlled = new Controlled(policy);
   for (const pool of [conducted, controlled]) pool.update(first);
   conducted.minute += 60;
   const decisions = planPool(controlled.snapshot(), policy, conducted.time());

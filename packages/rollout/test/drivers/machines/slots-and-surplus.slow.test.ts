@@ -42,7 +42,8 @@ describe('slots of a pool of several deployments', () => {
           (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) % 3 === 0;
         let planned = '';
         for (let round = 0; round < 100; round += 1) {
-          const [written, objects] = [pool.writes.length, JSON.stringify(pool.world.snapshot())];
+          const written = pool.writes.length;
+          const objects = JSON.stringify(pool.world.snapshot());
           // The same objects would give the same plan.
           if (objects !== planned) pool.writeOnly(1_000);
           planned = objects;

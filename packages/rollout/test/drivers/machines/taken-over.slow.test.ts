@@ -105,7 +105,9 @@ function playKilled(kill: number) {
     JSON.stringify({ ...pool.world.snapshot() }, (key, value: unknown) =>
       key === 'resourceVersion' ? undefined : value,
     );
-  let [writes, isAtRest, isKilled] = [0, false, false];
+  let writes = 0;
+  let isAtRest = false;
+  let isKilled = false;
   const carryOut = (write: Write): boolean => {
     if (!isKilled && writes === kill) {
       isKilled = true;

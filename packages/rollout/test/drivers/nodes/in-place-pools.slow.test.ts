@@ -403,7 +403,8 @@ describe('several pools', () => {
   it('take one control plane node although two leaders plan them at the same time', () => {
     const cluster = twoPools();
     for (let round = 0; round < 6; round += 1) {
-      const [metal, control] = [cluster.plan('metal'), cluster.plan('control')];
+      const metal = cluster.plan('metal');
+      const control = cluster.plan('control');
       expect(
         cluster.carryOut('metal', metal).carryOut('control', control).away().length,
       ).toBeLessThan(2);

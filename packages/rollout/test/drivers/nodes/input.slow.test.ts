@@ -64,7 +64,8 @@ describe('own gates', () => {
   });
 
   it('withdraw a slot that is not used yet, but stop no update that has begun', () => {
-    const [early, late] = [new Pool('a'), new Pool('a').settle()];
+    const early = new Pool('a');
+    const late = new Pool('a').settle();
     early.step();
     early.step(0);
     for (const pool of [early, late]) pool.options = { gates: [against('a', 'BACKUP')] };

@@ -92,7 +92,8 @@ it.each([
     'abcdef',
     'waiting',
   ).settle();
-  const [ran, done] = [[] as string[], [] as string[]];
+  const ran: string[] = [];
+  const done: string[] = [];
   for (let next = asked(cluster); next !== ''; next = asked(cluster)) {
     for (const name of next.split(''))
       stage(cluster, name, failing.includes(name) ? 'failed' : 'staged');

@@ -16,7 +16,8 @@ export const order: Invariant = {
         .filter((pod) => pod.spec?.nodeName === write.name && mustLeave(pod));
       if (left.length > 0) return `marked ready with ${left.length} pods on it`;
     }
-    const [earlier, attempt] = [attemptOf(before), attemptOf(after)];
+    const earlier = attemptOf(before);
+    const attempt = attemptOf(after);
     const begins =
       attempt !== undefined && attempt.ended === undefined && attempt.started !== earlier?.started;
     if (begins && !mayBegin(before)) return 'began to update before it was marked ready';

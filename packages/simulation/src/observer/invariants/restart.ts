@@ -27,7 +27,8 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
 
   const claimedTwice = ({ before, after, write }: Sight): string | undefined => {
     const node = after?.metadata?.uid ?? write.name;
-    const [had, has] = [claimOf(before), claimOf(after)];
+    const had = claimOf(before);
+    const has = claimOf(after);
     if (had !== undefined && has === undefined && hasSucceeded(before))
       reached.set(node, had.target);
     if (has === undefined || isPerson(write.userAgent)) return undefined;

@@ -164,7 +164,8 @@ export const pendingPoolVersion: Rule<InPlacePoolState> = {
       'the rollout of {pending} is not complete: set it back to {pending} and wait, or force it with the annotation {force}',
   },
   check({ pool: { metadata, spec: given, status } }) {
-    const [pending, version] = [status?.pendingKubernetesVersion, given.kubernetesVersion ?? ''];
+    const pending = status?.pendingKubernetesVersion;
+    const version = given.kubernetesVersion ?? '';
     const accepted = [pending, metadata?.annotations?.[marks.forceVersion]].map(withoutV);
     if (!pending || accepted.includes(withoutV(version))) return [];
     return [

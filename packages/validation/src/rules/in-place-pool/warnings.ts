@@ -70,7 +70,8 @@ export const forgottenLabels = ({ spec: { nodeSelector } }: InPlacePool): readon
     : [];
 
 function slipIn(command: readonly string[], spec: InPlacePoolSpec): string | undefined {
-  const [[program = ''], script] = [command, scriptIndex(command)];
+  const [program = ''] = command;
+  const script = scriptIndex(command);
   const words = command.filter((_, at) => at !== script);
   const unset = Object.entries({
     TARGET: spec.target,

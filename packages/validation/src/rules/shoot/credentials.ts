@@ -43,10 +43,8 @@ export const bindingStays: Rule<ShootUpdate> = {
     'V-SHOOT-59/removed': 'cannot be removed: restore the previous value',
   },
   check: ({ old, shoot }) => {
-    const [from, to] = [
-      memberAt(old.spec, 'secretBindingName'),
-      memberAt(shoot.spec, 'secretBindingName'),
-    ];
+    const from = memberAt(old.spec, 'secretBindingName');
+    const to = memberAt(shoot.spec, 'secretBindingName');
     const hasCredentials = stringAt(shoot.spec, 'credentialsBindingName') !== '';
     const isRemoved = !hasCredentials && memberAt(old.spec, 'credentialsBindingName') !== undefined;
     return [
@@ -137,10 +135,8 @@ export const noEncryptionChangeInRotation: Rule<ShootUpdate> = {
 };
 
 const isReady = ({ object }: ShootView): boolean => {
-  const [type, state] = [
-    memberAt(object, 'status', 'lastOperation', 'type'),
-    memberAt(object, 'status', 'lastOperation', 'state'),
-  ];
+  const type = memberAt(object, 'status', 'lastOperation', 'type');
+  const state = memberAt(object, 'status', 'lastOperation', 'state');
   return (
     type === 'Reconcile' || ((type === 'Create' || type === 'Restore') && state === 'Succeeded')
   );

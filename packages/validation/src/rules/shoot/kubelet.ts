@@ -107,10 +107,8 @@ export const kubeletSwap: Rule<ShootState> = {
   check: ({ shoot }) =>
     inKubelets(shoot, (kubelet, parent, version) => {
       if (memberAt(kubelet, 'memorySwap') === undefined) return [];
-      const [behavior, path] = [
-        memberAt(kubelet, 'memorySwap', 'swapBehavior'),
-        parent.child('memorySwap'),
-      ];
+      const behavior = memberAt(kubelet, 'memorySwap', 'swapBehavior');
+      const path = parent.child('memorySwap');
       // The gate is locked, so a later minor may no longer have it.
       const lacksGate =
         behavior !== undefined &&
@@ -147,7 +145,8 @@ const policyFindings = (kubelet: unknown, path: FieldPath, version: string): Fin
 
 const allowlistFindings = (kubelet: unknown, parent: FieldPath): Findings => {
   const field = 'preloadedImagesVerificationAllowlist';
-  const [allowlist, path] = [memberAt(kubelet, field), parent.child(field)];
+  const allowlist = memberAt(kubelet, field);
+  const path = parent.child(field);
   if (allowlist === undefined) return [];
   if (memberAt(kubelet, policyField) !== 'NeverVerifyAllowlistedImages')
     return [forbidden(path, undefined, { problem: 'policy' })];
@@ -183,10 +182,8 @@ export const kubeletImages: Rule<ShootState> = {
   },
   check: ({ shoot }) =>
     inKubelets(shoot, (kubelet, path, version) => {
-      const [low, high] = [
-        numberAt(kubelet, 'imageGCLowThresholdPercent'),
-        numberAt(kubelet, 'imageGCHighThresholdPercent'),
-      ];
+      const low = numberAt(kubelet, 'imageGCLowThresholdPercent');
+      const high = numberAt(kubelet, 'imageGCHighThresholdPercent');
       const pulls =
         memberAt(kubelet, 'serializeImagePulls') === true
           ? numberAt(kubelet, 'maxParallelImagePulls')
@@ -229,7 +226,8 @@ export const addressesForPods: Rule<ShootState & Partial<ShootUpdate>> = {
       'cannot change from {from} to {to}: set it to {from}, since its default follows maxPods',
   },
   check: ({ old, shoot }) => {
-    const [from, to] = [maskOf(old ?? shoot), maskOf(shoot)];
+    const from = maskOf(old ?? shoot);
+    const to = maskOf(shoot);
     if (Number.isNaN(to)) return [];
     const path = fieldPath('spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
     if (!Number.isNaN(from) && from !== to && !shoot.isInDeletion)

@@ -171,9 +171,11 @@ export const versionSkew: Rule<ShootState> = {
 };
 
 const isStepBack = ({ from, to }: VersionChange): boolean => {
-  const [old, now] = [parseVersion(from), parseVersion(to)];
+  const old = parseVersion(from);
+  const now = parseVersion(to);
   if (!old.ok || !now.ok) return false;
-  const [a, b] = [old.value, now.value];
+  const a = old.value;
+  const b = now.value;
   return (
     a.major === b.major &&
     a.minor === b.minor &&

@@ -42,7 +42,8 @@ const machineType: FrozenField = (pair) =>
 
 /** Compared only when both are known. */
 const imageName: FrozenField = (pair) => {
-  const [from, to] = [pair.before.image?.name, pair.pool.image?.name];
+  const from = pair.before.image?.name;
+  const to = pair.pool.image?.name;
   return from === undefined || to === undefined || from === to
     ? []
     : [changed(pair.pool.path.child('machine', 'image', 'name'), pair, from, to)];
@@ -50,7 +51,8 @@ const imageName: FrozenField = (pair) => {
 
 /** Compared only when both are known. */
 const containerRuntime: FrozenField = (pair) => {
-  const [from, to] = [pair.before.cri, pair.pool.cri];
+  const from = pair.before.cri;
+  const to = pair.pool.cri;
   return from === undefined || to === undefined || from === to
     ? []
     : [changed(pair.pool.path.child('cri', 'name'), pair, from, to)];

@@ -72,7 +72,8 @@ export const nodeMetadata: Rule<ShootState> = {
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
 const taintFindings = (taint: unknown, path: FieldPath): Findings => {
-  const [key, effect] = [stringAt(taint, 'key'), stringAt(taint, 'effect')];
+  const key = stringAt(taint, 'key');
+  const effect = stringAt(taint, 'effect');
   return [
     ...keyFindings(key, path.child('key')),
     ...(key === 'node.gardener.cloud/critical-components-not-ready'

@@ -104,7 +104,8 @@ function undersizedVolume(
   type: string,
   offer: unknown,
 ): readonly Finding[] {
-  const [size, storage] = [memberAt(pool.volume, 'size'), memberAt(machineType?.entry, 'storage')];
+  const size = memberAt(pool.volume, 'size');
+  const storage = memberAt(machineType?.entry, 'storage');
   const limits = memberAt(storage, 'type') === type ? [storage, offer] : [offer];
   const minimum = limits
     .map((each) => memberAt(each, 'minSize'))

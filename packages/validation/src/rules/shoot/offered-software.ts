@@ -158,7 +158,8 @@ export const exactMinimum: Rule<ShootAdmission> = {
   check: ({ choices }) =>
     choices
       .filter(({ pool, before, offer }) => {
-        const [minimum, current] = [offer?.inPlace?.minimum, before?.image?.version];
+        const minimum = offer?.inPlace?.minimum;
+        const current = before?.image?.version;
         if (
           !pool.isInPlace ||
           !offer ||

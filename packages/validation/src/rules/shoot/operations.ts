@@ -126,7 +126,8 @@ const reencrypting = (
     : [];
 
 const within = (asked: Operations, shoot: ShootView): readonly Finding[] => {
-  const [names, isChanging] = [namesIn(asked), isEncryptionChanging(shoot)];
+  const names = namesIn(asked);
+  const isChanging = isEncryptionChanging(shoot);
   return asked.flatMap((each) => [
     ...retired(each, shoot),
     ...besideOthers(each, names),
@@ -163,7 +164,8 @@ export const compatibleOperations: Rule<ShootState> = {
       '{operation} includes {others}, which the other annotation asks for: choose one',
   },
   check: ({ shoot }) => {
-    const [now, later] = [immediateOperations(shoot), maintenanceOperations(shoot)];
+    const now = immediateOperations(shoot);
+    const later = maintenanceOperations(shoot);
     if (now.length + later.length === 0) return [];
     return [
       ...inBoth(now, later),

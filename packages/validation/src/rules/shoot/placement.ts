@@ -43,10 +43,8 @@ function refusedZones(
 ): readonly Finding[] {
   const seen = new Set<string>();
   return zonesOf(pool).flatMap((zone, index) => {
-    const [path, params] = [
-      pool.path.child('zones').index(index),
-      { pool: pool.name, region, zone },
-    ];
+    const path = pool.path.child('zones').index(index);
+    const params = { pool: pool.name, region, zone };
     const repeated = seen.has(zone)
       ? [duplicate(path, zone, { ...params, problem: 'repeated' })]
       : [];
@@ -165,10 +163,8 @@ export const sameProvider: Rule<ProfileAdmission> = {
       'the CloudProfile is for provider {offered}, not {type}; use a profile of the same provider',
   },
   check: ({ shoot, cloudProfile }) => {
-    const [type, offered] = [
-      textOf(memberAt(shoot.spec, 'provider', 'type')),
-      textOf(memberAt(cloudProfile, 'spec', 'type')),
-    ];
+    const type = textOf(memberAt(shoot.spec, 'provider', 'type'));
+    const offered = textOf(memberAt(cloudProfile, 'spec', 'type'));
     return type && offered && type !== offered
       ? [invalid(fieldPath('spec', 'provider', 'type'), type, { type, offered })]
       : [];
@@ -230,10 +226,12 @@ export const profileSwitch: Rule<ProfileAdmission> = {
       'profile {to} does not offer {lost}; move the Shoot to what it offers before you switch',
   },
   check: (admission) => {
-    const [from, to] = [referenceOf(admission.old), referenceOf(admission.shoot)];
+    const from = referenceOf(admission.old);
+    const to = referenceOf(admission.shoot);
     if (!from.name || !to.name || (from.name === to.name && from.isNamespaced === to.isNamespaced))
       return [];
-    const [path, params] = [fieldPath('spec', 'cloudProfile'), { from: from.name, to: to.name }];
+    const path = fieldPath('spec', 'cloudProfile');
+    const params = { from: from.name, to: to.name };
     if (!from.isNamespaced && !to.isNamespaced)
       return [forbidden(path, to.name, { ...params, problem: 'unrelated' })];
     const lost = lostInSwitch(admission, from.isNamespaced);

@@ -82,7 +82,8 @@ export const zonesOnlyAppended: Rule<ShootUpdate> = {
   },
   check: (update) =>
     checkedPairs(update).flatMap(({ pool, before }) => {
-      const [from, to] = [zonesOf(before), zonesOf(pool)];
+      const from = zonesOf(before);
+      const to = zonesOf(pool);
       const params = { pool: pool.name, provider: providerOf(update), from };
       return from.every((zone, index) => zone === to[index])
         ? []
@@ -112,10 +113,8 @@ export const frozenAzureInfrastructure: Rule<ShootUpdate> = {
     if (pool === undefined) return [];
     return [['identity'], ['networks', 'zones']].flatMap((names) => {
       const field = ['provider', 'infrastructureConfig', ...names];
-      const [from, to] = [
-        memberAt(update.old.spec, ...field),
-        memberAt(update.shoot.spec, ...field),
-      ];
+      const from = memberAt(update.old.spec, ...field);
+      const to = memberAt(update.shoot.spec, ...field);
       return semanticallyEqual(from, to)
         ? []
         : [invalid(fieldPath('spec', ...field), to ?? null, { pool: pool.name })];

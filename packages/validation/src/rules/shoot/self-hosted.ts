@@ -18,10 +18,8 @@ import { fieldPath, forbidden, invalid, type Rule } from '../../rule.js';
 import { collect, numberAt, type Findings } from '../field-checks.js';
 
 const shootFindings = ({ object, spec, pools }: ShootView): Findings => {
-  const [namespace, seed] = [
-    memberAt(object, 'metadata', 'namespace') ?? 'garden',
-    memberAt(spec, 'seedName'),
-  ];
+  const namespace = memberAt(object, 'metadata', 'namespace') ?? 'garden';
+  const seed = memberAt(spec, 'seedName');
   const nodes = pools.reduce((sum, { worker }) => sum + numberAt(worker, 'minimum'), 0);
   return [
     ...(namespace === 'garden'
@@ -49,7 +47,8 @@ const sizeFindings = ({ spec }: ShootView, pool: Pool): Findings => {
     value === expected || value === `${expected}`
       ? []
       : [invalid(path.child(field), value, { problem: 'value', expected })];
-  const [minimum, maximum] = [memberAt(worker, 'minimum'), memberAt(worker, 'maximum')];
+  const minimum = memberAt(worker, 'minimum');
+  const maximum = memberAt(worker, 'maximum');
   const lacksZones =
     memberAt(availability, 'failureTolerance', 'type') === 'zone' && zonesOf(pool).length !== 3;
   return [
@@ -164,10 +163,8 @@ export const controlPlaneStays: Rule<ShootUpdate> = {
     'V-SHOOT-57/backup': 'the backup cannot be moved or removed: restore the previous value',
   },
   check: (update) => {
-    const [from, to] = [
-      update.old.pools.find(runsControlPlane),
-      update.shoot.pools.find(runsControlPlane),
-    ];
+    const from = update.old.pools.find(runsControlPlane);
+    const to = update.shoot.pools.find(runsControlPlane);
     if (!from) return to ? [forbidden(poolsPath, undefined, { problem: 'hosted' })] : [];
     return [
       ...(from.name === to?.name

@@ -162,9 +162,11 @@ const isVersion = (text: string): boolean => parseVersion(text).ok;
  * ignored.
  */
 function isSameVersion(a: string, b: string): boolean {
-  const [left, right] = [parseVersion(a), parseVersion(b)];
+  const left = parseVersion(a);
+  const right = parseVersion(b);
   if (!left.ok || !right.ok) return false;
-  const [one, other] = [left.value, right.value];
+  const one = left.value;
+  const other = right.value;
   return (
     one.major === other.major &&
     one.minor === other.minor &&

@@ -37,7 +37,8 @@ export const workersOrWorkerless: Rule<ShootUpdate> = {
     'V-SHOOT-33/added': 'workers cannot be added to a workerless Shoot: create another Shoot',
   },
   check: ({ old, shoot }) => {
-    const [had, has] = [old.pools.length > 0, shoot.pools.length > 0];
+    const had = old.pools.length > 0;
+    const has = shoot.pools.length > 0;
     return had === has
       ? []
       : [
@@ -122,7 +123,8 @@ export const nodeLocalDNS: Rule<ShootUpdate> = {
       'cannot be switched while pool {pool} is updated in place: it needs Kubernetes 1.34 or later and no IPVS',
   },
   check: ({ old, shoot }) => {
-    const [from, to] = [isEnabled(old), isEnabled(shoot)];
+    const from = isEnabled(old);
+    const to = isEnabled(shoot);
     if (from === to) return [];
     if (parseVersion(old.version).ok) return decide(old, from, to);
     return [

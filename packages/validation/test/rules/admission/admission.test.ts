@@ -260,7 +260,8 @@ describe('STRICT-04: a partial current version, which covers a range, counts as 
     ['complete', '1.0.5', '1.8.0', false],
     ['1.1 is above it anyway', '1.1', '1.8.0', false],
   ])('%s', (_, from, to, isRefused) => {
-    const [old, current] = [inPlacePool(imageVersion(from)), inPlacePool(imageVersion(to))];
+    const old = inPlacePool(imageVersion(from));
+    const current = inPlacePool(imageVersion(to));
     expect(update(old, current)).toEqual([]);
     expect(update(old, current, true)).toEqual(isRefused ? [`STRICT-04 Invalid ${image}`] : []);
   });

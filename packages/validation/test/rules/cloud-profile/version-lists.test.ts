@@ -3,7 +3,8 @@ import { expect, it } from '@jest/globals';
 import { validateCloudProfile } from '../../../src/index.js';
 
 const now = '2026-01-01T00:00:00Z';
-const [past, future] = ['2020-01-01T00:00:00Z', '2099-01-01T00:00:00Z'];
+const past = '2020-01-01T00:00:00Z';
+const future = '2099-01-01T00:00:00Z';
 
 const profileOf = (spec: object) =>
   ({

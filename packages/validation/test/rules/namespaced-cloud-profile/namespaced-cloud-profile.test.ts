@@ -131,7 +131,8 @@ describe('an override may have a life cycle instead of an expiration date', () =
     version: '1.0.0',
     lifecycle: [{ classification: 'supported' }, { classification: 'expired', startTime }],
   });
-  const [later, earlier] = [until(future.expirationDate), until(past.expirationDate)];
+  const later = until(future.expirationDate);
+  const earlier = until(past.expirationDate);
   it.each([
     ['on creation', later, undefined, []],
     ['extended', later, earlier, []],

@@ -3,7 +3,8 @@ import { shoot } from '../../builders.js';
 import { errorsOf } from './errors.js';
 
 describe('bindings', () => {
-  const [secret, credentials] = [{ secretBindingName: 'a' }, { credentialsBindingName: 'a' }];
+  const secret = { secretBindingName: 'a' };
+  const credentials = { credentialsBindingName: 'a' };
 
   it.each([
     [secret, credentials, []],

@@ -119,10 +119,8 @@ describe('STRICT-01: switching between automatic and manual does not unfreeze th
     ...machine({ type: 'm5.xlarge', image: { name: 'ubuntu', version: '1.0.0' } }),
     volume: { size: '50Gi' },
   };
-  const [old, current] = [
-    shoot({ pools: [inPlacePool()] }),
-    shoot({ pools: [manualPool(changed)] }),
-  ];
+  const old = shoot({ pools: [inPlacePool()] });
+  const current = shoot({ pools: [manualPool(changed)] });
 
   it('names every frozen field', () => {
     expect(

@@ -81,10 +81,8 @@ describe.each(['aws', 'azure', 'gcp', 'openstack'])('the extension for %s', (typ
   });
 
   it('compares a pool with the one of its name', () => {
-    const [a, b] = [
-      built(inPlacePool, { zones: ['a'] }),
-      built(inPlacePool, { name: 'b', zones: ['b'], dataVolumes: [disk('a')] }),
-    ];
+    const a = built(inPlacePool, { zones: ['a'] });
+    const b = built(inPlacePool, { name: 'b', zones: ['b'], dataVolumes: [disk('a')] });
     expect(errorsOf(on(type, [a]), on(type, [b, a]))).toEqual([]);
   });
 });
@@ -96,7 +94,8 @@ it.each(changes)('leaves %s to other providers', (_, from, to) => {
 });
 
 describe('the infrastructure on Azure', () => {
-  const [kept, rolled] = [built(inPlacePool, {}), built(pool, { name: 'b' })];
+  const kept = built(inPlacePool, {});
+  const rolled = built(pool, { name: 'b' });
   const identity = { identity: { name: 'nodes' } };
 
   it.each([

@@ -106,10 +106,8 @@ describe('the verdicts and fields of Gardener, with and without force', () => {
   });
 
   it('a second change while the first is pending: force lifts the lock', () => {
-    const [before, after] = [
-      shoot({ pools: [inPlacePool()], ...pending }),
-      { pools: [inPlacePool({ labels: { a: 'b' } })], ...pending },
-    ];
+    const before = shoot({ pools: [inPlacePool()], ...pending });
+    const after = { pools: [inPlacePool({ labels: { a: 'b' } })], ...pending };
     expect(complaints(before, shoot(after))).toEqual([`V-SHOOT-18 Forbidden ${first}`]);
     expect(complaints(before, shoot({ ...after, operation: 'force-in-place-update' }))).toEqual([]);
   });
@@ -117,10 +115,8 @@ describe('the verdicts and fields of Gardener, with and without force', () => {
 
 describe('automatic to manual together with another machine type', () => {
   it('passes as upstream lets it pass, and is refused where gaps are closed', () => {
-    const [before, after] = [
-      shoot({ pools: [inPlacePool()] }),
-      shoot({ pools: [manualPool(machine({ type: 'm5.xlarge' }))] }),
-    ];
+    const before = shoot({ pools: [inPlacePool()] });
+    const after = shoot({ pools: [manualPool(machine({ type: 'm5.xlarge' }))] });
     expect(complaints(before, after)).toEqual([]);
     expect(complaints(before, after, { strict: true })).toEqual([
       `STRICT-01 Invalid ${first}.machine.type`,

@@ -68,10 +68,8 @@ describe('V-SHOOT-11: in-place pools move one Kubernetes minor at a time', () =>
   });
 
   it('compares the version a pool inherits from the Shoot', () => {
-    const [old, current] = [
-      shoot({ version: '1.31.0', pools: [inPlacePool()] }),
-      shoot({ version: '1.33.0', pools: [inPlacePool()] }),
-    ];
+    const old = shoot({ version: '1.31.0', pools: [inPlacePool()] });
+    const current = shoot({ version: '1.33.0', pools: [inPlacePool()] });
     expect(updateComplaints(noMinorVersionSkip, old, current)).toEqual([
       `Forbidden ${poolVersion}`,
     ]);
@@ -130,10 +128,8 @@ describe('V-SHOOT-13: versions can be compared', () => {
   });
 
   it('leaves nothing to the rules that compare', () => {
-    const [old, current] = [
-      shoot({ version: 'x', pools: [inPlacePool()] }),
-      shoot({ version: '', pools: [inPlacePool()] }),
-    ];
+    const old = shoot({ version: 'x', pools: [inPlacePool()] });
+    const current = shoot({ version: '', pools: [inPlacePool()] });
     for (const rule of [noPoolDowngrade, noMinorVersionSkip, controlPlaneVersion])
       expect(updateComplaints(rule, old, current)).toEqual([]);
   });

@@ -6,7 +6,8 @@ import { createServer, type Server } from 'node:net';
  * Below the ports that the kernel gives to outgoing connections, which could take one before a
  * program listens or while it restarts.
  */
-const [first, last] = [20_000, 30_000];
+const first = 20_000;
+const last = 30_000;
 const mostAttempts = 3;
 
 async function listenAnywhere(): Promise<Server> {

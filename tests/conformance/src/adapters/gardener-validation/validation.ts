@@ -85,10 +85,8 @@ const cloudProfile = area((input) =>
 );
 
 const namespacedCloudProfile = area((input) => {
-  const [profile, parent] = [
-    input['new'] as NamespacedCloudProfile,
-    input['cloudProfile'] as CloudProfile,
-  ];
+  const profile = input['new'] as NamespacedCloudProfile;
+  const parent = input['cloudProfile'] as CloudProfile;
   const old = input['old'] as NamespacedCloudProfile | undefined;
   return answer(
     validateNamespacedCloudProfile(
@@ -119,10 +117,8 @@ const defaulting = area((input) => {
 });
 
 const operatingSystemConfig = area((input) => {
-  const [current, old] = [
-    input['new'] as OperatingSystemConfig,
-    input['old'] as OperatingSystemConfig | undefined,
-  ];
+  const current = input['new'] as OperatingSystemConfig;
+  const old = input['old'] as OperatingSystemConfig | undefined;
   return answer(
     validateOperatingSystemConfig(
       old ? { operatingSystemConfig: current, old } : { operatingSystemConfig: current },
@@ -135,7 +131,8 @@ const workerResource = area((input) => {
   const object = (input['new'] ?? {}) as Worker | OperatingSystemConfig;
   if (object.kind === 'OperatingSystemConfig' || 'purpose' in (object.spec ?? {}))
     return operatingSystemConfig.run(input) as Answer;
-  const [worker, old] = [object as Worker, input['old'] as Worker | undefined];
+  const worker = object as Worker;
+  const old = input['old'] as Worker | undefined;
   return answer(validateWorkerResource(old ? { worker, old } : { worker }, optionsOf(input)));
 });
 

@@ -78,7 +78,8 @@ const poolHash = area<HashFields & { readonly a?: HashFields; readonly b?: HashF
       const hash = hashOf(input);
       return hash.ok ? { hash: hash.value } : { error: true };
     }
-    const [a, b] = [valueOf(hashOf(input.a)), valueOf(hashOf(input.b))];
+    const a = valueOf(hashOf(input.a));
+    const b = valueOf(hashOf(input.b));
     return { equal: a === b, a, b };
   },
 );

@@ -46,11 +46,9 @@ async function diff({ old, new: desired }: { readonly old: Content; readonly new
   );
   const memory = createMemoryNode({ node: nodeOf({}), secrets: [secretOf(old)], files });
   await runUntilQuiet(memory);
-  const [jobsBefore, before, contents] = [
-    memory.jobs.length,
-    namesIn(memory),
-    new Map(memory.files),
-  ];
+  const jobsBefore = memory.jobs.length;
+  const before = namesIn(memory);
+  const contents = new Map(memory.files);
   memory.setSecret(secretOf(desired));
   await runUntilQuiet(memory);
   const after = namesIn(memory);
@@ -71,7 +69,8 @@ type Lists = Readonly<Record<string, readonly string[]>>;
  * names.
  */
 function compareDiff(expected: unknown, actual: unknown): readonly string[] {
-  const [wanted, given] = [expected as Lists, actual as Lists];
+  const wanted = expected as Lists;
+  const given = actual as Lists;
   const missing = ['removed', 'kept', 'written'].flatMap((key) =>
     (wanted[key] ?? [])
       .filter((path) => !given[key]?.includes(path))

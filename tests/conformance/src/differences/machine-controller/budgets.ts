@@ -68,7 +68,10 @@ function trace(fields: Fields): readonly object[] {
   const replicas = fields.deployment?.replicas ?? 0;
   const { unavailable } = limitsOf(fields);
   const steps: object[] = [];
-  let [selected, updating, failed, done] = [0, 0, 0, 0];
+  let selected = 0;
+  let updating = 0;
+  let failed = 0;
+  let done = 0;
   for (let reported = 0; reported <= replicas; reported += 1) {
     const selectedNow = Math.max(0, Math.min(unavailable - updating - failed, replicas - selected));
     selected += selectedNow;

@@ -106,7 +106,8 @@ const place = ({ annotations = {}, status }: Machines): readonly number[] => [
 ];
 
 const byPlace = (a: Machines, b: Machines): number => {
-  const [x, y] = [place(a), place(b)];
+  const x = place(a);
+  const y = place(b);
   const at = x.findIndex((value, index) => value !== y[index]);
   return at < 0 ? (a.name < b.name ? -1 : 1) : x[at]! - y[at]!;
 };
@@ -116,7 +117,8 @@ const byPlace = (a: Machines, b: Machines): number => {
  * was copied.
  */
 function isSizedOtherwise(fields: Fields, { name, role, spec }: Sets): boolean {
-  const [size, owned] = [spec?.replicas ?? 0, ownedBy(fields, name)];
+  const size = spec?.replicas ?? 0;
+  const owned = ownedBy(fields, name);
   const marked = (fields.machines ?? []).filter(
     ({ ownerSet, labels, status }) =>
       ownerSet === name &&

@@ -9,7 +9,8 @@ export const chart = inRepository('charts/gardener-inplace');
 
 /** Unpacks the first chart that users could install, and returns its path. */
 export async function firstChart(folder: string): Promise<string> {
-  const [archive, path] = [join(folder, 'first-chart.tar'), join(folder, 'first-chart')];
+  const archive = join(folder, 'first-chart.tar');
+  const path = join(folder, 'first-chart');
   await mkdir(path, { recursive: true });
   await run('git', [
     '-C',

@@ -11,8 +11,11 @@ import { unless } from '../../checks/eventually.js';
 import { run } from '../real-node/parts/run.js';
 import { chart, inRepository } from './charts.js';
 
-const [repository, namespace, version] = ['images.test/gardener-inplace', 'inplace', '1.34.3'];
-const [image, digest] = [`${repository}:1`, `sha256:${'a'.repeat(64)}`];
+const repository = 'images.test/gardener-inplace';
+const namespace = 'inplace';
+const version = '1.34.3';
+const image = `${repository}:1`;
+const digest = `sha256:${'a'.repeat(64)}`;
 const { appVersion } = parse(await readFile(join(chart, 'Chart.yaml'), 'utf8')) as {
   readonly appVersion: string;
 };
@@ -255,10 +258,8 @@ export async function* renderChecks(helm: string, folder: string): AsyncIterable
       await printed('webhook', ...programs, ...webhook, `--kubernetes-version=v${version}`),
       await printed('agent', ...agent),
     ];
-    const [ours, helms] = [
-      objectsIn(texts.join(''), comparable),
-      objectsIn(await render(values), comparable),
-    ];
+    const ours = objectsIn(texts.join(''), comparable);
+    const helms = objectsIn(await render(values), comparable);
     const differing = [...new Set([...ours.keys(), ...helms.keys()])].filter(
       (key) => !isDeepStrictEqual(ours.get(key), helms.get(key)),
     );

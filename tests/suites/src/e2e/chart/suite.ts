@@ -12,10 +12,8 @@ import { run } from '../real-node/parts/run.js';
 import { chart, firstChart } from './charts.js';
 import { renderChecks } from './renders.js';
 
-const [kind, key] = [
-  resources.validatingWebhookConfigurations,
-  { name: 'gardener-inplace-pools-self-signed' },
-];
+const kind = resources.validatingWebhookConfigurations;
+const key = { name: 'gardener-inplace-pools-self-signed' };
 const rule = {
   apiGroups: [''],
   apiVersions: ['v1'],
@@ -108,10 +106,8 @@ async function* releases(
           write('/webhooks/-', other),
           write('/webhooks/0/clientConfig', clientConfig),
         ];
-        const [added, refusals] = [
-          await write('/webhooks/0/clientConfig/caBundle', btoa('trusted'), false),
-          await Promise.all(changes),
-        ];
+        const added = await write('/webhooks/0/clientConfig/caBundle', btoa('trusted'), false);
+        const refusals = await Promise.all(changes);
         return {
           problems: [
             ...unless(added === 'allowed', added),

@@ -33,7 +33,8 @@ export const place = async (
   const placed = new Map<string, Placement>();
   const areDecided = async (): Promise<boolean> => {
     for (const pod of (await client.list<Pod>(resources.pods, { namespace: 'default' })).items) {
-      const [name, placement] = [pod.metadata?.name ?? '', placementOf(pod)];
+      const name = pod.metadata?.name ?? '';
+      const placement = placementOf(pod);
       if (names.includes(name) && placement) placed.set(name, placement);
     }
     return placed.size === pods.length;

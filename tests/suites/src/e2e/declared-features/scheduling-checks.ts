@@ -25,10 +25,8 @@ const judge = (
 ): readonly string[] =>
   pods.flatMap((entry) => {
     const name = entry.pod.metadata?.name ?? '';
-    const [expected, { node, message = '' }] = [
-      expectedNode(entry, nodes),
-      placements.get(name) ?? {},
-    ];
+    const expected = expectedNode(entry, nodes);
+    const { node, message = '' } = placements.get(name) ?? {};
     if (node !== expected)
       return [`${name}: on ${node ?? `no node (${message})`}, expected ${expected ?? 'none'}`];
     return node === undefined && !isRightReason(entry, message)

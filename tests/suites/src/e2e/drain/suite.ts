@@ -157,11 +157,9 @@ async function raiseStage({ undo, report }: StoryContext) {
     await undo.add(() => connected.close());
     return connected;
   };
-  const [client, programs, stopping] = [
-    await connect('person'),
-    createPrograms(),
-    new AbortController(),
-  ];
+  const client = await connect('person');
+  const programs = createPrograms();
+  const stopping = new AbortController();
   const kubelets = startKubelets(
     { client, log: createLogger({ level: 'error' }) },
     stopping.signal,

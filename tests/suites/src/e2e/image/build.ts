@@ -35,7 +35,8 @@ export async function buildImage(folder: string): Promise<BuiltImage> {
 
   await commitStandInBase(buildah, join(folder, 'base'), base);
 
-  const [archive, root] = [join(folder, 'image.tar'), join(folder, 'root')];
+  const archive = join(folder, 'image.tar');
+  const root = join(folder, 'root');
   const bases = [`--build-arg=BUILD_BASE=${base}`, `--build-arg=BASE=${base}`];
   await buildah(
     'build',

@@ -123,7 +123,8 @@ const reboots: Scene = async function* (stage) {
     '--timeout=30s',
   );
   await agentsRollOut(stage);
-  const [before, observer] = [boots(stage), stage.observe()];
+  const before = boots(stage);
+  const observer = stage.observe();
   const upgradeMidway = async (): Promise<void> => {
     await stage.waitFor('a cordon', async () =>
       (await stage.items('nodes')).some(({ spec }) => spec.unschedulable),
@@ -280,7 +281,9 @@ const upgrade: Scene = async function* (stage) {
     problems: unless(answer.includes('skip a minor'), answer),
   };
 
-  const [before, observer, last] = [boots(stage), stage.observe(), allNodes.at(-1)!];
+  const before = boots(stage);
+  const observer = stage.observe();
+  const last = allNodes.at(-1)!;
   await stage.kubectl('apply', example('kubeadm'), example('reboot'));
   await on(last, 'touch', '/run/reboot-required');
   const calls = (node: string) => on(node, 'cat', '/var/log/kubeadm-calls.log');
@@ -343,10 +346,8 @@ const upgrade: Scene = async function* (stage) {
 const installer: Scene = async function* (stage) {
   const { on, waitFor } = stage;
   const node = allNodes.at(-1)!;
-  const [config, wait] = [
-    '/var/lib/gardener-inplace-node-agent/agent.yaml',
-    'touch /run/begun; until test -e /run/done; do sleep 1; done',
-  ];
+  const config = '/var/lib/gardener-inplace-node-agent/agent.yaml';
+  const wait = 'touch /run/begun; until test -e /run/done; do sleep 1; done';
   const nodeSelector = { matchLabels: { 'kubernetes.io/hostname': node } };
   await stage.apply(
     pool('slow', {

@@ -5,7 +5,8 @@ import type { KubeClient } from '@gardener-inplace/kube-runtime';
 import type { Check } from '../../checks/check.js';
 import { unless } from '../../checks/eventually.js';
 
-const [own, other] = ['inplace-conductor-gpu', 'inplace-conductor-storage'];
+const own = 'inplace-conductor-gpu';
+const other = 'inplace-conductor-storage';
 const member = { [marks.pool]: 'gpu' };
 const candidate = { ...member, [marks.candidate]: 'true' };
 
@@ -64,11 +65,9 @@ const selected = { [marks.selected]: 'true' };
 const cordon = patch(true, own, { [marks.drain]: '{}' });
 const giveBack = patch(null, null, { [marks.drain]: null });
 const unmark = patch(undefined, null, { [marks.drain]: null });
-const [allowed, byCordon, byPool] = [
-  'allowed',
-  'cordon only candidates, and lift only its own',
-  'only nodes of pool gpu',
-];
+const allowed = 'allowed';
+const byCordon = 'cordon only candidates, and lift only its own';
+const byPool = 'only nodes of pool gpu';
 
 const byExclusion = 'lift only its own exclusion';
 const exclude = patch(

@@ -132,7 +132,8 @@ export async function rollArguments(
   { pool, ...account }: Omit<Account, 'name'> & { readonly pool: string },
 ): Promise<readonly string[]> {
   const name = `inplace-conductor-${pool}`;
-  const [kubeconfig, policy] = [join(folder, `${pool}.kubeconfig`), join(folder, `${pool}.yaml`)];
+  const kubeconfig = join(folder, `${pool}.kubeconfig`);
+  const policy = join(folder, `${pool}.yaml`);
   await writeFile(
     kubeconfig,
     await accountKubeconfig(controlPlane, installer, { ...account, name }),

@@ -113,7 +113,8 @@ export async function rollWith(
       ) {
         await kill(program);
         onRestart?.();
-        [program, isKilled] = [start(), true];
+        program = start();
+        isKilled = true;
       }
       for (const node of nodes.filter((each) => decodeNode(each).phase === 'Ready')) {
         const name = node.metadata?.name ?? '';

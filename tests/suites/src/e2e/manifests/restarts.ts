@@ -50,7 +50,8 @@ export async function* restartChecks(
   const rolls = { old: await start('old'), current: await start('current') };
   const all = Object.values(rolls);
   const isRunning = (): boolean => all.every(({ code }) => code === undefined);
-  let [restarts, mostSelected] = [0, 0];
+  let restarts = 0;
+  let mostSelected = 0;
   const restart = async (): Promise<void> =>
     void [await controlPlane.restartApiServer('SIGKILL'), (restarts += 1)];
   try {
@@ -166,14 +167,17 @@ function startRoll(words: readonly string[]) {
  * answer, so that the list cannot end.
  */
 async function startRelay({ hostname, port }: URL) {
-  let [isStalling, stalled] = [true, 0];
+  let isStalling = true;
+  let stalled = 0;
   const server = createServer((client) => {
     const upstream = connect(Number(port), hostname);
     let isStalled = false;
     client.pipe(upstream);
     upstream.on('data', (bytes) => {
-      if (isStalling && !isStalled && upstream.bytesRead > midListBytes)
-        [isStalled, stalled] = [true, stalled + 1];
+      if (isStalling && !isStalled && upstream.bytesRead > midListBytes) {
+        isStalled = true;
+        stalled += 1;
+      }
       if (!isStalled) client.write(bytes);
     });
     upstream.on('error', () => undefined).on('close', () => client.end());

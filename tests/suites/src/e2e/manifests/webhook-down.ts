@@ -126,10 +126,8 @@ function writesOf(client: KubeClient): readonly Write[] {
     return client.create(slices, objectOf(slices, 'slice', spec), dryRun);
   };
   const ofNode = { nodeAllocatableResources: { cpu: { mapping: { deviceMultiplier: '1' } } } };
-  const [label, release] = [
-    { metadata: { labels: { a: 'b' } } },
-    { metadata: { finalizers: null } },
-  ];
+  const label = { metadata: { labels: { a: 'b' } } };
+  const release = { metadata: { finalizers: null } };
   const { shoots, pods } = resources;
   const change = (fields: object) => ({ spec: { containers: [{ ...container, ...fields }] } });
   return [

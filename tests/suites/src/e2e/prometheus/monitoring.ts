@@ -23,7 +23,9 @@ interface Group {
 }
 
 const limitSeconds = 120;
-const [machines, conducted, plain] = [`${technicalID}/gpu`, 'gpu', 'reboot'];
+const machines = `${technicalID}/gpu`;
+const conducted = 'gpu';
+const plain = 'reboot';
 
 const adviceOnRemoval = ['charts/gardener-inplace/templates/NOTES.txt', 'examples/flux.yaml'];
 
@@ -73,7 +75,8 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
       [program, ...args]: readonly [Parameters<typeof programOf>[0], ...string[]],
       config?: object,
     ) {
-      const [[probePort], file] = [await freePorts(1), join(folder, `${job}-${namespace}.json`)];
+      const [probePort] = await freePorts(1);
+      const file = join(folder, `${job}-${namespace}.json`);
       await writeFile(file, JSON.stringify({ ...config, probePort }));
       const child = spawn(
         process.execPath,
@@ -94,10 +97,8 @@ export const monitoring: Story = async function* (context) {
     readonly groups: readonly Group[];
   };
   const dashboard = await readDashboard();
-  const [shoot, hosts] = [
-    await startCluster(false, folder, context),
-    await startCluster(true, folder, context),
-  ];
+  const shoot = await startCluster(false, folder, context);
+  const hosts = await startCluster(true, folder, context);
   await shoot.inplace('hold', 'gpu-3');
   await writeFile(
     join(folder, 'policy.json'),

@@ -18,7 +18,8 @@ import { eventually, unless } from '../../checks/eventually.js';
 import { login, type Prometheus, providePrometheus, startPrometheus } from './prometheus.js';
 
 const pool = 'storage';
-const [first, second] = ['storage-1', 'storage-2'];
+const first = 'storage-1';
+const second = 'storage-2';
 const limitSeconds = 120;
 
 interface Cast {

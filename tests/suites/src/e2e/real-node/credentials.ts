@@ -77,7 +77,8 @@ export async function createCredentials(folder: string): Promise<Credentials> {
 
 /** A token that may request certificates and nothing else. */
 export async function createBootstrapToken(client: KubeClient): Promise<string> {
-  const [id, secret] = [randomBytes(3).toString('hex'), randomBytes(8).toString('hex')];
+  const id = randomBytes(3).toString('hex');
+  const secret = randomBytes(8).toString('hex');
   await client.create(resources.secrets, {
     metadata: { namespace: 'kube-system', name: `bootstrap-token-${id}` },
     type: 'bootstrap.kubernetes.io/token',

@@ -252,7 +252,8 @@ async function startController(
 ): Promise<void> {
   const home = join(folder, 'controller');
   await mkdir(home);
-  const [config, kubeconfig] = [join(home, 'config.yaml'), join(home, 'kubeconfig')];
+  const config = join(home, 'config.yaml');
+  const kubeconfig = join(home, 'kubeconfig');
   await writeFile(kubeconfig, await controlPlane.kubeconfigFor({ user }), { mode: 0o600 });
   await writeFile(config, stringify({ namespace, kubeconfig }));
   const output = openSync(join(home, 'controller.log'), 'a');

@@ -154,7 +154,8 @@ export async function recovers(stage: Stage, title: string): Promise<void> {
 
 /** Publishes a config in which one file has changed. Returns the check that it arrives. */
 export async function changeFile(stage: Stage): Promise<(title: string) => Promise<void>> {
-  const [path, content] = ['/etc/greeting', crypto.randomUUID()];
+  const path = '/etc/greeting';
+  const content = crypto.randomUUID();
   await stage.configure({ files: [inlineFile(path, content)] });
   return async (title) => {
     await stage.until(title, async () => (await stage.machine.drive.read(path)) === content);

@@ -158,7 +158,8 @@ async function fillRoot(root: string, key: string): Promise<void> {
  * a kernel from outside.
  */
 async function makeDisk(draft: string): Promise<void> {
-  const [root, disk] = [join(draft, 'root'), join(draft, 'disk.img')];
+  const root = join(draft, 'root');
+  const disk = join(draft, 'disk.img');
   const kernels = (await readdir(join(root, 'opt/kernels'))).map((file) =>
     file.replace(/\.deb$/, ''),
   );

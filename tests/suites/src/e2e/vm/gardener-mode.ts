@@ -43,10 +43,8 @@ export async function gardenerMode(stage: Stage, { undo }: StoryContext): Promis
   const { client, check, kernels, machine } = stage;
   let generation = 0;
   const publish = async (kernel: string): Promise<void> => {
-    const [secret, metadata] = [
-      secretOf(kernel, stage.kubeletVersion),
-      { name: `${poolName}-${(generation += 1)}`, namespace },
-    ];
+    const secret = secretOf(kernel, stage.kubeletVersion);
+    const metadata = { name: `${poolName}-${(generation += 1)}`, namespace };
     await client.create(resources.machineClasses, {
       metadata,
       provider: 'test',

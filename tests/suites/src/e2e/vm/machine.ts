@@ -48,11 +48,9 @@ export interface MachineOptions {
 export type Machine = Awaited<ReturnType<typeof startMachine>>;
 
 export async function startMachine({ disk, folder, supplies, apiPort }: MachineOptions) {
-  const [changes, log, [port]] = [
-    join(folder, 'disk.qcow2'),
-    join(folder, 'console.log'),
-    await freePorts(1),
-  ];
+  const changes = join(folder, 'disk.qcow2');
+  const log = join(folder, 'console.log');
+  const [port] = await freePorts(1);
   await run('qemu-img', ['create', '-q', '-f', 'qcow2', '-F', 'raw', '-b', disk.file, changes]);
   const forwards = `hostfwd=tcp:127.0.0.1:${port}-10.0.0.15:22,guestfwd=tcp:${apiAddress}:443-cmd:socat - TCP:127.0.0.1:${apiPort}`;
   const args = [

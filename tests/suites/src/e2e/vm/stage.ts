@@ -130,10 +130,8 @@ export async function createStage(
     },
 
     async startController(config: object): Promise<void> {
-      const [file, output] = [
-        join(folder, 'controller.json'),
-        openSync(join(folder, 'controller.log'), 'a'),
-      ];
+      const file = join(folder, 'controller.json');
+      const output = openSync(join(folder, 'controller.log'), 'a');
       await writeFile(
         file,
         JSON.stringify({ ...config, kubeconfig: env.KUBECONFIG, probePort: 0 }),
@@ -150,7 +148,8 @@ export async function createStage(
       labels: Readonly<Record<string, string>>,
       more: Readonly<Record<string, string>> = {},
     ): Promise<void> {
-      const [root, supplies] = [join(folder, 'supplies'), join(folder, 'supplies.tar')];
+      const root = join(folder, 'supplies');
+      const supplies = join(folder, 'supplies.tar');
       const pairs = Object.entries(labels).map((pair) => pair.join('='));
       const files = {
         'etc/kubernetes/kubelet.conf': await kubeconfigFor(

@@ -96,7 +96,8 @@ async function provision({ cluster, disk }: TestNode): Promise<void> {
       nodeTemplate: { metadata: { labels: { [marks.nodeAgentSecretName]: poolSecret } } },
     },
   });
-  const [id, secret] = [randomBytes(3).toString('hex'), randomBytes(8).toString('hex')];
+  const id = randomBytes(3).toString('hex');
+  const secret = randomBytes(8).toString('hex');
   const data = { 'token-id': id, 'token-secret': secret, 'usage-bootstrap-authentication': 'true' };
   await cluster.putSecret({
     ...secretWith(`bootstrap-token-${id}`, data),

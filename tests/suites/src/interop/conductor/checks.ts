@@ -46,8 +46,10 @@ export async function* conductWithChecks(stage: Stage): AsyncIterable<Check> {
         outcome = when,
       } = (await json(request)) as { node: string; when: string; outcome?: string };
       storage.hooks.push({ node, event: outcome, at: Date.now() });
-    } else if (!storage.isHealthy)
-      [response.statusCode, storage.refusals] = [503, storage.refusals + 1];
+    } else if (!storage.isHealthy) {
+      response.statusCode = 503;
+      storage.refusals += 1;
+    }
     response.end();
   }
   const server = createServer((request, response) => void answer(request, response));

@@ -68,7 +68,8 @@ export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
       if (check.problems.length > 0) break;
     }
     yield await handOverCheck();
-    const [most, { length: selections }] = [observer.mostAway(), observer.selections];
+    const most = observer.mostAway();
+    const { length: selections } = observer.selections;
     const errors = (await conductors.output())
       .split('\n')
       .filter((line) => line.startsWith('error'));

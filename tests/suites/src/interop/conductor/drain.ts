@@ -53,10 +53,8 @@ async function* acts(stage: Stage, undo: Undo): AsyncIterable<Check> {
   const names = observer.nodes().map(nameOf);
   yield await installStorage(client, names);
   const handOverCheck = await followHandOvers(clusters, ending.signal);
-  const [words, log] = [
-    await installConductor(stage.landscape, []),
-    join(directory, 'conductor.log'),
-  ];
+  const words = await installConductor(stage.landscape, []);
+  const log = join(directory, 'conductor.log');
   const start = (): Program => programs.start(programOf('cli'), words, log);
   const nodes = async (): Promise<readonly Node[]> =>
     (await client.list<Node>(resources.nodes)).items;

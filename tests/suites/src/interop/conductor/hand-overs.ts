@@ -71,7 +71,8 @@ function problemsAtSelection(
   const places = new Map(initial.map((pod) => [pod.metadata?.name ?? '', pod.spec?.nodeName]));
   const found = new Map<string, readonly string[]>();
   for (const { plural, type, object } of changes) {
-    const [node, name] = [object as Node, object.metadata?.name ?? ''];
+    const node = object as Node;
+    const name = object.metadata?.name ?? '';
     if (plural === 'pods')
       places.set(name, type === 'DELETED' ? undefined : (object as Pod).spec?.nodeName);
     else if (isSelected(node) && !found.has(name))

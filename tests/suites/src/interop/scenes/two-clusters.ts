@@ -69,10 +69,8 @@ export async function webhookCheck(
   side: 'control' | 'target',
 ): Promise<Check> {
   const { directory, programs, access } = landscape;
-  const [config, log] = [
-    join(directory, `admission-${side}.yaml`),
-    join(directory, `admission-${side}.log`),
-  ];
+  const config = join(directory, `admission-${side}.yaml`);
+  const log = join(directory, `admission-${side}.log`);
   const kubeconfig = await access('admission', side);
   await writeFile(
     config,
@@ -91,7 +89,8 @@ export async function webhookCheck(
             ? (/"question":"([^"]+)"/.exec(line)?.[1] ?? [])
             : [],
         );
-      const [said, wanted] = [answered.sort().join(', '), answerable[side].join(', ')];
+      const said = answered.sort().join(', ');
+      const wanted = answerable[side].join(', ');
       return {
         figures: said,
         problems: [

@@ -39,10 +39,8 @@ export const deletes: readonly Row[] = [
     title: 'delete node: uid and version as preconditions',
     run: async (on) => {
       const made = await on.made('POST', nodes, { body: node(on.name) });
-      const [uid, resourceVersion] = [
-        at(made, 'metadata.uid'),
-        at(made, 'metadata.resourceVersion'),
-      ];
+      const uid = at(made, 'metadata.uid');
+      const resourceVersion = at(made, 'metadata.resourceVersion');
       await on.made('PATCH', `${nodes}/${on.name}`, {
         type: 'application/merge-patch+json',
         body: { metadata: { labels: { a: 'b' } } },

@@ -281,7 +281,8 @@ export const kubectl: readonly Row[] = [
       await on.kubectl(['delete', 'configmap', 'a', '-n', on.name, '--wait=false']);
       // kubectl prints nothing if the object is gone before it looks. With -v=6 it logs each
       // request, so we know when it watches.
-      let [logged, isOver] = ['', false];
+      let logged = '';
+      let isOver = false;
       const waiting = on
         .kubectlQuietly(
           ['wait', 'configmap/a', '-n', on.name, '--for=delete', '--timeout=20s', '-v=6'],

@@ -138,7 +138,8 @@ export const webhooks: readonly Row[] = [
     title: `webhook that nobody serves: failurePolicy ${failurePolicy}`,
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
-      const [deaf, live] = [await startHook(), await startHook()];
+      const deaf = await startHook();
+      const live = await startHook();
       deaf.stop();
       try {
         const {

@@ -53,11 +53,9 @@ async function install(
   for (const definition of at(list, 'items') as readonly Json[]) {
     const name = String(at(definition, 'metadata.name'));
     await to.until(`${path}/${name}`, ({ body }) => isEstablished(body));
-    const [group, version, plural] = [
-      at(definition, 'spec.group'),
-      at(definition, 'spec.versions.0.name'),
-      at(definition, 'spec.names.plural'),
-    ];
+    const group = at(definition, 'spec.group');
+    const version = at(definition, 'spec.versions.0.name');
+    const plural = at(definition, 'spec.names.plural');
     await to.until(
       `/apis/${String(group)}/${String(version)}/${String(plural)}`,
       ({ code }) => code === 200,

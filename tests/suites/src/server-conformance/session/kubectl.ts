@@ -51,7 +51,8 @@ export async function createKubectl(
         const kill = (): void => void child.kill('SIGKILL');
         ends.addEventListener('abort', kill);
         if (ends.aborted) kill();
-        const [stdout, stderr]: [Buffer[], Buffer[]] = [[], []];
+        const stdout: Buffer[] = [];
+        const stderr: Buffer[] = [];
         child.stdout.on('data', (part: Buffer) => {
           stdout.push(part);
           onOutput?.(part.toString('utf8'));

@@ -20,7 +20,8 @@ function* reconcile(
   node: Node,
   drained: (node: string) => unknown,
 ): Steps {
-  const [name, at] = [nameOf(machine), nameOf(node)];
+  const name = nameOf(machine);
+  const at = nameOf(node);
   const result = label(node, `${prefix}/update-result`);
   const phase = machine.status?.currentStatus?.phase;
   const told = stage.conditionOf(at);

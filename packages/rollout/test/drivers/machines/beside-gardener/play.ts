@@ -90,7 +90,8 @@ export function complaints(
         spec.class.name === className ? [] : [`${metadata?.name} has class ${spec.class.name}`],
       ),
     ...nodes.flatMap((node) => {
-      const [name, labels] = [nameOf(node), Object.keys(node.metadata?.labels ?? {})];
+      const name = nameOf(node);
+      const labels = Object.keys(node.metadata?.labels ?? {});
       return [
         ...(node.spec?.unschedulable === true ? [`${name} is cordoned`] : []),
         ...(labels.some((key) => key.startsWith(prefix))

@@ -167,7 +167,8 @@ async function writeScriptImages(
   scratch: string,
   folder: string,
 ): Promise<void> {
-  const [pause, starter] = [join(scratch, 'pause'), join(scratch, 'etcd')];
+  const pause = join(scratch, 'pause');
+  const starter = join(scratch, 'etcd');
   await writeFile(pause, pauseScript, { mode: 0o755 });
   await writeFile(starter, etcdScript, { mode: 0o755 });
   const shell = { 'bin/busybox': join(root, 'bin/busybox') };

@@ -21,7 +21,9 @@ export interface Drive {
 }
 
 export async function createDrive(root: string, home: string): Promise<Drive> {
-  const [image, device, top] = [join(home, 'drive.img'), join(home, 'device'), join(home, 'disk')];
+  const image = join(home, 'drive.img');
+  const device = join(home, 'device');
+  const top = join(home, 'disk');
   const mount = async (): Promise<void> => {
     // Without periodic commits and ext4's flush on rename, data is safe only after an fsync.
     await run('mount', [

@@ -16,7 +16,8 @@ import {
 /** The image of the next minor has a kubelet that exits at once. */
 export const brokenKubelet: Scene = async (stage) => {
   const before = stage.state();
-  const [os, kubelet] = [nextVersion(before.os), nextVersion(before.kubelet)];
+  const os = nextVersion(before.os);
+  const kubelet = nextVersion(before.kubelet);
   stage.registry.tag('kubelet:broken', `kubelet:${kubelet}`);
   await stage.update({ os, kubelet });
   await fails(stage, 'a node whose new kubelet cannot start has failed', /KUBELET_UNHEALTHY/);

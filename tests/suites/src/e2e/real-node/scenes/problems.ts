@@ -102,7 +102,8 @@ export const slowUnit: Scene = async (stage) => {
 };
 
 export const missingImage: Scene = async (stage) => {
-  const [image, path] = [`${imageRegistry}/late:1`, '/opt/bin/busybox'];
+  const image = `${imageRegistry}/late:1`;
+  const path = '/opt/bin/busybox';
   await stage.configure({
     files: [
       {

@@ -10,7 +10,8 @@ import { createDaemonSet, readyPods } from '../workloads.js';
  */
 async function rotate(stage: Stage, meanwhile?: () => Promise<void>): Promise<void> {
   const { controlPlane, credentials, machines } = stage;
-  const [older, newer] = [credentials.first, await createGeneration('nodes-2')];
+  const older = credentials.first;
+  const newer = await createGeneration('nodes-2');
   const oldToken = await stage.machine.drive.read(onNode.token);
   await credentials.use(older, newer);
   await controlPlane.restartApiServer();

@@ -46,7 +46,8 @@ async function stageAndRevert(stage: Stage, kubelet: string): Promise<void> {
 /** A new kubelet, sandbox image and operating system, and a file whose image is pushed late. */
 export const staging: Scene = async (stage) => {
   const { client, machine, registry } = stage;
-  const [os, kubelet] = [nextVersion(stage.state().os), stage.orders.kubelets.new.version];
+  const os = nextVersion(stage.state().os);
+  const kubelet = stage.orders.kubelets.new.version;
   const podRuns = async () => same('ready pods', (await readyPods(client, 'resident')).length, 1);
   await createDaemonSet(client, 'resident', {});
   await stage.eventually('a pod runs', podRuns);

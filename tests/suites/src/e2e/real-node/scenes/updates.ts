@@ -12,10 +12,13 @@ export const update: Scene = async (stage) => {
   const bothRun = async () => same('ready pods', (await readyPods(client, 'web')).length, 2);
   await createDeployment(client, 'web', 2);
   await stage.eventually('pods run', bothRun);
-  const [pods, before] = [await readyPods(client, 'web'), await listNodes(stage)];
-  const [os, kubelet] = [nextVersion(stage.state().os), stage.orders.kubelets.new.version];
+  const pods = await readyPods(client, 'web');
+  const before = await listNodes(stage);
+  const os = nextVersion(stage.state().os);
+  const kubelet = stage.orders.kubelets.new.version;
   await stage.update({ os, kubelet });
-  let [fewest, isOver] = [pods.length, false];
+  let fewest = pods.length;
+  let isOver = false;
   await Promise.all([
     settles(stage, `both nodes reach operating system ${os} and kubelet ${kubelet}`).then(
       () => (isOver = true),

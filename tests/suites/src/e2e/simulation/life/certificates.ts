@@ -57,7 +57,8 @@ export async function* certificateChecks({
   hosts,
 }: Stage): AsyncIterable<Check> {
   const [name = '', other = ''] = hosts.keys();
-  const [user, groups] = [`system:node:${name}`, ['system:nodes']];
+  const user = `system:node:${name}`;
+  const groups = ['system:nodes'];
   const read = (csr: string) => client.get<SigningRequest>(requests, { name: csr });
   const bootstrap = await createKubeClient({
     kubeconfig: await controlPlane.kubeconfigFor({
@@ -120,7 +121,8 @@ export async function* certificateChecks({
     yield await eventually(
       'certificates: one for serving has exactly the addresses of its node, or is denied',
       async () => {
-        const [serving, greedy] = [await read('serving'), await read('greedy')];
+        const serving = await read('serving');
+        const greedy = await read('greedy');
         return {
           figures: verdictOf(greedy),
           problems: [

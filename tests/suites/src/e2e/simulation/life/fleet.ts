@@ -88,7 +88,8 @@ async function leasesAreRenewed(client: Stage['client']): Promise<Check> {
   return eventually(
     'kubelets: leases in kube-node-lease belong to their nodes and are renewed',
     async () => {
-      const [items, { items: nodes }] = [await leases(), await client.list<Node>(resources.nodes)];
+      const items = await leases();
+      const { items: nodes } = await client.list<Node>(resources.nodes);
       const uids = new Map(nodes.map(({ metadata }) => [metadata?.name, metadata?.uid]));
       for (const { metadata, spec } of items)
         if (!first.has(metadata?.name)) first.set(metadata?.name, spec?.renewTime);

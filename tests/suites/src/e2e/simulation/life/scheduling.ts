@@ -79,7 +79,8 @@ export async function* schedulingChecks({ client, kubelets, hosts }: Stage): Asy
   yield await eventually(
     'scheduler: a pod waits while its node does not declare what it needs',
     async () => {
-      const [waits, beside] = [await podOf('waiting'), await podOf('beside')];
+      const waits = await podOf('waiting');
+      const beside = await podOf('beside');
       return {
         problems: [
           ...unless(

@@ -58,10 +58,8 @@ export async function* workloadChecks({ client }: Stage): AsyncIterable<Check> {
     fieldValidation: 'Strict',
   });
   yield await eventually('workloads: a DaemonSet has one pod on every node', async () => {
-    const [pods, { items: nodes }] = [
-      await podsOf('exporter'),
-      await client.list<Node>(resources.nodes),
-    ];
+    const pods = await podsOf('exporter');
+    const { items: nodes } = await client.list<Node>(resources.nodes);
     const served = new Set(
       pods.filter(({ status }) => status?.phase === 'Running').map(({ spec }) => spec?.nodeName),
     );

@@ -17,7 +17,8 @@ export async function* birthChecks(stage: Stage): AsyncIterable<Check> {
     title,
     async () => {
       const world = await look(client);
-      const [machines, nodes] = [world.machines(), world.nodes()];
+      const machines = world.machines();
+      const nodes = world.nodes();
       const { state } = world.shoot()?.status?.lastOperation ?? {};
       return {
         figures: `${machines.length} machines, ${nodes.length} nodes`,
