@@ -53,7 +53,9 @@ const minifyGenerated = (bundle: string): string =>
  */
 const compactChunks: Plugin = {
   name: 'compact-chunks',
-  esbuildOptions: (options) => void Object.assign(options, { format: 'esm', splitting: true }),
+  esbuildOptions: (options) => {
+    Object.assign(options, { format: 'esm', splitting: true });
+  },
   renderChunk(code) {
     const compact = minifyGenerated(code);
     if (this.format === 'esm') return { code: pureConstants(compact) };

@@ -142,7 +142,9 @@ export const startPoolCluster = async (folder, libraries, spec) => {
     const args = [...flags, file, '--config', join(folder, name, 'config')];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
     for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (text) => (log = `${log}${name}: ${text}`.slice(-5000)));
+      stream.on('data', (text) => {
+        log = `${log}${name}: ${text}`.slice(-5000);
+      });
     processes.set(name, { file, child, ended: once(child, 'exit') });
   };
   const reboot = async (name) => {

@@ -137,7 +137,9 @@ const runStage = async (
 const startInBackground = (stage, options) => {
   let held = '';
   /** @type {(text: string) => void} */
-  let write = (text) => void (held += text);
+  let write = (text) => {
+    held += text;
+  };
   options.write(`\n#### ${stage.title}: started in the background\n`);
   const ended = runStage(stage, { ...options, write: (text) => write(text) });
   return () => {
@@ -186,7 +188,9 @@ export const runStages = async (stages, given) => {
   /** @type {Required<RunOptions>} */
   const options = {
     provide: provideProgram,
-    write: (text) => void process.stdout.write(text),
+    write: (text) => {
+      process.stdout.write(text);
+    },
     logs: join(logsHome, `run-${process.pid}`),
     graceSeconds: 15,
     notes: () => [],

@@ -1,7 +1,9 @@
 import { afterEach, expect, it, jest } from '@jest/globals';
 import fc from 'fast-check';
 
-afterEach(() => void jest.useRealTimers());
+afterEach(() => {
+  jest.useRealTimers();
+});
 
 /** Every run of the property takes 30 seconds. */
 function slowly(holds: boolean) {

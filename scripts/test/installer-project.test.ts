@@ -10,7 +10,9 @@ import { findProject } from '../installer/project.mjs';
 type Files = Record<string, string | object>;
 
 let top: string;
-beforeEach(() => void (top = mkdtempSync(join(tmpdir(), 'project-'))));
+beforeEach(() => {
+  top = mkdtempSync(join(tmpdir(), 'project-'));
+});
 afterEach(() => rmSync(top, { recursive: true }));
 
 function write(files: Files): string {

@@ -7,7 +7,9 @@ import { type RunOptions, runStages, type Stage } from '../suites/run-stages.mjs
 
 let folder: string;
 let scripts = 0;
-beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'stages-'))));
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'stages-'));
+});
 afterEach(() => rmSync(folder, { recursive: true }));
 
 /** A stage that runs a shell script. */
@@ -22,7 +24,9 @@ async function run(stages: readonly Stage[], options: Partial<RunOptions> = {}) 
   const code = await runStages(stages, {
     maySkip: true,
     provide: () => Promise.resolve(undefined),
-    write: (text) => void (output += text),
+    write: (text) => {
+      output += text;
+    },
     signal: new AbortController().signal,
     logs: join(folder, 'logs'),
     graceSeconds: 0.2,

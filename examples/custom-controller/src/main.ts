@@ -21,9 +21,15 @@ let dueAt = 0;
 
 async function startInformer<T extends KubernetesObject>(path: string, list: ListPromise<T>) {
   const informer = new ListWatch(path, new Watch(config), list);
-  informer.on('change', () => (dueAt = 0));
+  informer.on('change', () => {
+    dueAt = 0;
+  });
   informer.on('error', (error) => console.error(path, error));
-  informer.on('error', () => setTimeout(() => void informer.start(), 1000));
+  informer.on('error', () =>
+    setTimeout(() => {
+      void informer.start();
+    }, 1000),
+  );
   while (!informer.latestResourceVersion()) await sleep(100); // until its first list has arrived
   return informer;
 }

@@ -69,7 +69,9 @@ export function watchCertificate(
       isBusy = false;
     }
   };
-  const timer = setInterval(() => void look(), everyMilliseconds);
+  const timer = setInterval(() => {
+    void look();
+  }, everyMilliseconds);
   timer.unref();
   return () => clearInterval(timer);
 }

@@ -43,7 +43,9 @@ export function limitConnections(server: Server, maximum = mostConnections()): (
     open.delete(peer);
     open.set(peer, connection);
     connection.requests += 1;
-    response.once('close', () => (connection.requests -= 1));
+    response.once('close', () => {
+      connection.requests -= 1;
+    });
     if (connection.requests > maximumPipelined) socket.destroy();
   });
   return () => open.forEach(({ socket }) => socket.destroy());

@@ -107,8 +107,9 @@ export function createLookups(client: KubeClient, sources: Sources): WithLookups
     for (;;) {
       const wanted = new Map<SourceName, Set<Key>>();
       const stale = new Set<SourceName>();
-      const want = (name: SourceName, key: Key): undefined =>
-        void wanted.set(name, (wanted.get(name) ?? new Set<Key>()).add(key));
+      const want = (name: SourceName, key: Key): undefined => {
+        wanted.set(name, (wanted.get(name) ?? new Set<Key>()).add(key));
+      };
       const result = await decide(<T extends KubeObject>(name: SourceName) => {
         const read = live.get(name);
         const cache = sources.isCurrent(name) ? sources.informer<T>(name) : undefined;

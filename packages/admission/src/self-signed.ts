@@ -104,9 +104,9 @@ export function selfSigned(
       ).catch(() => undefined);
     }
   }
-  return new Promise(
-    (resolve) => void keepRegistered(() => resolve(pair)).then(() => resolve(undefined)),
-  );
+  return new Promise((resolve) => {
+    void keepRegistered(() => resolve(pair)).then(() => resolve(undefined));
+  });
 }
 
 export const selfSignedAccess = {

@@ -19,7 +19,10 @@ let onHeld = (): void => undefined;
 const ok = { code: 200, body: {} };
 const start = async (options: Partial<AdmissionServerOptions> = {}): Promise<void> => {
   const wait = () =>
-    new Promise<typeof ok>((resolve) => (waiting.push(() => resolve(ok)), onHeld()));
+    new Promise<typeof ok>((resolve) => {
+      waiting.push(() => resolve(ok));
+      onHeld();
+    });
   const routes = { '/answer': () => ok, '/hold': wait };
   server = await startAdmissionServer({
     routes,
@@ -160,7 +163,10 @@ describe('connections', () => {
     );
     const closeAll = limitConnections(limited, 3);
     await once(limited.listen(0, '127.0.0.1'), 'listening');
-    const stop = async () => void (closeAll(), await once(limited.close(), 'close'));
+    const stop = async () => {
+      closeAll();
+      await once(limited.close(), 'close');
+    };
     server = { url: '', port: (limited.address() as AddressInfo).port, stop };
     const busy = await open();
     await hold(busy);

@@ -40,7 +40,9 @@ const start = async (server: string): Promise<void> => {
   child = spawn(process.execPath, [program, '--config', config], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  child.stderr?.on('data', (chunk: Buffer) => (log += chunk.toString()));
+  child.stderr?.on('data', (chunk: Buffer) => {
+    log += chunk.toString();
+  });
   // Unlike 'exit', 'close' comes after the end of the log.
   ended = new Promise((resolve) => child.once('close', resolve));
 };
@@ -145,7 +147,9 @@ describe('the program before an API server that never answers', () => {
     silent = createServer((socket) => socket.resume().on('error', () => undefined));
     await new Promise<void>((resolve) => silent.listen(0, '127.0.0.1', resolve));
   });
-  afterEach(() => void silent.close());
+  afterEach(() => {
+    silent.close();
+  });
 
   it('§7.2 is sane but not ready, and ends in order when it is told to', async () => {
     await start(`http://127.0.0.1:${(silent.address() as AddressInfo).port}`);

@@ -159,7 +159,9 @@ describe('a webhook that finds out what it can answer', () => {
       effect: { type: 'error', code: 503 },
     });
     let asked = 0;
-    cluster.onRequest(({ resource }) => void (asked += resource === 'cloudprofiles' ? 1 : 0));
+    cluster.onRequest(({ resource }) => {
+      asked += resource === 'cloudprofiles' ? 1 : 0;
+    });
     await start().synced;
     await until(() => asked > 2);
     expect(webhook.hasSynced()).toBe(true);
@@ -187,7 +189,9 @@ describe('a webhook that is told what to answer', () => {
     [['machinedeployments'], []],
   ])('%j: reads %j and nothing else', async (questions, kinds) => {
     const read = new Set<string>();
-    cluster.onRequest(({ resource }) => void read.add(resource ?? ''));
+    cluster.onRequest(({ resource }) => {
+      read.add(resource ?? '');
+    });
     expect(await start(questions).synced).toBe(true);
     expect([...read].sort()).toEqual(kinds);
     expect(admissionAccess(questions).flatMap(({ resources: granted }) => granted)).toEqual(kinds);

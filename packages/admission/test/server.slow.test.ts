@@ -68,7 +68,9 @@ const post = (
           response.socket as unknown as { getPeerCertificate(): { subject: { CN: string } } }
         ).getPeerCertificate().subject.CN;
         let text = '';
-        response.on('data', (chunk: Buffer) => (text += chunk.toString()));
+        response.on('data', (chunk: Buffer) => {
+          text += chunk.toString();
+        });
         response.on('end', () =>
           resolve({ code: response.statusCode, body: JSON.parse(text), peer }),
         );
@@ -178,7 +180,12 @@ describe('the admission server', () => {
 
   it('says in the log what it could not answer', async () => {
     const errors: string[] = [];
-    const log: Logger = { ...silentLogger, error: (_, message) => void errors.push(message) };
+    const log: Logger = {
+      ...silentLogger,
+      error: (_, message) => {
+        errors.push(message);
+      },
+    };
     const route = (): never => {
       throw new Error('broken');
     };
@@ -222,8 +229,12 @@ describe('an admission server that stops', () => {
   const begin = async (options: Partial<AdmissionServerOptions> = {}) => {
     let answer: () => void = () => undefined;
     let hasBegun: () => void = () => undefined;
-    const begun = new Promise<void>((resolve) => (hasBegun = resolve));
-    const held = new Promise<void>((resolve) => (answer = resolve));
+    const begun = new Promise<void>((resolve) => {
+      hasBegun = resolve;
+    });
+    const held = new Promise<void>((resolve) => {
+      answer = resolve;
+    });
     const ca = await start({
       routes: {
         '/validate': async () => {

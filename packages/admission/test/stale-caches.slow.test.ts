@@ -57,7 +57,9 @@ afterEach(async () => {
 });
 
 async function start(): Promise<void> {
-  const write = (_: unknown, message: string): void => void logged.push(message);
+  const write = (_: unknown, message: string): void => {
+    logged.push(message);
+  };
   const server = { version: '1.37.2', featureGates: { DRANodeAllocatableResources: true } };
   const log = { ...silentLogger, warn: write, info: write };
   webhook = startWebhook(
@@ -244,7 +246,9 @@ describe('with stale caches and a server that answers', () => {
 
   it('reads many nodes with one list, and one profile once for many requests', async () => {
     const reads: unknown[] = [];
-    cluster.onRequest(({ resource }) => void reads.push(resource));
+    cluster.onRequest(({ resource }) => {
+      reads.push(resource);
+    });
     const names = Array.from({ length: 100 }, (_, index) => `n${index}`);
     expect(await filter(needy, names)).toMatchObject({ NodeNames: ['n1'] });
     expect(new Set(await Promise.all(names.map(() => ask('shoots', update))))).toEqual(

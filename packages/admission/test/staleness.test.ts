@@ -59,8 +59,12 @@ async function start(watch: typeof server.watch) {
   const logged: string[] = [];
   const log = {
     ...silentLogger,
-    warn: () => void logged.push('warn'),
-    info: () => void logged.push('info'),
+    warn: () => {
+      logged.push('warn');
+    },
+    info: () => {
+      logged.push('info');
+    },
   };
   const metrics = createMetrics({ program: 'webhook', version: '1.0.0', withProcess: false });
   const sources = createSources(

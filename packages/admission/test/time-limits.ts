@@ -2,8 +2,8 @@ import type { ClosableKubeClient } from '@gardener-inplace/kube-runtime';
 import { jest } from '@jest/globals';
 
 /** The server's deadlines then pass only with `jest.advanceTimersByTime`. Sockets go on working. */
-export const holdDeadlines = (): void =>
-  void jest.useFakeTimers({
+export const holdDeadlines = (): void => {
+  jest.useFakeTimers({
     doNotFake: [
       'nextTick',
       'queueMicrotask',
@@ -13,6 +13,7 @@ export const holdDeadlines = (): void =>
       'clearInterval',
     ],
   });
+};
 
 /**
  * The webhook gives a read a few real seconds, which a busy machine may use up. These lists end

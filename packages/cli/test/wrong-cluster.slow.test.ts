@@ -60,7 +60,9 @@ describe.each([
 it('does not take a cluster with nodes for a garden, and asks it nothing about Gardener', async () => {
   garden.cluster.store.put(resources.nodes, { metadata: { name: 'gpu-1' } });
   const asked = new Set<string | undefined>();
-  garden.cluster.onRequest(({ resource }) => void asked.add(resource));
+  garden.cluster.onRequest(({ resource }) => {
+    asked.add(resource);
+  });
   expect(await garden.inplace('status')).toMatchObject({ code: 0 });
   expect((await garden.inplace('hold', 'gpu-2')).stderr).toContain('(NODE_UNKNOWN)');
   expect(asked).toContain('nodes');

@@ -61,7 +61,9 @@ async function run({
   log.info({ url }, 'Probes started');
   // A standby replica has no caches, and counts as ready.
   cacheCheck = () => (elector === undefined ? 'the caches are not filled yet' : undefined);
-  const onWatching = (check: typeof cacheCheck): void => void (cacheCheck = check);
+  const onWatching = (check: typeof cacheCheck): void => {
+    cacheCheck = check;
+  };
 
   const work = (until: AbortSignal, lost?: AbortSignal): Promise<void> => {
     metrics.setLeader(leaseName, true);

@@ -48,7 +48,9 @@ export type SendWritesResult =
     };
 
 const withoutCaches: Performer['ownWrites'] = {
-  remember: async (_plural, _key, write) => void (await write()),
+  remember: async (_plural, _key, write) => {
+    await write();
+  },
   forget: (_plural, _key, _uid, write) => write(),
 };
 

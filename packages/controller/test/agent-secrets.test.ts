@@ -17,7 +17,11 @@ async function lookAt(looks: readonly Look[]) {
   const clock = { monotonic: () => second * 1000 } as Clock;
   const secrets = createAgentSecrets(
     { get } as unknown as KubeClient,
-    { warn: () => void (warnings += 1) },
+    {
+      warn: () => {
+        warnings += 1;
+      },
+    },
     clock,
   );
   const checksums: (string | undefined)[] = [];

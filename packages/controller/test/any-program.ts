@@ -148,14 +148,20 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       const { signal } = stopping;
       metrics = createMetrics({ program: 'test', version: '1', withProcess: false });
       const recorder = {
-        record: (event: Occurrence) => void pool.events.push(event),
+        record: (event: Occurrence) => {
+          pool.events.push(event);
+        },
         flush: async () => {},
         stop: async () => {},
       };
-      const onWarning = (text: string): void => void pool.warnings.push(text);
+      const onWarning = (text: string): void => {
+        pool.warnings.push(text);
+      };
       const log = {
         ...silentLogger,
-        info: (fields: object) => void pool.lines.push({ level: 'info', ...fields }),
+        info: (fields: object) => {
+          pool.lines.push({ level: 'info', ...fields });
+        },
         warn(fields: object) {
           pool.lines.push({ level: 'warn', ...fields });
           if (!('reason' in fields)) onWarning(JSON.stringify(fields));
@@ -187,7 +193,10 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       }
         [program]()
         .catch((error: unknown) => (pool.error = error));
-      end = async () => void (stopping.abort(), await running);
+      end = async () => {
+        stopping.abort();
+        await running;
+      };
       const watches =
         { runPoolController: 8, runConductor: 5, runNodeRollout: 5, runInPlacePools: 6 }[program] -
         pool.refusedWatches;

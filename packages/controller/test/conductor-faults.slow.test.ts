@@ -7,7 +7,9 @@ import { createOutage } from '../src/loop/outage.js';
 import { lease, type ManualPool, startManualPool } from './manual-pool.js';
 
 let pool: ManualPool;
-beforeEach(async () => void (pool = await startManualPool(['a', 'b'])));
+beforeEach(async () => {
+  pool = await startManualPool(['a', 'b']);
+});
 afterEach(() => pool.stop());
 
 const minutes = (count: number): number => count * 60_000;
@@ -131,8 +133,9 @@ describe('a node that cannot be written to', () => {
       (request) => void (request.verb === 'patch' && request.name === name && pool.touch(name)),
     );
   const denied = (name: string): (() => void) => {
-    const report = (): void =>
-      void pool.clock.startTimer(minutes(5), () => [pool.touch(name), report()]);
+    const report = (): void => {
+      pool.clock.startTimer(minutes(5), () => [pool.touch(name), report()]);
+    };
     report();
     return pool.cluster.faults.add({ match: { verb: 'patch', name }, effect: error(422) });
   };

@@ -6,7 +6,9 @@ import { runConductor } from '../src/index.js';
 import { candidate, type ManualPool, readyPod, startManualPool } from './manual-pool.js';
 
 let pool: ManualPool;
-beforeEach(async () => void (pool = await startManualPool(['a', 'b'])));
+beforeEach(async () => {
+  pool = await startManualPool(['a', 'b']);
+});
 afterEach(() => pool.stop());
 
 const events = (): readonly string[] =>
@@ -42,12 +44,18 @@ describe.each(['client', 'server'] as const)('a dry run on the %s', (dryRun) => 
 
 describe('Events', () => {
   describe('across restarts', () => {
-    const recorder = { record: (event: Occurrence) => void pool.events.push(event) } as never;
+    const recorder = {
+      record: (event: Occurrence) => {
+        pool.events.push(event);
+      },
+    } as never;
     const ends = (): readonly string[] =>
       events().filter((line) => /Released|Completed/.test(line));
     const completed = 'RolloutCompleted inplace-conductor-gpu';
     let hoursLater: number;
-    beforeEach(() => void (hoursLater = 0));
+    beforeEach(() => {
+      hoursLater = 0;
+    });
     const clock = { ...systemClock, now: () => systemClock.now() + hoursLater * 3_600_000 };
     /** Each process ends after its first write, or after its first plan if that has none. */
     async function runOften(policy: PoolPolicy): Promise<void> {

@@ -119,9 +119,9 @@ describe.each(programs)('%s', (program) => {
           repair ??= deny('a');
       });
       let attempts = 0;
-      pool.cluster.onRequest(
-        ({ verb, name }) => void (attempts += Number(verb === 'patch' && name === 'a')),
-      );
+      pool.cluster.onRequest(({ verb, name }) => {
+        attempts += Number(verb === 'patch' && name === 'a');
+      });
       await pool.start();
       await pool.wait(5);
       expect([pool.updated, noteOf('NodeUnwritable')]).toEqual([
@@ -165,7 +165,9 @@ describe.each(programs)('%s', (program) => {
     });
     const watches = pool.cluster.watches.count;
     let attempts = 0;
-    pool.cluster.onRequest(({ verb }) => void (attempts += Number(verb === 'watch')));
+    pool.cluster.onRequest(({ verb }) => {
+      attempts += Number(verb === 'watch');
+    });
     pool.cluster.watches.drop('close', 'pods');
     // Watches are retried in real time.
     while (attempts < 3) await setTimeout(20);

@@ -73,7 +73,9 @@ export async function startFleet({
   if (forbidden !== undefined)
     cluster.faults.add({ match: { resource: forbidden }, effect: { type: 'error', code: 403 } });
   let check = (): string | undefined => 'not started';
-  const onWatching = (given: typeof check): void => void (check = given);
+  const onWatching = (given: typeof check): void => {
+    check = given;
+  };
   const connection = await createKubeClient({
     server: { url: cluster.url },
     userAgent: 'fleet',

@@ -77,7 +77,9 @@ beforeEach(async () => {
   outdated = new Set();
   mostAway = 0;
   areAgentsSlow = false;
-  cluster.onWrite(() => void (mostAway = Math.max(mostAway, away().length)));
+  cluster.onWrite(() => {
+    mostAway = Math.max(mostAway, away().length);
+  });
 });
 
 afterEach(async () => {
@@ -89,7 +91,9 @@ afterEach(async () => {
 function start(): () => Promise<void> {
   const stopping = new AbortController();
   const recorder = {
-    record: (event: Occurrence) => void events.push(event),
+    record: (event: Occurrence) => {
+      events.push(event);
+    },
     flush: async () => undefined,
     stop: async () => undefined,
   };
@@ -97,7 +101,10 @@ function start(): () => Promise<void> {
     { client, namespace: 'ops', log: silentLogger, recorder },
     stopping.signal,
   );
-  const stop = (): Promise<void> => (stopping.abort(), running);
+  const stop = (): Promise<void> => {
+    stopping.abort();
+    return running;
+  };
   stops.push(stop);
   return stop;
 }
@@ -144,7 +151,9 @@ async function until(condition: () => boolean): Promise<void> {
 
 it('drains and updates a pool across a restart, and asks for nothing of Gardener', async () => {
   const paths = new Set<string>();
-  cluster.onRequest((request) => void paths.add(JSON.stringify(request)));
+  cluster.onRequest((request) => {
+    paths.add(JSON.stringify(request));
+  });
   putNodes(['a', 'b', 'c'], { pool: 'metal' });
   cluster.store.put(resources.pods, readyPod('web', 'b', 'web'));
   await createPool('metal');

@@ -59,7 +59,9 @@ it('a controller that is killed after any of its writes is followed by one that 
     const className = writes % 2 === 0 ? 'metal-v1' : 'metal-v2';
     await pool.useClass(className);
     const killed = pool.startController((client) =>
-      killedAfter(writes, client, () => (isKilled = true)),
+      killedAfter(writes, client, () => {
+        isKilled = true;
+      }),
     );
     await time.runUntil(() => isKilled || pool.isRolled(className));
     await killed.stop();

@@ -94,13 +94,21 @@ export async function startManualPool(names: readonly string[]) {
         clock,
         isFinal: ({ state }) => state === 'done' || state === 'held',
         recorder: {
-          record: (event) => void pool.events.push(event),
+          record: (event) => {
+            pool.events.push(event);
+          },
           flush: async () => undefined,
           stop: async () => undefined,
         },
-        onWatching: ({ ready }) => void (pool.readiness = ready),
-        onApplied: (plan, snapshot) => void pool.applied.push({ plan, snapshot }),
-        onWarning: (text) => void pool.warnings.push(text),
+        onWatching: ({ ready }) => {
+          pool.readiness = ready;
+        },
+        onApplied: (plan, snapshot) => {
+          pool.applied.push({ plan, snapshot });
+        },
+        onWarning: (text) => {
+          pool.warnings.push(text);
+        },
         ...more,
       };
       running = runConductor(options, stopping.signal).then(

@@ -67,12 +67,16 @@ beforeEach(async () => {
     metadata: { name: 'a', labels: { pool: 'metal' } },
     status,
   });
-  cluster.onWrite(() => void phases.add(phase()));
+  cluster.onWrite(() => {
+    phases.add(phase());
+  });
 });
 
 afterEach(async () => {
   let isStopped = false;
-  const stopping = Promise.all(stops.map((stop) => stop())).finally(() => (isStopped = true));
+  const stopping = Promise.all(stops.map((stop) => stop())).finally(() => {
+    isStopped = true;
+  });
   await until(() => isStopped);
   await stopping;
   await cluster.stop();
@@ -136,22 +140,35 @@ async function start(name: string, replica: Replica = {}) {
     target: 'v2',
     update,
     recorder: {
-      record: (event) => void seen.events.push(event),
+      record: (event) => {
+        seen.events.push(event);
+      },
       flush: async () => undefined,
       stop: async () => undefined,
     },
-    onApplied: (plan) => void (seen.plan = plan),
-    onWarning: (text) => void seen.warnings.push(text),
+    onApplied: (plan) => {
+      seen.plan = plan;
+    },
+    onWarning: (text) => {
+      seen.warnings.push(text);
+    },
     ...more,
   };
   const running = runNodeRollout(options, stopping.signal).catch(
     (error: unknown) => (seen.error = error),
   );
   let stopped: Promise<unknown> | undefined;
-  const stop = () => (stopping.abort(), (stopped ??= running.then(() => connection.close())));
+  const stop = () => {
+    stopping.abort();
+    stopped ??= running.then(() => connection.close());
+    return stopped;
+  };
   stops.push(stop);
   /** Nothing that it does afterwards reaches the server. */
-  const kill = (): void => void (cutOff(name), stop());
+  const kill = (): void => {
+    cutOff(name);
+    void stop();
+  };
   return Object.assign(seen, { stop, kill });
 }
 
@@ -509,7 +526,9 @@ it('an error of the rollout is thrown once the running update has ended and is r
   let live: Check | undefined;
   const replica = await start('one', {
     target: () => target,
-    onWatching: (checks) => (live = checks.live),
+    onWatching: (checks) => {
+      live = checks.live;
+    },
   });
   await flashing();
   target = '';
@@ -540,7 +559,9 @@ describe('replicas with different targets', () => {
     const newer = await start('new', { target: 'v3', flashMinutes: 1 });
     await until(() => newer.plan?.isComplete, 10);
     let writes = 0;
-    cluster.onWrite(() => void (writes += 1));
+    cluster.onWrite(() => {
+      writes += 1;
+    });
     await pass(30);
     expect([summary(), reached()]).toEqual([['old v2 finished', 'new v3 finished'], 'v3']);
     expect(older.warnings).toEqual([
@@ -710,7 +731,9 @@ describe('replicas with different targets', () => {
   it('stay with the newer one if its answer comes while the older one takes over', async () => {
     const { older, newer } = await settled({ policy: { updateTimeout: '2m' } });
     const targets = new Set<string | undefined>();
-    cluster.onWrite(() => void targets.add(noted('nodes-target')));
+    cluster.onWrite(() => {
+      targets.add(noted('nodes-target'));
+    });
     const endForNewer = cutOff('new');
     await until(() => noted('nodes-rival-target'));
     older.kill();
@@ -731,7 +754,9 @@ describe('replicas with different targets', () => {
     const older = await start('old', {
       metrics,
       update,
-      onWatching: (checks) => (ready = checks.ready),
+      onWatching: (checks) => {
+        ready = checks.ready;
+      },
     });
     await until(() => older.plan?.poolStatus.needsPerson);
     expect(await metrics.text()).toContain('needs_person{pool="metal"} 1');

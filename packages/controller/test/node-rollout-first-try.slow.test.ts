@@ -69,7 +69,9 @@ describe('warnings', () => {
 
   it('nothing is printed if the caller takes them', async () => {
     const warnings: string[] = [];
-    const onWarning = (text: string): void => void warnings.push(text);
+    const onWarning = (text: string): void => {
+      warnings.push(text);
+    };
     await runNodeRollout(optionsWith({ update: refused, onWarning }));
     expect([printed, warnings.length]).toEqual([[], 2]);
   });
@@ -101,7 +103,9 @@ describe('warnings', () => {
     });
     let hasEnded = false;
     await Promise.all([
-      runNodeRollout(options).finally(() => (hasEnded = true)),
+      runNodeRollout(options).finally(() => {
+        hasEnded = true;
+      }),
       time.runUntil(() => hasEnded),
     ]);
     expect(printed.join()).toContain(
@@ -185,7 +189,9 @@ describe('options', () => {
     [{ policy: { dryRun: true } }, 'policy.dryRun is not a known key'],
   ])('%j is refused before any write', async (more, message) => {
     let writes = 0;
-    cluster.onWrite(() => void (writes += 1));
+    cluster.onWrite(() => {
+      writes += 1;
+    });
     const running = runNodeRollout(optionsWith(more));
     await expect(running).rejects.toThrow(TypeError);
     await expect(running).rejects.toThrow(message);

@@ -58,13 +58,9 @@ beforeEach(async () => {
   mostAway = 0;
   idle = new Set();
   for (const name of ['a', 'b', 'c']) putNode(name);
-  cluster.onWrite(
-    () =>
-      void (mostAway = Math.max(
-        mostAway,
-        nodes().filter(({ spec }) => spec?.unschedulable).length,
-      )),
-  );
+  cluster.onWrite(() => {
+    mostAway = Math.max(mostAway, nodes().filter(({ spec }) => spec?.unschedulable).length);
+  });
 });
 
 afterEach(async () => {
@@ -88,19 +84,30 @@ function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = cli
     target: 'v2',
     isFinal: ({ isComplete }) => isComplete,
     recorder: {
-      record: (event) => void seen.events.push(event),
+      record: (event) => {
+        seen.events.push(event);
+      },
       flush: async () => undefined,
       stop: async () => undefined,
     },
-    onApplied: (plan) => void (seen.plan = lastPlan = plan),
-    onWarning: (text) => void seen.warnings.push(text),
+    onApplied: (plan) => {
+      seen.plan = lastPlan = plan;
+    },
+    onWarning: (text) => {
+      seen.warnings.push(text);
+    },
     ...more,
   };
   const running = runNodeRollout(options, stopping.signal).then(
     (plan) => (seen.end = plan?.isComplete),
     (error: unknown) => (seen.end = error),
   );
-  const replica = Object.assign(seen, { stop: () => (stopping.abort(), running) });
+  const replica = Object.assign(seen, {
+    stop: () => {
+      stopping.abort();
+      return running;
+    },
+  });
   replicas.push(replica);
   return replica;
 }
@@ -344,7 +351,11 @@ it('warns of a node that refuses a write, and stays ready', async () => {
     effect: { type: 'error', code: 400, message: 'webhook says no' },
   });
   let readiness = (): unknown => 'not started';
-  const rollout = start({ onWatching: ({ ready }) => void (readiness = ready) });
+  const rollout = start({
+    onWatching: ({ ready }) => {
+      readiness = ready;
+    },
+  });
   await until(() => rollout.plan !== undefined);
   expect([rollout.warnings[0], readiness()]).toEqual([
     'node/a: webhook says no; retrying',

@@ -72,7 +72,9 @@ async function start(update: Update = () => undefined, more: Partial<NodeRollout
     {
       ...pool,
       update: counted,
-      onApplied: (applied) => void (plan = applied),
+      onApplied: (applied) => {
+        plan = applied;
+      },
       onWarning: () => undefined,
       ...more,
     },
@@ -81,7 +83,12 @@ async function start(update: Update = () => undefined, more: Partial<NodeRollout
   const stop = async (): Promise<void> => {
     stopping.abort();
     let hasEnded = false;
-    await Promise.all([running.finally(() => (hasEnded = true)), until(() => hasEnded)]);
+    await Promise.all([
+      running.finally(() => {
+        hasEnded = true;
+      }),
+      until(() => hasEnded),
+    ]);
     await connection.close();
   };
   stops.push(stop);
@@ -104,8 +111,12 @@ it('two replicas call it once for each node, amid heartbeats and lost answers, a
     ['a', 'b'].forEach((name) =>
       change(name, { status: { nodeInfo: { bootID: String(Math.random()) } } }),
     );
-  const beatEverySecond = (): void =>
-    void time.clock.startTimer(1000, () => (beat(), beatEverySecond()));
+  const beatEverySecond = (): void => {
+    time.clock.startTimer(1000, () => {
+      beat();
+      beatEverySecond();
+    });
+  };
   beatEverySecond();
   // The clock waits for requests, so only these fall between a read and its write.
   let requests = 0;
@@ -238,7 +249,11 @@ it('begins nothing while it cannot show that it is alive', async () => {
     effect: { type: 'error', code: 403 },
   });
   const warnings: string[] = [];
-  await start(undefined, { onWarning: (text) => void warnings.push(text) });
+  await start(undefined, {
+    onWarning: (text) => {
+      warnings.push(text);
+    },
+  });
   await until(() => warnings.length > 2);
   expect(calls).toEqual([]);
   end();

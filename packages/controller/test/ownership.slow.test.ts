@@ -102,14 +102,29 @@ it('names a RollingUpdate pool once in its log, in an Event and in a metric, and
   });
   const before: MachineDeployment = world.deployment();
   const warnings: unknown[] = [];
-  const log: Logger = { ...silentLogger, warn: (fields: unknown) => void warnings.push(fields) };
+  const log: Logger = {
+    ...silentLogger,
+    warn: (fields: unknown) => {
+      warnings.push(fields);
+    },
+  };
   const metrics = createMetrics({ program: 'controller', version: '1', withProcess: false });
   const recorder = createEventRecorder({
     client: world.client,
     reportingController: 'example.com/test',
   });
   let reconciles = 0;
-  world.startController({}, { log, metrics, recorder, onReconciled: () => void (reconciles += 1) });
+  world.startController(
+    {},
+    {
+      log,
+      metrics,
+      recorder,
+      onReconciled: () => {
+        reconciles += 1;
+      },
+    },
+  );
   const reconciledAfter = async (change: () => Promise<unknown>): Promise<string> => {
     const seen = reconciles;
     await change();

@@ -213,7 +213,9 @@ it('writes nothing without the Leases when an idle conductor gets work', async (
   const labels = { ...a.metadata?.labels, [marks.candidate]: 'true' };
   pool.cluster.store.put(resources.nodes, { ...a, metadata: { ...a.metadata, labels } });
   const written: string[] = [];
-  pool.cluster.onWrite(({ name }) => void written.push(name));
+  pool.cluster.onWrite(({ name }) => {
+    written.push(name);
+  });
   await pool.wait(1);
   expect(written).toEqual([]);
 });
@@ -255,10 +257,10 @@ it.each(controlPlaneLabels)(
     const selectors: unknown[] = [];
     await pool.start({}, (client) => ({
       ...client,
-      list: (resource, options) => (
-        selectors.push(options?.labelSelector),
-        client.list(resource, options)
-      ),
+      list: (resource, options) => {
+        selectors.push(options?.labelSelector);
+        return client.list(resource, options);
+      },
     }));
     await pool.until(hasStarted);
     expect(selectors).toContain(label);

@@ -53,7 +53,9 @@ beforeEach(async () => {
   child = spawn(process.execPath, [program, '--config', config], {
     stdio: ['ignore', 'ignore', 'pipe'],
   });
-  child.stderr?.on('data', (chunk: Buffer) => (log += chunk.toString()));
+  child.stderr?.on('data', (chunk: Buffer) => {
+    log += chunk.toString();
+  });
   closed = once(child, 'close');
   while (!log.includes('Became the leader')) {
     if (child.exitCode !== null) throw new Error(log);

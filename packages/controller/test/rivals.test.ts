@@ -61,13 +61,12 @@ describe('beside machine-controller-manager', () => {
     } as never);
     let writes = 0;
     cluster.onWrite(() => (writes += 1));
-    const renewed = cluster.onRequest(
-      () =>
-        void cluster.store.put(
-          resources.leases,
-          lease(new Date().toISOString().replace('Z', '000Z')) as never,
-        ),
-    );
+    const renewed = cluster.onRequest(() => {
+      cluster.store.put(
+        resources.leases,
+        lease(new Date().toISOString().replace('Z', '000Z')) as never,
+      );
+    });
     const ended = runPoolController(
       { control: client, namespace, log: silentLogger, rivalCheckMilliseconds: 20 },
       new AbortController().signal,

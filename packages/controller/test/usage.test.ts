@@ -4,7 +4,11 @@ import { controllerManifests, runPoolController } from '../src/index.js';
 import { startPoolWorld } from './pool-world.js';
 
 const said: string[] = [];
-const console = { log: (line: string) => void said.push(line) };
+const console = {
+  log: (line: string) => {
+    said.push(line);
+  },
+};
 const createLogger = () => silentLogger;
 
 describe('typical use', () => {

@@ -178,12 +178,13 @@ export async function startVirtualPool({
   const nodes = () => list<Node>(resources.nodes);
   const machines = () => list<Machine>(resources.machines);
   const deployment = () => list<MachineDeployment>(resources.machineDeployments)[0]!;
-  const patchDeployment = async (body: object): Promise<void> =>
-    void (await client.patch(
+  const patchDeployment = async (body: object): Promise<void> => {
+    await client.patch(
       resources.machineDeployments,
       { namespace, name: 'pool-z1' },
       { type: 'merge', body },
-    ));
+    );
+  };
   return {
     time,
     cluster,

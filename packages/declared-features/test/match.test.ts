@@ -40,7 +40,10 @@ describe('matching', () => {
     const declared = required.slice(1).reverse();
     let searches = 0;
     const counted = Object.assign([...declared], {
-      includes: (name: string) => ((searches += 1), declared.includes(name)),
+      includes: (name: string) => {
+        searches += 1;
+        return declared.includes(name);
+      },
     });
     expect(match(required.slice(0, 50), counted)).toEqual({ isMatch: false, unsatisfied: ['F0'] });
     expect(searches).toBe(0);

@@ -60,9 +60,13 @@ async function nodeBeforeUpdate(): Promise<{
   count = 0;
   return {
     memory,
-    killAt: (effect) => void (limit = effect),
+    killAt: (effect) => {
+      limit = effect;
+    },
     effects: () => count,
-    restart: () => void (limit = Number.POSITIVE_INFINITY),
+    restart: () => {
+      limit = Number.POSITIVE_INFINITY;
+    },
   };
 }
 

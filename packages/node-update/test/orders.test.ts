@@ -82,7 +82,10 @@ describe('an order for a config', () => {
     'that %s ends its attempt, with a result only if one is awaited',
     async (_, before, meanwhile, results) => {
       const memory = await settledNode(config(), {
-        command: (__, node) => (node.setNode(patched(meanwhile)), reboots(node)),
+        command: (__, node) => {
+          node.setNode(patched(meanwhile));
+          return reboots(node);
+        },
       });
       memory.setSecret(secretOf(config({ os: '1.1.0' })));
       makeReady(memory);

@@ -142,7 +142,10 @@ describe('an update', () => {
   ])('from %s to %s on %j points to osVersionField: %s', async (from, to, osRelease, points) => {
     const memory = await settledNode(config({ os: from }), {
       osRelease,
-      command: (_request, node) => (node.reboot('boot-2'), { exitCode: 0, output: '' }),
+      command: (_request, node) => {
+        node.reboot('boot-2');
+        return { exitCode: 0, output: '' };
+      },
     });
     const mentions = (mark: string) => annotationsOf(memory)[mark]?.includes('osVersionField');
     memory.setSecret(secretOf(config({ os: to })));

@@ -87,11 +87,14 @@ async function slowNode(
     memory,
     unit,
     run,
-    apply: (osc: OperatingSystemConfig, minutes?: number) => (
-      memory.setSecret(secretOf(osc)),
-      run(minutes)
-    ),
-    runWith: (shown: string, minutes?: number) => ((unit.shown = shown), run(minutes)),
+    apply: (osc: OperatingSystemConfig, minutes?: number) => {
+      memory.setSecret(secretOf(osc));
+      return run(minutes);
+    },
+    runWith: (shown: string, minutes?: number) => {
+      unit.shown = shown;
+      return run(minutes);
+    },
     count: (text = `restart ${slow}`): number =>
       memory.jobs.slice(settled).filter((each) => each === text).length,
     has: (osc: OperatingSystemConfig): boolean =>
@@ -107,10 +110,10 @@ async function slowNode(
       const { sleep } = memory.ports.clock;
       const start = memory.now();
       Object.assign(memory.ports.clock, {
-        sleep: (...args: Parameters<typeof sleep>) => (
-          (unit.shown = shownAt((memory.now() - start) / 60_000)),
-          sleep(...args)
-        ),
+        sleep: (...args: Parameters<typeof sleep>) => {
+          unit.shown = shownAt((memory.now() - start) / 60_000);
+          return sleep(...args);
+        },
       });
     },
     result: () => [
@@ -323,11 +326,11 @@ describe('a newer config behind a slow unit', () => {
 describe('after a first config with a slow unit', () => {
   it('a change of the kubelet and the OS waits for a drain', async () => {
     const node = await slowNode('new', driver.name, {
-      command: (_request, memory) => (
-        memory.setOsRelease(osRelease('2.0.0')),
-        memory.reboot('boot-2'),
-        { exitCode: 0, output: '' }
-      ),
+      command: (_request, memory) => {
+        memory.setOsRelease(osRelease('2.0.0'));
+        memory.reboot('boot-2');
+        return { exitCode: 0, output: '' };
+      },
     });
     await node.apply(withDriver());
     await node.apply(withDriver({ reserved: '2Gi', os: '2.0.0' }));

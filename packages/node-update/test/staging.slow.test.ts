@@ -62,7 +62,9 @@ async function stagingNode(first = config(), options: MemoryNodeOptions = {}) {
       extract: (file, signal) =>
         pull(file.image, signal).then(() => memory.ports.images!.extract(file, signal)),
       has: async (image) => world.images.has(image),
-      remove: async (image) => void world.images.delete(image),
+      remove: async (image) => {
+        world.images.delete(image);
+      },
     },
   };
   const node: MemoryNode = { ...memory, ports };
@@ -341,7 +343,9 @@ describe('a download that fails', () => {
       15, 30, 60, 120, 240, 480, 480,
     ]);
     const during: (string | undefined)[] = [];
-    world.beforePull = () => void during.push(report()?.state);
+    world.beforePull = () => {
+      during.push(report()?.state);
+    };
     await run();
     expect([during, report()?.state]).toEqual([['failed'], 'staged']);
   });
@@ -443,10 +447,11 @@ describe('osStageCommand', () => {
       isRunning: async (attempt) => alive.has(attempt),
       stop: async (attempt) => void (alive.delete(attempt) && events.push('stop')),
       run: async ({ command, attempt }) => {
-        if (events.push(`run ${command}`) > 1)
-          return (
-            memory.setOsRelease(osRelease('1.1.0')), memory.reboot('2'), { exitCode: 0, output: '' }
-          );
+        if (events.push(`run ${command}`) > 1) {
+          memory.setOsRelease(osRelease('1.1.0'));
+          memory.reboot('2');
+          return { exitCode: 0, output: '' };
+        }
         alive.add(attempt);
         killed.abort();
         throw new Error('killed');

@@ -60,7 +60,10 @@ describe('a worker of an InPlacePool', () => {
 
   it('looks again after a short outage of the API server', async () => {
     const host = createHost(rebooting, {
-      apply: (self) => ((self.state.isAway = true), self.memory.setNode(registeredAgain)),
+      apply: (self) => {
+        self.state.isAway = true;
+        self.memory.setNode(registeredAgain);
+      },
     });
     host.drain();
     await host.pass(0.2);
@@ -78,12 +81,9 @@ describe('a worker of an InPlacePool', () => {
     }
     const host = createHost(rebooting, { apply: killed });
     host.drain();
-    await host.pass(
-      2,
-      () =>
-        (host.state.isAway =
-          host.memory.now() >= killedAt && host.memory.now() < killedAt + 40_000),
-    );
+    await host.pass(2, () => {
+      host.state.isAway = host.memory.now() >= killedAt && host.memory.now() < killedAt + 40_000;
+    });
     expect(host.done).toEqual(['prepare', 'apply']);
   });
 
@@ -132,7 +132,10 @@ describe('a node with a config', () => {
     const pods = ['DaemonSet', 'ReplicaSet'].map(podOf);
     const memory = await settledNode(config(), {
       pods,
-      command: (__, node) => (node.setNode(change), reboots(node)),
+      command: (__, node) => {
+        node.setNode(change);
+        return reboots(node);
+      },
     });
     memory.setSecret(secretOf(config({ os: '1.1.0' })));
     makeReady(memory);

@@ -6,7 +6,11 @@ import { planRollout, rehearse } from '../src/machines.js';
 import { poolBeforeUpdate } from './support/pool-builder.js';
 
 const said: unknown[] = [];
-const console = { log: (line: unknown) => void said.push(line) };
+const console = {
+  log: (line: unknown) => {
+    said.push(line);
+  },
+};
 
 const policy: PoolPolicy = { vocabulary: 'shipped', stopAfterFailures: 2 };
 

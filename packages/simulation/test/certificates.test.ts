@@ -302,7 +302,12 @@ describe('the certificate approver in a cluster', () => {
   it('signs what a person approved for its own signers only, and only what can be read', async () => {
     world = await startWorld();
     const warnings: unknown[] = [];
-    const log = { ...silentLogger, warn: (facts: object) => void warnings.push(facts) };
+    const log = {
+      ...silentLogger,
+      warn: (facts: object) => {
+        warnings.push(facts);
+      },
+    };
     approver = startCertificateApprover(
       { client: world.client, log, authority: await createCertificateAuthority('a') },
       world.signal,
@@ -330,7 +335,12 @@ describe('the certificate approver in a cluster', () => {
   it('fails at nothing that another server let through, and takes null for nothing', async () => {
     world = await startWorld();
     const warnings: unknown[] = [];
-    const log = { ...silentLogger, warn: (facts: object) => void warnings.push(facts) };
+    const log = {
+      ...silentLogger,
+      warn: (facts: object) => {
+        warnings.push(facts);
+      },
+    };
     approver = startCertificateApprover(
       { client: world.client, log, authority: await createCertificateAuthority('a') },
       world.signal,

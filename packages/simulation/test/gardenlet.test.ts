@@ -298,11 +298,14 @@ describe('the simulated machine provider', () => {
         'worker.gardener.cloud/pool': 'pool',
         'topology.kubernetes.io/zone': zone,
       }),
-      boot: async ({ metadata }: Node) =>
-        void said.push(
+      boot: async ({ metadata }: Node) => {
+        said.push(
           `boot ${metadata?.name} ${metadata?.labels?.['node.gardener.cloud/machine-name']}`,
-        ),
-      release: async () => void said.push(`release ${name}`),
+        );
+      },
+      release: async () => {
+        said.push(`release ${name}`);
+      },
     });
     const machineClass: MachineClass = {
       metadata: { name: 'class', namespace: technicalID },

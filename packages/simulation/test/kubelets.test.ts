@@ -154,7 +154,11 @@ describe('a simulated kubelet', () => {
     let answer = (): void => undefined;
     const asked = new Promise<void>((resolve) => {
       kubelets.join(nodeNamed('n1'), {
-        facts: () => new Promise((give) => ((answer = () => give(host.facts())), resolve())),
+        facts: () =>
+          new Promise((give) => {
+            answer = () => give(host.facts());
+            resolve();
+          }),
       });
     });
     await asked;
@@ -191,7 +195,12 @@ it('a server that drops declared features holds up nothing, and is not asked aga
         : { ...(body as Node), status: { ...status, declaredFeatures: undefined } };
     return world.client.patch(resource, object, { type, body: kept } as never, options);
   };
-  const log = { ...silentLogger, warn: (...said: unknown[]) => void warnings.push(said[1]) };
+  const log = {
+    ...silentLogger,
+    warn: (...said: unknown[]) => {
+      warnings.push(said[1]);
+    },
+  };
   kubelets = startKubelets(
     { client: { ...world.client, patch }, log, podStartMilliseconds: 1 },
     world.signal,

@@ -23,11 +23,12 @@ afterEach(() => world.stop(provider));
 
 const server = (name: string) => ({
   node: nodeNamed(name, { ...pool, [zone]: 'rack-a' }),
-  boot: async (node: Node) =>
-    void said.push(
-      `boot ${name} for ${node.metadata?.labels?.['node.gardener.cloud/machine-name']}`,
-    ),
-  release: async () => void said.push(`release ${name}`),
+  boot: async (node: Node) => {
+    said.push(`boot ${name} for ${node.metadata?.labels?.['node.gardener.cloud/machine-name']}`);
+  },
+  release: async () => {
+    said.push(`release ${name}`);
+  },
 });
 const machine = (name: string, node?: string): Machine => ({
   metadata: { name, namespace, labels: { ...pool, ...(node === undefined ? {} : { node }) } },
@@ -52,7 +53,9 @@ describe('a machine provider that starts from nothing', () => {
       {
         ...server('n1'),
         node,
-        boot: async ({ metadata }: Node) => void times.push(metadata?.creationTimestamp),
+        boot: async ({ metadata }: Node) => {
+          times.push(metadata?.creationTimestamp);
+        },
       },
     ];
     await world.client.create(resources.machines, machine('a'));
@@ -116,16 +119,18 @@ describe('a Machine that cannot get a server', () => {
   ])('is reported once, and provisioned when corrected: %s', async (warning, className, labels) => {
     const warnings: unknown[] = [];
     let attempts = 0;
-    world.cluster.onRequest(
-      ({ resource }) => void (attempts += Number(resource === 'machineclasses')),
-    );
+    world.cluster.onRequest(({ resource }) => {
+      attempts += Number(resource === 'machineclasses');
+    });
     await world.client.create<Machine>(resources.machines, {
       metadata: { name: 'a', namespace, labels },
       spec: { class: { name: className } },
     });
     start({
       ...silentLogger,
-      warn: (...words: readonly unknown[]) => void warnings.push(words.at(-1)),
+      warn: (...words: readonly unknown[]) => {
+        warnings.push(words.at(-1));
+      },
     });
     await world.until(() => attempts >= 3);
     expect(warnings).toEqual([expect.stringContaining(warning)]);

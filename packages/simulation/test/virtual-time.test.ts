@@ -69,7 +69,9 @@ describe('virtual time', () => {
     await expect(time.runUntil(() => false)).rejects.toThrow(
       'the condition is still false, and no timers or requests are pending',
     );
-    const again = (): void => void time.clock.startTimer(60_000, again);
+    const again = (): void => {
+      time.clock.startTimer(60_000, again);
+    };
     again();
     await expect(time.runUntil(() => false, { limitMilliseconds: 600_000 })).rejects.toThrow(
       'did not become true within 600 s',

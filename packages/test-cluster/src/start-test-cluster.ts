@@ -59,7 +59,9 @@ export async function startTestCluster(options: TestClusterOptions = {}): Promis
   const server = await serve({
     port: options.port ?? 0,
     tls,
-    onRequest: (message, response) => void handle(parts, message, response),
+    onRequest: (message, response) => {
+      void handle(parts, message, response);
+    },
   });
 
   return {
@@ -103,7 +105,9 @@ function listeners<T>() {
   return {
     add: (listener: (value: T) => void) => {
       all.add(listener);
-      return () => void all.delete(listener);
+      return () => {
+        all.delete(listener);
+      };
     },
     /** A listener that throws is a warning; it changes no answer. */
     tell: (value: T) => {

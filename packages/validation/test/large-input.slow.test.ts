@@ -172,7 +172,14 @@ describe('two long lists', () => {
   ])('%s are not read again for each operation', (_, operation, partWith) => {
     let reads = 0;
     validateShootCreate(
-      shoot({ ...partWith({ get: () => void (reads += 1) }), operation: again(operation, 1000) }),
+      shoot({
+        ...partWith({
+          get: () => {
+            reads += 1;
+          },
+        }),
+        operation: again(operation, 1000),
+      }),
     );
     expect(reads).toBeLessThan(100);
   });

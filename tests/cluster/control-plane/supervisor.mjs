@@ -54,14 +54,22 @@ const orders = { start, kill };
 
 process.on('message', ({ id, order, ...rest }) => {
   if (ending) return;
-  if (order === 'end') return void end();
+  if (order === 'end') {
+    void end();
+    return;
+  }
   orders[order](rest).then(
     () => tell({ id }),
     (error) => tell({ id, error: error.message }),
   );
 });
-process.on('disconnect', () => void end());
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => void end());
+process.on('disconnect', () => {
+  void end();
+});
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+  process.on(signal, () => {
+    void end();
+  });
 // Whoever called may be gone already.
 if (process.connected) process.send({ folder }, (error) => void (error && end()));
 else void end();

@@ -38,6 +38,9 @@ export function createUndo(): Undo {
       await step();
       throw new Error('The quickstart is being stopped');
     },
-    run: () => (ending ??= undoAll()),
+    run: () => {
+      ending ??= undoAll();
+      return ending;
+    },
   };
 }

@@ -38,14 +38,22 @@ beforeEach(() => {
     root,
     osVersion: '1443.8.0',
     kubelets: {
-      join: ({ metadata }) => void said.push(`join ${metadata?.labels?.['life'] ?? ''}`),
-      restart: () => void said.push('restart'),
-      leave: () => void said.push('leave'),
+      join: ({ metadata }) => {
+        said.push(`join ${metadata?.labels?.['life'] ?? ''}`);
+      },
+      restart: () => {
+        said.push('restart');
+      },
+      leave: () => {
+        said.push('leave');
+      },
       stopped: Promise.resolve(),
     },
     programs,
     agent: { prepare: async (place) => ({ program: agentProgram, args: [place.root] }) },
-    onFailure: (error) => void failures.push(error),
+    onFailure: (error) => {
+      failures.push(error);
+    },
   });
 });
 afterEach(async () => {

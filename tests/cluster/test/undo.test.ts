@@ -5,7 +5,10 @@ describe('undoing what was started', () => {
   it('goes backwards, once, however often it is asked for', async () => {
     const undone: number[] = [];
     const undo = createUndo();
-    for (const step of [1, 2, 3]) await undo.add(() => void undone.push(step));
+    for (const step of [1, 2, 3])
+      await undo.add(() => {
+        undone.push(step);
+      });
     await Promise.all([undo.run(), undo.run()]);
     expect(undone).toEqual([3, 2, 1]);
   });
@@ -13,7 +16,9 @@ describe('undoing what was started', () => {
   it('carries out every step although one fails, and tells the failure', async () => {
     const undone: number[] = [];
     const undo = createUndo();
-    await undo.add(() => void undone.push(1));
+    await undo.add(() => {
+      undone.push(1);
+    });
     await undo.add(() => Promise.reject(new Error('stuck')));
     await expect(undo.run()).rejects.toThrow('stuck');
     expect(undone).toEqual([1]);
@@ -23,7 +28,11 @@ describe('undoing what was started', () => {
     const undone: string[] = [];
     const undo = createUndo();
     await undo.run();
-    await expect(undo.add(() => void undone.push('late'))).rejects.toThrow('being stopped');
+    await expect(
+      undo.add(() => {
+        undone.push('late');
+      }),
+    ).rejects.toThrow('being stopped');
     expect(undone).toEqual(['late']);
   });
 });

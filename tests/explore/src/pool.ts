@@ -81,6 +81,8 @@ function startExplorer(): Explorer {
         });
         worker.postMessage(job);
       }),
-    end: () => void worker.terminate(),
+    end: () => {
+      void worker.terminate();
+    },
   };
 }

@@ -49,5 +49,11 @@ export function keepBusy(cluster: TestCluster): TestCluster {
       lastHit.set(name, performance.now());
   });
   cluster.faults.add({ effect: { type: 'lag', milliseconds: lagMilliseconds } });
-  return { ...cluster, stop: () => (clearInterval(timer), cluster.stop()) };
+  return {
+    ...cluster,
+    stop: () => {
+      clearInterval(timer);
+      return cluster.stop();
+    },
+  };
 }

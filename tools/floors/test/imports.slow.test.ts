@@ -134,7 +134,9 @@ const forManifests: readonly Fault[] = [
 
 const all = [...Object.values(faults).flat(), ...forManifests];
 let run: ReturnType<typeof runOnFaults>;
-beforeAll(() => void (run = runOnFaults(all, 'tools/floors/dist/main.js')));
+beforeAll(() => {
+  run = runOnFaults(all, 'tools/floors/dist/main.js');
+});
 
 const rulesAgainst = (file: string): string[] =>
   [...run.stdout.matchAll(/error ([\w-]+):\s+(\S+)/g)]

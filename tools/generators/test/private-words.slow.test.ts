@@ -28,7 +28,9 @@ const sourcesIn = (folder: string): readonly string[] =>
 
 function stringsIn(node: ts.Node): readonly string[] {
   const found = ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node) ? [node.text] : [];
-  node.forEachChild((child) => void found.push(...stringsIn(child)));
+  node.forEachChild((child) => {
+    found.push(...stringsIn(child));
+  });
   return found;
 }
 

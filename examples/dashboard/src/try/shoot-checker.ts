@@ -48,7 +48,13 @@ export const ShootChecker = defineComponent(() => {
   const result = computed(() => reviewTexts(texts, new Date()));
 
   const tab = (field: Field): VNode =>
-    button(titles[field], () => (shown.value = field), { 'aria-pressed': shown.value === field });
+    button(
+      titles[field],
+      () => {
+        shown.value = field;
+      },
+      { 'aria-pressed': shown.value === field },
+    );
 
   const editor = (field: Field): VNode =>
     h('textarea', {
@@ -70,7 +76,11 @@ export const ShootChecker = defineComponent(() => {
         h('div', { class: 'row tabs' }, fields.map(tab)),
         ...fields.map(editor),
         shown.value === 'shoot' &&
-          h('div', [button('Copy to the current Shoot', () => (texts.old = texts.shoot))]),
+          h('div', [
+            button('Copy to the current Shoot', () => {
+              texts.old = texts.shoot;
+            }),
+          ]),
       ]),
       h(
         'div',

@@ -63,7 +63,9 @@ function createLimit(): <T>(request: () => Promise<T>) => Promise<T> {
   return <T>(request: () => Promise<T>) => {
     const lane = count++ % maximumParallel;
     const answer = (lanes[lane] ?? Promise.resolve()).then(() => failure ?? request());
-    lanes[lane] = answer.catch(() => void (failure ??= answer as Promise<never>));
+    lanes[lane] = answer.catch(() => {
+      failure ??= answer as Promise<never>;
+    });
     return answer;
   };
 }

@@ -97,8 +97,9 @@ export const other: CommandGroup = {
       flags: [],
       example: 'kubectl inplace version',
       load: async () => ({
-        execute: async ({ stdout, version = 'unknown' }) =>
-          void stdout.write(`kubectl-inplace ${version}\n`),
+        execute: async ({ stdout, version = 'unknown' }) => {
+          stdout.write(`kubectl-inplace ${version}\n`);
+        },
       }),
     },
     {

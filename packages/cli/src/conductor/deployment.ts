@@ -51,7 +51,12 @@ export async function withProbes<T>(call: Call, work: (probes: Probes) => Promis
   });
   writeLine(call.stderr, `note: serving /healthz and /readyz on port ${server.port}, and /metrics`);
   try {
-    return await work({ metrics, onWatching: (found) => void (checks = found) });
+    return await work({
+      metrics,
+      onWatching: (found) => {
+        checks = found;
+      },
+    });
   } finally {
     await server.stop();
   }

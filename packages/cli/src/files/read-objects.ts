@@ -194,7 +194,10 @@ function opened(
   if (value === null || value === undefined) return [];
   const where = (field = ''): string => `${name}:${line(field)}`;
   if (!isRecord(value)) {
-    if (skip !== undefined) return (skip(where()), []);
+    if (skip !== undefined) {
+      skip(where());
+      return [];
+    }
     throw new Problem('NOT_AN_OBJECT', {
       where: where(),
       detail: `found ${Array.isArray(value) ? 'a list' : `a ${typeof value}`} where an object should be`,

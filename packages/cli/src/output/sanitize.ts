@@ -50,5 +50,6 @@ export const escapedInQuotes = (text: string): string =>
   );
 
 /** Writes one line for people, which may contain untrusted text. A terminal gets it wrapped. */
-export const writeLine = (output: Output, line: string): void =>
-  void output.write(joined(wrapLines([sanitize(line)], widthOf(output))));
+export const writeLine = (output: Output, line: string): void => {
+  output.write(joined(wrapLines([sanitize(line)], widthOf(output))));
+};

@@ -9,8 +9,9 @@ export const textOf = (blocks: readonly Block[], width = Infinity): string =>
     .join('\n');
 
 /** Writes blocks for people. A terminal gets them wrapped. */
-export const writeBlocks = (output: Output, blocks: readonly Block[]): void =>
-  void output.write(textOf(blocks, widthOf(output)));
+export const writeBlocks = (output: Output, blocks: readonly Block[]): void => {
+  output.write(textOf(blocks, widthOf(output)));
+};
 
 /** Columns are as wide as their widest cell; the last one is never padded. */
 function tableText(table: Table, width: number): string {

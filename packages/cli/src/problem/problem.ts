@@ -35,5 +35,6 @@ export function describeProblem({ code, facts }: Problem, width = Infinity): str
   return joined(wrapLines(lines.map(sanitize), width));
 }
 
-export const writeProblems = (output: Output, problems: readonly Problem[]): void =>
-  void output.write(problems.map((problem) => describeProblem(problem, widthOf(output))).join(''));
+export const writeProblems = (output: Output, problems: readonly Problem[]): void => {
+  output.write(problems.map((problem) => describeProblem(problem, widthOf(output))).join(''));
+};

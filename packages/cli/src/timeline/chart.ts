@@ -117,8 +117,9 @@ const bandRows = ({ bands }: Timeline, scale: Scale): readonly string[] =>
 function unavailableRow({ nodes, limit }: Timeline, scale: Scale): string {
   // Changes at the same moment are summed, so that a slot that is handed over does not count twice.
   const changes = new Map<number, number>();
-  const add = (time: string, change: number): void =>
-    void changes.set(Date.parse(time), (changes.get(Date.parse(time)) ?? 0) + change);
+  const add = (time: string, change: number): void => {
+    changes.set(Date.parse(time), (changes.get(Date.parse(time)) ?? 0) + change);
+  };
   for (const { from, to } of nodes.flatMap(({ phases }) => phases)) {
     add(from, 1);
     add(to, -1);

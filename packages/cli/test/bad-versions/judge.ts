@@ -103,8 +103,9 @@ export function createJudge(
   let hasSoaked = false;
   let burst = { at: 0, requests: 0 };
 
-  const note = (text: string): void =>
-    void log.push(`${(elapsed() / minute).toFixed(1).padStart(6)}  ${text}`);
+  const note = (text: string): void => {
+    log.push(`${(elapsed() / minute).toFixed(1).padStart(6)}  ${text}`);
+  };
   const fail = (text: string): void => {
     if (isForgotten && version.isBad) return;
     if (violation === undefined) note(`VIOLATION: ${text}`);
@@ -273,7 +274,9 @@ export function createJudge(
       const { bootedAt } = lives.get(node) ?? {};
       return bootedAt === undefined ? undefined : (elapsed() - bootedAt) / minute;
     },
-    excuse: (node) => void excused.add(node),
+    excuse: (node) => {
+      excused.add(node);
+    },
     unhealthyFor: (node) => {
       const since = lives.get(node)?.downSince ?? faultyFrom(node);
       return since <= elapsed() ? (elapsed() - since) / minute : undefined;

@@ -165,14 +165,10 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
   const { kind, at } = edit;
   if (kind === 'add a flag')
     return [
-      step(
-        at,
-        kind,
-        () => (
-          judge.seeEdit(kind, (node) => hasNode(pool, node)),
-          patch({ apply: ['update', '--verbose'] })
-        ),
-      ),
+      step(at, kind, () => {
+        judge.seeEdit(kind, (node) => hasNode(pool, node));
+        return patch({ apply: ['update', '--verbose'] });
+      }),
     ];
   if (kind === 'mistype the selector')
     return [
@@ -182,14 +178,10 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
       ),
     ];
   return [
-    step(
-      at,
-      kind,
-      () => (
-        judge.seeEdit(kind, (node) => hasNode(pool, node)),
-        pool.client.delete(resources.inPlacePools, { name: poolName })
-      ),
-    ),
+    step(at, kind, () => {
+      judge.seeEdit(kind, (node) => hasNode(pool, node));
+      return pool.client.delete(resources.inPlacePools, { name: poolName });
+    }),
     step(at + edit.minutes, 'create the pool again', () =>
       pool.client.create(resources.inPlacePools, inPlacePool(policy)),
     ),

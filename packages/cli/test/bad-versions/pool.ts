@@ -102,7 +102,9 @@ function withWatchdog(
     timer?.cancel();
     await host.reboot(options);
     timer?.cancel();
-    timer = clock.startTimer(milliseconds, () => void reboot(options));
+    timer = clock.startTimer(milliseconds, () => {
+      void reboot(options);
+    });
   };
   return { ...host, reboot };
 }
@@ -182,13 +184,14 @@ export async function startPool(
       ? withWatchdog(plain, clock, (story.showsAfter + 5) * minute)
       : plain;
     hosts.set(name, host);
-    host.onChange?.(
-      () =>
-        void forKubelet(host)
-          .facts()
-          .then((facts) => hosts.get(name) === host && onHost(name, facts)),
-    );
-    host.onChange?.(() => void running.push(report(name)));
+    host.onChange?.(() => {
+      void forKubelet(host)
+        .facts()
+        .then((facts) => hosts.get(name) === host && onHost(name, facts));
+    });
+    host.onChange?.(() => {
+      running.push(report(name));
+    });
     if (isChanged) void host.reboot({ ...boot, clock, signal });
     return host;
   };
@@ -282,7 +285,9 @@ export async function startPool(
     },
     hasHost: (name) => hosts.has(name),
     images: () => list<Node>(resources.nodes).map(({ status }) => status?.nodeInfo?.osImage),
-    waitFor: (promise) => void running.push(promise),
+    waitFor: (promise) => {
+      running.push(promise);
+    },
     abort: () => stopping.abort(),
     stop: async () => {
       stopping.abort();

@@ -118,7 +118,9 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
       offlineUntil = Math.max(offlineUntil, clock.monotonic() + minutes * minute);
       silentUntil = Math.max(silentUntil, offlineUntil + watchLag * minute);
     },
-    setClock: (minutes) => void (minutesAhead = minutes),
+    setClock: (minutes) => {
+      minutesAhead = minutes;
+    },
   };
 }
 
@@ -182,7 +184,8 @@ export const conductor =
       ]))
     ) {
       exiting.abort();
-      return void (await watching);
+      await watching;
+      return;
     }
 
     let answers: Readonly<Record<string, CallAnswer>> = {};

@@ -63,7 +63,9 @@ const selected =
   });
 
 describe('where machine-controller-manager leads', () => {
-  beforeEach(() => void lease('machine-controller-manager', '2026-11-30T11:59:58Z'));
+  beforeEach(() => {
+    lease('machine-controller-manager', '2026-11-30T11:59:58Z');
+  });
 
   it('status and explain say so, and what it does', async () => {
     landscape.changeNode('workers-1', failed);

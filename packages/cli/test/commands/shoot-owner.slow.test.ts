@@ -25,11 +25,12 @@ const node = (
 });
 
 let shoot: Landscape;
-const refuse = (resource: string, code: number): void =>
-  void shoot.cluster.faults.add({
+const refuse = (resource: string, code: number): void => {
+  shoot.cluster.faults.add({
     match: { resource },
     effect: { type: 'error', code, reason: code === 403 ? 'Forbidden' : 'NotFound' },
   });
+};
 
 beforeEach(async () => {
   shoot = await startLandscape([]);
@@ -327,9 +328,9 @@ describe('with nodes alone', () => {
     '%s reads ResourceSlices only during a rollout, and does without them',
     async (...command) => {
       let reads = 0;
-      shoot.cluster.onRequest(
-        ({ resource }) => void (reads += Number(resource === 'resourceslices')),
-      );
+      shoot.cluster.onRequest(({ resource }) => {
+        reads += Number(resource === 'resourceslices');
+      });
       const outcome = await shoot.inplace(...command);
       refuse('resourceslices', 404);
       expect([await shoot.inplace(...command), reads]).toEqual([outcome, 2]);

@@ -184,11 +184,12 @@ describe('status --watch', () => {
   it('prints again when something changes, and ends with 130 when interrupted', async () => {
     const interrupt = new AbortController();
     const { deployment } = poolFixture('hand', 'Manual', 1);
-    const pause = (): void =>
-      void landscape.cluster.store.put(resources.machineDeployments, {
+    const pause = (): void => {
+      landscape.cluster.store.put(resources.machineDeployments, {
         ...deployment,
         spec: { ...deployment.spec, paused: true },
       });
+    };
     const pictures: string[] = [];
     const stdout = {
       write: (text: string): void => {

@@ -10,7 +10,9 @@ import {
 } from './shoot-cluster.js';
 
 let shoot: ShootCluster;
-beforeEach(async () => void (shoot = await startShootCluster(['gpu-1'])));
+beforeEach(async () => {
+  shoot = await startShootCluster(['gpu-1']);
+});
 afterEach(() => shoot.stop());
 
 const refuse = (resource: string, code = 403) =>

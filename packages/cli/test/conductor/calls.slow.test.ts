@@ -39,7 +39,9 @@ beforeEach(async () => {
     );
     respond(response);
   }
-  server = createServer((request, response) => void receive(request, response));
+  server = createServer((request, response) => {
+    void receive(request, response);
+  });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;
 });
@@ -82,7 +84,9 @@ it('makes up the hook of a run that was killed, and reveals no address, query or
     data,
   } as never);
   const shown: unknown[] = [];
-  shoot.cluster.onWrite(({ after }) => void shown.push(after));
+  shoot.cluster.onWrite(({ after }) => {
+    shown.push(after);
+  });
   const file = await policyFile({
     checks: [
       {

@@ -8,7 +8,9 @@ import { type ShootCluster, startShootCluster } from './shoot-cluster.js';
 const program = fileURLToPath(new URL('../../dist/bin.js', import.meta.url));
 
 let shoot: ShootCluster;
-beforeEach(async () => void (shoot = await startShootCluster(['a', 'b', 'c'])));
+beforeEach(async () => {
+  shoot = await startShootCluster(['a', 'b', 'c']);
+});
 afterEach(() => shoot.stop());
 
 /** Runs the built program as `2>&1 | head -0` would. */

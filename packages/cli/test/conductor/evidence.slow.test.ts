@@ -13,7 +13,9 @@ import {
 } from './shoot-cluster.js';
 
 let shoot: ShootCluster;
-beforeEach(async () => void (shoot = await startShootCluster(['a', 'b'])));
+beforeEach(async () => {
+  shoot = await startShootCluster(['a', 'b']);
+});
 afterEach(() => shoot.stop());
 
 const at = (time: string): Given => ({ now: () => new Date(`2026-11-30T${time}:00Z`) });

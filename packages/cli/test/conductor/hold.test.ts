@@ -3,7 +3,9 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { candidate, type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 let shoot: ShootCluster;
-beforeEach(async () => void (shoot = await startShootCluster(['a'])));
+beforeEach(async () => {
+  shoot = await startShootCluster(['a']);
+});
 afterEach(() => shoot.stop());
 
 const annotation = (): string | undefined =>

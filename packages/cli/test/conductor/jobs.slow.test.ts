@@ -11,8 +11,8 @@ const ownTaint = { key: marks.closed, value: 'inplace-conductor-gpu', effect: 'N
 const dedicated = { key: 'dedicated', effect: 'NoSchedule' } as const;
 
 let shoot: ShootCluster;
-const putJob = (phase: string): void =>
-  void shoot.cluster.store.put(resources.pods, {
+const putJob = (phase: string): void => {
+  shoot.cluster.store.put(resources.pods, {
     metadata: {
       namespace: 'lab',
       name: 'training',
@@ -21,6 +21,7 @@ const putJob = (phase: string): void =>
     spec: { nodeName: 'a', restartPolicy: 'Never' },
     status: { phase },
   });
+};
 const taints = () => shoot.node('a').spec?.taints;
 
 beforeEach(async () => {

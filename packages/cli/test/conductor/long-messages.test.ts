@@ -50,7 +50,14 @@ describe("an agent's failure message of 100 kB", () => {
   it('is cut in the summary of a large pool', async () => {
     for (let index = 0; index < 100; index++) shoot.put(`node-${index}`, candidate);
     let text = '';
-    await shoot.run('status', { stdout: { isTTY: true, write: (more) => void (text += more) } });
+    await shoot.run('status', {
+      stdout: {
+        isTTY: true,
+        write: (more) => {
+          text += more;
+        },
+      },
+    });
     expect([text.includes('characters left out'), text.length < 3000]).toEqual([true, true]);
   });
 

@@ -18,7 +18,9 @@ import {
 
 describe('roll', () => {
   let shoot: ShootCluster;
-  beforeEach(async () => void (shoot = await startShootCluster(['a'])));
+  beforeEach(async () => {
+    shoot = await startShootCluster(['a']);
+  });
   afterEach(() => shoot.stop());
 
   it.each([401, 403, 500])(
@@ -27,7 +29,10 @@ describe('roll', () => {
       const effect = { type: 'error', code, message: 'starting' } as const;
       const clear = shoot.cluster.faults.add({ match: { verb: 'list' }, effect });
       let stderr = '';
-      const write = (text: string): void => void [(stderr += text), clear()];
+      const write = (text: string): void => {
+        stderr += text;
+        clear();
+      };
       const { code: exitCode } = await shoot.run('roll gpu --yes', { stderr: { write } });
       expect([exitCode, withoutStrategyNote(stderr)]).toEqual([0, 'warning: starting; retrying\n']);
     },
@@ -79,8 +84,10 @@ describe('roll', () => {
   it('goes on with a renewed kubeconfig', async () => {
     let accepted = 'test-cluster';
     const guard = createServer((request, response) => {
-      if (request.headers.authorization !== `Bearer ${accepted}`)
-        return void response.writeHead(401).end();
+      if (request.headers.authorization !== `Bearer ${accepted}`) {
+        response.writeHead(401).end();
+        return;
+      }
       const { method, headers } = request;
       const passed = forward(shoot.cluster.url + request.url, { method, headers }, (answer) => {
         response.writeHead(answer.statusCode ?? 500, answer.headers).flushHeaders();
@@ -94,7 +101,10 @@ describe('roll', () => {
       .replace(shoot.cluster.url, `http://127.0.0.1:${(guard.address() as AddressInfo).port}`);
     writeFileSync(shoot.kubeconfig, config);
     shoot.put('b', candidate);
-    shoot.onSelected = (name) => void [(accepted = 'renewed'), shoot.finish(name)];
+    shoot.onSelected = (name) => {
+      accepted = 'renewed';
+      shoot.finish(name);
+    };
     let stderr = '';
     const write = (text: string): void => {
       stderr += text;

@@ -10,7 +10,9 @@ describe('a key that has no effect for the conductor', () => {
     'owner has no effect: kubectl inplace roll cordons under the name of its Lease; remove it from the policy\n';
 
   let shoot: ShootCluster;
-  beforeEach(async () => void (shoot = await startShootCluster(['a'])));
+  beforeEach(async () => {
+    shoot = await startShootCluster(['a']);
+  });
   afterEach(() => shoot.stop());
 
   it('is a warning of roll, which goes on', async () => {

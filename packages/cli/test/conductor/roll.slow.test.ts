@@ -12,7 +12,9 @@ import {
 } from './shoot-cluster.js';
 
 let shoot: ShootCluster;
-beforeEach(async () => void (shoot = await startShootCluster(['a', 'b'])));
+beforeEach(async () => {
+  shoot = await startShootCluster(['a', 'b']);
+});
 afterEach(() => shoot.stop());
 
 it('updates one node after the other, with the expected end and the pods at risk', async () => {

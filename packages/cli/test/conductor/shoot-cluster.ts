@@ -38,8 +38,9 @@ export const gpuNode = (
 export async function startShootCluster(names: readonly string[]): Promise<ShootCluster> {
   const { cluster, kubeconfig, node, stop } = await startLandscape([]);
   const selections: string[] = [];
-  const put: ShootCluster['put'] = (...facts) =>
-    void cluster.store.put(resources.nodes, gpuNode(...facts));
+  const put: ShootCluster['put'] = (...facts) => {
+    cluster.store.put(resources.nodes, gpuNode(...facts));
+  };
   const finish = (name: string): void => put(name, {}, 'UpdateSuccessful');
   const run: ShootCluster['run'] = (line, given) =>
     runCommand(typeof line === 'string' ? line.split(' ') : line, {

@@ -3,7 +3,9 @@ import { afterEach, beforeEach, expect, it } from '@jest/globals';
 import { interruptAt, type ShootCluster, startShootCluster } from './shoot-cluster.js';
 
 let shoot: ShootCluster;
-beforeEach(async () => void (shoot = await startShootCluster(['a', 'b'])));
+beforeEach(async () => {
+  shoot = await startShootCluster(['a', 'b']);
+});
 afterEach(() => shoot.stop());
 
 const requestOf = (name: string): string | undefined =>

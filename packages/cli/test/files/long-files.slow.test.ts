@@ -116,7 +116,11 @@ describe('a long file', () => {
     async function* stdin() {
       for await (const chunk of chunksOf(format(list))) yield ((sent += chunk.length), chunk);
     }
-    await visitObjects({ stdin: stdin() }, ['-'], { visit: () => void (sentAtFirst ||= sent) });
+    await visitObjects({ stdin: stdin() }, ['-'], {
+      visit: () => {
+        sentAtFirst ||= sent;
+      },
+    });
     expect(sentAtFirst).toBeLessThan(sent / 2);
   });
 

@@ -42,7 +42,9 @@ export async function startLandscape(pools: readonly PoolFixture[]): Promise<Lan
     inplace: (...words) => inplaceWith({}, ...words),
     inplaceWith,
     node,
-    changeNode: (name, change) => void cluster.store.put(resources.nodes, change(node(name))),
+    changeNode: (name, change) => {
+      cluster.store.put(resources.nodes, change(node(name)));
+    },
     stop: async () => {
       await cluster.stop();
       await rm(folder, { recursive: true });

@@ -77,7 +77,9 @@ async function askController(pool: InPlacePool) {
   cluster.store.put(resources.inPlacePools, pool);
   const events: Occurrence[] = [];
   const recorder = {
-    record: (event: Occurrence) => void events.push(event),
+    record: (event: Occurrence) => {
+      events.push(event);
+    },
     flush: async () => undefined,
     stop: async () => undefined,
   };

@@ -80,8 +80,8 @@ export const failedNode = (name: string, pool: InPlacePool): Node => ({
   spec: { unschedulable: true },
 });
 
-export const refuse = ({ cluster }: Landscape, resource: string, code: 403 | 404): void =>
-  void cluster.faults.add({
+export const refuse = ({ cluster }: Landscape, resource: string, code: 403 | 404): void => {
+  cluster.faults.add({
     match: { resource },
     effect: {
       type: 'error',
@@ -90,6 +90,7 @@ export const refuse = ({ cluster }: Landscape, resource: string, code: 403 | 404
       message: `no ${resource}`,
     },
   });
+};
 
 /** A cluster with these objects. Without `gardenerPools` it has none of Gardener's CRDs. */
 export async function startPlainCluster(

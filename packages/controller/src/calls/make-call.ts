@@ -49,8 +49,9 @@ export async function makeCall(
   signal.addEventListener('abort', abort);
   if (signal.aborted) abort();
   let output = '';
-  const onOutput = (text: string): void =>
-    void (output = (output + text).slice(-keptOutputCharacters));
+  const onOutput = (text: string): void => {
+    output = (output + text).slice(-keptOutputCharacters);
+  };
   try {
     const detail = await Promise.race([aborted, perform(call, caller, onOutput, limit.signal)]);
     // Timers stand still while a laptop sleeps, and the answer may be from before that.

@@ -176,6 +176,9 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
      * Resolves when every message is delivered or given up. A message that fails from now on is not
      * tried again.
      */
-    stop: (): Promise<void> => (stopped ??= stop()),
+    stop: (): Promise<void> => {
+      stopped ??= stop();
+      return stopped;
+    },
   };
 }

@@ -120,6 +120,8 @@ export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>) {
           clock.monotonic() < at + behindMilliseconds,
       ),
 
-    forget: (name: string): void => void written.delete(name),
+    forget: (name: string): void => {
+      written.delete(name);
+    },
   };
 }

@@ -30,8 +30,9 @@ const drainOverAfterMilliseconds = 5 * 60 * 1000;
 export function createEvictionMemory(clock: () => Date = () => new Date()): EvictionMemory {
   const known = new Map<string, Remembered>();
   return {
-    remember: (uid, outcome) =>
-      void known.set(uid, remembered(answerOf(outcome), clock().getTime(), known.get(uid))),
+    remember: (uid, outcome) => {
+      known.set(uid, remembered(answerOf(outcome), clock().getTime(), known.get(uid)));
+    },
     answers: (now = clock()) => {
       for (const [uid, answer] of known) {
         const idle = now.getTime() - Date.parse(answer.retryAt);

@@ -219,7 +219,9 @@ export function createLoop(options: LoopOptions): Loop {
       }
       return reconcilers.get(pool)!(context);
     }
-    const stopCalls = (): void => void calls.stop();
+    const stopCalls = (): void => {
+      void calls.stop();
+    };
     for (const each of [signal, cancelled]) each?.addEventListener('abort', stopCalls);
     try {
       await runController({

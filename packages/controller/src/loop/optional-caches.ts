@@ -145,7 +145,9 @@ function createOptionalCache<T extends KubeObject>(
   let stopped: AbortSignal | undefined;
   let startedAt = Infinity;
   let giveUpWaiting = (): void => undefined;
-  const refused = new Promise<boolean>((resolve) => (giveUpWaiting = () => resolve(true)));
+  const refused = new Promise<boolean>((resolve) => {
+    giveUpWaiting = () => resolve(true);
+  });
   const list: KubeClient['list'] = async (_, request) => {
     if (refusal?.code === 404 && request?.continue === undefined)
       await sleep(clock, absentMilliseconds, stopped);

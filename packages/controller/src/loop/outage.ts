@@ -43,7 +43,9 @@ export function createOutage(clock: Pick<Clock, 'monotonic'>): Outage {
       last = now;
       return now - first;
     },
-    end: () => void (last = -Infinity),
+    end: () => {
+      last = -Infinity;
+    },
   };
 }
 

@@ -126,7 +126,10 @@ export function createReconciler(
     if (why === undefined) return;
     const found = driver.interrupted(pool, why);
     // The next plan needs no Leases to see that the pool is gone.
-    if (found === undefined) return void (work = undefined);
+    if (found === undefined) {
+      work = undefined;
+      return;
+    }
     metrics?.setInterrupted(pool, why);
     if (why.needsPerson) events.interrupted(found.regarding, why.blocker);
     // A write may well fail too. The failed read is the one to report.
@@ -214,7 +217,10 @@ export function createReconciler(
       ? undefined
       : await around.heartbeats.read(signal).catch(failedTo('list the Leases in kube-node-lease'));
     let taken: Facts | undefined;
-    const facts = (): Facts => (taken ??= takeFacts(heartbeats));
+    const facts = (): Facts => {
+      taken ??= takeFacts(heartbeats);
+      return taken;
+    };
     const replicas: Pass['replicas'] = (holder) =>
       readReplicas(target, awaitedWorkloads(holder), { signal });
     const plan = await decide({ signal, facts, replicas }).catch(

@@ -18,7 +18,9 @@ export function createControlPlaneTurns(): (pool: string) => Turn {
   let writer: string | undefined;
   let taken = 0;
   return (pool) => {
-    const end = (): void => void (writer = writer === pool ? undefined : writer);
+    const end = (): void => {
+      writer = writer === pool ? undefined : writer;
+    };
     // The pool's last reconcile may have thrown.
     end();
     const seen = writer === undefined ? taken : undefined;

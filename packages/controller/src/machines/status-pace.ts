@@ -22,6 +22,8 @@ export function createStatusPace(clock: Clock = systemClock): StatusPace {
       differsSince.set(subject, since);
       return Math.max(0, since + gatheringMilliseconds - now);
     },
-    written: ({ subject }) => void differsSince.delete(subject),
+    written: ({ subject }) => {
+      differsSince.delete(subject);
+    },
   };
 }

@@ -31,7 +31,10 @@ export function createUnmanagedReporter(
       .byIndex(index.pool, pool)
       .filter(({ isManaged }) => !isManaged);
     if (deployments.length > 0 || reported.has(pool)) gauge?.set(deployments.length, { pool });
-    if (deployments.length === 0) return void reported.delete(pool);
+    if (deployments.length === 0) {
+      reported.delete(pool);
+      return undefined;
+    }
     const uids = deployments
       .map(({ metadata }) => metadata.uid ?? '')
       .sort()

@@ -26,9 +26,15 @@ export function createCallbackGuard(): CallbackGuard {
   return {
     signal: broken.signal,
     fail,
-    end: () => void (isOver = true),
+    end: () => {
+      isOver = true;
+    },
     withRejections: (callback) =>
-      callback ? (...args) => void Promise.resolve(callback(...args)).catch(fail) : undefined,
+      callback
+        ? (...args) => {
+            void Promise.resolve(callback(...args)).catch(fail);
+          }
+        : undefined,
   };
 }
 

@@ -146,7 +146,10 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
         regarding: leaseReference(polled.lease),
       }),
       calls: () => (hooks.isDryRun ? undefined : (plan.calls ?? [])),
-      begin: () => (hooks.onPlan(plan, cached), steps),
+      begin: () => {
+        hooks.onPlan(plan, cached);
+        return steps;
+      },
       async end({ applied, isRefused }) {
         if (steps.some((step) => step.isRequired && !applied.includes(step))) return undefined;
         lastApplied = systemClock.now();

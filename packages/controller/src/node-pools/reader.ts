@@ -164,7 +164,9 @@ export function createNodePoolReader(
       return { ...cached, ...objectsAround([...nodes.values()], cached.lease) };
     },
     otherNodes: () => valuesOf(caches.nodes.list().filter((node) => !isMember(node))),
-    ignoreWorkloads: () => void (interest = noInterest),
+    ignoreWorkloads: () => {
+      interest = noInterest;
+    },
     poolsOfNode: (node) =>
       isMember(node) ||
       (interest !== noInterest && (isTaken(node) || interest.nodes.has(nameOf(node))))

@@ -149,7 +149,9 @@ export function createRivalTargets(
     },
 
     /** Notes that this replica has written its target. */
-    stored: (own: string): void => void (stated = own),
+    stored: (own: string): void => {
+      stated = own;
+    },
 
     /** Notes that the question is written. */
     asked(own: string): void {

@@ -170,7 +170,9 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
     isStatusFinal: () => end !== undefined && ('plan' in end || hasNamedRead),
-    onReconciled: () => void (lastPass = clock.monotonic()),
+    onReconciled: () => {
+      lastPass = clock.monotonic();
+    },
   });
   const objectsOf: ObjectsOf = (nodes) => drainCheckObjects(loop.caches, nodes);
   let unmatched: readonly string[] = [];

@@ -126,7 +126,9 @@ export function createUnusedMarks({
             spec?.taints?.some((taint) => taint?.key === marks.closed),
         );
     },
-    begin: () => void (hasBegun = true),
+    begin: () => {
+      hasBegun = true;
+    },
     isDenied({ purpose, object }, { error }) {
       // A drain cannot do without its marks: it would evict pods from a node that is still in its
       // load balancers.

@@ -322,7 +322,10 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       for (const node of nodes) {
         const name = nameOf(node);
         if (workers.has(name) || !isDue(node)) continue;
-        const forget = (): void => void (workers.delete(name), busy.delete(name));
+        const forget = (): void => {
+          workers.delete(name);
+          busy.delete(name);
+        };
         workers.set(name, serve(name).finally(forget));
       }
     },

@@ -45,15 +45,18 @@ it.each<[string, Parameters<typeof checkOf>[0], object]>([
 });
 
 it('keeps the output of a command although this process stalls after its exit', async () => {
-  const stall = (milliseconds: number): void =>
-    void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+  const stall = (milliseconds: number): void => {
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, milliseconds);
+  };
   const echo = (onOutput: (text: string) => void) =>
     runCommand({ words: ['echo', 'said'], env: {}, onOutput }, never);
   let output = '';
   let second: Promise<void> | undefined;
   // Node notices both exits at once, before it has read what the second has written.
   const first = echo(() => {
-    second = echo((text) => (output += text));
+    second = echo((text) => {
+      output += text;
+    });
     stall(50);
     setImmediate(stall, 250);
   });

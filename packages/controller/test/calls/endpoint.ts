@@ -34,11 +34,9 @@ export async function startEndpoint(
     received.push(found);
     endpoint.respond(response, found);
   }
-  server.on(
-    'request',
-    (request: http.IncomingMessage, response: http.ServerResponse) =>
-      void receive(request, response),
-  );
+  server.on('request', (request: http.IncomingMessage, response: http.ServerResponse) => {
+    void receive(request, response);
+  });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const endpoint = {
     url: `${tls === undefined ? 'http' : 'https'}://127.0.0.1:${(server.address() as AddressInfo).port}`,

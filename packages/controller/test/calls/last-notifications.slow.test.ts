@@ -29,7 +29,9 @@ it('a rollout that ends by itself waits longer than a shutdown would for a chat 
         update: async () => undefined,
         isFinal: ({ isComplete }) => isComplete,
         onWarning: () => undefined,
-        onAnswer: ({ when }, { detail }) => void answers.push(`${when}: ${detail}`),
+        onAnswer: ({ when }, { detail }) => {
+          answers.push(`${when}: ${detail}`);
+        },
       },
       never,
     );

@@ -26,7 +26,9 @@ function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = fal
   };
   const ending = {
     interrupted: interrupt.signal,
-    onWarning: (text: string) => void seen.warnings.push(text),
+    onWarning: (text: string) => {
+      seen.warnings.push(text);
+    },
   };
   const notifier = createNotifier(clock, endsWithRollout ? ending : undefined, clock);
   const seconds = (): number => clock.monotonic() / 1000;
@@ -146,7 +148,10 @@ it('counts the hooks of all pools with the same Secret as one chat', async () =>
       describeTarget: async () => undefined,
     },
     target: {
-      get: (resource, reference) => (asked.push(reference.name), target.get(resource, reference)),
+      get: (resource, reference) => {
+        asked.push(reference.name);
+        return target.get(resource, reference);
+      },
     },
   });
   for (const [pool, secret] of Object.entries({

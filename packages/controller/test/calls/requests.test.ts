@@ -11,7 +11,9 @@ import { certificates } from './certificates.js';
 import { type Endpoint, type Respond, startEndpoint } from './endpoint.js';
 
 let endpoint: Endpoint;
-beforeEach(async () => void (endpoint = await startEndpoint()));
+beforeEach(async () => {
+  endpoint = await startEndpoint();
+});
 afterEach(async () => {
   jest.restoreAllMocks();
   await endpoint.stop();

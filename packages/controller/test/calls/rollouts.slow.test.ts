@@ -55,12 +55,18 @@ describe('a controller', () => {
     putSecret(pool.cluster);
     const shown: unknown[] = [];
     const logged: string[] = [];
-    pool.cluster.onWrite(({ after }) => void shown.push(after));
-    const write = (fields: object, message: string): void =>
-      void [shown.push(fields), logged.push(message)];
+    pool.cluster.onWrite(({ after }) => {
+      shown.push(after);
+    });
+    const write = (fields: object, message: string): void => {
+      shown.push(fields);
+      logged.push(message);
+    };
     const log = { ...silentLogger, debug: write, info: write, warn: write };
     const recorder = {
-      record: (event: Occurrence) => void shown.push(event),
+      record: (event: Occurrence) => {
+        shown.push(event);
+      },
       flush: async () => undefined,
       stop: async () => undefined,
     };
@@ -144,7 +150,10 @@ describe('a controller', () => {
     await pool.useClass('metal-v2');
     let isClosed = false;
     let refusals = 0;
-    endpoint.respond = (response) => response.on('close', () => (isClosed = true));
+    endpoint.respond = (response) =>
+      response.on('close', () => {
+        isClosed = true;
+      });
     const control = {
       ...pool.client,
       patch: ((resource, object, patch, options) =>
@@ -198,7 +207,9 @@ describe('a pool without Machines', () => {
     ];
     await pool.start({
       policy: policyOf(),
-      onAnswer: ({ name, node }, { detail }) => void answers.push(`${name} ${node} ${detail}`),
+      onAnswer: ({ name, node }, { detail }) => {
+        answers.push(`${name} ${node} ${detail}`);
+      },
     });
     await pool.until(() => answers.length === 5);
     expect([pool.end, pool.applied.at(-1)?.plan.blocker?.code]).toEqual([undefined, 'HOOK_DUE']);

@@ -20,7 +20,9 @@ function start() {
   const runner = createCallRunner({
     notify: () => undefined,
     clock,
-    enqueue: () => void (seen.plansAsked += 1),
+    enqueue: () => {
+      seen.plansAsked += 1;
+    },
     onAnswer: ({ id }, { detail }, { isNews }) =>
       void (isNews && seen.news.push(`${id} ${detail}`)),
     make: ({ id }, signal) =>
@@ -29,7 +31,10 @@ function start() {
         made.push({
           id,
           signal,
-          end: (isOk, detail = String(isOk)) => (resolve({ isOk, detail }), clock.advance(0)),
+          end: (isOk, detail = String(isOk)) => {
+            resolve({ isOk, detail });
+            return clock.advance(0);
+          },
         });
       }),
   });

@@ -10,7 +10,9 @@ import { checkOf, never, withSecret } from './call.js';
 import { type Endpoint, type Respond, startEndpoint } from './endpoint.js';
 
 let endpoint: Endpoint;
-beforeEach(async () => void (endpoint = await startEndpoint()));
+beforeEach(async () => {
+  endpoint = await startEndpoint();
+});
 afterEach(() => endpoint.stop());
 
 const ask = async (call: PoolCall, url = endpoint.url): Promise<string> =>

@@ -61,12 +61,13 @@ export async function goOnFrom(state: StoredState) {
   const nodes = () => cluster.store.list(resources.nodes) as readonly Node[];
   const pool = () => cluster.store.list(resources.inPlacePools)[0] as unknown as InPlacePool;
   const seen = { started: [] as string[], mostAway: 0 };
-  cluster.onWrite(
-    () => void (seen.mostAway = Math.max(seen.mostAway, nodes().filter(isCordoned).length)),
-  );
+  cluster.onWrite(() => {
+    seen.mostAway = Math.max(seen.mostAway, nodes().filter(isCordoned).length);
+  });
 
-  const patch = (node: Node, body: object): void =>
-    void cluster.store.put(resources.nodes, mergePatch(node, body) as Node);
+  const patch = (node: Node, body: object): void => {
+    cluster.store.put(resources.nodes, mergePatch(node, body) as Node);
+  };
   const note = (node: Node, key: string, value: object): void =>
     patch(node, { metadata: { annotations: { [key]: JSON.stringify(value) } } });
   async function send(node: Node, event: NodeEvent): Promise<boolean> {

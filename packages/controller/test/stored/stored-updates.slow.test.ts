@@ -43,7 +43,9 @@ async function goOnFrom(state: StoredState) {
   const updated: string[] = [];
   let mostAway = 0;
   let plan: NodesPlan | undefined;
-  cluster.onWrite(() => void (mostAway = Math.max(mostAway, nodes().filter(isCordoned).length)));
+  cluster.onWrite(() => {
+    mostAway = Math.max(mostAway, nodes().filter(isCordoned).length);
+  });
 
   const stopping = new AbortController();
   const running = runNodeRollout(
@@ -55,7 +57,9 @@ async function goOnFrom(state: StoredState) {
       target: 'v2',
       update: (node) => updated.push(nameOf(node)),
       onWarning: () => undefined,
-      onApplied: (applied) => void (plan = applied),
+      onApplied: (applied) => {
+        plan = applied;
+      },
     },
     stopping.signal,
   );

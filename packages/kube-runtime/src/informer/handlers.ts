@@ -51,7 +51,9 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
       const own = { ...handlers };
       all.add(own);
       existing.forEach((object) => guarded(() => own.added?.(object, { isInitial: true })));
-      return () => void all.delete(own);
+      return () => {
+        all.delete(own);
+      };
     },
   };
 };

@@ -57,7 +57,9 @@ export const createHealthTracker = (clock: Clock): HealthTracker => {
   let lastFailure: unknown;
   let refusals: { readonly since: number; readonly last: number } | undefined;
   return {
-    started: (what) => void (totals[what === 'list' ? 'lists' : 'watches'] += 1),
+    started: (what) => {
+      totals[what === 'list' ? 'lists' : 'watches'] += 1;
+    },
     paged: (pages) => {
       // A list that keeps starting over makes no progress.
       if (pages > (furthest?.pages ?? 0)) furthest = { pages, at: clock.monotonic() };
@@ -76,7 +78,9 @@ export const createHealthTracker = (clock: Clock): HealthTracker => {
       const isOngoing = refusals !== undefined && now - refusals.last < refusalGapMilliseconds;
       refusals = { since: isOngoing && refusals !== undefined ? refusals.since : now, last: now };
     },
-    missed: (objects) => void (totals.missed += objects),
+    missed: (objects) => {
+      totals.missed += objects;
+    },
     facts: () => {
       const now = clock.monotonic();
       const isRefused = refusals !== undefined && now - refusals.last < refusalGapMilliseconds;

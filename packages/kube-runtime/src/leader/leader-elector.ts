@@ -156,7 +156,9 @@ export const createLeaderElector = (options: LeaderElectorOptions): LeaderElecto
   const afterLoss = (lost: AbortSignal, finished: AbortSignal): Promise<void> =>
     new Promise((resolve) => {
       const grace = leaseMilliseconds - renewDeadlineMilliseconds;
-      onAbort(lost, () => void sleep(clock, grace, finished).then(resolve));
+      onAbort(lost, () => {
+        void sleep(clock, grace, finished).then(resolve);
+      });
     });
 
   const lead = async (

@@ -249,7 +249,9 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
         retried: () => retries.inc({ name }),
         taken: (seconds) => queueSeconds.observe({ name }, seconds),
         finished: (seconds) => workSeconds.observe({ name }, seconds),
-        running: (read) => void ages.set(name, read),
+        running: (read) => {
+          ages.set(name, read);
+        },
       };
     },
     observeReconcile: ({ controller, result, seconds }) => {
@@ -259,9 +261,12 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
       if (result === 'terminalError') terminalErrors.inc({ controller });
     },
     get webhook() {
-      return (webhook ??= webhookMetrics(registry));
+      webhook ??= webhookMetrics(registry);
+      return webhook;
     },
-    informer: (name, informer) => void informers.set(name, informer),
+    informer: (name, informer) => {
+      informers.set(name, informer);
+    },
     setLeader: (lease, isLeader) => leader.set({ name: lease }, isLeader ? 1 : 0),
     counter: (name, help, labels) => {
       const own = counterOf(name, help, labels);

@@ -41,9 +41,9 @@ interface Verdict {
 
 const judge = async ([name, check]: [string, Check], milliseconds: number): Promise<Verdict> => {
   let timer: NodeJS.Timeout | undefined;
-  const late = new Promise<string>(
-    (resolve) => (timer = setTimeout(resolve, milliseconds, `no answer within ${milliseconds} ms`)),
-  );
+  const late = new Promise<string>((resolve) => {
+    timer = setTimeout(resolve, milliseconds, `no answer within ${milliseconds} ms`);
+  });
   try {
     return { name, reason: await Promise.race([check(), late]) };
   } catch (error) {

@@ -113,7 +113,10 @@ export const onShutdown = (options: ShutdownOptions): Shutdown => {
   listeners.forEach(([name, listener]) => target.on(name, listener));
   return {
     signal: begun.signal,
-    begin: (reason, code = 0) => (ending ??= end(reason, code)),
+    begin: (reason, code = 0) => {
+      ending ??= end(reason, code);
+      return ending;
+    },
     dispose: () => listeners.forEach(([name, listener]) => target.off(name, listener)),
   };
 };

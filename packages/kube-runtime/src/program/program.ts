@@ -174,7 +174,9 @@ async function serve<Config extends CommonConfig>(
       if (port !== undefined) probes = await startProbeServer({ ...checks, port, metrics });
       return probes?.url;
     },
-    defer: (step, stop) => void steps.splice(first.length, 0, { name: step, stop }),
+    defer: (step, stop) => {
+      steps.splice(first.length, 0, { name: step, stop });
+    },
   });
   await begin('the program ended', (await running) ?? 0);
 }

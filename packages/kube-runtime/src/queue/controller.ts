@@ -108,7 +108,9 @@ export const runController = async (options: ControllerOptions): Promise<void> =
     await Promise.race([queue.shutDown(), sleep(clock, drainMilliseconds, aborting.signal)]);
     aborting.abort();
   };
-  onAbort(stopping.signal, () => void shutDown());
+  onAbort(stopping.signal, () => {
+    void shutDown();
+  });
   try {
     const workers = (await hasSynced(options, clock, stopping.signal)) ? concurrency : 0;
     await Promise.all(Array.from({ length: workers }, () => work(options, clock, aborting.signal)));

@@ -11,7 +11,9 @@ export const createFifo = <T>(): Fifo<T> => {
   let incoming: T[] = [];
   let outgoing: T[] = [];
   return {
-    push: (item) => void incoming.push(item),
+    push: (item) => {
+      incoming.push(item);
+    },
     shift: () => {
       if (outgoing.length === 0) [outgoing, incoming] = [incoming.reverse(), outgoing];
       return outgoing.pop();

@@ -52,6 +52,8 @@ export const createFailureDelays = (
       return Math.max(Math.min(baseMilliseconds * 2 ** count, maximumMilliseconds), bucketDelay());
     },
     failures: (key) => counts.get(key) ?? 0,
-    forget: (key) => void counts.delete(key),
+    forget: (key) => {
+      counts.delete(key);
+    },
   };
 };

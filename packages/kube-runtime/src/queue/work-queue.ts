@@ -184,7 +184,9 @@ export const createWorkQueue = (given: WorkQueueOptions = {}): WorkQueue => {
       takersWaiting = 0;
       return running.size === 0
         ? Promise.resolve()
-        : new Promise((resolve) => (whenIdle = resolve));
+        : new Promise((resolve) => {
+            whenIdle = resolve;
+          });
     },
   };
 };

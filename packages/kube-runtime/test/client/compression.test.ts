@@ -61,7 +61,9 @@ describe.each([
     const { client } = await start((_, response) => {
       const gzip = createGzip();
       gzip.pipe(
-        response.writeHead(200, { 'Content-Encoding': 'gzip' }).on('close', () => (isOpen = false)),
+        response.writeHead(200, { 'Content-Encoding': 'gzip' }).on('close', () => {
+          isOpen = false;
+        }),
       );
       gzip.write(`${JSON.stringify({ type: 'ADDED', object: node })}\n`);
       gzip.flush();

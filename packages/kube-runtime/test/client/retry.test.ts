@@ -24,11 +24,15 @@ const answer =
       status(code, 'Busy', 'busy'),
       seconds === undefined ? {} : { 'Retry-After': String(seconds) },
     );
-const reset: Trouble = (response) => void response.destroy();
-const damaged: Trouble = (response) =>
-  void response.writeHead(503, { 'Retry-After': '1', 'Content-Encoding': 'gzip' }).end();
-const cutOff: Trouble = (response) =>
-  void response.writeHead(429, { 'Retry-After': '1' }).write('{', () => response.destroy());
+const reset: Trouble = (response) => {
+  response.destroy();
+};
+const damaged: Trouble = (response) => {
+  response.writeHead(503, { 'Retry-After': '1', 'Content-Encoding': 'gzip' }).end();
+};
+const cutOff: Trouble = (response) => {
+  response.writeHead(429, { 'Retry-After': '1' }).write('{', () => response.destroy());
+};
 
 const calls = {
   get: (client: KubeClient) => client.get(nodes, { name: 'a' }),
@@ -58,7 +62,10 @@ const start = async (trouble: Trouble, times: number) => {
     startTimer: (milliseconds, callback) => {
       const timer = manual.startTimer(milliseconds, callback);
       if (milliseconds <= 20_000) waits.push(milliseconds);
-      if (milliseconds < 10_000) setImmediate(() => void manual.advance(milliseconds));
+      if (milliseconds < 10_000)
+        setImmediate(() => {
+          void manual.advance(milliseconds);
+        });
       return timer;
     },
   };

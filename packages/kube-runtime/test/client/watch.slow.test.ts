@@ -128,7 +128,10 @@ describe('§2.d §9.l what a watch brings', () => {
       const bytes = Buffer.from(line('ADDED', node('knötchen')));
       let at = 0;
       const next = () => {
-        if (at >= bytes.length) return void response.end();
+        if (at >= bytes.length) {
+          response.end();
+          return;
+        }
         response.write(bytes.subarray(at, at + 3), () => setImmediate(next));
         at += 3;
       };
@@ -239,8 +242,9 @@ describe('§2.j limits of a watch', () => {
   it('§13.4 a bookmark a minute keeps a quiet watch open', async () => {
     let bookmark: () => void = () => undefined;
     const { client, clock } = await start((response) => {
-      bookmark = () =>
-        void response.write(line('BOOKMARK', { metadata: { resourceVersion: '9' } }));
+      bookmark = () => {
+        response.write(line('BOOKMARK', { metadata: { resourceVersion: '9' } }));
+      };
       bookmark();
     });
     const events: string[] = [];

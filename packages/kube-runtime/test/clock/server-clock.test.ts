@@ -15,11 +15,12 @@ function clocks() {
   });
   const answer = (serverTime: number, seconds = 0.01): void =>
     clock.observe({ method: 'GET', host: '', code: 200, seconds, serverTime });
-  const pass = (milliseconds: number): void =>
-    void Object.assign(local, {
+  const pass = (milliseconds: number): void => {
+    Object.assign(local, {
       wall: local.wall + milliseconds,
       monotonic: local.monotonic + milliseconds,
     });
+  };
   return { local, clock, answer, pass };
 }
 

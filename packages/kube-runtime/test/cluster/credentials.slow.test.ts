@@ -22,8 +22,9 @@ it('§9.j credentials that fail while a watch reconnects are one more failure, a
     clock,
   });
   const reasons: unknown[] = [];
-  const onFailure = (error: unknown): void =>
-    void reasons.push((error as { reason?: string }).reason);
+  const onFailure = (error: unknown): void => {
+    reasons.push((error as { reason?: string }).reason);
+  };
   const informer = createInformer(client, nodes, { clock, random: () => 0.01, onFailure });
   const stopping = new AbortController();
   const stopped = informer.start(stopping.signal);

@@ -255,7 +255,9 @@ const mirrorOf = (informer: Informer<Pod>) => {
       expect(seen.get(keyOf(pod))).toBe(previous);
       seen.set(keyOf(pod), pod);
     },
-    deleted: (pod) => void seen.delete(keyOf(pod)),
+    deleted: (pod) => {
+      seen.delete(keyOf(pod));
+    },
   });
   return () => byKey([...seen.values()]);
 };

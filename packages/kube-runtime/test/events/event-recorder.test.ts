@@ -165,7 +165,9 @@ describe('§6.6 §12.3 a series instead of new objects', () => {
 describe('§6.6 bounded', () => {
   it('at most 1000 wait, the rest is dropped, and nobody is blocked', async () => {
     let open_: () => void = () => undefined;
-    const gate = new Promise<undefined>((resolve) => (open_ = () => resolve(undefined)));
+    const gate = new Promise<undefined>((resolve) => {
+      open_ = () => resolve(undefined);
+    });
     const { recorder, dropped, sent } = open(() => gate);
     for (let index = 0; index < 1500; index++)
       recorder.record({ ...blocked, regarding: node(`n${index}`) });

@@ -13,10 +13,18 @@ describe('§6.8 §9.o evictPod tells what the server made of it', () => {
   it('§6.9 accepted, under the pod’s uid', async () => {
     const sent: unknown[] = [];
     expect(
-      await evictPod({ evict: async (...call) => void sent.push(call) }, pod, {
-        gracePeriodSeconds: 10,
-        dryRun: true,
-      }),
+      await evictPod(
+        {
+          evict: async (...call) => {
+            sent.push(call);
+          },
+        },
+        pod,
+        {
+          gracePeriodSeconds: 10,
+          dryRun: true,
+        },
+      ),
     ).toEqual({
       outcome: 'accepted',
     });

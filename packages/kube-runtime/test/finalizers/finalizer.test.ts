@@ -30,12 +30,15 @@ const create = (finalizers?: readonly string[]): Promise<KubeObject> =>
 const read = (): Promise<KubeObject> => client.get<KubeObject>(machines, reference);
 const stored = (): readonly KubeObject[] => cluster.store.list(machines) as readonly KubeObject[];
 const cleaned: string[] = [];
-const cleanUp = async ({ metadata }: KubeObject): Promise<void> =>
-  void cleaned.push(`${metadata?.name} ${stored().length}`);
+const cleanUp = async ({ metadata }: KubeObject): Promise<void> => {
+  cleaned.push(`${metadata?.name} ${stored().length}`);
+};
 const run = (object: KubeObject) => finalize(client, machines, object, { name: disk, cleanUp });
 
 describe('§6.7 a finalizer', () => {
-  beforeEach(() => void (cleaned.length = 0));
+  beforeEach(() => {
+    cleaned.length = 0;
+  });
 
   it('is on the object before anything is made for it, beside those of others', async () => {
     const state = await run(await create(['example.com/other']));

@@ -42,7 +42,10 @@ const startSlowly = (answers: (ListResult<KubeObject> | KubeError)[]) => {
     cached: () =>
       informer.list().map(({ metadata }) => `${metadata?.name}@${metadata?.resourceVersion}`),
     tokens: () => source.lists.map((request) => request.continue),
-    stop: () => (stopping.abort(), stopped),
+    stop: () => {
+      stopping.abort();
+      return stopped;
+    },
   };
 };
 

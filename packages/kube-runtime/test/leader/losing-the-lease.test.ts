@@ -126,7 +126,10 @@ describe('§4.5 clean shutdown', () => {
     const clock = createManualClock({ now: start });
     let finish: () => void = () => undefined;
     const a = candidate(server, clock, 'a', {
-      drain: () => new Promise((resolve) => (finish = resolve)),
+      drain: () =>
+        new Promise((resolve) => {
+          finish = resolve;
+        }),
     });
     await clock.advance(0);
     a.stop.abort();

@@ -10,7 +10,11 @@ import {
 const open = (options: LoggerOptions = {}) => {
   const lines: Record<string, unknown>[] = [];
   const log = createLogger({
-    destination: { write: (line) => void lines.push(JSON.parse(line) as Record<string, unknown>) },
+    destination: {
+      write: (line) => {
+        lines.push(JSON.parse(line) as Record<string, unknown>);
+      },
+    },
     ...options,
   });
   return { log, lines };

@@ -13,8 +13,9 @@ const open = (steps: readonly ShutdownStep[]) => {
   const emitter = new EventEmitter();
   const exits: number[] = [];
   const lines: unknown[] = [];
-  const write = (level: string) => (fields: object, message: string) =>
-    void lines.push([level, message, fields]);
+  const write = (level: string) => (fields: object, message: string) => {
+    lines.push([level, message, fields]);
+  };
   const log: Logger = {
     ...silentLogger,
     info: write('info'),
@@ -24,7 +25,9 @@ const open = (steps: readonly ShutdownStep[]) => {
   const target = {
     on: (event: string, listener: (value: unknown) => void) => emitter.on(event, listener),
     off: (event: string, listener: (value: unknown) => void) => emitter.off(event, listener),
-    exit: (code: number) => void exits.push(code),
+    exit: (code: number) => {
+      exits.push(code);
+    },
   };
   const shutdown = onShutdown({ steps, log, clock, process: target });
   return {

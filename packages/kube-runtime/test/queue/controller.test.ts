@@ -149,7 +149,9 @@ describe('§3.6 running', () => {
     const { queue, clock, reports, stop } = run(
       async (_, { signal }) => {
         signals.push(signal);
-        await new Promise<void>((resolve) => (release = resolve));
+        await new Promise<void>((resolve) => {
+          release = resolve;
+        });
         signal.throwIfAborted();
       },
       { deadlineMilliseconds: 1000 },
@@ -185,7 +187,9 @@ describe('§3.6 running', () => {
 
   it('§1.7 §2.1 workers start only when the caches are filled', async () => {
     let fill: (synced: boolean) => void = () => undefined;
-    const synced = new Promise<boolean>((resolve) => (fill = resolve));
+    const synced = new Promise<boolean>((resolve) => {
+      fill = resolve;
+    });
     const { queue, clock, results, stop } = run(() => undefined, { informers: [{ synced }] });
     queue.add('a');
     await clock.advance(1000);
@@ -223,7 +227,10 @@ describe('§3.5 shutdown', () => {
   it('drains what runs', async () => {
     let finish: () => void = () => undefined;
     const { queue, clock, controller, ended, results } = run(
-      async () => new Promise<void>((resolve) => (finish = resolve)),
+      async () =>
+        new Promise<void>((resolve) => {
+          finish = resolve;
+        }),
     );
     queue.add('a');
     queue.add('b');

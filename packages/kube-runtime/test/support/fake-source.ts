@@ -68,7 +68,10 @@ export const createFakeSource = (answers: (ListResult<KubeObject> | KubeError)[]
       try {
         for (;;) {
           const next = pending.shift();
-          if (next === undefined) await new Promise<void>((resolve) => (wake = resolve));
+          if (next === undefined)
+            await new Promise<void>((resolve) => {
+              wake = resolve;
+            });
           else if (next === 'end') return;
           else if ('error' in next) throw next.error;
           else yield next as WatchEvent<T>;

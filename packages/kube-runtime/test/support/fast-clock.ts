@@ -48,7 +48,11 @@ export const createFastClock = (factor: number): Clock & { readonly pendingTimer
         ticking = setInterval(tick, 1);
       }
       pending.add(timer);
-      return { cancel: () => void end(timer) };
+      return {
+        cancel: () => {
+          end(timer);
+        },
+      };
     },
     get pendingTimers() {
       return pending.size;

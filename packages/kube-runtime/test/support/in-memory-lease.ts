@@ -29,7 +29,9 @@ export const createLeaseServer = (initial?: Lease): LeaseServer => {
   return {
     writes,
     current: () => lease,
-    edit: (change) => void store(change(lease!)),
+    edit: (change) => {
+      store(change(lease!));
+    },
     client: (fault = () => undefined) => {
       const guarded = async <T>(signal: AbortSignal | undefined, work: () => T): Promise<T> => {
         const failure = fault();

@@ -79,7 +79,10 @@ export const startProxy = async (
         else socket.end('HTTP/1.1 407 Proxy Authentication Required\r\n\r\n');
       })
       .on('request', (request: http.IncomingMessage, response: http.ServerResponse) => {
-        if (!isKnown(request)) return void response.writeHead(407).end();
+        if (!isKnown(request)) {
+          response.writeHead(407).end();
+          return;
+        }
         const { port, pathname, search, href } = new URL(request.url ?? '');
         asked.push(href);
         const { method, headers } = request;
@@ -93,7 +96,9 @@ export const startProxy = async (
   const server: net.Server = isSilent
     ? net.createServer((socket) => socket.resume())
     : scheme === 'socks5'
-      ? net.createServer((socket) => void socks(socket).catch(() => undefined))
+      ? net.createServer((socket) => {
+          void socks(socket).catch(() => undefined);
+        })
       : web();
   await once(server.on('connection', track).listen(0, '127.0.0.1'), 'listening');
   const stop = async (): Promise<void> => {

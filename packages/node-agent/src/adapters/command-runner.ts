@@ -120,11 +120,17 @@ export function createRunnerWith(
       await makeDirectory(dirname(outputFile));
       await rm(outputFile, { force: true });
       const output = await open(outputFile, 'ax', 0o600);
-      const timers = [setInterval(() => void relay?.(outputFile, attempt, false), 1000)];
+      const timers = [
+        setInterval(() => {
+          void relay?.(outputFile, attempt, false);
+        }, 1000),
+      ];
       async function runBehind(supervisor: readonly string[]): Promise<End> {
         if (supervisor.length === 0)
           timers.push(
-            setInterval(() => void cutBack(outputFile, output).catch(() => undefined), 20),
+            setInterval(() => {
+              void cutBack(outputFile, output).catch(() => undefined);
+            }, 20),
           );
         const [program = '', ...rest] = [...prefix, ...supervisor, located, ...args];
         const child = spawn(program, rest, {
@@ -209,7 +215,11 @@ function endOf(
       signal.removeEventListener('abort', leave);
       action();
     };
-    const leave = (): void => settle(() => (child.unref(), reject(signal.reason as Error)));
+    const leave = (): void =>
+      settle(() => {
+        child.unref();
+        reject(signal.reason as Error);
+      });
     signal.addEventListener('abort', leave, { once: true });
     if (signal.aborted) leave();
     child.once('error', (error) =>

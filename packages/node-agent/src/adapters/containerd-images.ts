@@ -44,11 +44,12 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
         ''
       );
     },
-    remove: async (image) =>
-      void (await ctr(['remove', '--sync', image], {
+    remove: async (image) => {
+      await ctr(['remove', '--sync', image], {
         ...options,
         deadlineMilliseconds: briefMilliseconds,
-      })),
+      });
+    },
   };
 }
 

@@ -51,7 +51,7 @@ export const execute = (
       },
     );
     if (options.discardsOutput !== true) return;
-    child.stdout
-      ?.removeAllListeners('data')
-      .on('data', (text: string) => (discarded = (discarded + text).slice(-outputLimit)));
+    child.stdout?.removeAllListeners('data').on('data', (text: string) => {
+      discarded = (discarded + text).slice(-outputLimit);
+    });
   });

@@ -114,7 +114,9 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
       startWatch<Node>(`Node ${nodeName}`, options, signal, {
         open: (from) => watchOrList(client, resources.nodes, { ...from, ...selectNode() }),
         read: getNode,
-        seen: (node) => void (watchedNode = node),
+        seen: (node) => {
+          watchedNode = node;
+        },
         changed,
       }),
     watchSecret: (name, changed, signal) =>
@@ -122,7 +124,9 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
         open: (from) =>
           watchOrList(client, resources.secrets, { ...from, namespace, ...byName(name) }),
         read: () => getSecret(name),
-        seen: (secret) => void watchedSecrets.set(name, secret),
+        seen: (secret) => {
+          watchedSecrets.set(name, secret);
+        },
         changed,
       }),
     watchedNode: () =>

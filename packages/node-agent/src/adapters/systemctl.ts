@@ -88,7 +88,9 @@ export function createSystemctl({
     }
   };
   return {
-    daemonReload: async () => void (await ask(['daemon-reload'])),
+    daemonReload: async () => {
+      await ask(['daemon-reload']);
+    },
     enable: change('enable'),
     disable: change('disable'),
     stop: job('stop'),

@@ -110,7 +110,9 @@ function poolPorts({ config, client, ports, signal }: RunningProgram): PoolPorts
       isQuestion: true,
     }),
     listPools: createPoolList(client, signal),
-    reboot: async () => void (await ask('reboot')),
+    reboot: async () => {
+      await ask('reboot');
+    },
     // It prints the state, and fails unless that is `running`.
     isStopping: async () =>
       /\bstopping$/.test((await ask('is-system-running').catch(messageOf)).trim()),

@@ -48,7 +48,9 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
   );
   const program = { config, client, ports, signal };
   let reporting: Promise<unknown> | undefined;
-  const report = (): void => void (reporting ??= startReporting(program, changes));
+  const report = (): void => {
+    reporting ??= startReporting(program, changes);
+  };
   let duties: Promise<unknown> | undefined;
   let release: (() => Promise<void>) | undefined;
   try {

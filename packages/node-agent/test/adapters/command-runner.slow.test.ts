@@ -163,7 +163,10 @@ describeOnLinux('the OS update command', () => {
 
   it('passes each line on once, the first while it still runs', async () => {
     const lines: string[] = [];
-    const onLine = (line: string): void => (lines.push(line), writeFileSync(join(root, 'go'), ''));
+    const onLine = (line: string): void => {
+      lines.push(line);
+      writeFileSync(join(root, 'go'), '');
+    };
     const runner = createRunnerWith(paths, { root, prefix: [], supervise: true, onLine });
     await runner.run(
       request(

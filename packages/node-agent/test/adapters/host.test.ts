@@ -81,7 +81,9 @@ describe("the kubelet's health", () => {
     await new Promise((resolve) => server.once('listening', resolve));
     url = `http://127.0.0.1:${(server.address() as AddressInfo).port}/healthz`;
   });
-  afterEach(() => void server.close());
+  afterEach(() => {
+    server.close();
+  });
 
   it.each([
     [200, true],

@@ -65,8 +65,12 @@ function startWatch(
   const watch = {
     open,
     read: () => server.read(),
-    seen: (now: unknown) => void (seen.object = now),
-    changed: () => void (seen.changes += 1),
+    seen: (now: unknown) => {
+      seen.object = now;
+    },
+    changed: () => {
+      seen.changes += 1;
+    },
     failing: () => note('failing'),
     working: () => note('working'),
   };

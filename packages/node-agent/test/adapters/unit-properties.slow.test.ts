@@ -47,7 +47,9 @@ describe('the process of a unit', () => {
 
 describe('systemctl', () => {
   let folder: string;
-  beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'inplace-systemctl-'))));
+  beforeEach(() => {
+    folder = mkdtempSync(join(tmpdir(), 'inplace-systemctl-'));
+  });
   afterEach(() => rmSync(folder, { recursive: true }));
 
   it.each([

@@ -24,7 +24,9 @@ beforeEach(async () => {
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'agent/1' });
   stop = new AbortController();
   requests = [];
-  cluster.onRequest(({ verb, resource }) => void requests.push(`${verb} ${resource}`));
+  cluster.onRequest(({ verb, resource }) => {
+    requests.push(`${verb} ${resource}`);
+  });
   cluster.store.put(resources.nodes, { metadata: { name: 'node-1' } });
   cluster.store.put(resources.secrets, { metadata: secret });
   cluster.store.put(resources.secrets, { metadata: { ...secret, name: 'other' } });

@@ -90,8 +90,12 @@ export function createMachine(initial: Record<string, string> = {}) {
       daemonReload: idle,
       enable: idle,
       disable: idle,
-      stop: async () => void (state.running = undefined),
-      restart: async () => void (state.running = started()),
+      stop: async () => {
+        state.running = undefined;
+      },
+      restart: async () => {
+        state.running = started();
+      },
       process: async () => ({
         mainPID: state.running === state.crashing ? (state.pid += 1) : state.pid,
         restartMilliseconds: 5000,

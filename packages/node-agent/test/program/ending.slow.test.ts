@@ -61,7 +61,9 @@ describe('a program that embeds the agent', () => {
     const child = spawn(process.execPath, [embedder, cluster.url, wayOut], {
       stdio: ['ignore', 'pipe', 'inherit'],
     });
-    cleanUp.push(() => void child.kill('SIGKILL'));
+    cleanUp.push(() => {
+      child.kill('SIGKILL');
+    });
     const exit = exitOf(child);
     expect(await text(child.stdout)).toBe(said);
     expect(await exit).toBe(0);

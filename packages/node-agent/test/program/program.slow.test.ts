@@ -77,7 +77,9 @@ describe('gardener-inplace-node-agent', () => {
     const machine = await startMachine(cluster.url);
     cleanUp = [machine.stop, () => cluster.stop()];
     let isAsked = false;
-    cluster.onRequest(() => void (isAsked = true));
+    cluster.onRequest(() => {
+      isAsked = true;
+    });
     cluster.faults.add({ match: { verb: 'get' }, effect: { type: 'hang' } });
     const agent = machine.startAgent();
     await until(() => isAsked);

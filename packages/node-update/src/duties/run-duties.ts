@@ -75,7 +75,9 @@ export async function runDuties(options: DutyOptions): Promise<void> {
     disk: ports.checkDisk,
     // An idle agent may not open its journal for minutes. The report changes the Node, which wakes
     // it for the repair.
-    journal: async () => void (await readJournal(ports.files)),
+    journal: async () => {
+      await readJournal(ports.files);
+    },
     secretName: secretName === undefined && requireSecretLabel(options),
     units: units && unitCheck(ports.setCondition, state, unmanaged, options),
     kubelet: supervised(kubeletUnit, ports.probes.kubelet),

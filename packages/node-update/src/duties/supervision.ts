@@ -26,7 +26,9 @@ export function shareServices(services: ServiceManager, clock: Clock): SharedSer
     const run = (): Promise<void> => services[verb](unit);
     const job: Job = { verb, done: lastJobs.get(unit)?.done.then(run, run) ?? run() };
     lastJobs.set(unit, job);
-    await job.done.finally(() => (job.ended = monotonic(clock)));
+    await job.done.finally(() => {
+      job.ended = monotonic(clock);
+    });
   };
   const undisturbedFor = (unit: string): number => {
     const job = lastJobs.get(unit);

@@ -37,9 +37,9 @@ export function createTokenKeeper(
   const write = (isForced: boolean) =>
     inTurn(async () => {
       const unreadable: unknown[] = [];
-      const gardeners = await readGardeners().catch(
-        (error: unknown) => void unreadable.push(error),
-      );
+      const gardeners = await readGardeners().catch((error: unknown) => {
+        unreadable.push(error);
+      });
       const tokens = [
         ...own,
         ...(gardeners?.tokens ?? []).filter(

@@ -43,7 +43,8 @@ export function createMemoryFiles(
     removeEmptyDirectory: async () => undefined,
   };
   /** What others than the agent write. */
-  const put = (path: string, content: string): void =>
-    void files.set(path, { content, mode: 0o600 });
+  const put = (path: string, content: string): void => {
+    files.set(path, { content, mode: 0o600 });
+  };
   return { files: files as ReadonlyMap<string, MemoryFile>, port, put };
 }

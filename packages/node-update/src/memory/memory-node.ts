@@ -111,10 +111,9 @@ export function createMemoryNode(
       await startMemoryKubelet(files, put);
   };
 
-  const note = (fields: object, message: string): void =>
-    void log.push(
-      Object.keys(fields).length === 0 ? message : `${message} ${JSON.stringify(fields)}`,
-    );
+  const note = (fields: object, message: string): void => {
+    log.push(Object.keys(fields).length === 0 ? message : `${message} ${JSON.stringify(fields)}`);
+  };
 
   const ports: Ports = {
     files: port,
@@ -189,8 +188,12 @@ export function createMemoryNode(
     setNode: api.setNode,
     setSecret: api.setSecret,
     tokenSyncs: () => tokenSyncs,
-    setOsRelease: (text) => void (osRelease = text),
-    reboot: (id) => void (bootID = id),
+    setOsRelease: (text) => {
+      osRelease = text;
+    },
+    reboot: (id) => {
+      bootID = id;
+    },
     now: () => time,
   };
   return memory;

@@ -187,12 +187,13 @@ async function attempt(
 ): Promise<void> {
   const { ports, settings } = agent;
   const { signal, end } = linkedSignal(agent.signal);
-  remembered.onSecretChange = () =>
+  remembered.onSecretChange = () => {
     void readDesired(ports, settings).then(
       ({ checksum = remembered.checksum }) =>
         checksum === remembered.checksum ? undefined : end(),
       () => undefined,
     );
+  };
   try {
     await fetch({ ...agent, signal });
     Object.assign(remembered, { failures: 0, setback: undefined });

@@ -193,7 +193,9 @@ describe('an import', () => {
     const atRestart: (string | undefined)[] = [];
     const services = {
       ...memory.ports.services,
-      restart: async () => void atRestart.push(textOf(memory, dropIn)),
+      restart: async () => {
+        atRestart.push(textOf(memory, dropIn));
+      },
     };
     await apply(withPorts(memory, { services }), next);
     expect([atRestart, isApplied(next)]).toEqual([[textOf(memory, dropIn)], true]);

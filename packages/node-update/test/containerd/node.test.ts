@@ -162,8 +162,10 @@ describe('a mirror with a readiness probe', () => {
     expect(textOf(memory, hosts)).toBeUndefined();
 
     const probes: string[] = [];
-    const probe = async (url: string, authorities: readonly Uint8Array[]) =>
-      void probes.push(`${url} ${Buffer.concat(authorities).toString()}`);
+    const probe = async (url: string, authorities: readonly Uint8Array[]) => {
+      probes.push(`${url} ${Buffer.concat(authorities).toString()}`);
+      return undefined;
+    };
     const up = withPorts(memory, { registries: { probe } });
     await settle(up);
     await apply(up, withContainerd({ registries, sandboxImage: 'pause:2' }, { files }));

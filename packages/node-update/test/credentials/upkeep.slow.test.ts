@@ -139,7 +139,9 @@ describe("the agent's certificate", () => {
 
     it('is replaced as soon as a person brings a bootstrap token', async () => {
       const memory = createMemoryNode({ files: { [agentKubeconfig]: kubeconfigWith(expired) } });
-      const bringToken = () => void memory.ports.files.write(paths.bootstrapToken, 'token', 0o600);
+      const bringToken = () => {
+        void memory.ports.files.write(paths.bootstrapToken, 'token', 0o600);
+      };
       const logger = {
         ...memory.ports.logger,
         error: (fields: object) => 'help' in fields && bringToken(),
@@ -225,7 +227,9 @@ describe('a kubeconfig that somebody replaces', () => {
     ],
   ])('%s', async (_title, text, ports, end) => {
     const memory = await nodeWith({ [agentKubeconfig]: kubeconfigOf({ token: 'old' }) });
-    const replaceIt = () => void memory.ports.files.write(agentKubeconfig, text, 0o600);
+    const replaceIt = () => {
+      void memory.ports.files.write(agentKubeconfig, text, 0o600);
+    };
     expect(
       await runUntil(memory, 1, { ...ports, logger: { ...memory.ports.logger, info: replaceIt } }),
     ).toBe(end);
@@ -296,7 +300,9 @@ describe('bootstrap credentials', () => {
       signsKubelet: false,
     });
     let seen: object | undefined;
-    const restart = async () => void (seen = readKubeconfig(memory, kubelet.bootstrap));
+    const restart = async () => {
+      seen = readKubeconfig(memory, kubelet.bootstrap);
+    };
     await restarted(memory, { services: { ...memory.ports.services, restart } });
     expect(seen).toEqual({
       server: 'https://api',

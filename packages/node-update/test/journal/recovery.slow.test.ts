@@ -29,7 +29,14 @@ async function recover(
     seen.add(left.get(source));
   };
   await settle(
-    withPorts(memory, { problems: { report, clear: (source) => void left.delete(source) } }),
+    withPorts(memory, {
+      problems: {
+        report,
+        clear: (source) => {
+          left.delete(source);
+        },
+      },
+    }),
     {},
     40,
   );

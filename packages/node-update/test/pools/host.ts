@@ -37,7 +37,9 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
   let boots = 1;
   const usual: Behaviour = {
     ask: () => ({ exitCode: state.isCurrent ? 0 : 1 }),
-    apply: () => void (state.isCurrent = true),
+    apply: () => {
+      state.isCurrent = true;
+    },
     reboot: () => {
       state.isCurrent = true;
       host.boot();

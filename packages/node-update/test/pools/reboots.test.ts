@@ -29,12 +29,17 @@ async function play(
   });
 }
 
-const away = (isAway: boolean) => (host: Host) => void (host.state.isAway = isAway);
-const agreeUnseen = (host: Host): void => (agree(host), away(true)(host));
-const uncordon = (host: Host): void => (
-  agree(host),
-  host.change((node) => ({ ...node, spec: {} }))
-);
+const away = (isAway: boolean) => (host: Host) => {
+  host.state.isAway = isAway;
+};
+const agreeUnseen = (host: Host): void => {
+  agree(host);
+  return away(true)(host);
+};
+const uncordon = (host: Host): void => {
+  agree(host);
+  host.change((node) => ({ ...node, spec: {} }));
+};
 
 describe('an order that says to ask before the reboot', () => {
   it.each<[string, Parameters<typeof play>[1], string, string | undefined, string | undefined]>([

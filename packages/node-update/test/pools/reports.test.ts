@@ -87,7 +87,9 @@ describe('the host report', () => {
 
   it('follows a new revision without waiting for the interval', async () => {
     const host = createHost(pool());
-    await host.pass(2, () => (host.state.pools = [pool({ target: 'v3' })]));
+    await host.pass(2, () => {
+      host.state.pools = [pool({ target: 'v3' })];
+    });
     expect(host.report()?.revision).toBe(revisionOf(pool({ target: 'v3' })));
   });
 
@@ -179,7 +181,9 @@ describe('prepare', () => {
     [
       'the pool is paused',
       'failed',
-      ({ state }) => (state.pools = [pool({ prepare: ['prepare'], paused: true })]),
+      ({ state }) => {
+        state.pools = [pool({ prepare: ['prepare'], paused: true })];
+      },
     ],
     [
       'the request is gone',
@@ -187,7 +191,12 @@ describe('prepare', () => {
       (host) => host.change((node) => annotated(node, { [marks.stagingRequest]: null })),
     ],
   ])('is not retried while %s, and shows as %s', async (_, shown, change) => {
-    const host = createHost(staging, { prepare: (self) => (change(self), { exitCode: 7 }) });
+    const host = createHost(staging, {
+      prepare: (self) => {
+        change(self);
+        return { exitCode: 7 };
+      },
+    });
     host.change((node) => asked(node, staging));
     await host.pass(30);
     expect([host.done, host.staging()?.state]).toEqual([['prepare'], shown]);

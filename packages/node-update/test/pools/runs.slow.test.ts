@@ -6,11 +6,14 @@ import { annotated, drained, plain, pool } from './fixture.js';
 import { type Behaviour, createHost, type Host } from './host.js';
 
 const nothing = (): void => undefined;
-const succeed = ({ state }: Host): void => void (state.isCurrent = true);
+const succeed = ({ state }: Host): void => {
+  state.isCurrent = true;
+};
 const write =
   (path: string, text = '') =>
-  ({ memory }: Host): void =>
+  ({ memory }: Host): void => {
     void memory.ports.files.write(path, text, 0o644);
+  };
 const needReboot = write('/run/reboot-required');
 const scheduleFile = '/run/systemd/shutdown/scheduled';
 const schedule = (mode: string) =>
@@ -164,7 +167,12 @@ describe('a run', () => {
     [
       'trusts an apply that has signalled its own group',
       {},
-      { apply: (host) => (succeed(host), { wasSignalled: true }) },
+      {
+        apply: (host) => {
+          succeed(host);
+          return { wasSignalled: true };
+        },
+      },
       'apply',
       'successful',
     ],
@@ -215,10 +223,14 @@ describe('a run', () => {
     async (how, before, after, result) => {
       const goDown =
         how === 'has begun'
-          ? ({ state }: Host) => void (state.isStopping = true)
+          ? ({ state }: Host) => {
+              state.isStopping = true;
+            }
           : schedule('reboot');
       const host = createHost(pool(), {
-        apply: andThen(goDown, ({ state }) => (state.isCurrent = before)),
+        apply: andThen(goDown, ({ state }) => {
+          state.isCurrent = before;
+        }),
       });
       host.drain();
       await host.pass(1.5);
@@ -233,7 +245,9 @@ describe('a run', () => {
 
   it('asks again if the host boots before its success is delivered', async () => {
     const host = createHost(pool(), {
-      apply: andThen(succeed, ({ state }) => (state.isAway = true)),
+      apply: andThen(succeed, ({ state }) => {
+        state.isAway = true;
+      }),
     });
     host.drain();
     await host.pass(2);
@@ -272,7 +286,10 @@ describe('a run', () => {
 
   it('repeats a killed apply only after its children have ended', async () => {
     const host = createHost(pool(), {
-      apply: firstTime(({ state }) => ((state.hasChildren = true), { exitCode: 137 })),
+      apply: firstTime(({ state }) => {
+        state.hasChildren = true;
+        return { exitCode: 137 };
+      }),
     });
     host.drain();
     await host.pass(5);
@@ -285,7 +302,12 @@ describe('a run', () => {
   it.each<[string, Behaviour, (host: Host) => void, string]>([
     [
       'apply',
-      { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) },
+      {
+        apply: firstTime((host) => {
+          succeed(host);
+          return { exitCode: 1 };
+        }),
+      },
       nothing,
       'apply apply reboot',
     ],
@@ -317,13 +339,23 @@ describe('a run', () => {
   it.each<[string, Behaviour, (host: Host) => void, string]>([
     [
       'apply',
-      { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) },
+      {
+        apply: firstTime((host) => {
+          succeed(host);
+          return { exitCode: 1 };
+        }),
+      },
       nothing,
       'outdated',
     ],
     [
       'apply and a reboot by hand',
-      { apply: firstTime((host) => (succeed(host), { exitCode: 1 })) },
+      {
+        apply: firstTime((host) => {
+          succeed(host);
+          return { exitCode: 1 };
+        }),
+      },
       ({ memory }) => memory.reboot('by-hand'),
       'outdated',
     ],
@@ -438,7 +470,12 @@ describe('a run', () => {
       (host) => host.change((node) => annotated(node, { [marks.readyFor]: 'earlier' })),
     ],
     ['the node was uncordoned', (host) => host.change((node) => ({ ...node, spec: {} }))],
-    ['an installer is at work', ({ state }) => (state.isInstalling = true)],
+    [
+      'an installer is at work',
+      ({ state }) => {
+        state.isInstalling = true;
+      },
+    ],
   ])('does not begin if %s', async (_, change) => {
     const host = createHost(pool());
     host.drain();
@@ -449,7 +486,9 @@ describe('a run', () => {
 
   it('finishes without API server and pool, and reports when the server is back', async () => {
     const host = createHost(pool({ reboot: 'Always' }), {
-      apply: ({ state }) => void Object.assign(state, { isAway: true, pools: [] }),
+      apply: ({ state }) => {
+        Object.assign(state, { isAway: true, pools: [] });
+      },
     });
     host.drain();
     await host.pass(10);
@@ -485,8 +524,9 @@ describe('a run', () => {
   });
 
   it('fails instead of starting over if the journal was damaged', async () => {
-    const damage = ({ memory }: Host): void =>
+    const damage = ({ memory }: Host): void => {
       void memory.ports.files.write(paths.journal, '{', 0o600);
+    };
     const host = createHost(pool({ reboot: 'Always' }), {
       apply: nothing,
       reboot: andThen(damage, boot),

@@ -27,7 +27,9 @@ function sharedHost(behaviour: Behaviour = {}) {
   const current = new Set<string>();
   const host = createHost(boot, {
     ask: (self) => ({ exitCode: current.has(askedPool(self)) ? 0 : 1 }),
-    apply: (self) => void current.add(askedPool(self)),
+    apply: (self) => {
+      current.add(askedPool(self));
+    },
     ...behaviour,
   });
   host.state.pools = [boot, os];
@@ -73,7 +75,10 @@ describe('an agent with several pools', () => {
 
   it('holds a failed apply against its own pool, and against another only once that pool is gone', async () => {
     const { host, current } = sharedHost({
-      apply: () => (current.add('boot').add('os'), { exitCode: 1 }),
+      apply: () => {
+        current.add('boot').add('os');
+        return { exitCode: 1 };
+      },
     });
     host.drain(os);
     await host.pass(1);

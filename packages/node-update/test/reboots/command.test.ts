@@ -186,7 +186,9 @@ describe('a command', () => {
     const commands = {
       ...memory.ports.commands,
       isRunning: async () => true,
-      stop: async (attempt: string) => void stopped.push(attempt),
+      stop: async (attempt: string) => {
+        stopped.push(attempt);
+      },
     };
     await runUntilIdle(
       { ...memory, ports: { ...memory.ports, commands } },

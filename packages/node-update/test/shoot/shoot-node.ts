@@ -116,7 +116,9 @@ export function killSwitch(): {
 } {
   let armed: string | undefined;
   return {
-    arm: (effect) => void (armed = effect),
+    arm: (effect) => {
+      armed = effect;
+    },
     beforeEffect: (effect) => {
       if (effect !== armed) return;
       armed = undefined;

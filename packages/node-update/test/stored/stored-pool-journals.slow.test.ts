@@ -38,7 +38,9 @@ async function wakeUp({
 }: StoredHost): Promise<Host> {
   const host = createHost(pool(spec, 'metal'), {
     ask: () => ({ exitCode: versions.running === spec.target ? 0 : 1 }),
-    apply: () => void (versions.installed = spec.target!),
+    apply: () => {
+      versions.installed = spec.target!;
+    },
     reboot: () => {
       versions.running = versions.installed;
       host.boot();

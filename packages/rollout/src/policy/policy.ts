@@ -60,7 +60,9 @@ const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
  */
 export function withParsedWindow(policy: PoolPolicy): CanonicalPolicy {
   let isMisspelt = false;
-  const { window } = canonicalPolicy({ window: policy.window }, () => (isMisspelt = true));
+  const { window } = canonicalPolicy({ window: policy.window }, () => {
+    isMisspelt = true;
+  });
   return (window === undefined || isMisspelt ? policy : { ...policy, window }) as CanonicalPolicy;
 }
 

@@ -214,7 +214,10 @@ it('does not wait for an agent that has not answered its claim', () => {
 });
 
 describe('a draining host that has become up to date', () => {
-  const rebootByHand = (pool: Rollout): Rollout => (pool.updated.add(first), pool);
+  const rebootByHand = (pool: Rollout): Rollout => {
+    pool.updated.add(first);
+    return pool;
+  };
 
   it.each(['InPlacePool', 'manual InPlacePool'] as const)(
     '%s: keeps its pod, and the pool completes',

@@ -89,7 +89,10 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
     const pool = busy(1);
     pool.stateAfter(0);
     pool.setPhase('job-1', 'Succeeded');
-    const states = Array.from({ length: 8 }, () => (pool.step(1), pool.state()));
+    const states = Array.from({ length: 8 }, () => {
+      pool.step(1);
+      return pool.state();
+    });
     expect([states.includes(''), states.at(-1)]).toEqual([false, 'away 1']);
   });
 
@@ -202,10 +205,10 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
     const pool = busy(3, { maxUnavailable: 2 });
     const most = (): number =>
       Math.max(
-        ...Array.from(
-          { length: 30 },
-          () => (pool.step(writes), new Set(pool.state().match(/\d/g)).size),
-        ),
+        ...Array.from({ length: 30 }, () => {
+          pool.step(writes);
+          return new Set(pool.state().match(/\d/g)).size;
+        }),
       );
     expect([most(), pool.state()]).toEqual([2, 'closed 12']);
     pool.change(first, holdPatch({}));
@@ -260,10 +263,13 @@ describe('with Machines', () => {
       ...poolBeforeUpdate({ nodes: 1, maxSurge: 1, maxUnavailable: 0 }),
       pods: [job(1)],
     });
-    const state = () => (
-      pool.settle(),
-      [pool.classes().length, JSON.stringify(pool.world.snapshot().nodes).includes(marks.closed)]
-    );
+    const state = () => {
+      pool.settle();
+      return [
+        pool.classes().length,
+        JSON.stringify(pool.world.snapshot().nodes).includes(marks.closed),
+      ];
+    };
     state();
     pool.provideNodes();
     expect(state()).toEqual([2, true]);

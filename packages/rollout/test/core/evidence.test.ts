@@ -279,7 +279,10 @@ it('looks at a pod no more often if many budgets of its namespace lack pods', ()
     }));
     let looks = 0;
     const bystander = Object.defineProperty(pod('elsewhere'), 'status', {
-      get: () => ((looks += 1), { phase: 'Running' }),
+      get: () => {
+        looks += 1;
+        return { phase: 'Running' };
+      },
     });
     const plan = explain({ ...pool, nodes, pods: [...pods, bystander], budgets }, {}, now);
     expect(plan.nodes.at(-1)?.blocker.cause).toContain('and lacks');

@@ -93,8 +93,12 @@ function withoutMachines(): Rolling {
     patch: (patch) => pool.patch('b', patch),
     settle: () => pool.settle(),
     finish: () => pool.finish(),
-    revert: () => (pool.target = 'v1'),
-    setAside: (isSet) => (pool.facts = { setAside: isSet ? { b: { as: 'repair' } } : {} }),
+    revert: () => {
+      pool.target = 'v1';
+    },
+    setAside: (isSet) => {
+      pool.facts = { setAside: isSet ? { b: { as: 'repair' } } : {} };
+    },
   };
 }
 

@@ -74,9 +74,17 @@ function withConductor(policy: PoolPolicy): World {
         annotations: mergePatch(facts?.annotations ?? {}, more) as Record<string, string>,
       });
     },
-    settle: () => void [pool.run(), pool.run(), pool.run()],
-    pass: (minutes) => void pool.after(minutes),
-    finish: (name) => void pool.set(name, updated),
+    settle: () => {
+      pool.run();
+      pool.run();
+      pool.run();
+    },
+    pass: (minutes) => {
+      pool.after(minutes);
+    },
+    finish: (name) => {
+      pool.set(name, updated);
+    },
     blockerOf: (name) => pool.plan().nodes.find((node) => node.name === name)?.blocker,
   };
 }
@@ -94,8 +102,9 @@ function withoutMachines(policy: PoolPolicy): World {
       { ...policy, vocabulary: 'gep' },
       now(),
     );
-  const patch = (name: string, body: object): void =>
-    void nodes.set(name, mergePatch(nodes.get(name), body) as Node);
+  const patch = (name: string, body: object): void => {
+    nodes.set(name, mergePatch(nodes.get(name), body) as Node);
+  };
   const send = (write: Write): void =>
     write.verb === 'patch' ? patch(write.object.name, write.body) : undefined;
   return {
@@ -108,7 +117,9 @@ function withoutMachines(policy: PoolPolicy): World {
         for (const { writes } of planned.decisions) writes.forEach(send);
       }
     },
-    pass: (more) => void (minutes += more),
+    pass: (more) => {
+      minutes += more;
+    },
     finish: (name) => {
       const attempt = { target: 'v2', bootID: 'b2', started: now(), ended: now() };
       patch(

@@ -67,7 +67,11 @@ const after = (act: (pool: PoolDriver) => void): PoolSnapshot => {
 
 const states: Readonly<Record<string, PoolSnapshot>> = {
   'before the update': start,
-  'with nodes told ready': after((pool) => (pool.settle(), pool.provideNodes(), pool.settle())),
+  'with nodes told ready': after((pool) => {
+    pool.settle();
+    pool.provideNodes();
+    pool.settle();
+  }),
   'with an agent at work': after((pool) => {
     pool.settle();
     pool.provideNodes();

@@ -40,8 +40,12 @@ it('exactly the keys that the agent of 19d03a0 knows need no newer agent, and th
 
 describe('a pool with a key that needs agents of level 3', () => {
   const policy = { maximumParallelEvictions: 5 };
-  beforeEach(() => void Reflect.set(policyKeys.maximumParallelEvictions, 'agentLevel', 3));
-  afterEach(() => void Reflect.deleteProperty(policyKeys.maximumParallelEvictions, 'agentLevel'));
+  beforeEach(() => {
+    Reflect.set(policyKeys.maximumParallelEvictions, 'agentLevel', 3);
+  });
+  afterEach(() => {
+    Reflect.deleteProperty(policyKeys.maximumParallelEvictions, 'agentLevel');
+  });
 
   const withLevel = (cluster: Cluster, name: string, agentLevel: number | undefined): Cluster => {
     const report = JSON.stringify({ ...hostReportOf(cluster.node(name)), agentLevel });

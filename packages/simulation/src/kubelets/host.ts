@@ -98,7 +98,9 @@ export function memoryHost(
     facts: async () => current,
     onChange: (listener) => {
       listeners.add(listener);
-      return () => void listeners.delete(listener);
+      return () => {
+        listeners.delete(listener);
+      };
     },
     change,
     reboot: async ({ milliseconds = 60_000, facts, later, clock = systemClock, signal } = {}) => {

@@ -37,7 +37,8 @@ export function createSightings(): Sightings {
     firstSeen: (uid, what, now) => {
       const times = known.get(uid) ?? {};
       known.set(uid, times);
-      return (times[what] ??= now);
+      times[what] ??= now;
+      return times[what];
     },
     keepOnly: (uids) => {
       const kept = new Set(uids);
@@ -92,8 +93,14 @@ async function runPod(
         { signal, subresource: 'status' },
       ),
     );
-  if (!admission.admit) return void (await report('merge', admission.status));
-  if (behavior === 'rejected') return void (await report('strategic', rejectedStatus(pod, now)));
+  if (!admission.admit) {
+    await report('merge', admission.status);
+    return undefined;
+  }
+  if (behavior === 'rejected') {
+    await report('strategic', rejectedStatus(pod, now));
+    return undefined;
+  }
   const { status, dueMilliseconds } = runningStatus(pod, behavior, now);
   if (status === undefined) return dueMilliseconds;
   const rest = podStartMilliseconds - (now - sightings.firstSeen(uid, 'arriving', now));

@@ -31,6 +31,8 @@ export function createFailedPodBackoff(clock: Clock): FailedPodBackoff {
       }
       return Math.max(0, dueTimes.get(uid)! - clock.monotonic());
     },
-    forget: (uid) => void dueTimes.delete(uid),
+    forget: (uid) => {
+      dueTimes.delete(uid);
+    },
   };
 }

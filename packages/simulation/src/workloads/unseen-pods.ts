@@ -53,6 +53,8 @@ export function createUnseenPods(
       }
       return isWaiting;
     },
-    forget: (uid) => void unseen.delete(uid),
+    forget: (uid) => {
+      unseen.delete(uid);
+    },
   };
 }

@@ -27,7 +27,9 @@ export function createFaults(): FaultEngine {
       checkFault(fault);
       const entry = { fault, left: fault.times ?? Infinity };
       faults.add(entry);
-      return () => void faults.delete(entry);
+      return () => {
+        faults.delete(entry);
+      };
     },
     clear: () => faults.clear(),
     take: (request) => {

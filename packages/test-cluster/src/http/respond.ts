@@ -59,7 +59,9 @@ export function watchSink(response: ServerResponse): WatchSink {
   });
   response.flushHeaders();
   return {
-    write: (text) => void response.write(text),
+    write: (text) => {
+      response.write(text);
+    },
     end: (text) => void (text === undefined ? response.end() : response.end(text)),
     reset: () => resetConnection(response),
     // The client may have left while a fault delayed its request.

@@ -36,7 +36,10 @@ export async function serve(options: {
   return {
     url: `${tls ? 'https' : 'http'}://127.0.0.1:${(server.address() as AddressInfo).port}`,
     connections: () => sockets.size,
-    close: () => (closed ??= close(server, sockets)),
+    close: () => {
+      closed ??= close(server, sockets);
+      return closed;
+    },
   };
 }
 

@@ -57,5 +57,7 @@ function drop(bucket: Bucket, { key }: Stored): void {
   bucket.sorted?.splice(positionOf(bucket.sorted, key), 1);
 }
 
-const sortedOf = (bucket: Bucket): Stored[] =>
-  (bucket.sorted ??= [...bucket.byKey.values()].sort((a, b) => (a.key < b.key ? -1 : 1)));
+const sortedOf = (bucket: Bucket): Stored[] => {
+  bucket.sorted ??= [...bucket.byKey.values()].sort((a, b) => (a.key < b.key ? -1 : 1));
+  return bucket.sorted;
+};

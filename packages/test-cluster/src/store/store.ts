@@ -151,7 +151,9 @@ export function createStore(
     changesSince,
     subscribe: (listener) => {
       listeners.add(listener);
-      return () => void listeners.delete(listener);
+      return () => {
+        listeners.delete(listener);
+      };
     },
     restore: (objects, at) => {
       collections = new Map();

@@ -26,7 +26,10 @@ export function stored(content: KubeObject, revision: number): Stored {
     ...rest,
   });
   let bare: string | undefined;
-  const bareText = (): string => (bare ??= JSON.stringify(withoutKind(object)));
+  const bareText = (): string => {
+    bare ??= JSON.stringify(withoutKind(object));
+    return bare;
+  };
   return {
     object,
     key: keyOf(referenceOf(object)),

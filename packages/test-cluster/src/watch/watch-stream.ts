@@ -13,9 +13,12 @@ export interface WatchSink {
 /** Timers of equal length fire in order. They do not keep the process alive. */
 export function lagging(sink: WatchSink, milliseconds: number): WatchSink {
   let isClosed = false;
-  sink.onClose(() => void (isClosed = true));
-  const later = (act: () => void): void =>
-    void setTimeout(() => isClosed || act(), milliseconds).unref();
+  sink.onClose(() => {
+    isClosed = true;
+  });
+  const later = (act: () => void): void => {
+    setTimeout(() => isClosed || act(), milliseconds).unref();
+  };
   return {
     ...sink,
     write: (text) => later(() => sink.write(text)),

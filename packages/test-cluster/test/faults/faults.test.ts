@@ -217,7 +217,9 @@ describe('§12.1 slow and broken connections', () => {
     // The time counts from the arrival: a request that is given up before would leave the fault to
     // the next one.
     const caller = new AbortController();
-    server.onRequest(() => void setTimeout(() => caller.abort(), 50));
+    server.onRequest(() => {
+      setTimeout(() => caller.abort(), 50);
+    });
     await expect(fetch(server.url + nodes, { signal: caller.signal })).rejects.toThrow();
     expect((await send(server, 'GET', nodes)).status).toBe(200);
   });

@@ -147,7 +147,10 @@ describe('the choices of a form', () => {
   it('show your own rules the same update as judgeShoot does', () => {
     const property = fc.property(storedCases, (given) => {
       const seen: ShootUpdate[] = [];
-      const check = (update: ShootUpdate) => (seen.push(update), []);
+      const check = (update: ShootUpdate) => {
+        seen.push(update);
+        return [];
+      };
       const rules = [
         {
           id: 'OURS-02',

@@ -57,7 +57,9 @@ describe('nodeAgentSecretOf', () => {
   function printedBy(action: () => void): readonly unknown[] {
     const { warn } = console;
     const printed: unknown[] = [];
-    console.warn = (message) => void printed.push(message);
+    console.warn = (message) => {
+      printed.push(message);
+    };
     try {
       action();
     } finally {
@@ -75,11 +77,13 @@ describe('nodeAgentSecretOf', () => {
   it('passes it to onWarning instead, and keeps the mode', () => {
     const warnings: NodeConfigProblem[] = [];
     let data = '';
-    const onWarning = (warning: NodeConfigProblem) => void warnings.push(warning);
+    const onWarning = (warning: NodeConfigProblem) => {
+      warnings.push(warning);
+    };
     expect(
-      printedBy(
-        () => (data = nodeAgentSecretOf(configWith(755), { onWarning }).data?.['osc.yaml'] ?? ''),
-      ),
+      printedBy(() => {
+        data = nodeAgentSecretOf(configWith(755), { onWarning }).data?.['osc.yaml'] ?? '';
+      }),
     ).toEqual([]);
     expect(warnings).toMatchObject([{ code: 'FILE_MODE_UNSAFE' }]);
     expect(Buffer.from(data, 'base64').toString()).toContain('"permissions":755');

@@ -92,7 +92,11 @@ export async function evictionsPerPod(
           status?.phase === 'Running' && spec?.nodeName !== away?.metadata?.name,
       ).length === podCount;
   let evictions = 0;
-  pods.onChange({ deleted: () => void (evictions += 1) });
+  pods.onChange({
+    deleted: () => {
+      evictions += 1;
+    },
+  });
   const deployments = Array.from({ length: size.deployments }, (_, index) =>
     deploymentOf(pool, index, schedulerName),
   );

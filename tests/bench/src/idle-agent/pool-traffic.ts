@@ -112,7 +112,9 @@ async function idleBytes(cluster: TestCluster): Promise<number> {
   const meter = createServer((socket) => {
     const server = connect(Number(new URL(cluster.url).port), '127.0.0.1').on(
       'data',
-      ({ length }) => (received += length),
+      ({ length }) => {
+        received += length;
+      },
     );
     pipeline(socket, server, socket, () => undefined);
   });

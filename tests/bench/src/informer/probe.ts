@@ -126,7 +126,9 @@ const measureLatencies = async ({ nodes }: Caches): Promise<readonly number[]> =
     },
   });
   for (let index = 0; index < 500; index += 1) {
-    const told = new Promise<void>((resolve) => (heard = resolve));
+    const told = new Promise<void>((resolve) => {
+      heard = resolve;
+    });
     await read(`${server}/touch?node=${index}`);
     await told;
   }

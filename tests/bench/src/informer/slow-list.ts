@@ -56,7 +56,9 @@ async function requestsUntilCurrent(secondsPerPage: number): Promise<number> {
   const { store } = cluster;
   for (let index = 0; index < pods; index += 1) store.put(resources.pods, podAt(index));
   let requests = 0;
-  cluster.onRequest(() => void (requests += 1));
+  cluster.onRequest(() => {
+    requests += 1;
+  });
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'bench/1' });
   const clock = createManualClock();
   const stopping = new AbortController();

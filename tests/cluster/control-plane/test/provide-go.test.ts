@@ -6,7 +6,9 @@ import { findGo } from '../src/assets/find-go.js';
 import { provideGo } from '../src/assets/provide-go.js';
 
 let folder: string;
-beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'go-'))));
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'go-'));
+});
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const install = (home: string, version: string): string =>

@@ -1,7 +1,9 @@
 import { afterEach, expect, it, jest } from '@jest/globals';
 import { falseIfLate, type Patience, TimedOut, until } from '../src/until.js';
 
-afterEach(() => void jest.useRealTimers());
+afterEach(() => {
+  jest.useRealTimers();
+});
 
 const down = new Error('down');
 const late = 'waited 2 s in vain: the node';

@@ -18,7 +18,9 @@ export function createScreen(output: NodeJS.WriteStream): Screen {
   let shown: readonly string[] = [];
   const seconds = (): string => ((Date.now() - started) / 1000).toFixed(1);
   const stamp = (): string => `[${seconds().padStart(5)}s]`;
-  const write = (text: string): void => void output.write(`${text}\n`);
+  const write = (text: string): void => {
+    output.write(`${text}\n`);
+  };
   const erase = (): void => {
     if (isTerminal && shown.length > 0) output.write(`\u001b[${shown.length}A\u001b[0J`);
   };

@@ -38,7 +38,10 @@ export async function waitUntil(
 ): Promise<void> {
   let wake = (): void => undefined;
   const stopListening = cluster.onWrite(() => wake());
-  const wakeUp = () => new Promise<void>((resolve) => (wake = resolve)).then(() => nextTurn());
+  const wakeUp = () =>
+    new Promise<void>((resolve) => {
+      wake = resolve;
+    }).then(() => nextTurn());
   const seen = new Set<string>();
   let holds = false;
   const hasAdvanced = (): boolean => {
@@ -165,7 +168,9 @@ export function createWaits(
         stderr: { write: (text) => (errors += text) },
         env: {},
         signal: interrupt.signal,
-      }).finally(() => (hasEnded = true));
+      }).finally(() => {
+        hasEnded = true;
+      });
       const isOver = () => hasEnded;
       const progress = () => output;
       const waiting = wait(`the end of ${name}`, isOver, progress);

@@ -66,8 +66,9 @@ const mostOutput = 65_536;
 /** Returns a function that gives the end of the output so far. */
 function recordOutput(child: ChildProcess): () => string {
   let output = '';
-  const keep = (chunk: Buffer): void =>
-    void (output = (output + chunk.toString('utf8')).slice(-mostOutput));
+  const keep = (chunk: Buffer): void => {
+    output = (output + chunk.toString('utf8')).slice(-mostOutput);
+  };
   child.stdout?.on('data', keep);
   child.stderr?.on('data', keep);
   child.on('error', ({ message }) => keep(Buffer.from(message)));
@@ -113,7 +114,9 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
     const program: Program = {
       pid: child.pid,
       ended,
-      kill: (signal = 'SIGKILL') => void child.kill(signal),
+      kill: (signal = 'SIGKILL') => {
+        child.kill(signal);
+      },
     };
     running.add(program);
     void ended.then(() => running.delete(program));

@@ -42,8 +42,12 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
   });
   let output = '';
   let errors = '';
-  child.stdout.on('data', (chunk: Buffer) => (output += chunk.toString()));
-  child.stderr.on('data', (chunk: Buffer) => (errors += chunk.toString()));
+  child.stdout.on('data', (chunk: Buffer) => {
+    output += chunk.toString();
+  });
+  child.stderr.on('data', (chunk: Buffer) => {
+    errors += chunk.toString();
+  });
   const ended = new Promise<{ code: number | null; output: string; errors: string }>((resolve) =>
     child.once('close', (code) => resolve({ code, output, errors })),
   );

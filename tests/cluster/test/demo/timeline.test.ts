@@ -5,7 +5,9 @@ import { afterEach, beforeEach, describe, expect, it } from '@jest/globals';
 import { writeTimeline } from '../../src/demo/timeline.js';
 
 let folder: string;
-beforeEach(() => void (folder = mkdtempSync(join(tmpdir(), 'timeline-test-'))));
+beforeEach(() => {
+  folder = mkdtempSync(join(tmpdir(), 'timeline-test-'));
+});
 afterEach(() => rmSync(folder, { recursive: true }));
 
 const write = (page: string, cache: string) =>

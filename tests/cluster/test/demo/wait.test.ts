@@ -8,7 +8,9 @@ const writes = new EventEmitter();
 const cluster: Pick<TestCluster, 'onWrite'> = {
   onWrite: (listener) => {
     writes.on('write', listener);
-    return () => void writes.off('write', listener);
+    return () => {
+      writes.off('write', listener);
+    };
   },
 };
 

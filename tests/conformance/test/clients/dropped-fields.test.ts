@@ -6,7 +6,9 @@ import { afterAll, beforeEach, describe, expect, it, jest } from '@jest/globals'
 import { ObjectSerializer } from '@kubernetes/client-node/dist/gen/models/ObjectSerializer.js';
 
 const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
-beforeEach(() => void warn.mockClear());
+beforeEach(() => {
+  warn.mockClear();
+});
 afterAll(() => warn.mockRestore());
 
 /**

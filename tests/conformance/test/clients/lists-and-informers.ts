@@ -34,7 +34,9 @@ const raw = await createKubeClient({ kubeconfig: config, userAgent: 'user/1.0' }
 const nameOf = ({ metadata }: Input<Node | Pod>): string => metadata?.name ?? '';
 
 const warnings: string[] = [];
-console.warn = (warning: unknown) => void warnings.push(String(warning));
+console.warn = (warning: unknown) => {
+  warnings.push(String(warning));
+};
 
 /**
  * Creates `PREFIX-new`, which declares features, `PREFIX-old`, which does not, and two pods that

@@ -39,8 +39,9 @@ const olderGate: Gate = () => undefined;
 
 it('planNodes gives a V1Node back to gates and isUpdated, and it is still our Node', () => {
   const seen = new Set<string | undefined>();
-  const note = (each: Node & V1Node): undefined =>
-    void seen.add(addressOf(each)).add(createdAt(each));
+  const note = (each: Node & V1Node): undefined => {
+    seen.add(addressOf(each)).add(createdAt(each));
+  };
   planNodes({ ...rest, nodes: [node] }, {}, now, {
     gates: [typedGate, olderGate, (each) => note(each)],
     isUpdated: (each) => Boolean(note(each)),

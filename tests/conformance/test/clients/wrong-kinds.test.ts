@@ -11,7 +11,9 @@ import { type Judge, judges, rightObjects } from './judges.js';
 import { now, plain, snapshotOf } from './objects.js';
 
 const warn = jest.spyOn(console, 'warn').mockImplementation(() => undefined);
-beforeEach(() => void warn.mockClear());
+beforeEach(() => {
+  warn.mockClear();
+});
 afterAll(() => warn.mockRestore());
 
 /** What callers pass by mistake in place of an object. */

@@ -26,7 +26,8 @@ export function orderOf(
     JSON.stringify({ kind, writes: writes.slice(0, count) }, (key, value: unknown) =>
       key === 'resourceVersion' ? currentVersion : value,
     );
-  return (known[count] ??= orderFromText(text()));
+  known[count] ??= orderFromText(text());
+  return known[count];
 }
 
 function orderFromText(text: string): Order {

@@ -21,7 +21,9 @@ export interface Spell {
 export const happenings = {
   'an outage'({ world, calendar, app }: Stage, { symptom, minutes }: Spell): void {
     app.outage = symptom;
-    calendar.add(world.minute + minutes, () => (app.outage = undefined));
+    calendar.add(world.minute + minutes, () => {
+      app.outage = undefined;
+    });
   },
 
   'an overload of the survivors'(
@@ -29,7 +31,9 @@ export const happenings = {
     { symptom, minutes }: Spell,
   ): void {
     app.overload = symptom;
-    calendar.add(world.minute + minutes, () => (app.overload = undefined));
+    calendar.add(world.minute + minutes, () => {
+      app.overload = undefined;
+    });
   },
 
   'the removal of the updated nodes'({ world, calendar, app }: Stage): void {

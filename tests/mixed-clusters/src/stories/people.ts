@@ -109,10 +109,12 @@ export class OnCall {
         if (!this.setAside(node, { as: 'repair' })) return;
         label(world, node, { [leftAlone]: 'true' });
         this.inRepair.add(node);
-        return void this.deeds.takenAway.add(node);
+        this.deeds.takenAway.add(node);
+        return;
       case 'sets it aside as gone':
         this.remove(node);
-        return void this.setAside(node, { as: 'gone' });
+        this.setAside(node, { as: 'gone' });
+        return;
       case 'scales to zero':
         shop.replicas = 0;
         return;

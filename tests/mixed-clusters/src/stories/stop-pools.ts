@@ -41,7 +41,11 @@ const inPlacePools =
       status: () => mostUrgent(plans),
       setPaused: (paused) => pools.patch(first, { spec: { paused } }),
       setAside: (name, decision) => pools.setAside(name, decision),
-      ...(second !== undefined && { askSecondPool: () => void asked.add(second) }),
+      ...(second !== undefined && {
+        askSecondPool: () => {
+          asked.add(second);
+        },
+      }),
     };
   };
 

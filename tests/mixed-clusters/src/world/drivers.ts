@@ -178,7 +178,9 @@ const machines =
         );
       },
       status: () => statusOfPool(snapshot(), policy, world.time()),
-      setPaused: (paused) => void store.patch('machinedeployments', 'pool', { spec: { paused } }),
+      setPaused: (paused) => {
+        store.patch('machinedeployments', 'pool', { spec: { paused } });
+      },
       setAside: (name, decision) =>
         decide(
           () =>
@@ -260,7 +262,9 @@ const nodes: Driver<Pool> = (world, maxUnavailable, policy) => {
       return plan!.isComplete;
     },
     status: () => plan!.poolStatus,
-    setPaused: (isPaused) => void (steering[marks.paused] = String(isPaused)),
+    setPaused: (isPaused) => {
+      steering[marks.paused] = String(isPaused);
+    },
     setAside(name, decision) {
       if (decision === undefined) decisions.delete(name);
       else decisions.set(name, decision);
@@ -333,7 +337,9 @@ const inPlacePool =
         return plan!.isComplete;
       },
       status: () => plan!.poolStatus,
-      setPaused: (paused) => void patchPool({ spec: { paused } }),
+      setPaused: (paused) => {
+        patchPool({ spec: { paused } });
+      },
       setAside: (name, decision) =>
         decide(() => setAsideWrite(snapshot(), name, decision, { now: world.time() }), sendToPool),
     };

@@ -11,7 +11,10 @@ export class Store {
   private readonly tables: Record<string, Map<string, Stored>> = {};
   private version = 0;
 
-  table = (plural: string): Map<string, Stored> => (this.tables[plural] ??= new Map());
+  table = (plural: string): Map<string, Stored> => {
+    this.tables[plural] ??= new Map();
+    return this.tables[plural];
+  };
   get = (plural: string, name: string): Stored | undefined => this.table(plural).get(name);
   list = <T>(plural: string): T[] => [...this.table(plural).values()] as T[];
 

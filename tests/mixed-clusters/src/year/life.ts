@@ -81,7 +81,9 @@ export class Life {
   /** The hosts install it within an hour. */
   private planKernel(at: number): void {
     const { calendar, world, hosts } = this;
-    calendar.add(at, () => (world.target += 1));
+    calendar.add(at, () => {
+      world.target += 1;
+    });
     for (const name of this.lastingNodes)
       calendar.add(at + this.pick(0, 10, 30), () => hosts.installKernel(name));
     calendar.add(at + hour, () => world.names.forEach((name) => hosts.installKernel(name)));

@@ -105,5 +105,8 @@ export async function startStorageOperator(
   const running = operate();
   // `undo` reports the failure.
   running.catch(() => undefined);
-  await undo.add(() => (stopping.abort(), running));
+  await undo.add(() => {
+    stopping.abort();
+    return running;
+  });
 }

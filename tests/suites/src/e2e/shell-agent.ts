@@ -62,14 +62,18 @@ async function* rollIn(
       policy: { vocabulary },
       target: () => target,
       updateStrategy: () => strategy,
-      onApplied: ({ isComplete, blocker }) =>
-        void (state = isComplete ? 'complete' : `${blocker?.code}`),
+      onApplied: ({ isComplete, blocker }) => {
+        state = isComplete ? 'complete' : `${blocker?.code}`;
+      },
       onWarning: report,
     },
     stopping.signal,
   );
   running.catch((error: unknown) => report(String(error)));
-  await undo.add(() => (stopping.abort(), running));
+  await undo.add(() => {
+    stopping.abort();
+    return running;
+  });
 
   /**
    * Waits for the phases of the nodes, the calls of the update so far, and the state of the pool.
@@ -139,7 +143,10 @@ async function raiseStage({ undo, report }: StoryContext) {
     { client, leases, log: createLogger({ level: 'error' }) },
     stopping.signal,
   );
-  await undo.add(() => (stopping.abort(), Promise.all([kubelets.stopped, programs.stop()])));
+  await undo.add(() => {
+    stopping.abort();
+    return Promise.all([kubelets.stopped, programs.stop()]);
+  });
 
   async function run(file: string, ...words: readonly string[]): Promise<void> {
     const { code, output } = await programs.run(file, [...words, '--kubeconfig', kubeconfig]);
@@ -165,7 +172,10 @@ async function raiseStage({ undo, report }: StoryContext) {
     for (const stream of [agent.stdout, agent.stderr])
       stream.on('data', (text) => report(String(text).trim()));
     const closed = once(agent, 'close');
-    await undo.add(() => (agent.kill(), closed));
+    await undo.add(() => {
+      agent.kill();
+      return closed;
+    });
   }
 
   return {

@@ -30,7 +30,12 @@ export function startSite(): { readonly url: Promise<string>; stop(): void } {
       });
     child.on('close', () => reject(new Error(`the site was not built:\n${printed}`)));
   });
-  return { url, stop: () => void child.kill() };
+  return {
+    url,
+    stop: () => {
+      child.kill();
+    },
+  };
 }
 
 /** The HTML of each page, by its path. typedoc checks the links of its own pages. */

@@ -113,7 +113,9 @@ it('leaves a node alone that was uncordoned after its drain', async () => {
   order('v2');
   cluster.store.put(resources.nodes, { ...node(), spec: {} });
   let requests = 0;
-  cluster.onRequest(() => void (requests += 1));
+  cluster.onRequest(() => {
+    requests += 1;
+  });
   await runUntil(() => requests >= 10);
   expect([decodeNode(node()).phase, calls(), requests >= 10]).toEqual(['Ready', '', true]);
 });

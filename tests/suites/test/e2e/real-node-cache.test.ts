@@ -9,7 +9,9 @@ const ended = spawnSync(process.execPath, ['--version']).pid;
 
 describe('the cache of real nodes', () => {
   let folder = '';
-  beforeEach(async () => (folder = await mkdtemp(join(tmpdir(), 'cache-'))));
+  beforeEach(async () => {
+    folder = await mkdtemp(join(tmpdir(), 'cache-'));
+  });
   afterEach(() => rm(folder, { recursive: true }));
 
   const fillWith = (text: string) => (draft: string) => writeFile(join(draft, 'file'), text);

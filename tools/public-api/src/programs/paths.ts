@@ -26,7 +26,9 @@ export async function readPaths(checkout: string): Promise<Surface> {
     import(pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href);
   const runtime = (await load('kube-runtime')) as KubeRuntime;
   const { startWebhook } = (await load('admission')) as Admission;
-  const apiServer = createServer((_, response) => void response.writeHead(503).end());
+  const apiServer = createServer((_, response) => {
+    response.writeHead(503).end();
+  });
   await new Promise<void>((resolve) => apiServer.listen(0, '127.0.0.1', resolve));
   const { port } = apiServer.address() as AddressInfo;
   const client = await runtime.createKubeClient({

@@ -28,8 +28,10 @@ const changeTemplate = (world: World, spec: object) =>
 async function scale(world: World, replicas: number): Promise<void> {
   const pods = world.pods();
   const { labels, ownerReferences } = pods[0]?.metadata ?? {};
-  if (ownerReferences?.[0]?.kind === 'Deployment')
-    return void (await patch(world, resources.deployments, 'web', { spec: { replicas } }));
+  if (ownerReferences?.[0]?.kind === 'Deployment') {
+    await patch(world, resources.deployments, 'web', { spec: { replicas } });
+    return;
+  }
   for (let index = pods.length; index < replicas; index += 1) {
     const metadata = { namespace, name: `web-${index}`, labels, ownerReferences };
     await world.client.create(resources.pods, {

@@ -80,7 +80,9 @@ export async function startWorld() {
 
   async function pass(minutes: number): Promise<void> {
     let isOver = false;
-    clock.startTimer(minutes * minute, () => void (isOver = true));
+    clock.startTimer(minutes * minute, () => {
+      isOver = true;
+    });
     await until(() => isOver, minutes + 1);
   }
 

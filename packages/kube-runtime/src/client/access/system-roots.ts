@@ -27,8 +27,10 @@ let known: Promise<string | undefined> | undefined;
  * system, as kubectl has them. A company's own authority is mostly among the latter alone.
  * Undefined where the system has none: Node's own then count anyway.
  */
-export const systemRoots = (): Promise<string | undefined> =>
-  (known ??= readRoots(process.env, getCACertificates));
+export const systemRoots = (): Promise<string | undefined> => {
+  known ??= readRoots(process.env, getCACertificates);
+  return known;
+};
 
 export const readRoots = async (
   env: NodeJS.ProcessEnv,

@@ -49,7 +49,9 @@ export const connectThrough = async (
   let status = 0;
   const listener = new EventEmitter().once(
     'proxyConnect',
-    ({ statusCode }: { readonly statusCode: number }) => (status = statusCode),
+    ({ statusCode }: { readonly statusCode: number }) => {
+      status = statusCode;
+    },
   );
   // The password is not in the URL, which the library's debug output prints.
   const agent = new HttpsProxyAgent(address, {

@@ -227,7 +227,10 @@ export class SimulatedPool {
     this.capacity.count(before, -1);
     this.queues.delete(before);
     this.chosen.delete(before);
-    if (each === undefined) return void this.nodes.delete(name);
+    if (each === undefined) {
+      this.nodes.delete(name);
+      return;
+    }
     this.nodes.set(name, each);
     this.capacity.count(each, 1);
   }

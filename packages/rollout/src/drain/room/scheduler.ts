@@ -136,6 +136,12 @@ export function createSchedulers(
       return undefined;
     }
 
-    return { remove: (pod) => void moved.set(pod, undefined), place, wasTight: () => wasTight };
+    return {
+      remove: (pod) => {
+        moved.set(pod, undefined);
+      },
+      place,
+      wasTight: () => wasTight,
+    };
   };
 }

@@ -46,10 +46,11 @@ export function land(pool: Rollout, ...pods: readonly Pod[]): Rollout {
   return pool;
 }
 
-export const becomes = (pool: Rollout, { metadata, status }: Pod): void =>
-  void (pool.pods = pool.pods.map((pod) =>
+export const becomes = (pool: Rollout, { metadata, status }: Pod): void => {
+  pool.pods = pool.pods.map((pod) =>
     pod.metadata?.name === metadata?.name ? ({ ...pod, status } as Pod) : pod,
-  ));
+  );
+};
 
 /** The first node is back, and no other has started. */
 export function afterFirst(kind: Kind, before: readonly Pod[], policy: PoolPolicy = {}): Rollout {

@@ -146,14 +146,17 @@ describe('cordons', () => {
     ['its update succeeded', (pool: PoolDriver) => pool.report('node-01', 'successful')],
     [
       'it failed and succeeded late',
-      (pool: PoolDriver) => (
-        pool.report('node-01', 'failed'),
-        pool.report('node-01', 'successful')
-      ),
+      (pool: PoolDriver) => {
+        pool.report('node-01', 'failed');
+        pool.report('node-01', 'successful');
+      },
     ],
     [
       'it failed, and its machine is gone',
-      (pool: PoolDriver) => (pool.report('node-01', 'failed'), leave(pool)),
+      (pool: PoolDriver) => {
+        pool.report('node-01', 'failed');
+        leave(pool);
+      },
     ],
     ['its machine is gone', (pool: PoolDriver) => leave(pool)],
   ])('an uncordon that fails three times is tried again where %s', (_, exit) => {

@@ -46,8 +46,14 @@ const reach = {
   Draining: (pool: PoolDriver) => until(pool, 'Draining'),
   Ready: (pool: PoolDriver) => until(pool, 'Ready'),
   Updating: begin,
-  Succeeded: (pool: PoolDriver) => (begin(pool), succeed(pool)),
-  Failed: (pool: PoolDriver) => (begin(pool), pool.report('node-01', 'failed')),
+  Succeeded: (pool: PoolDriver) => {
+    begin(pool);
+    succeed(pool);
+  },
+  Failed: (pool: PoolDriver) => {
+    begin(pool);
+    pool.report('node-01', 'failed');
+  },
 };
 
 describe.each(Object.keys(reach) as readonly (keyof typeof reach)[])(

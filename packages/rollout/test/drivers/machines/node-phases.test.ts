@@ -94,8 +94,20 @@ describe('states', () => {
     ['Draining', (pool: PoolDriver) => chosen(pool)],
     ['Ready', (pool: PoolDriver) => chosen(pool, { podLeaves: true })],
     ['Updating', (pool: PoolDriver) => begun(pool)],
-    ['Succeeded', (pool: PoolDriver) => (begun(pool), pool.report('node-01', 'successful'))],
-    ['Failed', (pool: PoolDriver) => (begun(pool), pool.report('node-01', 'failed'))],
+    [
+      'Succeeded',
+      (pool: PoolDriver) => {
+        begun(pool);
+        pool.report('node-01', 'successful');
+      },
+    ],
+    [
+      'Failed',
+      (pool: PoolDriver) => {
+        begun(pool);
+        pool.report('node-01', 'failed');
+      },
+    ],
   ] as const)(
     'a node that leaves the pool while it is %s is cleaned of our marks and our cordon, once',
     (phase, reach) => {

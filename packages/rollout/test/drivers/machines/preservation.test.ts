@@ -168,44 +168,47 @@ describe('hibernation takes every machine, and waking brings them back', () => {
   it.each<[string, (pool: PoolDriver) => void]>([
     [
       'a preserved one whose update failed',
-      (pool) => (update(pool, 'failed'), pool.patchNode('node-01', asks('now'))),
+      (pool) => {
+        update(pool, 'failed');
+        pool.patchNode('node-01', asks('now'));
+      },
     ],
     [
       'one that stays down after its update',
-      (pool) => (
-        update(pool, 'successful'),
+      (pool) => {
+        update(pool, 'successful');
         pool.patchNode('node-01', {
           status: { conditions: [{ type: 'Ready', status: 'Unknown' }] },
-        })
-      ),
+        });
+      },
     ],
     [
       'a preserved one that the autoscaler chose',
-      (pool) => (
-        fail(pool, 1, tomorrow),
+      (pool) => {
+        fail(pool, 1, tomorrow);
         pool.patchDeployment({
           metadata: { annotations: { [marks.triggerDeletion]: 'machine-01' } },
-        })
-      ),
+        });
+      },
     ],
     ['those of a paused pool with a new template', pauseAndChange],
     [
       'those of a pool that was paused in a rollout',
-      (pool) => (
-        update(pool, 'successful'),
-        pool.patchDeployment({ spec: { paused: true } }),
-        pool.settle(),
-        pauseAndChange(pool)
-      ),
+      (pool) => {
+        update(pool, 'successful');
+        pool.patchDeployment({ spec: { paused: true } });
+        pool.settle();
+        pauseAndChange(pool);
+      },
     ],
   ])('%s', (_, prepare) => {
     const pool = atRest();
     prepare(pool);
-    const scaledTo = (replicas: number): number => (
-      pool.patchDeployment({ spec: { replicas } }),
-      pool.settle(),
-      pool.classes().length
-    );
+    const scaledTo = (replicas: number): number => {
+      pool.patchDeployment({ spec: { replicas } });
+      pool.settle();
+      return pool.classes().length;
+    };
     expect([scaledTo(0), scaledTo(2)]).toEqual([0, 2]);
   });
 });
@@ -252,10 +255,10 @@ describe('a preserved machine', () => {
       patchMachine(pool, 2, asks('auto-preserved'));
       fail(pool, 1, tomorrow);
       fail(pool, 2, '2026-12-03T00:00:00Z');
-      const scaledTo = (replicas: number): readonly number[] => (
-        pool.patchDeployment({ spec: { replicas } }),
-        left(pool)
-      );
+      const scaledTo = (replicas: number): readonly number[] => {
+        pool.patchDeployment({ spec: { replicas } });
+        return left(pool);
+      };
       expect([scaledTo(2), scaledTo(1), scaledTo(0)]).toEqual([[1, 2], [1], []]);
     },
   );

@@ -310,7 +310,12 @@ describe('the rules', () => {
       () => cluster.report('a', 'outdated').finish(),
       () => cluster.report('b', 'outdated').finish(),
     ];
-    expect(steps.map((step) => (step(), pending()))).toEqual([undefined, '1.34.3', undefined]);
+    expect(
+      steps.map((step) => {
+        step();
+        return pending();
+      }),
+    ).toEqual([undefined, '1.34.3', undefined]);
   });
 
   it.each([

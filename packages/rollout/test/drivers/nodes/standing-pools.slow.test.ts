@@ -35,10 +35,10 @@ describe.each<[string, (cluster: Cluster) => Cluster]>([
   ['a pool that is created again', createAgain],
   [
     'a pool that has lost its status',
-    (cluster) => (
-      cluster.pools.set('metal', { ...cluster.pools.get('metal')!, status: {} as never }),
-      cluster
-    ),
+    (cluster) => {
+      cluster.pools.set('metal', { ...cluster.pools.get('metal')!, status: {} as never });
+      return cluster;
+    },
   ],
 ])('after %s', (_, disturb) => {
   it('a failed canary is still failed, and a retry finishes the rollout', () => {

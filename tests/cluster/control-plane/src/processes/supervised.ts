@@ -55,8 +55,10 @@ export async function startSupervisor(): Promise<Supervised> {
   const folder = await new Promise<string>((resolve, reject) => {
     child.on('message', (message: Message) => {
       if ('folder' in message) return resolve(message.folder);
-      if ('exited' in message)
-        return void exits.set(message.exited, `${message.signal ?? `code ${message.code}`}`);
+      if ('exited' in message) {
+        exits.set(message.exited, `${message.signal ?? `code ${message.code}`}`);
+        return;
+      }
       const { resolve: done, reject: failed } = waiting.get(message.id)!;
       waiting.delete(message.id);
       return message.error === undefined ? done() : failed(new Error(message.error));

@@ -53,7 +53,9 @@ export function startAgent(
   return {
     ...channelOf(child.stdio[ownChannel] as Duplex),
     supervisorChannel: channelOf(child.stdio[supervisorChannel] as Duplex),
-    signal: (signal) => void child.kill(signal),
+    signal: (signal) => {
+      child.kill(signal);
+    },
     ended: new Promise((resolve) =>
       child.once('exit', (code, signal) => resolve(code ?? String(signal))),
     ),
@@ -65,7 +67,9 @@ function channelOf(socket: Duplex): Channel {
   socket.on('error', () => undefined);
   const lines = createInterface({ input: socket })[Symbol.asyncIterator]();
   return {
-    reply: (reply) => void socket.write(`${JSON.stringify(reply)}\n`),
+    reply: (reply) => {
+      socket.write(`${JSON.stringify(reply)}\n`);
+    },
     next: () =>
       new Promise((resolve, reject) => {
         const timer = setTimeout(

@@ -42,7 +42,12 @@ export function observeRequests(): void {
       announce({ when: 'before', verb, args });
       end(body);
     };
-    return Object.assign(outgoing, { end: (body: unknown) => (void send(body), outgoing) });
+    return Object.assign(outgoing, {
+      end: (body: unknown) => {
+        void send(body);
+        return outgoing;
+      },
+    });
   };
 
   Object.assign(http, {

@@ -48,7 +48,9 @@ export function holdTime(): () => void {
 export function checkSoon(): void {
   clearImmediate(nextCheck);
   // The second turn of the event loop delivers watch events that have already arrived.
-  nextCheck = setImmediate(() => (nextCheck = setImmediate(reportIfIdle)));
+  nextCheck = setImmediate(() => {
+    nextCheck = setImmediate(reportIfIdle);
+  });
 }
 
 /**

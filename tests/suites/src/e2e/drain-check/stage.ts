@@ -50,7 +50,10 @@ export async function raiseStage(undo: Undo): Promise<Stage> {
   const pods = createInformer<Pod>(client, resources.pods);
   const budgets = createInformer<PodDisruptionBudget>(client, resources.podDisruptionBudgets);
   const watching = Promise.all([pods.start(stopping.signal), budgets.start(stopping.signal)]);
-  await undo.add(() => (stopping.abort(), watching));
+  await undo.add(() => {
+    stopping.abort();
+    return watching;
+  });
 
   const started = merge({
     status: { phase: 'Running', conditions: [{ type: 'Ready', status: 'True' }] },

@@ -98,7 +98,10 @@ async function* withThePlugin({ undo, report }: StoryContext): AsyncIterable<Che
     stopping.signal,
   );
   running.catch((error: unknown) => report(String(error)));
-  await undo.add(() => (stopping.abort(), running));
+  await undo.add(() => {
+    stopping.abort();
+    return running;
+  });
   await stage.settle();
   const quote = /Draining.*the scheduler says: .*didn't match pod topology spread constraints/;
   yield await eventually(

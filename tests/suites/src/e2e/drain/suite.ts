@@ -164,7 +164,10 @@ async function raiseStage({ undo, report }: StoryContext) {
     { client, log: createLogger({ level: 'error' }) },
     stopping.signal,
   );
-  await undo.add(() => (stopping.abort(), Promise.all([kubelets.stopped, programs.stop()])));
+  await undo.add(() => {
+    stopping.abort();
+    return Promise.all([kubelets.stopped, programs.stop()]);
+  });
   for (const [name, labels] of Object.entries(nodeLabels))
     kubelets.join(
       { metadata: { name, labels } },
@@ -193,7 +196,10 @@ async function raiseStage({ undo, report }: StoryContext) {
         stopping.signal,
       );
       running.catch((error: unknown) => report(String(error)));
-      await undo.add(() => (stopping.abort(), running));
+      await undo.add(() => {
+        stopping.abort();
+        return running;
+      });
     },
   };
 }

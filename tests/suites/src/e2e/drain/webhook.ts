@@ -40,10 +40,9 @@ export async function startEvictionWebhook(
   }
   const authority = await createAuthority();
   const { certificate, key } = await authority.server('127.0.0.1');
-  const server = createServer(
-    { cert: certificate, key },
-    (incoming, outgoing) => void answer(incoming, outgoing),
-  );
+  const server = createServer({ cert: certificate, key }, (incoming, outgoing) => {
+    void answer(incoming, outgoing);
+  });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   await undo.add(() => server.close().closeAllConnections());
   const webhook = {

@@ -106,7 +106,12 @@ export function createStage(cluster: Cluster) {
           seen.fewestPods = Math.min(seen.fewestPods, found.filter(isServing).length);
         }
       })();
-      return { stop: () => (stopping.abort(), looking.then(() => seen)) };
+      return {
+        stop: () => {
+          stopping.abort();
+          return looking.then(() => seen);
+        },
+      };
     },
   };
 }

@@ -83,7 +83,9 @@ export async function rollWith(
   const start = (): ChildProcess => {
     const child = spawn(process.execPath, [roller.file], { env });
     for (const stream of [child.stdout, child.stderr])
-      stream.on('data', (text) => (output += text));
+      stream.on('data', (text) => {
+        output += text;
+      });
     return child;
   };
   let program: ChildProcess | undefined;

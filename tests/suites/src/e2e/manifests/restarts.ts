@@ -52,8 +52,10 @@ export async function* restartChecks(
   const isRunning = (): boolean => all.every(({ code }) => code === undefined);
   let restarts = 0;
   let mostSelected = 0;
-  const restart = async (): Promise<void> =>
-    void [await controlPlane.restartApiServer('SIGKILL'), (restarts += 1)];
+  const restart = async (): Promise<void> => {
+    await controlPlane.restartApiServer('SIGKILL');
+    restarts += 1;
+  };
   try {
     await until(
       'a stalled list of each conductor',
@@ -157,8 +159,12 @@ function startRoll(words: readonly string[]) {
   });
   const roll = { child, output: '', code: undefined as number | string | undefined };
   for (const stream of [child.stdout, child.stderr])
-    stream.on('data', (text: Buffer) => (roll.output += text.toString()));
-  child.on('close', (code, signal) => (roll.code = code ?? String(signal)));
+    stream.on('data', (text: Buffer) => {
+      roll.output += text.toString();
+    });
+  child.on('close', (code, signal) => {
+    roll.code = code ?? String(signal);
+  });
   return roll;
 }
 
@@ -185,5 +191,12 @@ async function startRelay({ hostname, port }: URL) {
   });
   await once(server.listen(0, hostname), 'listening');
   const url = `https://${hostname}:${(server.address() as AddressInfo).port}`;
-  return { server, url, stalled: () => stalled, stopStalling: () => void (isStalling = false) };
+  return {
+    server,
+    url,
+    stalled: () => stalled,
+    stopStalling: () => {
+      isStalling = false;
+    },
+  };
 }

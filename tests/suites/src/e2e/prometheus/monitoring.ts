@@ -84,7 +84,9 @@ async function startCluster(inPlacePool: boolean, folder: string, { undo }: Stor
         { env, stdio: 'ignore' },
       );
       children.push(child);
-      await undo.add(() => void child.kill('SIGKILL'));
+      await undo.add(() => {
+        child.kill('SIGKILL');
+      });
       return { targets: [`127.0.0.1:${probePort}`], labels: { job, namespace } };
     },
   };

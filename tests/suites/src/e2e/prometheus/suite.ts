@@ -52,10 +52,15 @@ export async function* prometheusChecks(): AsyncIterable<Check> {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     const ended = once(conductor, 'close');
-    undo.unshift(() => (conductor.kill('SIGKILL'), ended));
+    undo.unshift(() => {
+      conductor.kill('SIGKILL');
+      return ended;
+    });
     const seen = { output: '', exitCode: () => conductor.exitCode };
     for (const stream of [conductor.stdout, conductor.stderr])
-      stream.on('data', (chunk) => (seen.output += String(chunk)));
+      stream.on('data', (chunk) => {
+        seen.output += String(chunk);
+      });
     for await (const check of acts(cast, seen)) {
       yield check;
       if (check.problems.length > 0) break;

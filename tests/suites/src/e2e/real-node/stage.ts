@@ -47,8 +47,9 @@ export function createStage(landscape: Landscape, report: (check: Check) => void
     },
     check,
     eventually: async (title, look) => check(title, [], await figuresOnceFine(title, look)),
-    until: async (title, holds) =>
-      void (await figuresOnceFine(title, async () => unless(await holds(), 'it has not happened'))),
+    until: async (title, holds) => {
+      await figuresOnceFine(title, async () => unless(await holds(), 'it has not happened'));
+    },
   };
 }
 

@@ -139,7 +139,9 @@ export async function createStage(
       const child = spawn(process.execPath, [programOf('controller'), '--config', file], {
         stdio: ['ignore', output, output],
       });
-      await undo.add(() => void child.kill('SIGKILL'));
+      await undo.add(() => {
+        child.kill('SIGKILL');
+      });
     },
 
     /** Boots the machine, starts its kubelet and installs the agent. */

@@ -51,7 +51,10 @@ export function createRollout(
       stopping.signal,
     );
     running.catch((error: unknown) => report(String(error)));
-    await undo.add(() => (stopping.abort(), running));
+    await undo.add(() => {
+      stopping.abort();
+      return running;
+    });
   }
 
   /** @param skipped how many milliseconds the controller's clock gains each second */

@@ -52,7 +52,9 @@ export async function* conductWithChecks(stage: Stage): AsyncIterable<Check> {
     }
     response.end();
   }
-  const server = createServer((request, response) => void answer(request, response));
+  const server = createServer((request, response) => {
+    void answer(request, response);
+  });
   await once(server.listen(0, '127.0.0.1').unref(), 'listening');
   const request = {
     url: `http://127.0.0.1:${(server.address() as AddressInfo).port}/$(NODE)`,

@@ -137,5 +137,7 @@ async function delayNodeWrites(landscape: Landscape): Promise<() => void> {
     metadata: { name: 'delay' },
     webhooks: [webhook],
   });
-  return () => void server.close();
+  return () => {
+    server.close();
+  };
 }

@@ -181,7 +181,9 @@ export async function startLandscape({
     bootedMachines: () => [...started.keys()],
     exchangeAgents,
     agentOn: (node) => started.get(node),
-    useAgents: (next) => void (whose = next),
+    useAgents: (next) => {
+      whose = next;
+    },
   };
 }
 

@@ -59,7 +59,9 @@ export function followMachineFolder({
       await machine.boot(node);
     }
   };
-  const lookSoon = (): void => void (last = last.then(look).catch(onFailure));
+  const lookSoon = (): void => {
+    last = last.then(look).catch(onFailure);
+  };
   const watcher = watch(folder, lookSoon);
   lookSoon();
   return {

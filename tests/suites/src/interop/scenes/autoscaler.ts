@@ -30,7 +30,9 @@ export async function* scaleDown(stage: Stage, change?: Change): AsyncIterable<C
   yield await allowShrinking(stage);
   const before = (await look(clusters)).machines();
   let chosen = '';
-  const choose = async (): Promise<void> => void (chosen = await chooseMachine(clusters));
+  const choose = async (): Promise<void> => {
+    chosen = await chooseMachine(clusters);
+  };
   if (change === undefined) await choose();
   else {
     const [changed, isReached] = await Promise.all([

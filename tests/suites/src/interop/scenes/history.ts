@@ -19,7 +19,9 @@ export async function followNodes({ target }: Clusters): Promise<History> {
   let from = 0;
   const nodes = (): readonly StoredChange[] => recording.changes();
   return {
-    mark: () => void (from = nodes().at(-1)?.revision ?? 0),
+    mark: () => {
+      from = nodes().at(-1)?.revision ?? 0;
+    },
     countOf: (becomes) => {
       const last = new Map<string, Node>();
       const counts = new Map<string, number>();

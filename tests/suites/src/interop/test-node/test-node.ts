@@ -143,7 +143,9 @@ export async function createTestNode(
   );
   await undo.add(() => health.stop());
   const failures: string[] = [];
-  const onFailure = (error: unknown): void => void failures.push(String(error));
+  const onFailure = (error: unknown): void => {
+    failures.push(String(error));
+  };
   let kubelet = Promise.resolve();
   const restart = (): void => {
     kubelet = kubelet

@@ -18,7 +18,9 @@ export const credentials: readonly Check[] = [
       const failures: unknown[] = [];
       const informer = createInformer(client, configMaps, {
         namespace: 'default',
-        onFailure: (error) => void failures.push(error),
+        onFailure: (error) => {
+          failures.push(error);
+        },
       });
       const stop = new AbortController();
       const stopped = informer.start(stop.signal);

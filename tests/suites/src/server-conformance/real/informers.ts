@@ -30,12 +30,15 @@ const survives = (
         await client.create(configMaps, configMap(each, namespace));
       const heard = new Map<string, string | undefined>();
       const informer = createInformer(client, configMaps, { namespace, freeze: true });
-      const hear = (object: KubeObject): void =>
-        void heard.set(keyOf(object), object.metadata?.resourceVersion);
+      const hear = (object: KubeObject): void => {
+        heard.set(keyOf(object), object.metadata?.resourceVersion);
+      };
       informer.onChange({
         added: hear,
         updated: hear,
-        deleted: (object) => void heard.delete(keyOf(object)),
+        deleted: (object) => {
+          heard.delete(keyOf(object));
+        },
       });
       const stop = new AbortController();
       const stopped = informer.start(stop.signal);

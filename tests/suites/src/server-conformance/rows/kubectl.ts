@@ -200,7 +200,12 @@ export const kubectl: readonly Row[] = [
           '-o',
           format,
         ],
-        { signal: stop.signal, onOutput: (text) => void (said += text) },
+        {
+          signal: stop.signal,
+          onOutput: (text) => {
+            said += text;
+          },
+        },
       );
       let isOver = false;
       void watching.then(() => (isOver = true));
@@ -287,10 +292,14 @@ export const kubectl: readonly Row[] = [
         .kubectlQuietly(
           ['wait', 'configmap/a', '-n', on.name, '--for=delete', '--timeout=20s', '-v=6'],
           {
-            onErrorOutput: (text) => void (logged += text),
+            onErrorOutput: (text) => {
+              logged += text;
+            },
           },
         )
-        .finally(() => (isOver = true));
+        .finally(() => {
+          isOver = true;
+        });
       const isWatching = (): boolean => logged.includes('watch=true');
       await until('the watch of kubectl', () => isWatching() || isOver);
       await on.made('PATCH', `${path}/a`, {

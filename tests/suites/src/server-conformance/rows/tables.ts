@@ -38,7 +38,9 @@ async function watch(
   let said = '';
   const watching = on.kubectlQuietly(['get', ...args, '--watch'], {
     signal: stop.signal,
-    onOutput: (text) => void (said += text),
+    onOutput: (text) => {
+      said += text;
+    },
   });
   try {
     await until('the first table', () => said.split('\n').length > 2);

@@ -48,7 +48,9 @@ export async function createKubectl(
           interrupted,
           ...(signal ? [signal] : []),
         ]);
-        const kill = (): void => void child.kill('SIGKILL');
+        const kill = (): void => {
+          child.kill('SIGKILL');
+        };
         ends.addEventListener('abort', kill);
         if (ends.aborted) kill();
         const stdout: Buffer[] = [];

@@ -84,7 +84,9 @@ describe("with Gardener's own node agent", () => {
             stage.patch('machinedeployments', 'pool-z1', {
               spec: { template: { spec: { class: { name: 'metal-v3' } } } },
             }),
-          (): void => void (stage.checksum = 'checksum-3'),
+          (): void => {
+            stage.checksum = 'checksum-3';
+          },
         ];
         for (const change of first === 'the template' ? changes : changes.reverse()) {
           change();

@@ -24,8 +24,9 @@ function playInterleaved(
   const log: string[] = [];
   const note =
     (what: string) =>
-    (node: string): void =>
-      void log.push(`${what} ${node}`);
+    (node: string): void => {
+      log.push(`${what} ${node}`);
+    };
   const programs: readonly (() => Steps)[] = [
     () => ourController(stage, true, note('drained')),
     () => machineController(stage, note('drained')),

@@ -27,7 +27,9 @@ export function round(
   const isEmpty = (node: string): boolean =>
     log.lastIndexOf(`drained ${node}`) > log.lastIndexOf(`filled ${node}`);
   const drained = (node: string): unknown => isEmpty(node) || log.push(`drained ${node}`);
-  const updated = (node: string): void => void log.push(`updated ${node}`);
+  const updated = (node: string): void => {
+    log.push(`updated ${node}`);
+  };
   const all = (steps: Steps): number => log.push(...steps);
   const isRunning = leader === 'theirs' || play.hasMachineController;
   for (const step of leader === 'ours'

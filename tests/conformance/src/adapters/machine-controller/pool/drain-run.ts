@@ -146,7 +146,9 @@ export function runDrain(input: RunCase): object {
   const evictions: Record<string, EvictionAnswer> = {};
   const touched = new Set<string>();
   const counts = { evictAttempts: 0, evictions: 0, deleteCalls: 0 };
-  const leave = (pod: Pod): void => void (pods = pods.filter((other) => other !== pod));
+  const leave = (pod: Pod): void => {
+    pods = pods.filter((other) => other !== pod);
+  };
   // Without an eviction API nothing can be asked.
   const force = forced || !evictionSupported ? ('asked' as const) : undefined;
   const limits = drainLimits(force, drainTimeoutSeconds * 1000, maxEvictRetries);

@@ -47,8 +47,9 @@ export async function createNetwork(node: string): Promise<string> {
 }
 
 /** Joins two connections until either ends. */
-const splice = (one: Socket, other: Socket): void =>
-  void pipeline(one, other, one, () => [one, other].forEach((socket) => socket.destroy()));
+const splice = (one: Socket, other: Socket): void => {
+  pipeline(one, other, one, () => [one, other].forEach((socket) => socket.destroy()));
+};
 
 /** `down`: nothing listens. `unready`: it listens, but is not ready or is slow. */
 type ServerState = 'ready' | 'unready' | 'down';
@@ -93,7 +94,10 @@ export async function startLoadBalancer(): Promise<void> {
       controlPlaneNodes.filter((node) => states.get(node) === state);
     const choice = inState('ready').length > 0 ? inState('ready') : inState('unready');
     const node = choice[(turn += 1) % choice.length];
-    if (node === undefined) return void client.destroy();
+    if (node === undefined) {
+      client.destroy();
+      return;
+    }
     clients.set(client, node);
     client.once('close', () => clients.delete(client));
     splice(client, connect(port, addressOf(node)));

@@ -59,9 +59,12 @@ export async function createDrive(root: string, home: string): Promise<Drive> {
       await writeFile(join(top, path), content, { mode });
     },
     remove: (path) => rm(join(top, path), { recursive: true, force: true }),
-    sync: async () => void (await run('sync', ['--file-system', device])),
-    remount: async (mode) =>
-      void (await run('mount', ['--options-mode=ignore', '-o', `remount,${mode}`, top])),
+    sync: async () => {
+      await run('sync', ['--file-system', device]);
+    },
+    remount: async (mode) => {
+      await run('mount', ['--options-mode=ignore', '-o', `remount,${mode}`, top]);
+    },
     loseUnsynced: async () => {
       // Unmounting flushes the cache, so the image is copied first.
       await run('cp', ['--sparse=always', image, `${image}.cut`]);

@@ -103,8 +103,14 @@ export async function startRegistry(
     requestTimes.push(Date.now());
     const [, name, reference = ''] = /^\/v2\/(.+)\/(?:manifests|blobs)\/([^?]+)/.exec(url) ?? [];
     const blob = blobs.get(manifests.get(`${name}:${reference}`) ?? reference);
-    if (url === '/v2/') return void response.end('{}');
-    if (blob === undefined) return void response.writeHead(404).end('{}');
+    if (url === '/v2/') {
+      response.end('{}');
+      return;
+    }
+    if (blob === undefined) {
+      response.writeHead(404).end('{}');
+      return;
+    }
     const { mediaType, bytes } = blob;
     response.writeHead(200, {
       'content-type': mediaType,
@@ -113,7 +119,8 @@ export async function startRegistry(
     });
     if (stall?.isStalled === false && method === 'GET' && mediaType.endsWith('.tar')) {
       stall.isStalled = true;
-      return void response.write(bytes.subarray(0, bytes.length / 2));
+      response.write(bytes.subarray(0, bytes.length / 2));
+      return;
     }
     response.end(method === 'HEAD' ? undefined : bytes);
   });
@@ -123,7 +130,9 @@ export async function startRegistry(
     requests,
     requestTimes,
     dropConnections: () => server.closeAllConnections(),
-    tag: (image, name) => void manifests.set(name, manifests.get(image) ?? ''),
+    tag: (image, name) => {
+      manifests.set(name, manifests.get(image) ?? '');
+    },
     stallNextLayer: () => (stall = { isStalled: false }),
   };
 }
