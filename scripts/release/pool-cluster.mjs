@@ -70,11 +70,9 @@ export const startPoolCluster = async (folder, libraries, spec) => {
   const host = (name) => ({
     journal: read(name, journal),
     history: (read(name, 'history') ?? '').split('\n').filter(Boolean),
-    ...{
-      installed: read(name, 'installed'),
-      running: read(name, 'running'),
-      bootID: read(name, 'run/boot-id'),
-    },
+    installed: read(name, 'installed'),
+    running: read(name, 'running'),
+    bootID: read(name, 'run/boot-id'),
   });
   const postStatus = (name) => {
     const { bootID, running } = host(name);
@@ -103,7 +101,9 @@ export const startPoolCluster = async (folder, libraries, spec) => {
     const systemctl = ['sh', join(root, 'bin/systemctl')];
     write(name, {
       ...Object.fromEntries(Object.entries(programs).map(([file, line]) => [file, script(line)])),
-      ...{ installed: 'v1', running: 'v1', 'run/boot-id': 'boot-1' },
+      installed: 'v1',
+      running: 'v1',
+      'run/boot-id': 'boot-1',
       config: {
         inPlacePools: true,
         nodeName: name,
@@ -164,7 +164,15 @@ export const startPoolCluster = async (folder, libraries, spec) => {
   const pods = () => store.list(resources.pods);
 
   return {
-    ...{ cluster, kubeconfig, resources, now, nodes, pods, pool, host, write },
+    cluster,
+    kubeconfig,
+    resources,
+    now,
+    nodes,
+    pods,
+    pool,
+    host,
+    write,
     remove: (name, file) => rmSync(join(folder, name, file), { force: true }),
     isComplete: () =>
       pool().status?.conditions.some(

@@ -114,7 +114,10 @@ export async function withFacts(
   ];
   const replicas = await readReplicas(target, snapshots.flatMap(awaitedWorkloads), options);
   const facts = {
-    ...{ ...shootInfo, replicas, serverVersion, lapsedController },
+    ...shootInfo,
+    replicas,
+    serverVersion,
+    lapsedController,
     leaders: new Map([...leaders].map(([namespace, { leader }]) => [namespace, leader])),
     configuredVersions: await readConfiguredVersions(cluster, nodes, isAsked),
   };

@@ -142,17 +142,18 @@ export function reportOfPlan(
 ) {
   const { state, counts, blocker } = poolStatus;
   return {
-    ...{ updated: counts.updated, failed: counts.failed, isComplete: state === 'done', poolStatus },
+    updated: counts.updated,
+    failed: counts.failed,
+    isComplete: state === 'done',
+    poolStatus,
     selection: state === 'done' ? 'NOTHING_TO_SELECT' : blocker?.code,
     warnings: [
       ...(doubt ? [{ code: 'NOBODY_LEADS' as const, detail: doubt.detail, help: doubt.help }] : []),
       ...warnings,
     ],
-    ...{
-      nodes,
-      next: decisions.map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
-      unreadable: [],
-    },
+    nodes,
+    next: decisions.map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
+    unreadable: [],
   };
 }
 

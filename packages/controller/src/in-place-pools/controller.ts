@@ -38,7 +38,13 @@ export async function runInPlacePools(
   const { client, log, clock = systemClock, metrics, recorder, onWatching } = options;
   // One pool at a time, so that each plan sees the slots that the others have stored.
   const loop = createLoop({
-    ...{ target: client, log, clock, metrics, recorder, onWatching, settleMilliseconds },
+    target: client,
+    log,
+    clock,
+    metrics,
+    recorder,
+    onWatching,
+    settleMilliseconds,
     readPod: createPlanPodReader(undefined),
   });
   const pools = createInformer<InPlacePool>(client, resources.inPlacePools, {

@@ -139,14 +139,12 @@ it('counts the hooks of all pools with the same Secret as one chat', async () =>
   const { target } = withSecret();
   const ignore = (): void => undefined;
   const calls = createPoolCalls({
-    ...{
-      clock,
-      log: silentLogger,
-      enqueue: ignore,
-      count: ignore,
-      onUndelivered: ignore,
-      describeTarget: async () => undefined,
-    },
+    clock,
+    log: silentLogger,
+    enqueue: ignore,
+    count: ignore,
+    onUndelivered: ignore,
+    describeTarget: async () => undefined,
     target: {
       get: (resource, reference) => {
         asked.push(reference.name);

@@ -88,19 +88,21 @@ export const defaultHealth = {
 };
 
 const poolModeKeys = [
-  ...[
-    'inPlacePools',
-    'nodeName',
-    'kubeconfig',
-    'server',
-    'commandPrefix',
-    'logLevel',
-    'probePort',
-    'root',
-    'systemctl',
-    'bootIdPath',
-  ],
-  ...['timeouts', 'timeouts.reboot', 'timeouts.poll', 'timeouts.kubeletHealth', 'kubeletHealthURL'],
+  'inPlacePools',
+  'nodeName',
+  'kubeconfig',
+  'server',
+  'commandPrefix',
+  'logLevel',
+  'probePort',
+  'root',
+  'systemctl',
+  'bootIdPath',
+  'timeouts',
+  'timeouts.reboot',
+  'timeouts.poll',
+  'timeouts.kubeletHealth',
+  'kubeletHealthURL',
 ];
 
 /**

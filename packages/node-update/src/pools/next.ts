@@ -71,7 +71,11 @@ function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, requ
   const isKeptBack = isPaused || (!isClaimed && facts.duties!.some((other) => other.isClaimed));
   const { staging, dueIn = Infinity } = stagingFor(facts, node, work, report, isKeptBack);
   return {
-    ...{ pool: poolOf(work), work, report, staging, dueIn },
+    pool: poolOf(work),
+    work,
+    report,
+    staging,
+    dueIn,
     noted: afterAnswer(facts, work, report),
     isMissing: hostReportOf(node) === undefined,
     untilAsking:

@@ -163,14 +163,14 @@ export function namespacedProfileState(
   ): each is OverriddenVersion & { readonly before: ImageVersion } =>
     each.before !== undefined && saysMore(each.before);
   return {
-    ...{
-      settings,
-      own,
-      parent,
-      old: isUpdate ? old : undefined,
-      offered: readImageCatalog(merged, settings),
-    },
-    ...{ capabilities: capabilitiesIn(request.parent), isMigration: false, isWhole: false },
+    settings,
+    own,
+    parent,
+    old: isUpdate ? old : undefined,
+    offered: readImageCatalog(merged, settings),
+    capabilities: capabilitiesIn(request.parent),
+    isMigration: false,
+    isWhole: false,
     versions: versions.filter((each) => isDefinedHere(each, { parent, old })),
     isUpdate,
     kubernetes: (inherited.size === 0 ? [] : kubernetes).map((each) => ({

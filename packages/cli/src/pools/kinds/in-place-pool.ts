@@ -38,7 +38,11 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
     return policy.ok ? policy.value : undefined;
   }
   const pool: Pool = {
-    ...{ name, kind: 'inplacepool', namespace: '', isAuto, mayBeConducted: false },
+    name,
+    kind: 'inplacepool',
+    namespace: '',
+    isAuto,
+    mayBeConducted: false,
     policy: (given) => drainPolicy(given) ?? {},
     members: () =>
       objects.nodes.flatMap((node) => {
@@ -198,19 +202,20 @@ function reportOf(
   );
   const limit = isAuto ? budget.maxUnavailable + budget.surge : '';
   return {
-    ...{ report, doubt, absence },
+    report,
+    doubt,
+    absence,
     moreData(node) {
       const hostReports = Object.fromEntries(answers.filter(([name]) => name === (node ?? name)));
       return { inPlacePool: { target: pool.spec.target, warnings: review.warnings, hostReports } };
     },
     // It also counts the nodes that it has lost, or shares with another pool.
-    ...{
-      total: nodes.length,
-      away: budget.selected + budget.down,
-      limit,
-      limitLines: limitLines(report, limit),
-    },
-    ...{ target: pool.spec.target ?? '', remarks },
+    total: nodes.length,
+    away: budget.selected + budget.down,
+    limit,
+    limitLines: limitLines(report, limit),
+    target: pool.spec.target ?? '',
+    remarks,
     cells: {
       AGENT: ({ node }) =>
         own(byNode, node)?.isCurrent === false ? 'superseded' : (own(byNode, node)?.state ?? ''),

@@ -69,22 +69,28 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     const away = alone.members.filter((each) => each.away).length;
     const limit = isAuto ? ((ifGiven(policy) ?? source.policy).maxUnavailable ?? 1) : '';
     return {
-      ...{ report: { ...own, isComplete: own.isComplete && doubt === undefined }, doubt, target },
-      ...{ absence, unseenProgram: 'its program' },
+      report: { ...own, isComplete: own.isComplete && doubt === undefined },
+      doubt,
+      target,
+      absence,
+      unseenProgram: 'its program',
       moreData: () => ({ nodeRollout: { target, labels: source.labels } }),
-      ...{
-        total: own.nodes.length,
-        away,
-        limit,
-        limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${away}`],
-        cells: {},
-      },
+      total: own.nodes.length,
+      away,
+      limit,
+      limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${away}`],
+      cells: {},
     };
   }
 
   const drainPolicy = (policy: PoolPolicy): PoolPolicy => ifGiven(policy) ?? source.policy;
   const pool: Pool = {
-    ...{ name, kind: 'lease', namespace, isAuto, mayBeConducted: false, report },
+    name,
+    kind: 'lease',
+    namespace,
+    isAuto,
+    mayBeConducted: false,
+    report,
     policy: drainPolicy,
     members: () =>
       nodes.map((node) => {

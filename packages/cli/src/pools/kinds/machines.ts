@@ -39,13 +39,11 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
   const facts = conductorFacts(objects, name);
   const holder = recordHolder(snapshot.deployments);
   const pool: Pool = {
-    ...{
-      name,
-      kind: 'machinedeployment',
-      namespace,
-      isAuto: view.isAuto,
-      mayBeConducted: !view.isAuto,
-    },
+    name,
+    kind: 'machinedeployment',
+    namespace,
+    isAuto: view.isAuto,
+    mayBeConducted: !view.isAuto,
     gardenerSelects: view.isAuto ? selectsInAutomaticPool(snapshot) : undefined,
     policy: (given) => ifGiven(given) ?? conductorPolicy(objects, name) ?? {},
     members: () =>
@@ -53,15 +51,13 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
         if (node === undefined || state === undefined) return [];
         const stated = durationMilliseconds(machine.spec.drainTimeout ?? '');
         return {
-          ...{
-            name: nameOf(node),
-            pool,
-            node,
-            phase,
-            marks: state.marks,
-            isAuto: deployment.isAuto,
-            isUpdated,
-          },
+          name: nameOf(node),
+          pool,
+          node,
+          phase,
+          marks: state.marks,
+          isAuto: deployment.isAuto,
+          isUpdated,
           isDrainedByGardener: isDrainedByGardener(snapshot, deployment.isAuto, state.marks),
           target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
           drainPolicy: (policy) => ({
@@ -146,7 +142,10 @@ function reportOf(
       node === undefined && conducted?.limit !== undefined
         ? { conductorLimit: conducted.limit }
         : {},
-    ...{ report, total: replicas, away: selected + down, limit },
+    report,
+    total: replicas,
+    away: selected + down,
+    limit,
     limitLines: limitLines(
       report,
       isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit,

@@ -60,12 +60,18 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
       : undefined;
   }
   const pool: Pool = {
-    ...{ name, kind: undefined, namespace: '', isAuto: undefined, mayBeConducted: true },
+    name,
+    kind: undefined,
+    namespace: '',
+    isAuto: undefined,
+    mayBeConducted: true,
     gardenerSelects: mayGardenerSelect ? 'if-automatic' : undefined,
     policy: (given) => ifGiven(given) ?? conductorPolicy(objects, name) ?? {},
     members: () =>
       source.members.map((member) => ({
-        ...{ ...member, pool, isAuto: undefined },
+        ...member,
+        pool,
+        isAuto: undefined,
         // Only a claim shows that our controller is in charge. It replaces a target that is out of
         // date.
         target: member.marks.claim?.target,
@@ -86,7 +92,11 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
       const report = withConfiguredTarget(own, objects.configuredVersions?.get(name));
       const { nodes, away, limit = unknown } = report;
       return {
-        ...{ report, total: nodes.length, away, limit, doubt },
+        report,
+        total: nodes.length,
+        away,
+        limit,
+        doubt,
         unseenProgram: isBeingRolled(objects, name) ? 'roll' : undefined,
         limitLines: [`limit: ${limit}; unavailable: ${away}`],
         cells: { MACHINE: ({ machine }) => machine },

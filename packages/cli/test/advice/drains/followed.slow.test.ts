@@ -58,24 +58,20 @@ it.each(cases)(
 
 const noObstacles = [
   // These end by themselves.
-  ...[
-    'ASKING',
-    'DRAIN',
-    'DRAIN_GIVEN_UP',
-    'LEAVING_LOAD_BALANCERS',
-    'LONG_GRACE_PERIOD',
-    'MACHINE_CONTROLLER',
-    'QUEUED',
-  ],
+  'ASKING',
+  'DRAIN',
+  'DRAIN_GIVEN_UP',
+  'LEAVING_LOAD_BALANCERS',
+  'LONG_GRACE_PERIOD',
+  'MACHINE_CONTROLLER',
+  'QUEUED',
   // These let the drain go on.
-  ...[
-    'BARE_POD',
-    'DO_NOT_DISTURB',
-    'LOCAL_DATA',
-    'MISSING_FEATURES',
-    'RUNNING_JOB',
-    'SINGLE_REPLICA',
-  ],
+  'BARE_POD',
+  'DO_NOT_DISTURB',
+  'LOCAL_DATA',
+  'MISSING_FEATURES',
+  'RUNNING_JOB',
+  'SINGLE_REPLICA',
 ];
 
 /** The codes under "The drain" in the table of codes, and all that the drain and its gates name. */

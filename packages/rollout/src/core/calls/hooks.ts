@@ -150,15 +150,13 @@ export function hookCall(
       : other.event === 'before' &&
         (!other.due.includes(action.name) || context.nodeNamed(other.node)?.state !== 'waiting');
   return {
-    ...{
-      id: idOf(entry),
-      kind: 'hook',
-      name: action.name,
-      when: momentOf(event),
-      node,
-      target,
-      action,
-    },
+    id: idOf(entry),
+    kind: 'hook',
+    name: action.name,
+    when: momentOf(event),
+    node,
+    target,
+    action,
     othersAway: entries.filter((other) => other !== entry && isAway(other)).length,
     ...(event !== 'before' && { outcome: event }),
     timeoutMilliseconds: timeoutOfAction(action),

@@ -100,7 +100,13 @@ const checkCall = (
   { running }: RolloutProgress,
   { id, action, when, node }: Probe,
 ): Call => ({
-  ...{ id, kind: 'check', name: action.name, when, node, target: nodeNamed(node)?.target, action },
+  id,
+  kind: 'check',
+  name: action.name,
+  when,
+  node,
+  target: nodeNamed(node)?.target,
+  action,
   othersAway: running.filter(({ name }) => name !== node && nodeNamed(name)?.state !== 'done')
     .length,
   timeoutMilliseconds: timeoutOfAction(action),

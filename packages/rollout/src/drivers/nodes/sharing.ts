@@ -165,13 +165,19 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
       : limitOfPolicy(policy, members.size);
   const { status, reason } = findCondition(pool, 'Complete') ?? {};
   return {
-    ...{ name, members, used, policy, limit, ill: Object.keys(ill) },
+    name,
+    members,
+    used,
+    policy,
+    limit,
+    ill: Object.keys(ill),
     /** The workload whose failure stops the pool. */
     stoppedBy: verdicts[0]?.name,
     suspects,
     // Limits go by names across pools, so here any Node with the name of one that is gone counts.
     setAside: setAsideNodes([pool.metadata], all, record?.progress ?? record?.memory),
-    ...{ isComplete: status === 'True', isManual: pool.spec.orchestrationType === 'Manual' },
+    isComplete: status === 'True',
+    isManual: pool.spec.orchestrationType === 'Manual',
     untried: untriedCanaries(record?.progress),
     // An invalid pool no longer keeps its record.
     queued: pool.spec.paused === true || reason === 'PoolInvalid' ? undefined : record?.queued,

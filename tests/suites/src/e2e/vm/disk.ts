@@ -17,18 +17,20 @@ export interface Disk {
 
 /** Without `grub-pc`, which looks for the disks of the machine that builds. */
 const packages = [
-  ...[
-    'systemd',
-    'systemd-sysv',
-    'udev',
-    'dbus',
-    'kmod',
-    'iproute2',
-    'libstdc++6',
-    'containerd',
-    'runc',
-  ],
-  ...['grub-pc-bin', 'grub2-common', 'linux-base', 'tiny-initramfs', 'dropbear-bin'],
+  'systemd',
+  'systemd-sysv',
+  'udev',
+  'dbus',
+  'kmod',
+  'iproute2',
+  'libstdc++6',
+  'containerd',
+  'runc',
+  'grub-pc-bin',
+  'grub2-common',
+  'linux-base',
+  'tiny-initramfs',
+  'dropbear-bin',
 ];
 
 const unit = (start: string, more = ''): string =>

@@ -12,27 +12,23 @@ export const apiAddress = '10.0.0.1';
 
 /** With `cx16`, Linux 6.12 dies of a double fault under QEMU 7.2. */
 export const hardware = (drive: string): readonly string[] => [
-  ...[
-    '-accel',
-    'tcg',
-    '-cpu',
-    'Westmere,-cx16',
-    '-m',
-    '2048',
-    '-nodefaults',
-    '-display',
-    'none',
-    '-machine',
-    'graphics=off',
-  ],
-  ...[
-    '-drive',
-    `${drive},if=none,id=disk`,
-    '-device',
-    'nvme,drive=disk,serial=1,bootindex=1',
-    '-device',
-    'virtio-rng-pci',
-  ],
+  '-accel',
+  'tcg',
+  '-cpu',
+  'Westmere,-cx16',
+  '-m',
+  '2048',
+  '-nodefaults',
+  '-display',
+  'none',
+  '-machine',
+  'graphics=off',
+  '-drive',
+  `${drive},if=none,id=disk`,
+  '-device',
+  'nvme,drive=disk,serial=1,bootindex=1',
+  '-device',
+  'virtio-rng-pci',
 ];
 
 export interface MachineOptions {
@@ -55,13 +51,14 @@ export async function startMachine({ disk, folder, supplies, apiPort }: MachineO
   const forwards = `hostfwd=tcp:127.0.0.1:${port}-10.0.0.15:22,guestfwd=tcp:${apiAddress}:443-cmd:socat - TCP:127.0.0.1:${apiPort}`;
   const args = [
     ...hardware(`file=${changes}`),
-    ...['-serial', 'stdio', '-drive', `file=${supplies},format=raw,if=virtio,readonly=on`],
-    ...[
-      '-device',
-      'virtio-net-pci,netdev=net,romfile=',
-      '-netdev',
-      `user,id=net,restrict=on,ipv6=off,net=10.0.0.0/24,${forwards}`,
-    ],
+    '-serial',
+    'stdio',
+    '-drive',
+    `file=${supplies},format=raw,if=virtio,readonly=on`,
+    '-device',
+    'virtio-net-pci,netdev=net,romfile=',
+    '-netdev',
+    `user,id=net,restrict=on,ipv6=off,net=10.0.0.0/24,${forwards}`,
   ];
   const output = openSync(log, 'a');
   // It must not outlive a suite that is killed.

@@ -96,14 +96,12 @@ export async function createStage(
 
   const node = (): Promise<Node> => client.get<Node>(resources.nodes, { name: nodeName });
   return {
-    ...{
-      client,
-      check,
-      node,
-      kubeconfigFor,
-      kernels: disk.kernels,
-      kubeletVersion: kubelet.version,
-    },
+    client,
+    check,
+    node,
+    kubeconfigFor,
+    kernels: disk.kernels,
+    kubeletVersion: kubelet.version,
     machine: (): Machine => machine!,
     powerOff: async () => machine?.stop(),
     kubectl: (...args: string[]) => run(controlPlane.kubectl, args, env),

@@ -21,7 +21,7 @@ export const shapes: Check = {
     withNamespace(plane, 'shapes', async (client, namespace) => {
       for (const [field, resource, spec] of wrongShapes) {
         const answer: unknown = await client
-          .create(resource, { metadata: { name: 'wrong', namespace }, ...{ spec } })
+          .create(resource, { metadata: { name: 'wrong', namespace }, spec })
           .catch((error: unknown) => error);
         demand(isKubeError(answer, 'Invalid'), `${field} was not refused: ${String(answer)}`);
         const fields = answer.causes.map((cause) => cause.field);

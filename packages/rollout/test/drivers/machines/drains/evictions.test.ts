@@ -229,7 +229,7 @@ describe('drains', () => {
   it('a slow drain holds no other node up', () => {
     const pool = drive({
       ...refusing('blocked', 'budget'),
-      ...{ deployments: poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }).deployments },
+      deployments: poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }).deployments,
     });
     pool.settle();
     expect(pool.phases()).toEqual({ 'node-01': 'Draining', 'node-02': 'Ready' });

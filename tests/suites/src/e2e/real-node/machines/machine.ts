@@ -54,17 +54,21 @@ export async function startMachine(options: MachineOptions): Promise<Machine> {
   const own = await makeGroups(groups, name);
   const console = openSync(join(home, 'console.log'), 'a');
   const args = [
-    ...[
-      '--quiet',
-      `--directory=${drive.path}`,
-      '--boot',
-      `--machine=${name}`,
-      `--hostname=${name}`,
-    ],
-    ...['--register=no', '--keep-unit', `--network-namespace-path=${network}`, '--capability=all'],
-    ...['--system-call-filter=@keyring', '--system-call-filter=bpf', '--bind=/dev/kmsg'],
+    '--quiet',
+    `--directory=${drive.path}`,
+    '--boot',
+    `--machine=${name}`,
+    `--hostname=${name}`,
+    '--register=no',
+    '--keep-unit',
+    `--network-namespace-path=${network}`,
+    '--capability=all',
+    '--system-call-filter=@keyring',
+    '--system-call-filter=bpf',
+    '--bind=/dev/kmsg',
     // Overlays can't be stacked, and logs should survive a power cut.
-    ...[`--bind=${home}/containerd:/var/lib/containerd`, `--bind=${home}/log:/var/log`],
+    `--bind=${home}/containerd:/var/lib/containerd`,
+    `--bind=${home}/log:/var/log`,
     ...Object.entries(shared).map(([path, source]) => `--bind-ro=${source}:${path}`),
   ];
   // A process can't be started in another group, so a shell enters the machine's and becomes
