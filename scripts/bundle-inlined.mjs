@@ -91,8 +91,10 @@ const files = new Map([
 ]);
 
 mkdirSync('dist', { recursive: true });
-for (const [name, text] of files)
+for (const [name, text] of files) {
   writeFileSync(join('dist', name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
+}
 // Declarations come from scripts/emit-types.mjs.
-for (const name of readdirSync('dist'))
+for (const name of readdirSync('dist')) {
   if (name !== 'types' && !files.has(name)) rmSync(join('dist', name), { recursive: true });
+}

@@ -9,8 +9,9 @@ const shrinkingMilliseconds = 50_000;
 fc.installGlobalPlugin(() => {
   let deadline = Infinity;
   const noted = (outcome) => {
-    if (outcome !== null && !fc.PreconditionFailure.isFailure(outcome))
+    if (outcome !== null && !fc.PreconditionFailure.isFailure(outcome)) {
       deadline = Math.min(deadline, Date.now() + shrinkingMilliseconds);
+    }
     return outcome;
   };
   return {

@@ -18,8 +18,9 @@ const isReusable = (code) => !code.includes('import(');
 export function reuseCompiledCode() {
   const { compileFunction, SourceTextModule } = vm;
   vm.compileFunction = (code, parameters, options) => {
-    if (options?.parsingContext === undefined || !isReusable(code))
+    if (options?.parsingContext === undefined || !isReusable(code)) {
       return compileFunction(code, parameters, options);
+    }
     const cachedData = dataOf(options.filename, code);
     const made = compileFunction(code, parameters, {
       ...options,
@@ -33,8 +34,9 @@ export function reuseCompiledCode() {
     constructor(code, options) {
       const cachedData = dataOf(options?.identifier, code);
       super(code, { ...options, cachedData });
-      if (cachedData === undefined && isReusable(code))
+      if (cachedData === undefined && isReusable(code)) {
         compiled.set(options?.identifier, { code, data: this.createCachedData() });
+      }
     }
   };
 }

@@ -3,10 +3,11 @@ import vm from 'node:vm';
 import { TestEnvironment } from 'jest-environment-node';
 import { reuseCompiledCode } from './jest-code-cache.mjs';
 
-if (vm.SourceTextModule === undefined)
+if (vm.SourceTextModule === undefined) {
   throw new Error(
     'Jest needs NODE_OPTIONS=--experimental-vm-modules. `pnpm exec jest FILE` and `npm test -- FILE` set that flag.',
   );
+}
 
 reuseCompiledCode();
 
@@ -47,8 +48,9 @@ const running = new WeakMap();
  * @this {AsyncLocalStorage<unknown>}
  */
 function runInTurn(store, callback, ...args) {
-  if (store?.test === undefined && store?.hook === undefined)
+  if (store?.test === undefined && store?.hook === undefined) {
     return run.call(this, store, callback, ...args);
+  }
   const outer = running.get(this);
   running.set(this, store);
   return callback(...args).finally(() => running.set(this, outer));

@@ -5,8 +5,9 @@
 const harmless = ['TSTypeReference', 'TSTypeQuery', 'TSInterfaceHeritage', 'BinaryExpression'];
 
 const isHarmless = ({ parent }) => {
-  if (parent.type === 'NewExpression')
+  if (parent.type === 'NewExpression') {
     return parent.arguments.length > 0 && parent.arguments[0].type !== 'SpreadElement';
+  }
   if (parent.type === 'MemberExpression') return !parent.computed;
   return harmless.includes(parent.type);
 };
@@ -26,8 +27,9 @@ const noClockOrRandomness = {
 const noDeclaredGlobals = {
   create(context) {
     const refuse = (node) => {
-      if (node.declare)
+      if (node.declare) {
         context.report({ node, message: 'A pure package uses no global that it has to declare.' });
+      }
     };
     return { VariableDeclaration: refuse, TSDeclareFunction: refuse };
   },

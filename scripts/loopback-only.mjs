@@ -13,8 +13,9 @@ const isLoopback = (host) =>
  */
 const hostOf = ([first, second]) => {
   const options = Array.isArray(first) ? first[0] : first;
-  if (typeof options === 'object' && options !== null)
+  if (typeof options === 'object' && options !== null) {
     return typeof options.path === 'string' ? 'localhost' : (options.host ?? 'localhost');
+  }
   return Number.isInteger(Number(options)) && typeof second === 'string' ? second : 'localhost';
 };
 

@@ -64,8 +64,9 @@ export const unownedAddresses = (text) => {
       ? lines[index].slice(0, -1) + continued(index + 1)
       : (lines[index] ?? '');
   return lines.flatMap((line, index) => {
-    if (hasAddress(line))
+    if (hasAddress(line)) {
       return [{ index, what: "an address that we don't own (link by a relative path)" }];
+    }
     if (setsRegistryFirst(lines[index - 1] ?? '')) return [];
     return fetchesByName(continued(index))
       ? [{ index, what: "a name that we don't own on npm (use scripts/install.mjs)" }]

@@ -12,9 +12,11 @@ export class Backup {
    */
   remember(...paths) {
     for (const path of paths.filter((each) => !this.#undo.has(each))) {
-      if (!existsSync(path))
+      if (!existsSync(path)) {
         this.#undo.set(path, () => rmSync(path, { recursive: true, force: true }));
-      else if (statSync(path).isFile()) this.#rememberFile(path);
+      } else if (statSync(path).isFile()) {
+        this.#rememberFile(path);
+      }
     }
   }
 

@@ -76,9 +76,11 @@ export const addDependencies = (text, specifiers, isDev) =>
  */
 export const updateDependencies = (text, specifiers) =>
   editJson(text, (manifest) => {
-    for (const [name, specifier] of Object.entries(specifiers))
-      for (const section of sections.filter((each) => manifest[each]?.[name] !== undefined))
+    for (const [name, specifier] of Object.entries(specifiers)) {
+      for (const section of sections.filter((each) => manifest[each]?.[name] !== undefined)) {
         manifest[section][name] = specifier;
+      }
+    }
   });
 
 /** @type {(text: string, specifiers: Specifiers) => string} */
@@ -100,16 +102,19 @@ const spliceOverride = (text, name, specifier) => {
     text.slice(0, from) + added.replaceAll('\n', lineBreakOf(text)) + text.slice(to);
   const entry = `'${name}': '${specifier}'`;
   const overrides = parseDocument(text).get('overrides', true);
-  if (overrides === undefined)
+  if (overrides === undefined) {
     return splice(`${/(^|\n)$/.test(text) ? '' : '\n'}overrides:\n  ${entry}\n`, text.length);
+  }
 
   const known = isMap(overrides) ? overrides.get(name, true) : undefined;
-  if (isScalar(known) && known.range)
+  if (isScalar(known) && known.range) {
     return splice(`'${specifier}'`, known.range[0], known.range[1]);
+  }
 
   const start = (isMap(overrides) && overrides.range?.[0]) || 0;
-  if (isMap(overrides) && overrides.flow)
+  if (isMap(overrides) && overrides.flow) {
     return splice(overrides.items.length === 0 ? entry : ` ${entry},`, start + 1);
+  }
 
   const heading = /^['"]?overrides['"]?:.*/m.exec(text);
   const indent = isMap(overrides) ? start - text.lastIndexOf('\n', start) - 1 : 2;

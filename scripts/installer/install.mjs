@@ -28,8 +28,9 @@ const tryToInstall = async (folder, packed, isDev, backup) => {
     const installer = installers[project.manager];
     if (installer === undefined) throw new Error(manualSteps(project, packed, isDev));
     const code = await installer(project, packed, isDev, backup);
-    if (code !== 0)
+    if (code !== 0) {
       console.error(`\n${project.manager} failed, so the changes to the project are taken back.`);
+    }
     return code;
   } catch (error) {
     console.error(`\n${error instanceof Error ? error.message : String(error)}`);

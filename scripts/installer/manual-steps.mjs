@@ -14,8 +14,9 @@ export const manualSteps = ({ folder, root, manager }, packed, isDev) => {
   const fields = fieldsOf(manifest);
   /** @type {Record<string, Record<string, string>>} */
   const sections = {};
-  for (const [name, specifier] of Object.entries(specifiersOf(packed, root, folder)))
+  for (const [name, specifier] of Object.entries(specifiersOf(packed, root, folder))) {
     (sections[sectionFor(fields, name, isDev)] ??= {})[name] = specifier;
+  }
   // Bun ignores `resolutions` in a project that has `overrides`.
   const overrides =
     manager === 'bun' && fieldsOf(join(root, 'package.json'))['overrides']

@@ -36,18 +36,20 @@ export const versionToFetch = (root, onPath) => {
   const declared = declaredIn(root).find(
     ({ version }) => version && !/[:/]/.test(version),
   )?.version;
-  if (declared !== undefined && /^\d+\.\d+\.\d+\S*$/.test(declared))
+  if (declared !== undefined && /^\d+\.\d+\.\d+\S*$/.test(declared)) {
     return declared === onPath ? undefined : declared;
+  }
   if (onPath !== undefined) return undefined;
   const lastUsed = /packageManager"?: "?pnpm@([\w.-]+)/.exec(
     textOf(join(root, 'node_modules/.modules.yaml')),
   )?.[1];
   const known = lastUsed ?? declared;
   if (known !== undefined) return known;
-  if (/^lockfileVersion: '?[1-8]\./.test(textOf(join(root, 'pnpm-lock.yaml'))))
+  if (/^lockfileVersion: '?[1-8]\./.test(textOf(join(root, 'pnpm-lock.yaml')))) {
     throw new Error(
       'pnpm-lock.yaml is from a pnpm older than 9. Put your pnpm on the PATH, and run this again.',
     );
+  }
   // It has the lock file of pnpm 9 to 12, and reads settings from the files of both.
   return '10';
 };
@@ -80,8 +82,9 @@ const choosePnpm = async (root) => {
   const wanted = versionToFetch(root, onPath.version);
   const program = wanted === undefined ? 'pnpm' : await findPnpm(`pnpm@${wanted}`);
   const { version, output } = wanted === undefined ? onPath : await ask(program);
-  if (version === undefined)
+  if (version === undefined) {
     throw new Error(`pnpm ${wanted} does not run in this project:\n${output}`);
+  }
   console.error(
     `Installing with pnpm ${version}${wanted === undefined ? '' : ', fetched with npx'}.`,
   );
@@ -137,10 +140,11 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
     const text = change(textOf(path));
     if (text !== textOf(path)) backup.write(path, text);
   };
-  if (['package.yaml', 'package.json5'].some((name) => existsSync(join(folder, name))))
+  if (['package.yaml', 'package.json5'].some((name) => existsSync(join(folder, name)))) {
     throw new Error(
       'This script can edit only package.json. Convert the manifest of the project, and run this again.',
     );
+  }
 
   const hadModules = existsSync(join(root, 'node_modules'));
   for (const place of [root, folder]) rememberFilesIn(place);
@@ -149,10 +153,11 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
   for (const member of members) rememberFilesIn(member);
 
   replaceTarballs(root, packed, backup);
-  for (const member of members)
+  for (const member of members) {
     edit(join(member, 'package.json'), (text) =>
       updateDependencies(text, specifiersOf(packed, root, member)),
     );
+  }
   edit(join(folder, 'package.json'), (text) =>
     addDependencies(text, specifiersOf(packed, root, folder), isDev),
   );
@@ -172,7 +177,8 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
   // Unlike npm, pnpm leaves in node_modules what it has linked before the failure.
   backup.restore();
   console.error('\nRestoring node_modules.');
-  if ((await install('--frozen-lockfile', '--ignore-scripts', '--offline')) !== 0)
+  if ((await install('--frozen-lockfile', '--ignore-scripts', '--offline')) !== 0) {
     console.error('Run `pnpm install` to restore it.');
+  }
   return code;
 };

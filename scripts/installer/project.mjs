@@ -40,8 +40,9 @@ export const fieldsOf = (path) => {
       (path.endsWith('.json')
         ? JSON.parse(text.trim() || '{}')
         : parse(text, { logLevel: 'error' })) ?? {};
-    if (typeof fields !== 'object' || Array.isArray(fields))
+    if (typeof fields !== 'object' || Array.isArray(fields)) {
       throw new Error('It is not an object.');
+    }
     return fields;
   } catch (cause) {
     throw new Error(`${path} cannot be read. Repair it first.\n${String(cause)}`, { cause });
@@ -141,12 +142,14 @@ export const findProject = (folder) => {
   const signs = [...new Set([folder, root])].flatMap(signsIn);
   const [manager = 'npm', ...others] = new Set(signs.map((sign) => sign.manager));
   const list = signs.map((sign) => `  ${sign.manager}: ${sign.source}`).join('\n');
-  if (others.length > 0)
+  if (others.length > 0) {
     throw new Error(
       `This project has signs of more than one package manager:\n${list}\n` +
         'Remove those of the one that you do not use, and run this again. If one is in node_modules, delete that whole folder.',
     );
-  if (!Object.hasOwn(filesOf, manager))
+  }
+  if (!Object.hasOwn(filesOf, manager)) {
     throw new Error(`This script knows only npm, pnpm, Yarn and Bun. The project uses\n${list}`);
+  }
   return { folder, root, manager };
 };

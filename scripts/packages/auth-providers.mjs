@@ -89,13 +89,15 @@ export const checkAuthProviders = async (runPlugin, folder) => {
       const { ok, stderr, loaded } = await runPlugin('lint', '--kubeconfig', 'kubeconfig');
       const got = [...sent].join(', ');
       const wanted = token === undefined ? '' : `Bearer ${token}`;
-      if (got !== wanted || ok !== (token !== undefined))
+      if (got !== wanted || ok !== (token !== undefined)) {
         problems.push(`${title}: sent "${got}", expected "${wanted}". ${stderr}`);
+      }
       const isNeeded = 'auth-provider' in user;
-      if (loaded.has(library) !== isNeeded)
+      if (loaded.has(library) !== isNeeded) {
         problems.push(
           `${title}: ${library} was ${isNeeded ? 'not loaded' : 'loaded without need'}`,
         );
+      }
     }
   } finally {
     server.close();

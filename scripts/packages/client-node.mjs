@@ -55,8 +55,9 @@ function writePrograms(project) {
     /```ts file=update-node\.ts.*\n([^]*?)```/.exec(guide)[1],
   );
   copyFileSync(inRoot('tools/docs/setup/update-node.mjs'), join(project, 'update-node.mjs'));
-  for (const file of programs)
+  for (const file of programs) {
     copyFileSync(inRoot('tests/conformance/test/clients', file), join(project, file));
+  }
 }
 
 /**

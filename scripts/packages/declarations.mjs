@@ -74,10 +74,11 @@ export const reachableDeclarations = (entries, read, resolve) => {
       keep(module, ({ name }) => part.words.includes(name));
       for (const [path, imported] of part.imports) {
         const target = resolve(path, module);
-        if (target !== undefined)
+        if (target !== undefined) {
           keep(target, ({ name, isExported }) =>
             imported === all ? isExported : name === imported,
           );
+        }
       }
     }
   };

@@ -40,8 +40,9 @@ export const checkHandlersAlone = async (packed, parent, say) => {
   if (problems.length > 0) return problems;
   const size = installedKilobytes(folder);
   say(`admission-handlers with its dependencies: ${size} kB of ${ceiling} kB`);
-  if (size > ceiling)
+  if (size > ceiling) {
     problems.push(`admission-handlers installs ${size} kB, above the ceiling of ${ceiling} kB`);
+  }
   const { outputFiles } = await build({
     stdin: { contents: program, resolveDir: folder },
     bundle: true,

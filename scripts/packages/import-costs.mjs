@@ -55,10 +55,11 @@ export const checkImportCosts = async (folder, say) => {
     try {
       const bytes = await bytesOf(row, folder);
       say(`${title}: ${bytes} of ${row.ceiling} bytes`);
-      if (bytes > row.ceiling)
+      if (bytes > row.ceiling) {
         problems.push(
           `${title}: ${bytes} bytes minified and gzipped, above the ceiling of ${row.ceiling}`,
         );
+      }
     } catch (error) {
       problems.push(`${title} cannot be bundled: ${error.message}`);
     }

@@ -36,9 +36,11 @@ export const readTarballs = async (packed) => {
       .map((entry) => `.${entry.slice(name.length)}`);
     const types = await checkPackage(createPackageFromTarballData(data), { entrypoints });
     if (!types.types) problems.push(`${name}: attw: no types`);
-    for (const problem of types.problems ?? [])
-      if (problem.resolutionKind !== 'node10' || needsNode10.includes(folder))
+    for (const problem of types.problems ?? []) {
+      if (problem.resolutionKind !== 'node10' || needsNode10.includes(folder)) {
         problems.push(`${name}: attw: ${JSON.stringify(problem)}`);
+      }
+    }
   }
   return problems;
 };

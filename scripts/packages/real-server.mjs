@@ -41,8 +41,9 @@ function checkAnswers(output, sources, major) {
   for (const { source, question, expected, answer, warnings } of results) {
     const place = `${question} for ${source} objects`;
     const known = rawAnswers(source)[question];
-    if (known !== undefined)
+    if (known !== undefined) {
       assert.deepEqual(expected, known, `${place}: raw JSON gives ${JSON.stringify(expected)}`);
+    }
     // Watch events bypass the client's classes.
     const field = source === 'watched' ? undefined : droppedFields(major)[question];
     const answers = `${JSON.stringify(answer)}, and for raw JSON ${JSON.stringify(expected)}`;

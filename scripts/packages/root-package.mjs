@@ -24,8 +24,9 @@ export const copyQuickstart = async (folder) => {
   const { build } = await import('esbuild');
   for (const name of readdirSync(quickstart).filter(
     (each) => each.endsWith('.yaml') || each === 'package.json',
-  ))
+  )) {
     cpSync(join(quickstart, name), join(folder, name));
+  }
   cpSync(join(cluster, 'machine'), join(folder, 'machine'), { recursive: true });
   // An installation from a git URL has no workspace that would link the private package.
   const { name, exports } = readJson(join(cluster, 'package.json'));
@@ -56,13 +57,15 @@ export const assemblePrograms = async () => {
   for (const { folder, name, manifest } of published()) {
     for (const file of ['package.json', ...manifest.files].filter((each) =>
       existsSync(inRoot('packages', folder, each)),
-    ))
+    )) {
       cpSync(inRoot('packages', folder, file), inRoot('dist/node_modules', name, file), {
         recursive: true,
       });
+    }
     const plugin = manifest.bin?.['kubectl-inplace'];
-    if (plugin !== undefined)
+    if (plugin !== undefined) {
       writeProgram(inRoot('dist/kubectl-inplace.js'), posix.join('node_modules', name, plugin));
+    }
   }
   await copyQuickstart(inRoot('dist/quickstart'));
   writeProgram(mainProgram, 'quickstart/dist/main.js');

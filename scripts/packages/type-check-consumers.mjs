@@ -36,8 +36,9 @@ renderTimeline('Rollout', [{ pool: 'gpu', nodes: [], bands: 1 }]);
 const compile = async (packed, folder, types) => {
   const entries = packed.flatMap((pkg) => pkg.entries).filter((entry) => !entry.endsWith('.json'));
   mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });
-  for (const name of types)
+  for (const name of types) {
     symlinkSync(inRoot('node_modules/@types', name), join(folder, 'node_modules/@types', name));
+  }
   const use = (line) =>
     `${entries.map(line).join('\n')}\nexport const used: readonly object[] = [${entries.map((_, index) => `entry${index}`).join(', ')}];\n`;
   writeFileSync(join(folder, 'package.json'), JSON.stringify({ private: true, type: 'module' }));

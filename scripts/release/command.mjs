@@ -12,8 +12,9 @@ export const asCommand = (work) =>
 /** Runs a program with its output passed through, and throws if it fails. */
 export const mustRun = async (program, args) => {
   const code = await run(program, args);
-  if (code !== 0)
+  if (code !== 0) {
     throw new Error(
       `\`${program} ${args[0]}\` failed with exit code ${code}. Fix the cause and run this again.`,
     );
+  }
 };

@@ -25,8 +25,9 @@ const runBlock = (cwd, block, env) =>
 /** @type {(project: string, version: string) => Promise<void>} */
 const assertInstalled = async (project, version) => {
   const home = realpathSync(join(project, 'node_modules', scope, 'worker-pool'));
-  for (const folder of ['worker-pool', 'validation'])
+  for (const folder of ['worker-pool', 'validation']) {
     assert.equal(readJson(join(home, '..', folder, 'package.json')).version, version);
+  }
   const named = published().filter(({ folder }) => folder === 'worker-pool');
   assert.deepEqual(await loadEntries(named, project), []);
 };
@@ -56,8 +57,9 @@ export const publishToCompany = async ({ folder, repository, project }) => {
         '',
         'the clone must be ready for `git pull`',
       );
-      for (const { name } of published())
+      for (const { name } of published()) {
         assert.equal((await (await fetch(registry + name)).json())['dist-tags'].latest, version);
+      }
       for (const { client, user } of users) {
         await runBlock(user, client, settings);
         await assertInstalled(user, version);

@@ -180,8 +180,9 @@ const checkChart = async ({ folder, env }, version, results) => {
   const helm = (...args) =>
     runIn(folder, ['helm', ...args], { ...env, KUBECONFIG: join(folder, 'kubeconfig') });
   const shown = await helm('show', 'all', ...chart);
-  for (const line of [`version: ${version}`, `appVersion: ${version}`, `- ${source}`])
+  for (const line of [`version: ${version}`, `appVersion: ${version}`, `- ${source}`]) {
     assert.ok(shown.includes(`\n${line}\n`), line);
+  }
   assert.doesNotMatch(shown, /\]\(\.\.?\/|REGISTRY/, 'the README works only in the repository');
 
   const { inCluster } = await fromSuites('in-cluster');

@@ -42,8 +42,9 @@ export const installByName = (client) => async (sandbox) => {
   );
   for (const { name } of published()) {
     const home = join(project, 'node_modules', name);
-    for (const file of ['README.md', 'LICENSE', 'CHANGELOG.md'])
+    for (const file of ['README.md', 'LICENSE', 'CHANGELOG.md']) {
       assert.ok(existsSync(join(home, file)), `${name} lacks ${file}`);
+    }
     const { bin = {}, version, repository } = readJson(join(home, 'package.json'));
     assert.equal(repository.url, 'git+https://github.com/example/rehearsal.git');
     const readme = readFileSync(join(home, 'README.md'), 'utf8');
@@ -86,8 +87,9 @@ const forgetNpxInstallation = async (project, sandboxFolder) => {
   const cache = join((await runIn(project, ['npm', 'config', 'get', 'cache'])).trim(), '_npx');
   for (const entry of existsSync(cache) ? readdirSync(cache) : []) {
     const manifest = join(cache, entry, 'package.json');
-    if (existsSync(manifest) && readFileSync(manifest, 'utf8').includes(sandboxFolder))
+    if (existsSync(manifest) && readFileSync(manifest, 'utf8').includes(sandboxFolder)) {
       rmSync(join(cache, entry), { recursive: true });
+    }
   }
 };
 

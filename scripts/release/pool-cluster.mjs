@@ -141,10 +141,11 @@ export const startPoolCluster = async (folder, libraries, spec) => {
     const flags = skippedMilliseconds === 0 ? [] : [clockAhead(skippedMilliseconds)];
     const args = [...flags, file, '--config', join(folder, name, 'config')];
     const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'pipe'] });
-    for (const stream of [child.stdout, child.stderr])
+    for (const stream of [child.stdout, child.stderr]) {
       stream.on('data', (text) => {
         log = `${log}${name}: ${text}`.slice(-5000);
       });
+    }
     processes.set(name, { file, child, ended: once(child, 'exit') });
   };
   const reboot = async (name) => {
@@ -197,12 +198,14 @@ export const startPoolCluster = async (folder, libraries, spec) => {
     until: async (condition) => {
       for (const end = performance.now() + limitMilliseconds; !condition(); await sleep(10)) {
         const [dead] = [...processes].find(([, { child }]) => child.exitCode !== null) ?? [];
-        if (dead !== undefined || performance.now() > end)
+        if (dead !== undefined || performance.now() > end) {
           throw new Error(
             `${dead ? `${dead} has exited` : 'The pool is stuck'}: ${JSON.stringify(pool().status)}\n${log}`,
           );
-        for (const { metadata } of pods())
+        }
+        for (const { metadata } of pods()) {
           if (metadata.deletionTimestamp) store.remove(resources.pods, metadata);
+        }
         for (const name of hostNames) if (read(name, 'rebooting') !== undefined) await reboot(name);
       }
     },

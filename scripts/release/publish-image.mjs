@@ -77,21 +77,24 @@ const pushChart = async (release) => {
     release,
   );
   const digest = /^Digest: (sha256:[0-9a-f]{64})$/m.exec(stdout + stderr)?.[1];
-  if (!ok || digest === undefined)
+  if (!ok || digest === undefined) {
     throw new Error(
       `The chart was not pushed. Fix the cause and run this again.\n${stdout}${stderr}`,
     );
+  }
   return digest;
 };
 
 await asCommand(async () => {
-  if (process.argv.length > 2)
+  if (process.argv.length > 2) {
     throw new Error('publish-image.mjs takes no arguments. See docs/maintainers/releasing.md.');
+  }
   requireVersions();
   const commit = execFileSync('git', ['rev-parse', 'HEAD'], { cwd: root, encoding: 'utf8' }).trim();
   const release = { ...readSettings(process.env), version: programVersion(), commit };
-  if (await isPublished(release))
+  if (await isPublished(release)) {
     return console.log(`The image and the chart ${release.version} are published already.`);
+  }
   if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
 
   rmSync(out, { recursive: true, force: true });

@@ -28,8 +28,9 @@ const isOnNpm = async (pkg) => {
     ['view', '--json', releaseOf(pkg), 'version'],
     { cwd: root },
   );
-  if (!ok && !stdout.includes('E404'))
+  if (!ok && !stdout.includes('E404')) {
     fail(`Cannot tell whether ${releaseOf(pkg)} is published:\n${stdout}${stderr}`);
+  }
   return ok && stdout.includes(pkg.manifest.version);
 };
 
@@ -58,10 +59,11 @@ const readRepository = () => {
 
 // npm ignores a flag that it does not know, and never takes a version back.
 const flags = process.argv.slice(2);
-if (flags.some((flag) => flag !== '--dry-run' && flag !== '--provenance'))
+if (flags.some((flag) => flag !== '--dry-run' && flag !== '--provenance')) {
   fail(
     'Usage: node scripts/release/publish.mjs [--dry-run] [--provenance]\n\nSee docs/maintainers/releasing.md.',
   );
+}
 const repository = readRepository();
 if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) process.exit(1);
 
@@ -71,11 +73,12 @@ const all = withDependencies(published());
 const onNpm = await Promise.all(all.map(isOnNpm));
 const pending = all.filter((_, index) => !onNpm[index]);
 const tagged = pending.map(releaseOf).filter((release) => git('tag', '--list', release) !== '');
-if (tagged.length > 0)
+if (tagged.length > 0) {
   fail(
     `These tags name versions that npm does not have:\n${tagged.join('\n')}\n` +
       'If you have just published them, wait a few minutes. Otherwise, delete them with `git tag -d`.',
   );
+}
 const scratch = mkdtempSync(join(tmpdir(), 'gardener-inplace-publish-'));
 process.once('exit', () => rmSync(scratch, { recursive: true, force: true }));
 const isDryRun = flags.includes('--dry-run') || process.env.npm_config_dry_run === 'true';
@@ -84,10 +87,11 @@ for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
   // By hand, npm asks for a second factor on the terminal.
   if (
     (await run('npm', ['publish', join(scratch, pkg.folder), ...flags], { stdio: 'inherit' })) !== 0
-  )
+  ) {
     fail(
       `${releaseOf(pkg)} was not published. Fix the cause and run this again; it skips what is on npm.`,
     );
+  }
   if (!isDryRun) git('tag', releaseOf(pkg));
 }
 console.log(

@@ -41,8 +41,9 @@ export const version = async ({ repository }) => {
   );
   await runIn(repository, ['npm', 'run', 'release:version']);
   for (const { folder, name, manifest } of published()) {
-    if (manifest.version === '0.0.0')
+    if (manifest.version === '0.0.0') {
       assert.equal(manifestIn(repository, folder).version, '0.1.0', `${name} must start at 0.1.0`);
+    }
     assert.notEqual(
       changelogEntry(repository, folder),
       '',

@@ -8,6 +8,7 @@ import { requireVersions } from './versions.mjs';
 await asCommand(() => {
   requireVersions();
   const { registry } = readSettings(process.env);
-  if (process.env.GITHUB_OUTPUT)
+  if (process.env.GITHUB_OUTPUT) {
     appendFileSync(process.env.GITHUB_OUTPUT, `registry=${registry}\n`);
+  }
 });

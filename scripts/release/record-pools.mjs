@@ -33,8 +33,9 @@ const isCordoned = (world, name) =>
  */
 const requireOrder = (world) => {
   const [first, ...others] = hostNames.map((name) => world.host(name).history.includes('apply'));
-  if (!first && others.includes(true))
+  if (!first && others.includes(true)) {
     throw new Error('Another node was updated before node-1. Record this course again.');
+  }
 };
 
 const changePool = (world, change) => {
@@ -104,8 +105,9 @@ const crashBesideHealthyPod = async (world, until) => {
  */
 const cancelFirstDrain = async (world, until) => {
   await until(() => world.pods().some(({ metadata }) => metadata.deletionTimestamp !== undefined));
-  if (!isCordoned(world, 'node-1'))
+  if (!isCordoned(world, 'node-1')) {
     throw new Error('Another node was drained before node-1. Record this course again.');
+  }
   await runPlugin(world, 'hold', 'node-1', '--cancel-drain', '--reason', 'long job');
 };
 
@@ -122,8 +124,9 @@ const cachePodOn = (nodeName) => {
  */
 const lapse = async (world, until) => {
   await crashOnCanary(world, until);
-  for (const { metadata } of world.pods())
+  for (const { metadata } of world.pods()) {
     world.cluster.store.remove(world.resources.pods, metadata);
+  }
   await until(() => hasInRecord(world, 'goneSince'));
   await world.skip(week);
   changePool(world, { target: 'v3' });
@@ -256,10 +259,11 @@ const record = async (
 
 const named = process.argv.slice(3);
 const unknown = named.find((name) => !Object.hasOwn(courses, name));
-if (unknown !== undefined)
+if (unknown !== undefined) {
   throw new Error(
     `There is no course ${unknown}. The courses are ${Object.keys(courses).join(', ')}.`,
   );
+}
 
 for (const name of named.length > 0 ? named : Object.keys(courses)) {
   const folder = mkdtempSync(join(tmpdir(), 'gardener-inplace-pool-'));

@@ -78,10 +78,12 @@ const record = async ({ update, isOver }) => {
   };
   const running = runNodeRollout(options, stopping.signal);
   for (const end = performance.now() + limitMilliseconds; !isOver(world); await sleep(10)) {
-    if (performance.now() > end)
+    if (performance.now() > end) {
       throw new Error(`The rollout is stuck: ${JSON.stringify(world.plan?.poolStatus)}`);
-    for (const { metadata } of store.list(resources.pods))
+    }
+    for (const { metadata } of store.list(resources.pods)) {
       if (metadata.deletionTimestamp) store.remove(resources.pods, metadata);
+    }
   }
   stopping.abort();
   await running;
@@ -90,5 +92,6 @@ const record = async ({ update, isOver }) => {
   return series;
 };
 
-for (const [name, course] of Object.entries(courses))
+for (const [name, course] of Object.entries(courses)) {
   storeSeries('controller', `update-${name}`, await record(course));
+}

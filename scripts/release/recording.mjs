@@ -18,8 +18,9 @@ export const byKey = (objects) =>
  */
 export const openRelease = async (script) => {
   const [checkout] = process.argv.slice(2);
-  if (checkout === undefined)
+  if (checkout === undefined) {
     throw new Error(`usage: node scripts/release/${script} BUILT_CHECKOUT`);
+  }
   const packages = resolve(checkout, 'packages');
   const release = execFileSync('git', ['rev-parse', '--short=7', 'HEAD'], {
     cwd: checkout,

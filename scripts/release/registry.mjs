@@ -27,8 +27,9 @@ const asked = [];
 const ownAnswer = ({ url, headers: { authorization } }) => {
   if (url === '/-/asked') return asked;
   if (url.startsWith('/-/id-token')) return { value: 'id-token' };
-  if (url.startsWith('/-/npm/v1/oidc/token/exchange/') && authorization === 'Bearer id-token')
+  if (url.startsWith('/-/npm/v1/oidc/token/exchange/') && authorization === 'Bearer id-token') {
     return { token: 'rehearsal' };
+  }
   return undefined;
 };
 

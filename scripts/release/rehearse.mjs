@@ -117,11 +117,13 @@ export const rehearse = async (args) => {
   }
   const { all, keep, only } = options;
   const previous = await previousReleases();
-  if (all && previous.includes(undefined))
+  if (all && previous.includes(undefined)) {
     return reportFailure(new Error(`Cannot rehearse everything: ${noHistory}.`));
+  }
   const known = stepsFor(all, previous);
-  if (!known.some(({ title }) => title.includes(only)))
+  if (!known.some(({ title }) => title.includes(only))) {
     return reportFailure(new Error(`No step has "${only}" in its title.`));
+  }
   const steps = known.filter(({ title, isEssential }) => isEssential || title.includes(only));
   if ((await build({ projects: ['tests/suites'] })) !== 0) return 1;
 

@@ -128,8 +128,9 @@ export const rollBackTo = (revision) => async (sandbox) => {
     renameSync(join(dist, file), join(dist, 'current.js'));
     writeFileSync(join(dist, file), text);
   };
-  for (const name of programs)
+  for (const name of programs) {
     replace(name, 'bin.js', launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
+  }
   replace('simulation', 'index.js', simulation(revision));
   try {
     assertRolledOut(
@@ -141,11 +142,12 @@ export const rollBackTo = (revision) => async (sandbox) => {
       const entry = changelogEntry(sandbox.repository, name);
       return entry.includes(warning) && isNew(entry, name);
     });
-    if (!warned)
+    if (!warned) {
       throw new Error(
         `${error.message}\nFix this, or add "${warning}, ..." to the changeset of the program.`,
         { cause: error },
       );
+    }
     console.log(
       `${revision} cannot finish the rollout; the changelog of ${warned} says what to do first.`,
     );
@@ -157,8 +159,9 @@ export const rollBackTo = (revision) => async (sandbox) => {
     'current node-agent',
     'previous controller',
     'previous node-agent',
-  ])
+  ]) {
     assert.ok(starts.includes(start), `the ${start} never ran`);
+  }
 };
 
 /**

@@ -73,10 +73,11 @@ export const runIn = async (cwd, [program, ...args], env = {}) => {
     env: { ...environment, ...toolPath, ...env },
     timeout: 3_600_000,
   });
-  if (!ok)
+  if (!ok) {
     throw new Error(
       `\`${[program, ...args].join(' ')}\` failed:\n${stdout.slice(-3000)}${stderr.slice(-3000)}`,
     );
+  }
   return stdout;
 };
 
@@ -136,8 +137,9 @@ const copyRepository = async (target) => {
   const files = (
     await runIn(root, ['git', 'ls-files', '-z', '--cached', '--others', '--exclude-standard'])
   ).split('\0');
-  for (const file of files.filter((each) => each !== '' && existsSync(inRoot(each))))
+  for (const file of files.filter((each) => each !== '' && existsSync(inRoot(each)))) {
     cpSync(inRoot(file), join(target, file));
+  }
   await runIn(target, ['git', 'init', '--quiet', '--initial-branch=main']);
   const settings = {
     'user.name': 'rehearsal',
@@ -145,8 +147,9 @@ const copyRepository = async (target) => {
     'commit.gpgSign': 'false',
     'tag.gpgSign': 'false',
   };
-  for (const setting of Object.entries(settings))
+  for (const setting of Object.entries(settings)) {
     await runIn(target, ['git', 'config', ...setting]);
+  }
   await commitAll(target, 'Copy the working tree');
 };
 
@@ -185,8 +188,9 @@ export const startRegistry = async (storage) => {
  */
 export const createSandbox = async ({ keep }) => {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'gardener-inplace-release-')));
-  if (!keep)
+  if (!keep) {
     process.once('exit', () => rmSync(folder, { recursive: true, force: true, maxRetries: 3 }));
+  }
   const repository = join(folder, 'gardener-inplace');
   await Promise.all([installTools(tools), copyRepository(repository)]);
 

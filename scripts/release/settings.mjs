@@ -20,17 +20,19 @@ export const product = 'gardener-inplace';
  * @throws Error that says what to set
  */
 export const readSettings = ({ GITHUB_REPOSITORY: repository = '', RELEASE_REGISTRY: given }) => {
-  if (!/^[\w-]+\/[\w.-]+(?<!\.git|\.)$/.test(repository))
+  if (!/^[\w-]+\/[\w.-]+(?<!\.git|\.)$/.test(repository)) {
     throw new Error('Set GITHUB_REPOSITORY to OWNER/NAME: all that is published links to it.');
+  }
   const namespace = given || `ghcr.io/${repository.split('/')[0]?.toLowerCase()}`;
   // Without a dot or a port in the first part, clients would take it for a user of Docker Hub.
   const registry = /^([a-z0-9-]+(?:\.[a-z0-9.-]+(?::\d+)?|:\d+))(?:\/[a-z0-9][a-z0-9._-]*)*$/.exec(
     namespace,
   )?.[1];
-  if (registry === undefined)
+  if (registry === undefined) {
     throw new Error(
       `Set RELEASE_REGISTRY to HOST/PATH in lower case, such as registry.example/team, not to "${namespace}".`,
     );
+  }
   return {
     repository,
     source: `https://github.com/${repository}`,

@@ -34,10 +34,11 @@ const addChangesetsForInlined = () => {
 
 await asCommand(async () => {
   // Without a `--`, npm takes --dry-run for its own, and runs the script anyway.
-  if (process.argv.length > 2 || process.env.npm_config_dry_run === 'true')
+  if (process.argv.length > 2 || process.env.npm_config_dry_run === 'true') {
     throw new Error(
       'release:version takes no arguments, and has no dry run. See docs/maintainers/releasing.md.',
     );
+  }
   if ((await install()) !== 0) throw new Error('The dependencies could not be installed.');
   addChangesetsForInlined();
   await mustRun(inRoot('node_modules/.bin/changeset'), ['version']);

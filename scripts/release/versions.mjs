@@ -19,8 +19,9 @@ const versionOf = (folder) => readJson(inRoot('packages', folder, 'package.json'
 /** @throws Error if the programs disagree */
 export const programVersion = () => {
   const versions = [...new Set(programs.map(versionOf))];
-  if (versions.length > 1)
+  if (versions.length > 1) {
     throw new Error(`${programs.join(', ')} must have one version, not ${versions.join(' and ')}.`);
+  }
   return versionOf('cli');
 };
 
@@ -32,10 +33,11 @@ export const readChart = () => readFileSync(inRoot(chartFolder, 'Chart.yaml'), '
  * @throws Error unless the chart has each of its two versions once
  */
 export const versionedChart = (chart, version) => {
-  if (chart.match(/^version: /gm)?.length !== 1 || chart.match(/^appVersion: /gm)?.length !== 1)
+  if (chart.match(/^version: /gm)?.length !== 1 || chart.match(/^appVersion: /gm)?.length !== 1) {
     throw new Error(
       `${chartFolder}/Chart.yaml must have one line for "version" and one for "appVersion".`,
     );
+  }
   return chart
     .replace(/^version: .*/m, `version: ${version}`)
     .replace(/^appVersion: .*/m, `appVersion: '${version}'`);
@@ -51,18 +53,21 @@ export const requireVersions = () => {
   const help = 'Run `npm run release:version` and commit the result first.';
   if (changesets().length > 0) throw new Error(`There are unreleased changesets. ${help}`);
   const unversioned = packageNames().find((folder) => versionOf(folder) === '0.0.0');
-  if (unversioned !== undefined)
+  if (unversioned !== undefined) {
     throw new Error(
       `packages/${unversioned} still has version 0.0.0, so it needs a changeset. ${help}`,
     );
-  if (versionedChart(readChart(), programVersion()) !== readChart())
+  }
+  if (versionedChart(readChart(), programVersion()) !== readChart()) {
     throw new Error(`The chart does not have the version of the programs. ${help}`);
+  }
   const changes = execFileSync('git', ['status', '--short', '--untracked-files=normal'], {
     cwd: root,
     encoding: 'utf8',
   });
-  if (changes !== '')
+  if (changes !== '') {
     throw new Error(`There are uncommitted changes. Commit or remove them first:\n${changes}`);
+  }
 };
 
 /** @type {(file: string, pattern: RegExp) => string} */

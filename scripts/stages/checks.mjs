@@ -104,8 +104,9 @@ export const runChecks = async (names) => {
   /** @type {[string, number][]} */
   const codes = [];
   const work = async () => {
-    for (let name = waiting.shift(); name !== undefined; name = waiting.shift())
+    for (let name = waiting.shift(); name !== undefined; name = waiting.shift()) {
       codes.push([name, await runAside(name)]);
+    }
   };
   await Promise.all([work(), work()]);
   return codes;

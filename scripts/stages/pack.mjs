@@ -69,10 +69,12 @@ const isJson = (path) => {
 
 /** Why nothing can be installed into this folder. */
 const folderProblem = (cwd) => {
-  if ((cwd + sep).startsWith(root + sep))
+  if ((cwd + sep).startsWith(root + sep)) {
     return 'Run this in the folder of your project, outside the clone.';
-  if (existsSync(join(cwd, 'package.json')) && !isJson(join(cwd, 'package.json')))
+  }
+  if (existsSync(join(cwd, 'package.json')) && !isJson(join(cwd, 'package.json'))) {
     return 'package.json is not valid JSON. Repair it first.';
+  }
   return statSync(join(cwd, 'vendor'), { throwIfNoEntry: false })?.isFile()
     ? 'The tarballs go into ./vendor, but that is a file.'
     : undefined;
@@ -95,12 +97,13 @@ export const installCommand = async (args) => {
   );
   if (usageCode !== undefined) return usageCode;
   return withTarballs(names, async (packed) => {
-    if (isGlobal)
+    if (isGlobal) {
       return run(
         'npm',
         ['install', '--global', noRegistry, ...packed.map(({ tarball }) => tarball)],
         { cwd },
       );
+    }
     // It imports `yaml`, which a new clone has only after the build.
     const { installInto } = await import('../installer/install.mjs');
     return installInto(cwd, packed, flags.length > 0);

@@ -46,8 +46,9 @@ const runTests = async ({ names = [], jestArgs, level, notes = [] }) => {
   if (built === 0 && jestArgs !== undefined) codes.push(['jest', await stage('jest', jestStage)]);
 
   const failures = codes.filter(([, code]) => code !== 0);
-  if (counts.skipped > 0 && jestArgs?.length === 0)
+  if (counts.skipped > 0 && jestArgs?.length === 0) {
     console.log(`The skipped tests need ${lacking}; see docs/maintainers/testing.md.`);
+  }
   for (const note of built === 0 ? notes : []) console.log(note);
   if (failures.length > 0) console.log(`failed: ${failures.map(([title]) => title).join(', ')}`);
   console.log(closingLine(counts));

@@ -28,14 +28,16 @@ export const parseStages = (table) => {
       rest.length > 0 ||
       !(Number(minutes) > 0 && Number(minutes) <= 600) ||
       (need !== '' && needs === undefined)
-    )
+    ) {
       throw new Error(
         `.ci/run: write "title | minutes | ${knownNeeds.join(', ')} or nothing | command", not "${line}"`,
       );
-    if (/["'`&;$<>*\\]/.test(command))
+    }
+    if (/["'`&;$<>*\\]/.test(command)) {
       throw new Error(
         `.ci/run: no shell reads the commands, so put this one in a script: ${command}`,
       );
+    }
     return {
       title,
       minutes: Number(minutes),

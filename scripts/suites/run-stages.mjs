@@ -60,11 +60,12 @@ const provideProgram = async (program) => {
 
 const interruption = () => {
   const stopping = new AbortController();
-  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+  for (const name of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
     process.on(name, () => {
       console.error('\nstopping; the running stage gets a few seconds to clean up');
       stopping.abort();
     });
+  }
   process.stdout.on('error', () => stopping.abort());
   return stopping.signal;
 };
@@ -124,7 +125,9 @@ const runStage = async (
       'end of output.txt:',
       ...lastLines(output, 30),
     ];
-  } else rmSync(folder, { recursive: true, force: true });
+  } else {
+    rmSync(folder, { recursive: true, force: true });
+  }
   write(`#### ${title} after ${outcome.took}: ${resultOf(outcome)}\n`);
   return outcome;
 };

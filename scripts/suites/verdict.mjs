@@ -68,8 +68,9 @@ export const judge = (
   if (code !== 0) return fail(`exit code ${code}`);
   if (counts.failed > 0) return fail('it reported failures');
   if (leftOver.length > 0) return fail(`it left processes running: ${leftOver.join('; ')}`);
-  if (counts.skipped > 0 && missing !== undefined)
+  if (counts.skipped > 0 && missing !== undefined) {
     return { result: 'SKIPPED', reason: missing, counts };
+  }
   if (counts.skipped > 0 && !skipsUpstream) {
     const why = /^(?:== .*: )?skip(?:ped)?[:,]? (.+)$/m.exec(output)?.[1];
     return fail(`it skipped ${counts.skipped} of its checks${why === undefined ? '' : `: ${why}`}`);

@@ -19,11 +19,12 @@ export const readArguments = (args, env) => {
   if (args.includes('--help') || args.includes('-h')) return { text: usage, code: 0 };
   const names = args.filter((arg) => arg !== '--all');
   const unknown = names.find((name) => !suites.some((suite) => suite.name === name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     return {
       text: `Unknown ${unknown.startsWith('-') ? 'flag' : 'suite'} "${unknown}".\n\n${usage}`,
       code: 1,
     };
+  }
   // Without `--`, npm takes the flag for its own and passes it on like this.
   const isLong = args.includes('--all') || env['npm_config_all'] === 'true';
   const chosen = suites.filter(({ name }) => names.length === 0 || names.includes(name));

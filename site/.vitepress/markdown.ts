@@ -25,8 +25,9 @@ function labelCells({ core }: MarkdownRenderer): void {
     for (const [index, token] of tokens.entries()) {
       if (token.type === 'table_open') titles = [];
       if (token.type === 'tr_open') column = 0;
-      if (token.type === 'th_open')
+      if (token.type === 'th_open') {
         titles.push((tokens[index + 1]?.children ?? []).map(({ content }) => content).join(''));
+      }
       if (token.type === 'td_open') token.attrSet('data-column', titles[column++] ?? '');
     }
   });
@@ -43,8 +44,9 @@ function anchorRows({ core }: MarkdownRenderer): void {
     for (const [index, token] of tokens.entries()) {
       const [cell, text] = tokens.slice(index + 1, index + 3);
       const isBodyRow = token.type === 'tr_open' && cell?.type === 'td_open';
-      if (isBodyRow && text && /^`\S+`$/.test(text.content))
+      if (isBodyRow && text && /^`\S+`$/.test(text.content)) {
         token.attrSet('id', `row-${slugger.slug(text.content)}`);
+      }
     }
   });
 }

@@ -27,7 +27,8 @@ export function readSidebar(content: string): DefaultTheme.SidebarItem[] {
       (path) => path.endsWith('.md') && path !== 'index.md' && !path.startsWith('repository/'),
     )
     .filter((path) => !listed.includes(`/${path}`));
-  if (missing.length > 0)
+  if (missing.length > 0) {
     throw new Error(`Add these pages to "All pages" in docs/README.md: ${missing.join(', ')}`);
+  }
   return groups;
 }

@@ -35,8 +35,9 @@ function readEntries(): Map<string, string> {
     ) as Manifest;
     for (const [key, target] of Object.entries(exports)) {
       const source = typeof target === 'string' ? undefined : target['@gardener-inplace/source'];
-      if (source !== undefined && key !== './internal')
+      if (source !== undefined && key !== './internal') {
         entries.set(join(folder, source), name + key.slice(1));
+      }
     }
   }
   return entries;
@@ -46,8 +47,9 @@ function readEntries(): Map<string, string> {
 function warnOfBareExports(app: Application, project: ProjectReflection): void {
   for (const each of (project.children ?? []).flatMap((entry) => entry.children ?? [])) {
     const hasComment = [each, ...each.getAllSignatures()].some((part) => part.hasComment());
-    if (!hasComment && !each.isReference())
+    if (!hasComment && !each.isReference()) {
       app.logger.warn(`${each.getFriendlyFullName()} needs a doc comment`);
+    }
   }
 }
 
@@ -58,8 +60,9 @@ function mainApiOf(entry: DeclarationReflection): DeclarationReflection[] {
     .map(({ text }) => text.trim());
   return [...new Set(names)].map((name) => {
     const found = entry.children?.find((each) => each.name === name);
-    if (found === undefined || found.isDeprecated())
+    if (found === undefined || found.isDeprecated()) {
       throw new Error(`the main API of ${entry.name} names ${name}, which is gone or deprecated`);
+    }
     return found;
   });
 }
@@ -137,12 +140,14 @@ export async function writeApiReference(base: string): Promise<string> {
     JSX.createElement('link', { rel: 'icon', href: 'data:,' }),
   );
   const project = await app.convert();
-  if (project === undefined)
+  if (project === undefined) {
     throw new Error('typedoc could not read the packages; see its messages above');
+  }
   app.validate(project);
   warnOfBareExports(app, project);
   await app.generateDocs(project, join(content, 'public/api'));
-  if (app.logger.hasWarnings() || app.logger.hasErrors())
+  if (app.logger.hasWarnings() || app.logger.hasErrors()) {
     throw new Error('Correct the doc comments that typedoc names above.');
+  }
   return listExports(app, project, base);
 }

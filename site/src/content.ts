@@ -45,8 +45,9 @@ function listFiles(): string[] {
  */
 export function pageOf(path: string): string {
   if (path === 'docs/README.md') return 'index.md';
-  if (path.startsWith('docs/') && (path.endsWith('.md') || isImage(path)))
+  if (path.startsWith('docs/') && (path.endsWith('.md') || isImage(path))) {
     return path.slice('docs/'.length);
+  }
   return isImage(path) ? `repository/${path}` : `repository/${path.replaceAll('.', '-')}.md`;
 }
 
@@ -108,10 +109,11 @@ export function writeContent(inserts: Inserts): void {
     if (!path.endsWith('.md')) return linked;
     return linked.replaceAll(insert, (_, name: string) => {
       const markdown = inserts[name];
-      if (markdown === undefined)
+      if (markdown === undefined) {
         throw new Error(
           `${path} asks for "${name}", but the site has only ${Object.keys(inserts).join(', ')}`,
         );
+      }
       return markdown;
     });
   }

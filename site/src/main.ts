@@ -55,8 +55,9 @@ async function main(): Promise<void> {
   const values = readFlags();
   const { base = '/' } = values;
   if (values.help) return console.log(usage);
-  if (!/^\/([\w.-]+\/)*$/.test(base))
+  if (!/^\/([\w.-]+\/)*$/.test(base)) {
     throw new Error(`--base takes a path that starts and ends with a slash, not "${base}"`);
+  }
 
   rmSync(content, { recursive: true, force: true });
   writeContent({

@@ -25,8 +25,9 @@ export default class SuiteEnvironment extends LeanEnvironment {
   /** Long tests print as they go, and end what they started when a signal arrives. */
   #openSandbox() {
     this.global.console = console;
-    for (const method of ['on', 'once', 'off', 'exit'])
+    for (const method of ['on', 'once', 'off', 'exit']) {
       this.global.process[method] = process[method].bind(process);
+    }
   }
 }
 

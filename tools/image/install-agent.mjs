@@ -33,10 +33,11 @@ for (;;) {
     env,
     stdio: 'inherit',
   });
-  if (error)
+  if (error) {
     console.error(
       `cannot run nsenter: ${error.message}\n  help: build the image on a base that has it`,
     );
+  }
   if (status !== updateIsRunning) process.exit(status ?? 1);
   console.log(`Trying again in ${retrySeconds} s.`);
   await sleep(retrySeconds * 1000);

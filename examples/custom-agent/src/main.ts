@@ -48,12 +48,14 @@ function work({ order, next }: Journal, isWithdrawn: boolean): Journal['next'] {
   if (target === undefined) throw new Error('the controller has named no target');
   const running = os('version');
   if (running === target) return 'report';
-  if (os('boot-id') !== bootID)
+  if (os('boot-id') !== bootID) {
     throw new Error(`the machine has booted ${running} instead of ${target}`);
-  if (isWithdrawn)
+  }
+  if (isWithdrawn) {
     throw new Error(
       'the node was uncordoned or its update was canceled, so it may have pods again',
     );
+  }
   if (next === 'install') execFileSync(osTool, ['install', target], { stdio: 'inherit' });
   // The shutdown may kill this command, so its end says nothing. If no reboot follows, the
   // controller's timeout fails the node.
@@ -64,8 +66,9 @@ function work({ order, next }: Journal, isWithdrawn: boolean): Journal['next'] {
 async function step(): Promise<void> {
   const node = await request({ method: 'GET' });
   if (!existsSync(journalFile)) {
-    if (mayStart(node))
+    if (mayStart(node)) {
       save({ order: orderOf(node, { now: new Date(), bootID: os('boot-id') }), next: 'install' });
+    }
     return;
   }
   const journal = JSON.parse(readFileSync(journalFile, 'utf8')) as Journal;

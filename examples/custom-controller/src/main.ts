@@ -70,8 +70,9 @@ async function reconcile() {
   };
   // before any write; throws if it has changed since it was read
   await core.replaceNamespacedConfigMap({ ...configMap, body: stored });
-  for (const { subject, why, writes } of plan.decisions)
+  for (const { subject, why, writes } of plan.decisions) {
     console.log(subject, why, await sendWrites(writes, config, { evictions: memory }));
+  }
   dueAt = Math.min(dueAt, Date.now() + (plan.requeueAfter ?? Infinity));
 }
 

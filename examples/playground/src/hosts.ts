@@ -44,8 +44,9 @@ export async function runHost(
     );
 
   async function act(node: Node, pools: readonly InPlacePool[]): Promise<unknown> {
-    if (node.status?.nodeInfo?.kernelVersion !== running)
+    if (node.status?.nodeInfo?.kernelVersion !== running) {
       return patch({ status: { nodeInfo: { kernelVersion: running } } }, 'status');
+    }
     const installed = annotationsOf(node)[installedKernel] ?? running;
     const { bootID } = await host.facts();
     const step = nextStep(node, pools, {

@@ -8,13 +8,15 @@ A version that ends with -broken does not boot, and the host falls back to its f
 A version that ends with -crashing boots, but the application web crashes on it.`;
 
 async function main([version = '', ...others]: readonly string[]): Promise<void> {
-  if (!/^\d[\w.+-]{0,62}$/.test(version) || others.length > 0)
+  if (!/^\d[\w.+-]{0,62}$/.test(version) || others.length > 0) {
     throw new Error('give one version, such as 6.12.2');
+  }
   const client = await createKubeClient({ userAgent: 'playground' });
   const count = await installKernel(client, version);
   await client.close();
-  if (count === 0)
+  if (count === 0) {
     throw new Error('this cluster has no simulated hosts; paste the export line of the playground');
+  }
   console.log(`installed ${version} on ${count} hosts`);
 }
 

@@ -83,8 +83,9 @@ export async function startPlayground({
     handOver.abort();
     await controller;
   }
-  if (nodesOnly || inPlacePool)
+  if (nodesOnly || inPlacePool) {
     hideGardener(cluster, inPlacePool ? resources.inPlacePools.group : undefined);
+  }
   return {
     kubeconfig: cluster.kubeconfig().replace('namespace: default', `namespace: ${scene.namespace}`),
     cluster,
@@ -200,7 +201,9 @@ function hideGardener({ faults }: TestCluster, except: string | undefined): void
     reason: 'NotFound',
     message: 'the server could not find the requested resource',
   } as const;
-  for (const { group, plural } of Object.values(resources))
-    if (group !== except && /\.(gardener\.cloud|sapcloud\.io)$/.test(group))
+  for (const { group, plural } of Object.values(resources)) {
+    if (group !== except && /\.(gardener\.cloud|sapcloud\.io)$/.test(group)) {
       faults.add({ match: { resource: plural, userAgent: 'kubectl' }, effect });
+    }
+  }
 }

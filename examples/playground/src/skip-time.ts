@@ -51,10 +51,12 @@ export async function skipTimeOnRequest(
     const { [skip]: duration = '', ...annotations } = pool.metadata.annotations ?? {};
     store.put(resources.inPlacePools, { ...pool, metadata: { ...pool.metadata, annotations } });
     const milliseconds = readDuration(duration);
-    if (milliseconds === undefined)
+    if (milliseconds === undefined) {
       console.error(`${skip} takes a duration such as 5m, not "${duration}"`);
-    else
-      for (const kind of aging)
+    } else {
+      for (const kind of aging) {
         for (const object of store.list(kind)) store.put(kind, olderBy(milliseconds, object));
+      }
+    }
   }
 }

@@ -67,8 +67,9 @@ export async function skipMinorVersion({ landscape, screen, views }: Stage): Pro
     'an update that skips a minor was not refused',
   );
 
-  for (const { field = '', message = '' } of answer.causes)
+  for (const { field = '', message = '' } of answer.causes) {
     screen.line(`refused: ${field}: ${message}`);
+  }
   checkRules(answer.causes, 'spec.kubernetes.version', 'V-SHOOT-12');
 }
 
@@ -86,10 +87,11 @@ export function planPath({ manifests: { cloudProfile }, screen, views }: Stage):
     cloudProfile,
     now: new Date().toISOString(),
   });
-  for (const [index, { kubernetes, image }] of steps.entries())
+  for (const [index, { kubernetes, image }] of steps.entries()) {
     screen.line(
       `step ${index + 1}: Kubernetes ${kubernetes}, image ${image.name} ${image.version}`,
     );
+  }
   const isOnPath = steps.some(({ kubernetes }) => kubernetes === wanted.kubernetes);
   check(
     isOnPath,

@@ -60,11 +60,12 @@ export function declaredFeaturesHandler(options: HandlerInput): Handler {
     const isOtherResource =
       typeof resource.resource === 'string' &&
       !['pods', 'resourceslices'].includes(resource.resource);
-    if (isOtherResource)
+    if (isOtherResource) {
       return withWarnings(allowed, [
         'this webhook checks only pods and ResourceSlices: correct its rules or its path',
         ...warnings,
       ]);
+    }
     const verdict = admit(
       { operation, resource: resource.resource, subresource: subResource ?? '', object, oldObject },
       { nodes, isReady: isReady() },

@@ -33,10 +33,11 @@ export const unknownOptions = (options: object): readonly string[] =>
     .map(([key]) => `the option "${key}" is unknown, and has no effect`);
 
 export function requireFunction(name: string, value: unknown): void {
-  if (typeof value !== 'function')
+  if (typeof value !== 'function') {
     throw new TypeError(
       `the option "${name}" ${value === undefined ? 'is required: pass' : 'must be'} a function`,
     );
+  }
 }
 
 /**

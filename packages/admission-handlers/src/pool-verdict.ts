@@ -76,8 +76,9 @@ function reviewWithPolicy(
   const written = pool?.spec?.policy;
   if (!isRecord(written)) return review;
   const policy = checkPolicy(written);
-  if (!policy.ok)
+  if (!policy.ok) {
     return { ...review, errors: [...review.errors, ...policy.errors.map(asFieldError)] };
+  }
   const ofKeys = policyWarnings(
     policy.value,
     'nodes',

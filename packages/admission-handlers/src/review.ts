@@ -64,8 +64,9 @@ const warningLength = 120;
 export function reviewProblem(body: unknown): string | undefined {
   if (typeof body !== 'object' || body === null) return 'the body is not a JSON object';
   const { apiVersion, kind, request } = body as Readonly<Record<string, unknown>>;
-  if (kind !== 'AdmissionReview' || apiVersion !== 'admission.k8s.io/v1')
+  if (kind !== 'AdmissionReview' || apiVersion !== 'admission.k8s.io/v1') {
     return 'the body is not an AdmissionReview of admission.k8s.io/v1';
+  }
   if (typeof request !== 'object' || request === null) return 'the review has no request';
   const { uid, resource } = request as Readonly<Record<string, unknown>>;
   if (typeof uid !== 'string' || uid === '') return 'the request has no uid';

@@ -26,8 +26,9 @@ export async function readCertificate({
     readFile(certificateFile, 'utf8'),
     readFile(keyFile, 'utf8'),
   ]);
-  if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key)))
+  if (!new X509Certificate(cert).checkPrivateKey(createPrivateKey(key))) {
     throw new Error('certificate and key do not match');
+  }
   return { cert, key };
 }
 

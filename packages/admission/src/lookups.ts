@@ -71,8 +71,9 @@ function createLiveReads(
       return new Map(items.map((object) => [keyOf(object), object]));
     } catch (error) {
       // A kind that was listed before has not become empty: its API is unavailable.
-      if (isKubeError(error) && error.code === 404 && !sources.informer(name).hasSynced())
+      if (isKubeError(error) && error.code === 404 && !sources.informer(name).hasSynced()) {
         return new Map();
+      }
       throw error;
     }
   };

@@ -59,8 +59,9 @@ export function asksForNothing(
   { operation, object, oldObject }: AdmissionRequest,
 ): boolean {
   const [after, before] = [object, oldObject] as readonly (Stored | null | undefined)[];
-  if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec))
+  if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec)) {
     return false;
+  }
   return judgedAnnotations(question).every((name) => {
     const stored = new Set(operationsIn(before?.metadata?.annotations?.[name]));
     return operationsIn(after.metadata?.annotations?.[name]).every((asked) => stored.has(asked));

@@ -46,10 +46,11 @@ const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
  * @throws TypeError if the list of questions is invalid.
  */
 export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): ReadonlySet<SourceName> {
-  if (asked !== undefined && !areQuestions(asked))
+  if (asked !== undefined && !areQuestions(asked)) {
     throw new TypeError(
       `questions can't be ${JSON.stringify(asked)}; name some of ${allQuestions.join(', ')}`,
     );
+  }
   const kindsOf = (question: WebhookQuestion): readonly SourceName[] => {
     const { reads, about } = needs[question];
     return asked === undefined && about !== undefined ? [...reads, about] : reads;
@@ -85,8 +86,9 @@ export function stateOf(
 ): QuestionState {
   const { reads, about } = needs[question];
   const no = (reason: string): QuestionState => ({ question, isAnswered: false, reason });
-  if (about !== undefined && reading(about) === 'absent')
+  if (about !== undefined && reading(about) === 'absent') {
     return no(`the cluster has no ${fullName(about)}`);
+  }
   for (const name of reads) {
     const found = reading(name);
     // Older Gardener releases have no NamespacedCloudProfiles.

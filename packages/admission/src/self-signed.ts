@@ -94,8 +94,9 @@ export function selfSigned(
     while (!signal.aborted) {
       const err: unknown = await register().then(onTrusted, (error: unknown) => error);
       const failure = err instanceof Error ? err.message : undefined;
-      if (failure !== undefined && failure !== logged && !signal.aborted)
+      if (failure !== undefined && failure !== logged && !signal.aborted) {
         log.warn({ err }, 'Webhook certificate is not registered yet');
+      }
       logged = failure;
       await sleep(
         clock,

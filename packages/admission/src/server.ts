@@ -91,8 +91,9 @@ export async function openServer(
   const { deadlineMilliseconds = defaultDeadlineMilliseconds } = options;
   const newShare = createShares(options.maximumBodyBytes);
   const listener: RequestListener = (request, response) => {
-    if (!request.socket.destroyed)
+    if (!request.socket.destroyed) {
       void serve(request, response, options, newShare(), () => !server.listening);
+    }
   };
   if (pair !== undefined) observer?.certificateRead(true);
   const server: Server | TlsServer =
@@ -156,9 +157,11 @@ async function serve(
     .then(written)
     .then((whole) => fitting(whole, share))
     .catch((err: unknown) => {
-      if (!request.complete || response.destroyed)
+      if (!request.complete || response.destroyed) {
         log.debug({ err }, 'Webhook client disconnected');
-      else log.error({ err }, 'Admission request failed');
+      } else {
+        log.error({ err }, 'Admission request failed');
+      }
       return written(failure(500, 'the request could not be answered'));
     });
   // A route may keep its body after the client has left, and a client may leave the response
@@ -175,8 +178,9 @@ async function serve(
   });
   const { code, text } = await Promise.race([answered, late]);
   clearTimeout(timer);
-  if (webhook !== undefined)
+  if (webhook !== undefined) {
     observer?.ended({ webhook, code, seconds: (performance.now() - begun) / 1000 });
+  }
   if (response.destroyed) return;
   const isUnread = !request.complete;
   response.writeHead(code, {
@@ -227,22 +231,25 @@ async function answer(
   const { isReady = () => true, maximumBodyBytes = defaultBodyBytes } = options;
   const path = pathOf(request);
   if (path === '/healthz' && request.method === 'GET') return { code: 200, body: { status: 'ok' } };
-  if (path === '/readyz' && request.method === 'GET')
+  if (path === '/readyz' && request.method === 'GET') {
     return isReady()
       ? { code: 200, body: { status: 'ok' } }
       : failure(503, 'the caches are not filled yet');
+  }
   const route = routeOf(request, options);
   if (route === undefined) return failure(404, 'no such path');
   if (request.method !== 'POST') return failure(405, 'only POST is supported');
-  if (!/^application\/json\b/.test(request.headers['content-type'] ?? ''))
+  if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) {
     return failure(415, 'the body must be application/json');
+  }
   const read = await readBody(request, maximumBodyBytes, share);
   if (read === 'later') return busy;
-  if (read === 'never')
+  if (read === 'never') {
     return failure(
       413,
       `the body is larger than ${maximumBodyBytes} bytes, or would take too much memory once parsed`,
     );
+  }
   let body: unknown;
   try {
     body = JSON.parse(read.text);

@@ -58,12 +58,14 @@ export async function reportStaleness(
           health.consecutiveFailures > 0
             ? { err: health.lastFailure }
             : { quietSeconds: health.quietMilliseconds / 1000 };
-        if (state.isStale)
+        if (state.isStale) {
           log.warn(
             { cache: name, ...cause },
             'Cache is stale; requests that need it read from the API server or are refused',
           );
-        else log.info({ cache: name }, 'Cache is current again');
+        } else {
+          log.info({ cache: name }, 'Cache is current again');
+        }
       }
       gauge?.set(state.isStale ? 1 : 0, { name });
     }

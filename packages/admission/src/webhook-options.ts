@@ -111,8 +111,9 @@ function placeProblems({
   readonly url?: unknown;
   readonly service?: unknown;
 }): readonly ConfigProblem[] {
-  if ((url === undefined) === (service === undefined))
+  if ((url === undefined) === (service === undefined)) {
     return [{ path: 'at', detail: 'must be either url or service', help: 'set exactly one' }];
+  }
   return typeof url !== 'string' || URL.canParse(url)
     ? []
     : [{ path: 'at.url', detail: 'is not a URL', help: 'write https://HOST:PORT' }];

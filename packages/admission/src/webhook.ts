@@ -104,8 +104,9 @@ export function openWebhook(
   const names = sourcesOf(asked);
   // Handlers are built for each request. A mistake in their options must stop the start instead.
   shootHandler({ ...validation, now: new Date().toISOString(), cloudProfileOf: () => undefined });
-  if (server !== undefined)
+  if (server !== undefined) {
     declaredFeaturesHandler({ nodes: new Map(), isReady: () => false, server });
+  }
   const tell = createQuestionLog(log);
   let resolveSynced: (isSynced: boolean) => void = () => undefined;
   const synced = new Promise<boolean>((resolve) => {
@@ -198,8 +199,9 @@ export function openWebhook(
 function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
   const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
   if (!name) return undefined;
-  if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile')
+  if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') {
     return lookups<CloudProfile>('cloudprofiles').get(name);
+  }
   const own = lookups<NamespacedCloudProfile>('namespacedcloudprofiles').get(
     `${metadata?.namespace ?? ''}/${name}`,
   );

@@ -106,8 +106,9 @@ describe('§8.5 metrics of the certificate', () => {
     expect(await numberOf('certwatcher_read_certificate_total')).toBe(1);
     expect(await numberOf('certwatcher_read_certificate_errors_total')).toBe(0);
     await writeFile(tls.keyFile, 'no key');
-    while ((await numberOf('certwatcher_read_certificate_errors_total')) === 0)
+    while ((await numberOf('certwatcher_read_certificate_errors_total')) === 0) {
       await new Promise((resolve) => setTimeout(resolve, 5));
+    }
     expect(await numberOf('certwatcher_read_certificate_errors_total')).toBeGreaterThan(0);
     expect(await numberOf('certwatcher_read_certificate_total')).toBeGreaterThan(1);
   });

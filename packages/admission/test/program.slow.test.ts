@@ -94,8 +94,9 @@ describe('the program beside a cluster', () => {
 describe('the program beside a cluster with nothing of Gardener', () => {
   it('starts, and says which questions it answers and why it does not answer others', async () => {
     const cluster = await startTestCluster();
-    for (const resource of ['cloudprofiles', 'namespacedcloudprofiles', 'machinedeployments'])
+    for (const resource of ['cloudprofiles', 'namespacedcloudprofiles', 'machinedeployments']) {
       cluster.faults.add({ match: { resource }, effect: { type: 'error', code: 404 } });
+    }
     try {
       await start(cluster.url);
       const webhook = await urlOf('Webhook started');

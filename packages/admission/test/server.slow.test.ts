@@ -140,11 +140,12 @@ describe('the admission server', () => {
     const ca = await start({ certificatePollMilliseconds: 20 });
     const { pem } = await writeCertificate(directory, 'renewed');
     let peer = 'webhook';
-    while (peer === 'webhook')
+    while (peer === 'webhook') {
       peer = await post(pem, '/validate', '{}').then(
         ({ peer: seen }) => seen,
         () => 'webhook',
       );
+    }
     expect(peer).toBe('renewed');
     await rm(join(directory, 'tls.key'));
     expect((await post(pem, '/validate', '{}')).peer).toBe('renewed');

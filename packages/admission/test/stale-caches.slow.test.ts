@@ -90,8 +90,9 @@ function withoutRelists(): void {
   const direct = client;
   const seen = new Set<string>();
   const list: ClosableKubeClient['list'] = async (resource, options) => {
-    if (options?.signal === stopping.signal && seen.has(resource.plural))
+    if (options?.signal === stopping.signal && seen.has(resource.plural)) {
       await until(() => stopping.signal.aborted);
+    }
     seen.add(resource.plural);
     return direct.list(resource, options);
   };

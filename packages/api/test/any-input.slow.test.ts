@@ -147,11 +147,13 @@ const asked: readonly (readonly [string, object, readonly Question[]])[] = [
 function* damaged(value: unknown): Generator<unknown> {
   yield* junk;
   if (typeof value !== 'object' || value === null) return;
-  for (const [key, member] of Object.entries(value))
-    for (const other of damaged(member))
+  for (const [key, member] of Object.entries(value)) {
+    for (const other of damaged(member)) {
       yield Array.isArray(value)
         ? value.map((item: unknown, index) => (String(index) === key ? other : item))
         : { ...value, [key]: other };
+    }
+  }
 }
 
 describe('readers and writers answer objects of any shape', () => {

@@ -37,8 +37,9 @@ describe('types (checked by the compiler)', () => {
 
   it('narrow a strategy', () => {
     const strategy: string | undefined = 'AutoInPlaceUpdate';
-    if (isInPlace(strategy))
+    if (isInPlace(strategy)) {
       holds<Same<typeof strategy, 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate'>>();
+    }
     expect(isInPlace(strategy)).toBe(true);
   });
 

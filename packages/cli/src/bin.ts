@@ -16,8 +16,9 @@ const endsAtOnce =
   process.argv.includes('-');
 // On a machine with much memory, V8 lets the heap grow to four times what is in use, which for a
 // large cluster is most of a gigabyte.
-if (!endsAtOnce || process.argv.includes('-'))
+if (!endsAtOnce || process.argv.includes('-')) {
   process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=30');
+}
 // A second Ctrl-C ends the process at once, as without us.
 // `roll` has to end the commands of its checks and hooks, also if its terminal is closed or its
 // policy came from stdin.

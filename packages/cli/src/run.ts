@@ -50,12 +50,13 @@ async function dispatch(typed: readonly string[], options: RunOptions): Promise<
   if (before.includes('--version')) return dispatch(['version'], options);
   if (name === undefined) {
     // `-n $UNSET status` leaves no command, and must not look like a success.
-    if (words.length > 0 && !words.includes('--help') && !words.includes('-h'))
+    if (words.length > 0 && !words.includes('--help') && !words.includes('-h')) {
       throw new Problem('USAGE', {
         where: 'kubectl inplace',
         detail: 'no command specified',
         help: 'see kubectl inplace --help',
       });
+    }
     options.stdout.write(overview(commands, options.stdout));
     return 0;
   }
@@ -65,11 +66,12 @@ async function dispatch(typed: readonly string[], options: RunOptions): Promise<
     options.stdout.write(commandHelp(command, options.stdout));
     return 0;
   }
-  if (extra.length > 0)
+  if (extra.length > 0) {
     writeLine(
       options.stderr,
       `warning: ignoring extra arguments: ${extra.map((word) => JSON.stringify(word)).join(', ')}`,
     );
+  }
   const { execute } = await command.load();
   try {
     const call = await withPlainNames({ ...options, command: name, positionals, flags }, command);

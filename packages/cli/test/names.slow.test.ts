@@ -56,8 +56,9 @@ it.each([
   for (const command of commands) {
     const wanted = await run(`${command} ${plain}`);
     expect([command, wanted.code]).toEqual([command, 0]);
-    for (const form of forms)
+    for (const form of forms) {
       expect([command, form, await run(`${command} ${form}`)]).toEqual([command, form, wanted]);
+    }
   }
 });
 

@@ -91,8 +91,9 @@ describe('with a node that is named like another pool', () => {
       [pool, plainNode('plain-1', pool, 'outdated')],
       [poolFixture('hand', 'Manual', 1)],
     );
-    for (let index = 0; index < 9; index++)
+    for (let index = 0; index < 9; index++) {
       landscape.cluster.store.put(resources.nodes, { metadata: { name: `other-${index}` } });
+    }
     for (const node of ['hand-1', 'plain-1']) putPod(node)(landscape);
   };
 

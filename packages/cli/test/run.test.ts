@@ -48,8 +48,9 @@ describe('the program', () => {
       const { code, stdout } = await runCommand([name, '--help']);
       expect(code).toBe(0);
       expect(stdout).toContain(`usage: kubectl inplace ${name}`);
-      for (const flag of commands.find((command) => command.name === name)?.flags ?? [])
+      for (const flag of commands.find((command) => command.name === name)?.flags ?? []) {
         expect(stdout).toContain(`--${flag}`);
+      }
       expect((await runCommand(['help', name])).stdout).toBe(stdout);
     },
   );
@@ -100,10 +101,11 @@ describe('the program', () => {
       /\(ClientNetwork\)\n {2}where: API server\n {2}help: check that the server in the kubeconfig is reachable\n$/,
     );
     await writeFile(`${folder}/far`, kubeconfig('https://api.test'));
-    for (const HTTPS_PROXY of [stopped.url, 'ftp://a'])
+    for (const HTTPS_PROXY of [stopped.url, 'ftp://a']) {
       expect(
         (await runCommand(['lint'], { env: { KUBECONFIG: `${folder}/far`, HTTPS_PROXY } })).stderr,
       ).toContain('help: check the proxy');
+    }
     expect((await runCommand(['lint', '--kubeconfig', `${folder}/none`])).stderr).toMatch(
       /\(ClientConfiguration\)/,
     );

@@ -12,9 +12,11 @@ async function loadedBy(file: string, seen = new Set<string>()): Promise<Readonl
   for (const [, specifier = ''] of source.matchAll(
     /^(?:import|export)(?! type)[^;]*? from '([^']+)';/gms,
   )) {
-    if (specifier.startsWith('.'))
+    if (specifier.startsWith('.')) {
       await loadedBy(join(file, '..', specifier.replace(/\.js$/, '.ts')), seen);
-    else seen.add(specifier);
+    } else {
+      seen.add(specifier);
+    }
   }
   return seen;
 }

@@ -13,8 +13,9 @@ beforeEach(async () => {
 afterEach(() => garden.stop());
 
 const refuse = (code: number, ...plurals: readonly string[]): void => {
-  for (const resource of plurals)
+  for (const resource of plurals) {
     garden.cluster.faults.add({ match: { resource }, effect: { type: 'error', code } });
+  }
 };
 
 const commands = [

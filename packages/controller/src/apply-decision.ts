@@ -33,9 +33,10 @@ export async function applyDecision(
   requireOptions('applyDecision: decision', decision, ['writes']);
   requireOptions('applyDecision', options, ['control']);
   const { control, target = control, evictions, signal } = options;
-  if (![control, target].every((client) => typeof client?.evict === 'function'))
+  if (![control, target].every((client) => typeof client?.evict === 'function')) {
     throw new TypeError(
       'applyDecision: control and target must be clients from createKubeClient({ kubeconfig, userAgent })',
     );
+  }
   return sendWrites(decision.writes, control, { target, evictions, signal });
 }

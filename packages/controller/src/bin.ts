@@ -67,12 +67,13 @@ async function run({
 
   const work = (until: AbortSignal, lost?: AbortSignal): Promise<void> => {
     metrics.setLeader(leaseName, true);
-    if (inPlacePools)
+    if (inPlacePools) {
       return runInPlacePools(
         { client: control, namespace, log, clock, recorder, metrics, onWatching },
         until,
         lost,
       );
+    }
     return runPoolController(
       {
         control,

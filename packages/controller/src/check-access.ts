@@ -60,9 +60,11 @@ export async function checkAccess({
   for (const [at, result] of results.entries()) {
     const clusterOf = at === 0 ? 'machines' : 'nodes';
     if (result.status === 'fulfilled') continue;
-    if (result.reason instanceof MissingAccessError) missing.push(result.reason);
-    else if (signal?.aborted !== true)
+    if (result.reason instanceof MissingAccessError) {
+      missing.push(result.reason);
+    } else if (signal?.aborted !== true) {
       log.warn({ err: result.reason, clusterOf }, 'RBAC permissions could not be checked');
+    }
   }
   if (missing.length > 0) throw new AggregateError(missing);
 }

@@ -90,27 +90,33 @@ const notForInPlacePools = {
 export function* furtherProblems(config: unknown, prefix = ''): Generator<ConfigProblem> {
   const { policy, holdStrandedPods } = isRecord(config) ? config : {};
   const given = isRecord(config) && config['inPlacePools'] === true ? config : {};
-  for (const [key, help] of Object.entries(notForInPlacePools))
-    if (given[key] !== undefined)
+  for (const [key, help] of Object.entries(notForInPlacePools)) {
+    if (given[key] !== undefined) {
       yield { path: prefix + key, detail: 'has no effect with inPlacePools', help };
+    }
+  }
   const version = isRecord(holdStrandedPods) ? holdStrandedPods['kubernetesVersion'] : undefined;
-  if (typeof version === 'string' && !parseVersion(version).ok)
+  if (typeof version === 'string' && !parseVersion(version).ok) {
     yield {
       path: `${prefix}holdStrandedPods.kubernetesVersion`,
       detail: 'is not a version',
       help: 'write it like 1.36.2',
     };
+  }
   const checked = checkPolicy(isRecord(policy) ? policy : {});
-  for (const { field, detail } of checked.ok ? [] : checked.errors)
+  for (const { field, detail } of checked.ok ? [] : checked.errors) {
     yield { path: `${prefix}policy.${field}`, detail, help: 'correct the policy' };
-  if (checked.ok && checked.value.drainPodSelector !== undefined && given['policy'] === undefined)
+  }
+  if (checked.ok && checked.value.drainPodSelector !== undefined && given['policy'] === undefined) {
     yield {
       path: `${prefix}policy.drainPodSelector`,
       detail: "is not allowed for Gardener's pools (GEP-0031)",
       help: 'remove it',
     };
-  for (const { field, ...problem } of checked.ok ? commandProblems(checked.value) : [])
+  }
+  for (const { field, ...problem } of checked.ok ? commandProblems(checked.value) : []) {
     yield { path: `${prefix}policy.${field}`, ...problem };
+  }
 }
 
 const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [

@@ -71,10 +71,11 @@ export async function sendWrites(
   cluster: ClusterConnection,
   options: SendWritesOptions = {},
 ): Promise<SendWritesResult> {
-  if (!Array.isArray(writes) || !writes.every((write) => typeof write?.verb === 'string'))
+  if (!Array.isArray(writes) || !writes.every((write) => typeof write?.verb === 'string')) {
     throw new TypeError(
       'sendWrites: the first argument must be the `writes` of a plan or of a decision',
     );
+  }
   const [misspelt] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
   if (misspelt !== undefined) throw new TypeError(`sendWrites: ${misspelt}`);
   const { signal = new AbortController().signal } = options;
@@ -121,10 +122,11 @@ function clientOf(connection: ClusterConnection): KubeClient | Promise<KubeClien
   if (typeof connection === 'function') return createKubeClient({ fetch: connection, userAgent });
   const methods: Partial<KubeClient & KubeConfigShape> | undefined = connection;
   if (typeof methods?.evict === 'function') return connection as KubeClient;
-  if (typeof methods?.applyToHTTPSOptions !== 'function')
+  if (typeof methods?.applyToHTTPSOptions !== 'function') {
     throw new TypeError(
       'sendWrites: a cluster must be a KubeConfig, a function like fetch, or a client from createKubeClient',
     );
+  }
   const kubeconfig = connection as KubeConfigShape;
   // A client keeps the server and the login plugin of its start, but the caller may switch the
   // context.

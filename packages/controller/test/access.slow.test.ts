@@ -44,10 +44,11 @@ async function askedFor(
     const object = resource === 'leases' && verb !== 'create' && verb !== 'list' ? ` ${name}` : '';
     const right = `${verb} ${[resource, subresource].filter(Boolean).join('/')}${object}`;
     if (userAgent.startsWith('control ')) asked.add(`${at ?? 'everywhere'} ${right}`);
-    if (userAgent.startsWith('target '))
+    if (userAgent.startsWith('target ')) {
       asked.add(
         `${resource === 'events' || resource === 'leases' ? `target/${at}` : 'nodes'} ${right}`,
       );
+    }
   });
   const recorder = createPoolRecorder({ control, target });
   const elector = createLeaderElector({

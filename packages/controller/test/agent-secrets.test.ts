@@ -9,8 +9,9 @@ type Look = readonly [second: number, answer: string | number];
 async function lookAt(looks: readonly Look[]) {
   let [second, answer]: Look = [0, 404];
   const get = async () => {
-    if (typeof answer === 'number')
+    if (typeof answer === 'number') {
       throw new KubeError({ code: answer, reason: 'InternalError', message: 'not now' });
+    }
     return { metadata: { annotations: { [marks.secretChecksum]: answer } } };
   };
   let warnings = 0;
@@ -25,13 +26,14 @@ async function lookAt(looks: readonly Look[]) {
     clock,
   );
   const checksums: (string | undefined)[] = [];
-  for ([second, answer] of looks)
+  for ([second, answer] of looks) {
     checksums.push(
       await secrets.checksumOf(
         { namespace: 'kube-system', name: 'workers' },
         new AbortController().signal,
       ),
     );
+  }
   return { checksums, warnings };
 }
 

@@ -30,8 +30,9 @@ it.each([
       metadata: { name: 'a', labels, annotations: { [marks.appliedChecksum]: applied } },
     };
     const found = [];
-    for (minutes of [0, 9, 10])
+    for (minutes of [0, 9, 10]) {
       found.push(await secrets.versionsOf({ namespace: 'kube-system', name: 'agents' }, [node]));
+    }
     expect(found).toEqual(expected);
   },
 );

@@ -238,12 +238,14 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       labels[marks.selected] === undefined ||
       labels[marks.updateResult] !== undefined ||
       pool.outcomes[name] === 'hangs'
-    )
+    ) {
       return;
-    if (pool.outcomes[name] === 'fails')
+    }
+    if (pool.outcomes[name] === 'fails') {
       return putNode(name, { ...labels, [marks.updateResult]: 'failed' }, 'UpdateFailed', {
         [marks.updateFailedReason]: 'the disk is full, output: token=abc',
       });
+    }
     pool.updated.push(name);
     putNode(name, {}, 'UpdateSuccessful');
   }
@@ -270,8 +272,9 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
         (await sendWrites(next.patches, agent)).applied &&
         phase === 'Ready' &&
         !pool.outcomes[name]
-      )
+      ) {
         pool.updated.push(name);
+      }
     }
   }
 
@@ -288,16 +291,20 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
   }
   cluster.onWrite(({ name }) => wake(name));
   names.forEach(wake);
-  for (const name of names)
-    if (program === 'runConductor')
+  for (const name of names) {
+    if (program === 'runConductor') {
       putNode(name, { [marks.candidate]: 'true' }, 'CandidateForUpdate');
-    else putNode(name);
+    } else {
+      putNode(name);
+    }
+  }
 
-  if (program === 'runInPlacePools')
+  if (program === 'runInPlacePools') {
     await agent.create<InPlacePool>(resources.inPlacePools, {
       metadata: { name: 'pool' },
       spec: { nodeSelector: {}, upToDate: ['ask'], apply: ['update'], policy: { ...policy } },
     });
+  }
   if (program === 'runPoolController') {
     // The controller creates the Machines, and each gets one of the nodes.
     await agent.create(
@@ -335,10 +342,11 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
 /** The Events that every kind of pool has, such as `RolloutStarted` and `NodeReleased a`. */
 export const eventsOf = ({ events }: AnyPool): readonly string[] =>
   events.flatMap(({ reason, regarding }) => {
-    if (reason.startsWith('Rollout'))
+    if (reason.startsWith('Rollout')) {
       return nameOf(regarding as KubeObject).endsWith('pool')
         ? reason
         : `${reason} on another object`;
+    }
     return ['NodeReleased', 'UpdateFailed', 'NodeUnwritable'].includes(reason)
       ? `${reason} ${nameOf(regarding as KubeObject)}`
       : [];

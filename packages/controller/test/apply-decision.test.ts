@@ -42,8 +42,9 @@ it('rolls a pool together with planPool', async () => {
         machines: world.machines(),
         nodes: world.nodes(),
       };
-      for (const decision of planPool(snapshot, {}, new Date()))
+      for (const decision of planPool(snapshot, {}, new Date())) {
         await applyDecision(decision, { control: world.client });
+      }
       await new Promise((resolve) => setTimeout(resolve, 5));
     }
   }

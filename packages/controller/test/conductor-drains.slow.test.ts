@@ -78,12 +78,13 @@ it.each([
   async (code, answer) => {
     let isFailing = true;
     const evict: KubeClient['evict'] = (...request) => {
-      if (isFailing)
+      if (isFailing) {
         pool.cluster.faults.add({
           match: { subresource: 'eviction' },
           times: 1,
           effect: { type: 'error', code, message: answer },
         });
+      }
       return pool.target.evict(...request);
     };
     await pool.start({ target: { ...pool.target, evict } });

@@ -106,10 +106,12 @@ describe('an outage', () => {
   it('does not end a first list that keeps getting on', async () => {
     let requests = 0;
     const list: KubeClient['list'] = async (resource, options) => {
-      if (resource.plural !== 'pods' || options?.fieldSelector !== undefined)
+      if (resource.plural !== 'pods' || options?.fieldSelector !== undefined) {
         return pool.client.list(resource, options);
-      if ((requests += 1) % 2 === 0)
+      }
+      if ((requests += 1) % 2 === 0) {
         throw new KubeError({ code: 429, reason: 'TooManyRequests', message: 'slow down' });
+      }
       const page = await pool.client.list<never>(resource);
       return requests < 16 ? { ...page, continue: String(requests) } : page;
     };
@@ -240,8 +242,9 @@ describe('a Lease', () => {
     ['once more after a restart', 12, 1],
   ])('is created although that is refused %s', async (_, reads, creations) => {
     pool.cluster.faults.add({ match: { verb: 'create' }, effect: error(403), times: creations });
-    if (reads > 0)
+    if (reads > 0) {
       pool.cluster.faults.add({ match: { verb: 'get' }, effect: error(403), times: reads });
+    }
     await pool.start();
     await pool.until(hasEnded);
     expect(pool.end).toBe('done');

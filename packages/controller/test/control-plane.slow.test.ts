@@ -66,12 +66,13 @@ it.each([
       writes += 1;
     });
     const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };
-    for (const name of ['pool-z1', 'second-z1'])
+    for (const name of ['pool-z1', 'second-z1']) {
       await client.patch(
         resources.machineDeployments,
         { namespace, name },
         { type: 'merge', body },
       );
+    }
     while (!world.nodes().every(isUpdated)) {
       controller = start();
       writes = 0;

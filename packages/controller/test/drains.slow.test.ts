@@ -25,8 +25,9 @@ const guard = (app: string, minAvailable: number, node?: string) =>
 function follow(): string[] {
   const seen: string[] = [];
   fleet.cluster.onWrite(({ verb, subresource, name }) => {
-    if (name.startsWith('osd-'))
+    if (name.startsWith('osd-')) {
       seen.push(subresource === undefined ? verb : `${verb}/${subresource}`);
+    }
   });
   return seen;
 }

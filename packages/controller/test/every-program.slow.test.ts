@@ -115,8 +115,9 @@ describe.each(programs)('%s', (program) => {
       pool = await startAnyPool(program, { maxUnavailable: 2 });
       let repair = when === 'from the start' || program === 'runConductor' ? deny('a') : undefined;
       pool.cluster.onWrite(({ name, after }) => {
-        if (name === 'a' && (after as Node).metadata?.labels?.[marks.candidate] !== undefined)
+        if (name === 'a' && (after as Node).metadata?.labels?.[marks.candidate] !== undefined) {
           repair ??= deny('a');
+        }
       });
       let attempts = 0;
       pool.cluster.onRequest(({ verb, name }) => {

@@ -70,8 +70,9 @@ export async function startFleet({
 }: FleetOptions): Promise<Fleet> {
   const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
   const cluster = await startTestCluster({ now: () => new Date(time.clock.now()) });
-  if (forbidden !== undefined)
+  if (forbidden !== undefined) {
     cluster.faults.add({ match: { resource: forbidden }, effect: { type: 'error', code: 403 } });
+  }
   let check = (): string | undefined => 'not started';
   const onWatching = (given: typeof check): void => {
     check = given;
@@ -134,11 +135,12 @@ export async function startFleet({
     const end = time.clock.now() + mostMinutes * 60_000;
     return time.runUntil(() => isDone() || time.clock.now() >= end);
   };
-  for (const name of ['metal-v1', 'metal-v2'])
+  for (const name of ['metal-v1', 'metal-v2']) {
     await client.create<MachineClass>(resources.machineClasses, {
       metadata: { name, namespace },
       nodeTemplate: {},
     });
+  }
   await client.create(resources.machineDeployments, poolOf(nodes, maxUnavailable, drainTimeout));
   const isReady = ({ status }: Node): boolean =>
     status?.conditions?.some((each) => each.type === 'Ready' && each.status === 'True') === true;

@@ -106,12 +106,13 @@ async function startShoot() {
       client.patch(resources.shoots, shootName, { type: 'merge', body: { spec: changes } }),
     /** A real provider keeps a Machine with a finalizer until its server is gone. */
     async setFinalizers(finalizers: readonly string[]): Promise<void> {
-      for (const { metadata } of machines())
+      for (const { metadata } of machines()) {
         await client.patch(
           resources.machines,
           { namespace, name: metadata?.name ?? '' },
           { type: 'merge', body: { metadata: { finalizers } } },
         );
+      }
     },
   };
 }

@@ -128,8 +128,9 @@ async function actAsAgent(node: Node): Promise<void> {
     const next = transitionNode(node, phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
       now: new Date(),
     });
-    if (next.ok && (await sendWrites(next.patches, client)).applied && phase === 'Ready')
+    if (next.ok && (await sendWrites(next.patches, client)).applied && phase === 'Ready') {
       outdated.delete(updates[updates.push(name) - 1]!);
+    }
   }
 }
 
@@ -137,13 +138,16 @@ async function actAsAgent(node: Node): Promise<void> {
 async function until(condition: () => boolean): Promise<void> {
   const end = performance.now() + limitMilliseconds;
   while (!condition()) {
-    if (performance.now() > end)
+    if (performance.now() > end) {
       throw new Error(
         `the condition never held: ${JSON.stringify(pools().map(({ status }) => status))}`,
       );
-    for (const { metadata } of cluster.store.list(resources.pods) as readonly KubeObject[])
-      if (metadata?.deletionTimestamp !== undefined)
+    }
+    for (const { metadata } of cluster.store.list(resources.pods) as readonly KubeObject[]) {
+      if (metadata?.deletionTimestamp !== undefined) {
         cluster.store.remove(resources.pods, { namespace: 'lab', name: metadata.name! });
+      }
+    }
     for (const node of nodes()) await actAsAgent(node);
     await setTimeout(20);
   }
@@ -182,8 +186,9 @@ it('drains and updates a pool across a restart, and asks for nothing of Gardener
 it('takes one control plane node at a time over two pools, even with two leaders', async () => {
   putNodes(['a', 'b'], { pool: 'east', [marks.controlPlane]: '' });
   putNodes(['c'], { pool: 'west', [marks.controlPlane]: '' });
-  for (const name of ['east', 'west'])
+  for (const name of ['east', 'west']) {
     await createPool(name, { policy: { maxUnavailable: '100%' } });
+  }
   start();
   start();
   await until(() => reasons() === 'UpToDate,UpToDate');

@@ -135,8 +135,9 @@ export async function startManualPool(names: readonly string[]) {
   cluster.onWrite(({ after }) => {
     // The kubelet's part of an eviction.
     const { name = '', namespace, deletionTimestamp } = (after as Pod | undefined)?.metadata ?? {};
-    if (namespace && deletionTimestamp)
+    if (namespace && deletionTimestamp) {
       queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
+    }
   });
   return pool;
 }

@@ -96,8 +96,9 @@ function withLateAttempt(client: KubeClient, answered: AbortSignal | undefined):
   if (answered === undefined) return client;
   const patch: KubeClient['patch'] = async (resource, ...rest) => {
     const stored = await client.patch(resource, ...rest);
-    if (resource === resources.nodes && phase() === 'Updating')
+    if (resource === resources.nodes && phase() === 'Updating') {
       await sleep(time.clock, 60 * minute, answered);
+    }
     return stored as never;
   };
   return { ...client, patch };
@@ -385,11 +386,12 @@ it('a node that was left ready for a replaced target never gets that target', as
 
 it('a node whose pods cannot be listed before the call fails after the timeout', async () => {
   cluster.onWrite(() => {
-    if (phase() === 'Ready')
+    if (phase() === 'Ready') {
       cluster.faults.add({
         match: { verb: 'list', resource: 'pods' },
         effect: { type: 'error', code: 403 },
       });
+    }
   });
   await start('one', { policy: { updateTimeout: '2m' } });
   await pass(3);

@@ -116,13 +116,16 @@ function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = cli
 async function until(condition: () => boolean): Promise<void> {
   const end = performance.now() + limitMilliseconds;
   while (!condition()) {
-    if (performance.now() > end)
+    if (performance.now() > end) {
       throw new Error(
         `the condition never held after ${updates.join()}: ${lastPlan?.nodes.map(({ detail }) => detail).join('; ')}`,
       );
-    for (const { metadata } of pods())
-      if (metadata?.deletionTimestamp !== undefined)
+    }
+    for (const { metadata } of pods()) {
+      if (metadata?.deletionTimestamp !== undefined) {
         cluster.store.remove(resources.pods, { namespace: 'lab', name: metadata.name! });
+      }
+    }
     for (const each of nodes().filter((found) => !idle.has(nameOf(found)))) await actAsAgent(each);
     await setTimeout(20);
   }
@@ -136,8 +139,9 @@ async function actAsAgent(found: Node): Promise<void> {
     now: new Date(),
   });
   const isApplied = next.ok && (await sendWrites(next.patches, client)).applied;
-  if (isApplied && phase === 'Ready')
+  if (isApplied && phase === 'Ready') {
     updates.push([`${nameOf(found)}@${shown.claim?.target}`, ...left.map(nameOf)].join(' '));
+  }
 }
 
 it('leaves a control plane node alone until the etcd of one outside the pool is ready', async () => {
@@ -162,8 +166,9 @@ it('leaves a control plane node alone until the etcd of one outside the pool is 
 });
 
 it('two replicas roll a pool within its budget, each node once, across a restart', async () => {
-  for (const name of ['a', 'b', 'c'])
+  for (const name of ['a', 'b', 'c']) {
     cluster.store.put(resources.pods, readyPod(`web-${name}`, name, 'web'));
+  }
   putBudget(1);
   const policy = { maxUnavailable: 2 };
   const first = [start({ policy }), start({ policy })];

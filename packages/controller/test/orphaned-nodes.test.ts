@@ -28,8 +28,9 @@ it('nodes whose machines were deleted are given back, whether the record knows t
     const body = { metadata: { labels: { [marks.pool]: 'pool' } } };
     await world.client.patch(resources.nodes, { name }, { type: 'merge', body });
   }
-  for (const { metadata } of world.machines())
+  for (const { metadata } of world.machines()) {
     await world.client.delete(resources.machines, { namespace, name: metadata?.name ?? '' });
+  }
   world.startController();
   await world.until(() => world.nodes().length === 4 && world.nodes().every(isGivenBack));
   expect(world.nodes().map(({ metadata }) => metadata?.name)).toEqual([

@@ -42,19 +42,21 @@ async function prepare(
   pool = await startAnyPool(program);
   const renew = (names: readonly string[]): void => {
     const spec = { renewTime: new Date(pool.clock.now()).toISOString(), leaseDurationSeconds: 40 };
-    for (const name of names)
+    for (const name of names) {
       pool.cluster.store.put(resources.leases, {
         metadata: { namespace: 'kube-node-lease', name },
         spec,
       });
+    }
     pool.clock.startTimer(10_000, () => renew(['a', 'b', 'c']));
   };
   renew(['a', 'b', 'c', ...silent]);
   for (const name of silent) putOutsider(name);
   const counts = (lists = { leases: 0, resourceslices: 0 });
   pool.cluster.onRequest(({ verb, resource }) => {
-    if (verb === 'list' && (resource === 'leases' || resource === 'resourceslices'))
+    if (verb === 'list' && (resource === 'leases' || resource === 'resourceslices')) {
       counts[resource] += 1;
+    }
   });
   seen.length = 0;
 }
@@ -191,11 +193,12 @@ describe.each(programs)('%s', (program) => {
     const taints = [{ key: 'xid', effect: 'NoSchedule' }];
     const spec = { driver: 'gpu.example', pool: { name: 'gpus', generation: 1 } };
     seen.length = 0;
-    for (const nodeName of ['outsider', 'b'])
+    for (const nodeName of ['outsider', 'b']) {
       pool.cluster.store.put(resources.resourceSlices, {
         metadata: { name: nodeName },
         spec: { ...spec, nodeName, devices: [{ name: 'gpu' }, { name: 'broken', taints }] },
       });
+    }
     await pool.wait(0.015);
     expect(seen.at(-1)?.resourceSlices).toEqual([
       expect.objectContaining({ spec: { ...spec, nodeName: 'b', devices: [{}, { taints }] } }),

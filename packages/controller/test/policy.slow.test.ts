@@ -116,8 +116,9 @@ describe('a controller with a policy', () => {
     const withoutPodEvents = (client: KubeClient): KubeClient => ({
       ...client,
       async *watch<T extends KubeObject>(resource: Resource, options?: WatchOptions) {
-        for await (const event of client.watch<T>(resource, options))
+        for await (const event of client.watch<T>(resource, options)) {
           if (resource.plural !== 'pods') yield event;
+        }
       },
     });
     const metrics = createMetrics({ program: 'controller', version: '1' });

@@ -142,8 +142,9 @@ describe('the series of a status', () => {
       isIll: true,
     } as const;
     const down = { name: 'b', phase: 'Candidate', state: 'waiting', reason: 'NOT_READY' } as const;
-    for (const pool of ['gpu', 'storage'])
+    for (const pool of ['gpu', 'storage']) {
       pools.setStatus(pool, waitingFor('PODS_NOT_STARTING', [ill, down]));
+    }
     pools.remove('storage');
     expect(await linesOf(metrics, 'gardener_inplace_node_reason')).toEqual([
       'gardener_inplace_node_reason{pool="gpu",node="a",state="ill",reason="PODS_NOT_STARTING"} 1',

@@ -11,8 +11,9 @@ async function lookAt(looks: readonly Renewals[]) {
   const control = {
     get: async (_: unknown, { name }: { readonly name: string }) => {
       const renewTime = renewals[name];
-      if (renewTime === undefined)
+      if (renewTime === undefined) {
         throw new KubeError({ code: 404, reason: 'NotFound', message: 'no lease' });
+      }
       return {
         spec: {
           holderIdentity: renewTime === 'given up' ? '' : 'pod-1',

@@ -107,8 +107,9 @@ export const noticing = (
   ): Promise<T> => {
     const before = store.get(resource, object)?.metadata?.resourceVersion;
     const answer = await client.patch<T>(resource, object, patch, options);
-    if (answer.metadata?.resourceVersion === before)
+    if (answer.metadata?.resourceVersion === before) {
       inVain.push(`${resource.plural}/${object.name}: ${JSON.stringify(patch.body)}`);
+    }
     return answer;
   },
 });
@@ -164,11 +165,12 @@ export async function startVirtualPool({
         ).stopped,
     ),
   ];
-  for (const name of ['metal-v1', 'metal-v2', 'metal-v3'])
+  for (const name of ['metal-v1', 'metal-v2', 'metal-v3']) {
     await client.create<MachineClass>(resources.machineClasses, {
       metadata: { name, namespace },
       nodeTemplate: {},
     });
+  }
   await client.create(resources.machineDeployments, deploymentOf(replicas, maxUnavailable));
 
   const inVain: string[] = [];

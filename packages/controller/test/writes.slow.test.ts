@@ -27,8 +27,9 @@ describe('what the controller writes', () => {
       if (
         subresource !== 'status' ||
         (resource !== 'machinesets' && resource !== 'machinedeployments')
-      )
+      ) {
         return;
+      }
       statusWrites.set(`${resource}/${name}`, [
         ...(statusWrites.get(`${resource}/${name}`) ?? []),
         time.clock.monotonic(),

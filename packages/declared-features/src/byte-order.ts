@@ -22,8 +22,9 @@ export const byBytes = (a: string, b: string): number => {
 const isSorted = (names: readonly unknown[]): names is readonly string[] => {
   let previous: string | undefined;
   for (const name of names) {
-    if (typeof name !== 'string' || (previous !== undefined && byBytes(previous, name) >= 0))
+    if (typeof name !== 'string' || (previous !== undefined && byBytes(previous, name) >= 0)) {
       return false;
+    }
     previous = name;
   }
   return true;

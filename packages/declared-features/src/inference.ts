@@ -48,15 +48,17 @@ const infer = (
   targetVersion: Version,
   isNeeded: (feature: Feature) => boolean,
 ): Requirement => {
-  if (typeof targetVersion !== 'string')
+  if (typeof targetVersion !== 'string') {
     return fail('TARGET_VERSION_MISSING', targetVersion, 'target version cannot be nil');
+  }
   const version = readVersion(targetVersion);
-  if (version === undefined)
+  if (version === undefined) {
     return fail(
       'VERSION_UNPARSABLE',
       targetVersion,
       'target version is not a version such as 1.36.2',
     );
+  }
   let required: string[] | undefined;
   for (const feature of features) {
     try {

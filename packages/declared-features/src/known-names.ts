@@ -39,8 +39,9 @@ export function registeredNames(
 ): Result<readonly string[]> {
   let previous: string | undefined;
   for (const name of names) {
-    if (!registry.positions.has(name))
+    if (!registry.positions.has(name)) {
       return fail('FEATURE_UNKNOWN', name, `unknown feature ${textOf(name)}`);
+    }
     if (previous !== undefined && byBytes(previous, name) >= 0) {
       return fail(
         'LIST_NOT_SORTED',

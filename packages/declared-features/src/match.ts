@@ -39,8 +39,9 @@ export function match(
   const names: readonly string[] = Array.isArray(declared) ? declared : [];
   const set = required.length > fewNames ? new Set(names) : undefined;
   let missing: string[] | undefined;
-  for (const name of required)
+  for (const name of required) {
     if (!(set ? set.has(name) : names.includes(name))) (missing ??= []).push(name);
+  }
   return missing ? { isMatch: false, unsatisfied: sortedNames(missing) } : matched;
 }
 
@@ -66,7 +67,8 @@ export function matchNode(
     };
   }
   const detail = wrongKind(node, 'Node');
-  if (detail !== undefined)
+  if (detail !== undefined) {
     return { ok: false, error: { code: 'WRONG_KIND', value: undefined, detail } };
+  }
   return { ok: true, value: match(required, declaredFeaturesOf(node)) };
 }

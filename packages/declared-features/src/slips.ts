@@ -14,11 +14,13 @@ const checkedGates = new WeakSet<object>();
 
 /** With a misspelt gate, a release that has it off by default lets every pod fit. @internal */
 export function warnOfMisspeltGate(featureGates: unknown): void {
-  if (typeof featureGates !== 'object' || featureGates === null || checkedGates.has(featureGates))
+  if (typeof featureGates !== 'object' || featureGates === null || checkedGates.has(featureGates)) {
     return;
+  }
   checkedGates.add(featureGates);
-  for (const message of nearMisses(featureGates, ['NodeDeclaredFeatures'], 'feature gate'))
+  for (const message of nearMisses(featureGates, ['NodeDeclaredFeatures'], 'feature gate')) {
     warnOfSlip(message);
+  }
 }
 
 const changeKeys = [
@@ -32,7 +34,9 @@ const changeKeys = [
 /** A change with only unknown keys changes nothing, and so would look safe. @internal */
 export function warnOfUnknownChange(change: unknown): void {
   if (warnOfKind(change, 'NodeChange')) return;
-  for (const key of Object.keys(change ?? {}))
-    if (!changeKeys.includes(key))
+  for (const key of Object.keys(change ?? {})) {
+    if (!changeKeys.includes(key)) {
       warnOfSlip(`a change has no key "${key}"; its keys are ${changeKeys.join(', ')}`);
+    }
+  }
 }

@@ -57,8 +57,9 @@ const parse = (text: string): ComponentVersion | undefined => {
 };
 
 const compareIdentifiers = (a: string, b: string): number => {
-  if (isNumber.test(a) && isNumber.test(b))
+  if (isNumber.test(a) && isNumber.test(b)) {
     return Number(BigInt(a) > BigInt(b)) - Number(BigInt(a) < BigInt(b));
+  }
   return Number(a > b) - Number(a < b);
 };
 

@@ -23,8 +23,9 @@ for (const key of [
   'nodeName',
   'resources',
   'nodeSelectorTerms',
-])
+]) {
   cycle[key] = cycle;
+}
 for (const key of [
   'containers',
   'initContainers',
@@ -33,8 +34,9 @@ for (const key of [
   'conditions',
   'items',
   'devices',
-])
+]) {
   cycle[key] = [cycle];
+}
 const long = 'x'.repeat(10_000_000);
 
 /** What no JSON can hold, or what nobody would send. */
@@ -202,10 +204,11 @@ const questions: Readonly<Record<string, (odd: never, component: features.Compon
 
 describe.each(Object.keys(hostile))('%s', (name) => {
   it.each(Object.keys(questions))('is no reason for %s to throw', (question) => {
-    for (const version of ['1.35.2', '1.36.2', '1.37.0', '1.38.0'])
+    for (const version of ['1.35.2', '1.36.2', '1.37.0', '1.38.0']) {
       expect(() =>
         questions[question]?.(hostile[name] as never, { version, featureGates }),
       ).not.toThrow();
+    }
   });
 });
 

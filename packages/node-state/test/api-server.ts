@@ -23,11 +23,13 @@ function mergeConditions(
  */
 export function patched(node: Node, { subresource, body }: Request): Node {
   const { resourceVersion } = node.metadata ?? {};
-  if ((body.metadata?.resourceVersion ?? resourceVersion) !== resourceVersion)
+  if ((body.metadata?.resourceVersion ?? resourceVersion) !== resourceVersion) {
     throw new Error('the patch conflicts');
+  }
   const metadata = { ...body.metadata, resourceVersion: String(Number(resourceVersion) + 1) };
-  if (subresource === undefined)
+  if (subresource === undefined) {
     return mergePatch(node, { metadata, spec: body.spec ?? {} }) as Node;
+  }
   const conditions = mergeConditions(node.status?.conditions ?? [], body.status?.conditions ?? []);
   return mergePatch(node, { metadata, status: { conditions } }) as Node;
 }

@@ -108,10 +108,11 @@ describe.each(vocabularies)('transitionNode in the vocabulary %s', (vocabulary) 
 describe('transitionNode', () => {
   it('needs no actor, because phase and event select one row', () => {
     expect(new Set(rows.map(({ from, on }) => `${from} ${on}`)).size).toBe(rows.length);
-    for (const phase of phases)
+    for (const phase of phases) {
       expect(
         possibleTransitions(phase).filter(({ on }) => !rows.some((row) => row.on === on)),
       ).toEqual([]);
+    }
   });
 
   it('sends the cordon in a second patch if the status changes too', () => {

@@ -72,8 +72,9 @@ function keyOf(node: Node): string {
 function faultOf(node: Node): string | undefined {
   const { phase, marks: found } = decodeNode(node);
   if (found.ready && !found.cordoned) return 'it is in service and marked ready';
-  if (found.ready && (!holdsSlot(phase) || phase === 'Draining'))
+  if (found.ready && (!holdsSlot(phase) || phase === 'Draining')) {
     return `it is ${phase} and marked ready`;
+  }
   if (phase === 'Idle' && found.cordonOwner !== undefined) return 'it is Idle and has our cordon';
   return phase === 'Idle' && node.spec?.taints !== undefined
     ? 'it is Idle and has the taint of a rollout'
@@ -95,8 +96,9 @@ function* successors(
       const next = transitionNode(node, event, { now, vocabulary, target: 'v2' });
       let stored = node;
       for (const [index, patch] of (next.ok ? next.patches : []).entries()) {
-        if (index > 0 && 'taints' in ((patch.body as Node).spec ?? {}))
+        if (index > 0 && 'taints' in ((patch.body as Node).spec ?? {})) {
           throw new Error(`${event} replaces taints without a precondition`);
+        }
         stored = patched(stored, patch);
         yield { node: stored, path: [...path, `${event} (${vocabulary}, patch ${index + 1})`] };
       }

@@ -181,8 +181,9 @@ it('after any sequence of events, the noted target is one for which a success ca
         node = next.patches.reduce(patched, node);
         if (event === 'update-succeeded') installed = subject;
         if (event === 'already-updated') installed = found.claim?.target;
-        if (isAgent || event === 'already-updated')
+        if (isAgent || event === 'already-updated') {
           installing = event === 'attempt-started' ? subject : undefined;
+        }
         expect(notedTarget(node)).toBe(event === 'move-seen' ? installed : before);
       }
     },

@@ -87,8 +87,9 @@ export async function runNodeAgent({
       if (outcome.then !== 'follow') failures = 0;
       if (outcome.then === 'restart') return 'restart';
       if (outcome.secretName !== undefined) secrets.follow(outcome.secretName);
-      if (outcome.waitsFor !== told && outcome.waitsFor !== undefined)
+      if (outcome.waitsFor !== told && outcome.waitsFor !== undefined) {
         ports.logger.info({ for: outcome.waitsFor }, 'waiting');
+      }
       told = outcome.waitsFor ?? told;
       if (isIdle && (await credentials.check(false))) return 'restart';
       // The longer a unit takes, the less often it is looked at.
@@ -120,12 +121,14 @@ async function attempt(agent: Agent): Promise<Reconciliation | Trouble> {
     const outcome = await reconcile(agent);
     const { waitsFor, secretName } = outcome;
     if (outcome.then === 'wait') problems?.clear('jobs');
-    if (waitsFor !== 'config' || secretName === undefined) problems?.clear('reconcile');
-    else
+    if (waitsFor !== 'config' || secretName === undefined) {
+      problems?.clear('reconcile');
+    } else {
       problems?.report(
         'reconcile',
         missingSecret(secretName, `Secret ${secretName} does not exist or has no osc.yaml`),
       );
+    }
     return outcome;
   } catch (error) {
     agent.signal.throwIfAborted();

@@ -89,8 +89,9 @@ const desired = config({
 
 /** Runs until idle, starting anew each time the agent asks for it, as its supervisor does. */
 async function supervise(memory: MemoryNode): Promise<void> {
-  for (let starts = 0; starts < 10; starts += 1)
+  for (let starts = 0; starts < 10; starts += 1) {
     if ((await runUntilIdle(memory)) === 'idle') return;
+  }
   throw new Error('the agent restarts for ever');
 }
 

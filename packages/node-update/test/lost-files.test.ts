@@ -35,8 +35,9 @@ const files = [
 const osc = config({ files });
 
 async function bootAnew(memory: MemoryNode, version: string): Promise<void> {
-  for (const path of [...memory.files.keys()])
+  for (const path of [...memory.files.keys()]) {
     if (path.startsWith('/etc/')) await memory.ports.files.remove(path);
+  }
   memory.setOsRelease(osRelease(version));
   memory.reboot('boot-2');
 }

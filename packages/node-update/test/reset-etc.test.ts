@@ -33,8 +33,9 @@ const credentials = {
 
 /** Boots that version, with a fresh /etc. */
 async function bootAnew(memory: MemoryNode, version: string, bootID: string): Promise<void> {
-  for (const path of [...memory.files.keys()])
+  for (const path of [...memory.files.keys()]) {
     if (path.startsWith('/etc/')) await memory.ports.files.remove(path);
+  }
   memory.setOsRelease(osRelease(version));
   memory.reboot(bootID);
 }
@@ -66,8 +67,9 @@ const order = async (
 ): Promise<void> => {
   memory.setSecret(secretOf(config({ ...kept, ...parts })));
   makeReady(memory, since);
-  for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1)
+  for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1) {
     expect(starts).toBeLessThan(3);
+  }
 };
 
 describe('an update that begins with a fresh /etc', () => {
@@ -97,8 +99,9 @@ describe('an update that begins with a fresh /etc', () => {
       for (const path of [
         paths.kubeletKubeconfig,
         '/var/lib/gardener-node-agent/credentials/kubeconfig',
-      ])
+      ]) {
         seen.push(node.files.get(path)?.content === kubeconfig ? 'old' : 'new');
+      }
       await bootAnew(node, '2.0.0', 'boot-2');
       return { exitCode: 0, output: '' };
     });

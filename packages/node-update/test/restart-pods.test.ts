@@ -60,8 +60,9 @@ describe('pods that are restarted', () => {
     let calls = 0;
     const deletePod: typeof api.deletePod = async (pod) => {
       calls += 1;
-      for (const { metadata } of pods)
+      for (const { metadata } of pods) {
         await api.deletePod({ namespace: 'kube-system', name: metadata.name, uid: metadata.uid });
+      }
       throw new Error(`403 Forbidden: pods "${pod.name}"`);
     };
     memory.setSecret(secretOf(config({ reserved: '2Gi' })));

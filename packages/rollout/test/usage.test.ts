@@ -33,10 +33,11 @@ async function reconcile(
 describe('typical use', () => {
   it('embeds the decider', async () => {
     const world = rehearse(poolBeforeUpdate({ nodes: 2 }));
-    for (let round = 0; round < 4; round += 1)
+    for (let round = 0; round < 4; round += 1) {
       await reconcile(world.snapshot(), async (write) =>
         world.perform(write as Write, '2026-11-30T12:00:00Z'),
       );
+    }
     expect(said[0]).toBe('the template changed');
     expect(said.at(-1)).toEqual([
       'node-01 Draining: drained, and the update starts next; no action needed',
@@ -72,8 +73,9 @@ describe('typical use', () => {
       const candidates = planPool(world.snapshot(), {}, '2026-11-30T12:00:00Z').filter(
         ({ kind }) => kind === 'start' || kind === 'candidate',
       );
-      for (const { writes } of candidates)
+      for (const { writes } of candidates) {
         writes.every((write) => world.perform(write, '2026-11-30T12:00:00Z'));
+      }
     }
     const snapshot = world.snapshot();
     const gated = { ...snapshot, blockers: { 'node-01': 'its backup is not finished' } };

@@ -242,17 +242,18 @@ describe('the certificate approver in a cluster', () => {
     };
     // Past the server, which would refuse it: another one may not.
     const status = { conditions };
-    if (isPut)
+    if (isPut) {
       world.cluster.store.put(resources.certificateSigningRequests, {
         metadata: { name: csr },
         spec,
         status,
       } as never);
-    else
+    } else {
       await client.create(resources.certificateSigningRequests, {
         metadata: { name: csr },
         spec,
       } as KubeObject);
+    }
   };
   const approve = async (name: string): Promise<void> => {
     const body = { status: { conditions: [approval] } };
@@ -354,14 +355,16 @@ describe('the certificate approver in a cluster', () => {
       { request: 5 },
       { signerName: null },
     ];
-    for (const [index, change] of odd.entries())
-      for (const isApproved of [true, false])
+    for (const [index, change] of odd.entries()) {
+      for (const isApproved of [true, false]) {
         await ask(agent.signerName, agent.usages, [], {
           name: `odd-${index}-${isApproved}`,
           isApproved,
           isPut: true,
           ...change,
         });
+      }
+    }
     await ask(agent.signerName, agent.usages, [], {
       name: 'listed',
       isPut: true,

@@ -135,10 +135,11 @@ describe('the observer', () => {
     expect(
       broken(write('nodes', 'n1', cordoned({})), write('nodes', 'n1', node('n1'), 'kubectl/1')),
     ).toEqual([]);
-    for (const program of ['gardener-inplace-node-agent', 'kubectl-inplace/1'])
+    for (const program of ['gardener-inplace-node-agent', 'kubectl-inplace/1']) {
       expect(
         broken(write('nodes', 'n1', cordoned({})), write('nodes', 'n1', node('n1'), program)),
       ).toEqual([3]);
+    }
     const renamed = cordoned({ 'inplace.gardener.cloud/cordoned-by': 'us' });
     expect(broken(write('nodes', 'n1', cordoned({})), write('nodes', 'n1', renamed))).toEqual([3]);
   });
@@ -201,8 +202,9 @@ describe('the observer', () => {
     const deployment = (annotations: object) => ({ metadata: { name: 'd', annotations } });
     const broken = deployment({ 'inplace.gardener.cloud/pool-record': record });
     const observer = createObserver([]);
-    for (const after of [broken, deployment({}), broken])
+    for (const after of [broken, deployment({}), broken]) {
       observer.see(write('machinedeployments', 'd', after));
+    }
     expect([observer.writes, observer.violations]).toEqual([3, []]);
   });
 
@@ -312,10 +314,12 @@ describe('the observer', () => {
 
   it('5: sees a machine created or deleted by anyone but the controller and a person', () => {
     const gone = (userAgent: string) => write('machines', 'm1', undefined, userAgent);
-    for (const decider of ['gardener-inplace-controller/1', 'kubectl/1', 'kubectl-inplace/1'])
+    for (const decider of ['gardener-inplace-controller/1', 'kubectl/1', 'kubectl-inplace/1']) {
       expect(broken(write('machines', 'm1', machine('old'), decider), gone(decider))).toEqual([]);
-    for (const other of ['simulation', 'gardener-inplace-node-agent'])
+    }
+    for (const other of ['simulation', 'gardener-inplace-node-agent']) {
       expect(broken(write('machines', 'm1', machine('old'), other), gone(other))).toEqual([5, 5]);
+    }
   });
 
   const failed = { labels: { 'node.machine.sapcloud.io/update-result': 'failed' } };

@@ -40,21 +40,24 @@ describe('whoever is started says at once what it was not given', () => {
     Object.keys(needed).map((option) => [name, option, needed] as const),
   );
   it.each(cases)('%s without %s', (name, option, needed) => {
-    for (const value of [undefined, null, 5])
+    for (const value of [undefined, null, 5]) {
       expect(() => start(name, { ...needed, [option]: value }, signal)).toThrow(
         new TypeError(`${name} needs the option ${option}`),
       );
+    }
   });
 
   it.each(Object.entries(starters))('%s without options, or without a signal', (name, needed) => {
     const first = Object.keys(needed)[0] ?? '';
-    for (const options of [undefined, null, {}, 'text'])
+    for (const options of [undefined, null, {}, 'text']) {
       expect(() => start(name, options, signal)).toThrow(
         new TypeError(`${name} needs the option ${first}`),
       );
-    for (const end of [undefined, null, {}, new AbortController()])
+    }
+    for (const end of [undefined, null, {}, new AbortController()]) {
       expect(() => start(name, needed, end)).toThrow(
         new TypeError(`${name} needs an AbortSignal to stop it`),
       );
+    }
   });
 });

@@ -35,8 +35,9 @@ describe('typical use', () => {
     const statusOf = (name: string) =>
       (cluster.store.get(resources.nodes, { name }) as Node | undefined)?.status;
     const image = (): string | undefined => statusOf('worker-1')?.nodeInfo?.osImage;
-    while (image() !== 'Garden Linux 1592.4.0')
+    while (image() !== 'Garden Linux 1592.4.0') {
       await new Promise((resolve) => setTimeout(resolve, 5));
+    }
     expect(image()).toBe('Garden Linux 1592.4.0');
 
     const time = createVirtualTime({ now: Date.parse('2026-12-01T08:00:00Z') });
@@ -81,8 +82,9 @@ describe('typical use', () => {
       memoryHost({ osImage: 'Garden Linux 1443.8.0', kubeletVersion: '1.35.4' });
     const machines = new Map(['worker-1', 'worker-2'].map((name) => [name, machine()]));
     const kubelets = startKubelets(surroundings, stopping.signal);
-    for (const [name, host] of machines)
+    for (const [name, host] of machines) {
       kubelets.join({ metadata: { name, labels: { [marks.pool]: 'workers' } } }, host);
+    }
     const update = () => ({ osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' });
     const agents = startAgents(
       { ...surroundings, hosts: (name) => machines.get(name), update, rebootMilliseconds: 600_000 },
@@ -106,13 +108,14 @@ describe('typical use', () => {
     );
     const conditions = [{ type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }];
     const body = { metadata: { annotations }, status: { conditions } };
-    for (const name of machines.keys())
+    for (const name of machines.keys()) {
       await hasty.patch(
         resources.nodes,
         { name },
         { type: 'strategic', body },
         { subresource: 'status' },
       );
+    }
     await time.runUntil(() => time.clock.monotonic() > 3_600_000);
 
     const nodes = cluster.store.list(resources.nodes) as unknown as readonly Node[];

@@ -95,8 +95,9 @@ describe('simulated workloads', () => {
       { namespace: 'default', name: 'p' },
       { gracePeriodSeconds: 0 },
     );
-    while (await unseen.hasAny('owner', world.signal))
+    while (await unseen.hasAny('owner', world.signal)) {
       await new Promise((resolve) => setTimeout(resolve, 20));
+    }
     expect(pods()).toEqual([]);
   });
 });

@@ -15,8 +15,9 @@ for (const key of [
   'template',
   'class',
   'selector',
-])
+]) {
   cycle[key] = cycle;
+}
 for (const key of [
   'conditions',
   'taints',
@@ -24,8 +25,9 @@ for (const key of [
   'ownerReferences',
   'volumesAttached',
   'matchExpressions',
-])
+]) {
   cycle[key] = [cycle];
+}
 
 /** One value in every place where an object or a list may stand. */
 const around = (value: unknown): readonly unknown[] => [

@@ -83,10 +83,11 @@ describe('the audit hook', () => {
     const server = await cluster();
     const failure = new Error('a bad listener');
     const writes: WriteRecord[] = [];
-    for (const listen of [server.onRequest, server.onWrite])
+    for (const listen of [server.onRequest, server.onWrite]) {
       listen(() => {
         throw failure;
       });
+    }
     server.onWrite((write) => writes.push(write));
     expect((await send(server, 'POST', configMaps, configMap('a'))).status).toBe(201);
     expect([writes.length, warned.mock.calls]).toEqual([1, [[failure], [failure]]]);
@@ -181,16 +182,18 @@ it('says why it cannot listen', async () => {
 it('carries 5,000 nodes and 100 watches', async () => {
   const server = await cluster();
   const resource = { group: '', version: 'v1', plural: 'nodes', kind: 'Node', namespaced: false };
-  for (let index = 0; index < 5000; index++)
+  for (let index = 0; index < 5000; index++) {
     server.store.put(resource, { metadata: { name: `n${index}` }, status: { conditions: [] } });
+  }
   const streams = await Promise.all(
     Array.from({ length: 100 }, () =>
       watch(server, nodes, `resourceVersion=${server.store.resourceVersion}`),
     ),
   );
   expect((await send(server, 'GET', nodes)).body.items.length).toBe(5000);
-  for (let index = 0; index < 50; index++)
+  for (let index = 0; index < 50; index++) {
     server.store.put(resource, { metadata: { name: `n${index}`, labels: { x: 'y' } } });
+  }
   const seen = await Promise.all(streams.map((stream) => stream.take(50)));
   expect(new Set(seen.flat()).size).toBe(50);
   streams.forEach((stream) => stream.close());

@@ -217,8 +217,9 @@ export function runRules<Context>(
     if (rule.strict && !strict) continue;
     const found = rule.check(context);
     if (found?.length === 0) continue;
-    if (!Array.isArray(found as unknown))
+    if (!Array.isArray(found as unknown)) {
       throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);
+    }
     for (const each of found) errors.push(toError(rule, each));
     if (rule.decisive) break;
   }
@@ -232,7 +233,8 @@ export function runBlocks<Context>(
   strict: boolean,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
-  for (const rules of blocks)
+  for (const rules of blocks) {
     for (const error of runRules(rules, context, strict)) errors.push(error);
+  }
   return errors;
 }

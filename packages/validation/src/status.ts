@@ -56,8 +56,9 @@ const longest = 120;
 /** Values are shown only where the violation is about the value, and only while they are short. */
 const shown = ({ type, value }: FieldError): string => {
   if (type === 'Forbidden' || type === 'Required') return '';
-  if (typeof value === 'string')
+  if (typeof value === 'string') {
     return `: ${JSON.stringify(value.length > longest ? `${value.slice(0, longest)}…` : value)}`;
+  }
   return typeof value === 'number' || typeof value === 'boolean' ? `: ${value}` : '';
 };
 

@@ -118,8 +118,9 @@ export function admitShoot(
     Input<Omit<ShootAdmissionRequest, 'operation'>>,
   options: ValidationOptions = {},
 ): readonly FieldError[] {
-  if (request?.operation !== 'delete')
+  if (request?.operation !== 'delete') {
     requireOptions('admitShoot', request, [], ['shoot', 'cloudProfile']);
+  }
   const { cloudProfile, errors } = readRequest(request);
   if (errors.length > 0 && request.operation !== 'delete') return errors;
   const admission = shootAdmission({ ...request, cloudProfile }, options);

@@ -118,12 +118,14 @@ export function judgeShoot(
   request: ShootRequest,
   options: JudgeShootOptions<ShootRule>,
 ): ShootJudgement {
-  if (request?.shoot === undefined)
+  if (request?.shoot === undefined) {
     throw new TypeError('"shoot" is required: pass { shoot, old, cloudProfile }');
+  }
   refuseMisspelt(request);
   const settings = checkOptions(options);
-  if ('rules' in request && !('rules' in options))
+  if ('rules' in request && !('rules' in options)) {
     throw new TypeError('"rules" is an option: pass it in the second argument');
+  }
   const { causes = 'all', unknownFields = 'error' } = options;
   const profile = readProfile(request.cloudProfile);
   const given = {
@@ -255,10 +257,12 @@ function profileWarnings(
   shoot: ShootView,
   cloudProfile: CloudProfile | undefined,
 ): readonly string[] {
-  if (cloudProfile === undefined)
+  if (cloudProfile === undefined) {
     return ['no CloudProfile was given: versions, images and machine types were not looked up'];
-  if (!cloudProfile.spec)
+  }
+  if (!cloudProfile.spec) {
     return ['the CloudProfile has no spec: versions and machine types were not looked up'];
+  }
   const other = otherProfile(shoot, cloudProfile);
   return other === undefined ? [] : [other];
 }
@@ -297,10 +301,11 @@ export function checkOptions(options: JudgeShootOptions<ShootRule>): Settings {
   if (misspelt !== undefined) throw new TypeError(misspelt);
   const now = requireTime(options?.now, 'options.now');
   const rules = options.rules ?? [];
-  if (!Array.isArray(rules as unknown) || !rules.every(isRule))
+  if (!Array.isArray(rules as unknown) || !rules.every(isRule)) {
     throw new TypeError(
       'the option "rules" must be a list of rules: pass [{ id, sentence, check }]',
     );
+  }
   return settingsOf(options, now);
 }
 

@@ -195,8 +195,9 @@ describe('input of any shape', () => {
 
   it('may be objects or options that are not there, but not a request that names none', () => {
     const nothing = null as never;
-    for (const ask of Object.values(questions))
+    for (const ask of Object.values(questions)) {
       expect(() => ask(nothing, nothing, nothing, nothing)).not.toThrow();
+    }
     for (const ask of [
       admitShoot,
       shootVerdict,
@@ -204,9 +205,11 @@ describe('input of any shape', () => {
       validateNamespacedCloudProfile,
       validateWorkerResource,
       validateOperatingSystemConfig,
-    ])
-      for (const request of [undefined, null, 'x', 7, { cloudprofile: {} }])
+    ]) {
+      for (const request of [undefined, null, 'x', 7, { cloudprofile: {} }]) {
         expect(() => ask(request as never, nothing)).toThrow(/required/);
+      }
+    }
     expect(() => checkStructure('Shoot', good, nothing)).not.toThrow();
     expect(
       checkStructure(JSON.parse('{"toString": 1, "valueOf": 1}'), good).map(
@@ -224,8 +227,11 @@ describe('input of any shape', () => {
         machineControllerManager: { inPlaceUpdateTimeout: long },
       }),
     ];
-    for (const { detail } of validateShootCreate(shoot({ version: long, pools, operation: long })))
+    for (const { detail } of validateShootCreate(
+      shoot({ version: long, pools, operation: long }),
+    )) {
       expect(detail.length).toBeLessThan(1000);
+    }
   });
 
   it('may come from JSON with members named like those of prototypes', () => {
@@ -239,19 +245,21 @@ describe('input of any shape', () => {
 
   it('is never written to', () => {
     const freeze = <T>(value: T): T => {
-      if (typeof value === 'object' && value !== null)
+      if (typeof value === 'object' && value !== null) {
         Object.values(Object.freeze(value)).forEach(freeze);
+      }
       return value;
     };
     const a = freeze(structuredClone(good));
     const b = freeze(structuredClone(goodProfile));
     expect(() => {
-      for (const ask of Object.values(questions))
+      for (const ask of Object.values(questions)) {
         ask(a as never, a as never, b as never, {
           strict: true,
           vocabulary: 'gep',
           now: '2026-01-01T00:00:00Z',
         });
+      }
       defaultShoot(a);
       planUpdatePath({ ...ends, cloudProfile: b });
     }).not.toThrow();
@@ -275,7 +283,7 @@ describe('a request that is not told as expected is asked all the same', () => {
   });
 
   it('an operation nobody knows is no reason to allow everything', () => {
-    for (const operation of ['CREATE', 'UPDATE', '', undefined])
+    for (const operation of ['CREATE', 'UPDATE', '', undefined]) {
       expect(
         rulesOf(
           admitShoot({
@@ -285,6 +293,7 @@ describe('a request that is not told as expected is asked all the same', () => {
           }),
         ),
       ).toEqual(['V-ADM-02']);
+    }
   });
 });
 

@@ -70,8 +70,9 @@ describe.each([
   });
 
   it.each(questions)('is the merged profile for %s', (_name, ask) => {
-    for (const version of ['1.33.3', '1.33.99'])
+    for (const version of ['1.33.3', '1.33.99']) {
       expect(ask(version, profile as CloudProfile)).toEqual(ask(version, merged));
+    }
   });
 });
 

@@ -25,8 +25,9 @@ export function base64(text: string): string {
 /** The text whose UTF-8 bytes are given in base64. Errors: `BASE64_MALFORMED`. @internal */
 export function fromBase64(encoded: string): Result<string> {
   const digits = encoded.replace(/\s+/g, '').replace(/={1,2}$/, '');
-  if (!/^[A-Za-z0-9+/]*$/.test(digits) || digits.length % 4 === 1)
+  if (!/^[A-Za-z0-9+/]*$/.test(digits) || digits.length % 4 === 1) {
     return fail('BASE64_MALFORMED', encoded, 'is not base64');
+  }
   const bytes = new Uint8Array(Math.floor((digits.length * 3) / 4));
   for (let at = 0; at < bytes.length; at += 1) {
     const first = Math.floor(at / 3) * 4 + (at % 3);

@@ -106,9 +106,11 @@ function lostBetween(
 const podsAreEnded = 'the kubelets restart without a drain, and end the running pods that need it';
 
 function consequenceOf(feature: Feature): string {
-  if (feature.isNeededToRun !== undefined)
+  if (feature.isNeededToRun !== undefined) {
     return 'pods that need it can no longer be scheduled on this pool';
-  if (feature.isNeededToUpdate !== undefined)
+  }
+  if (feature.isNeededToUpdate !== undefined) {
     return 'changes to running pods that need it are refused';
+  }
   return 'running pods stay, but other components stop using it on these nodes';
 }

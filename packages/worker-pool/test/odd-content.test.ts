@@ -96,25 +96,37 @@ describe('odd content means what it says', () => {
   it.each(functions.filter(([name]) => needOptions.has(name)))(
     '%s says which option is missing',
     (_, ask) => {
-      for (const given of [undefined, null, 'text', 5, {}])
+      for (const given of [undefined, null, 'text', 5, {}]) {
         expect(() => (ask as (options: unknown) => unknown)(given)).toThrow(/(is|are) required/);
+      }
     },
   );
 
   it.each(functions.filter(([name]) => name !== 'secretChecksum' && !needOptions.has(name)))(
     '%s answers whatever it is given',
     (_, ask) => {
-      for (const given of [[], [null], [null, null, null], ['text'], [5], [[]], [{}], [{}, {}, {}]])
+      for (const given of [
+        [],
+        [null],
+        [null, null, null],
+        ['text'],
+        [5],
+        [[]],
+        [{}],
+        [{}, {}, {}],
+      ]) {
         expect(() => (ask as (...all: readonly unknown[]) => unknown)(...given)).not.toThrow();
+      }
     },
   );
 
   it('an operation named like a member of every object asks for nothing', () => {
-    for (const operation of ['constructor', 'toString', '__proto__', 'hasOwnProperty'])
+    for (const operation of ['constructor', 'toString', '__proto__', 'hasOwnProperty']) {
       expect(workerPool.shootImpact(shootWith(), shootWith({ operation })).pools[0]).toMatchObject({
         fate: 'untouched',
         triggers: [],
       });
+    }
   });
 
   it('very deep content where a text or a section is expected is an error or left out', () => {
@@ -201,10 +213,11 @@ describe('odd content means what it says', () => {
 
   it('a namespace that is no text names no deployment', () => {
     const pool = worker.spec.pools[0]!;
-    for (const technicalID of [1, {}, Object.create(null)] as never[])
+    for (const technicalID of [1, {}, Object.create(null)] as never[]) {
       expect(workerPool.buildMachineDeployments({ worker, pool, technicalID })).toMatchObject({
         error: { code: 'TEXT_EXPECTED' },
       });
+    }
   });
 
   it('a text that is none is an error, not text of its own', () => {

@@ -100,8 +100,9 @@ const shoot = shootWith({
     'MachineDeployments and MachineClasses of pool %s',
     (name) => {
       const pool = worker?.spec.pools.find((candidate) => candidate.name === name);
-      if (worker === undefined || pool === undefined)
+      if (worker === undefined || pool === undefined) {
         throw new Error(`the Worker has no pool ${name}`);
+      }
       const { machineDeployments, machineClasses } = valueOf(
         buildMachineDeployments({ worker, pool, technicalID: 'shoot--dev--a' }),
       );

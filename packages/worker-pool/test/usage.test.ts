@@ -42,12 +42,13 @@ describe('typical use', () => {
         pool: each,
         technicalID: 'shoot--dev--botany',
       });
-      if (built.ok)
+      if (built.ok) {
         console.log(
           built.value.machineDeployments.map(
             ({ metadata, spec }) => `${metadata?.name}: ${spec.replicas}`,
           ),
         );
+      }
     }
     // ['shoot--dev--botany-metal-z1: 2', 'shoot--dev--botany-metal-z2: 1']
 

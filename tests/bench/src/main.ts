@@ -146,14 +146,17 @@ async function run(): Promise<Record<'passed' | 'failed' | 'skipped', number>> {
   return count;
 }
 
-if (values.help) console.log(usage);
-else {
+if (values.help) {
+  console.log(usage);
+} else {
   const { passed, failed, skipped } = await run();
   const isEmpty = passed + failed + skipped === 0;
-  if (isEmpty)
+  if (isEmpty) {
     console.error(
       [`no row has ${JSON.stringify(values.only)} in its name; there are:`, ...known].join('\n  '),
     );
-  else console.error(`${passed} passed, ${failed} failed, ${skipped} skipped`);
+  } else {
+    console.error(`${passed} passed, ${failed} failed, ${skipped} skipped`);
+  }
   process.exitCode = isEmpty || failed > 0 ? 1 : 0;
 }

@@ -84,12 +84,13 @@ export const totalWorkRow = 'rollout against its total work';
  * What the health gates cost. The peer is the sum of all drains and reboots, divided by the limit.
  */
 export function* timesAgainstWork(): Generator<Row> {
-  for (const limit of [1, 5])
+  for (const limit of [1, 5]) {
     for (const [kind, driver] of Object.entries(kinds).filter(([name]) => !name.includes('hand'))) {
       const world = new World(40);
       world.rebootMinutes = (name) => 4 + ((7 * world.names.indexOf(name)) % 17);
-      for (const [app, start] of Object.entries({ web: 1, api: 2, model: 8 }))
+      for (const [app, start] of Object.entries({ web: 1, api: 2, model: 8 })) {
         workload(world, { app, start }, world.names);
+      }
       const peer =
         world.names.reduce((sum, name) => sum + 1 + world.rebootMinutes(name), 0) / limit;
       const ours = rollOut(world, driver, 1440, limit);
@@ -106,4 +107,5 @@ export function* timesAgainstWork(): Generator<Row> {
         met,
       };
     }
+  }
 }

@@ -27,8 +27,9 @@ function useOfMinute(world: World, blocker = 'nothing'): string {
   const cordoned = world.names.filter(world.isCordoned);
   if (cordoned.some((name) => world.podsToDrain(name).length > 0)) return 'drains';
   if (cordoned.length > 0) return 'a drained node waits';
-  if (world.pods.some((pod) => pod.kind === 'DaemonSet' && !world.isHealthy(pod)))
+  if (world.pods.some((pod) => pod.kind === 'DaemonSet' && !world.isHealthy(pod))) {
     return 'DaemonSets start';
+  }
   return `waits for ${blocker}`;
 }
 
@@ -45,8 +46,9 @@ function clusterFor(seed: number): World {
     fault: 'none',
   });
   // The network agent of these clusters is ready with its node. This one takes a minute longer.
-  for (const name of world.names)
+  for (const name of world.names) {
     world.createPod({ app: 'logs', kind: 'DaemonSet', start: 2 }, name);
+  }
   while (world.minute < 0) world.tick();
   return world;
 }

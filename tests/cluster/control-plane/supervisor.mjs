@@ -66,10 +66,11 @@ process.on('message', ({ id, order, ...rest }) => {
 process.on('disconnect', () => {
   void end();
 });
-for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'])
+for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   process.on(signal, () => {
     void end();
   });
+}
 // Whoever called may be gone already.
 if (process.connected) process.send({ folder }, (error) => void (error && end()));
 else void end();

@@ -8,7 +8,8 @@ const signals = ['SIGTERM', 'SIGINT', 'SIGHUP'] as const;
  */
 export const interruption = (): Promise<number> =>
   new Promise((resolve) => {
-    for (const signal of signals)
+    for (const signal of signals) {
       process.on(signal, () => resolve(128 + constants.signals[signal]));
+    }
     process.stdout.on('error', () => resolve(128 + constants.signals.SIGPIPE));
   });

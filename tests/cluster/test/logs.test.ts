@@ -9,8 +9,9 @@ afterAll(() => rmSync(home, { recursive: true }));
 
 it('copies the logs of a directory, but no credentials and nothing behind a link', () => {
   mkdirSync(join(home, 'machine/var/log'), { recursive: true });
-  for (const file of ['machine/var/log/agent.log', 'machine/kubeconfig', 'outside.log'])
+  for (const file of ['machine/var/log/agent.log', 'machine/kubeconfig', 'outside.log']) {
     writeFileSync(join(home, file), file);
+  }
   symlinkSync(home, join(home, 'machine/link'));
   copyLogs(join(home, 'machine'), join(home, 'kept'));
   expect(readdirSync(join(home, 'kept/machine'))).toEqual(['var-log-agent.log']);

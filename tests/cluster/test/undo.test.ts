@@ -5,10 +5,11 @@ describe('undoing what was started', () => {
   it('goes backwards, once, however often it is asked for', async () => {
     const undone: number[] = [];
     const undo = createUndo();
-    for (const step of [1, 2, 3])
+    for (const step of [1, 2, 3]) {
       await undo.add(() => {
         undone.push(step);
       });
+    }
     await Promise.all([undo.run(), undo.run()]);
     expect(undone).toEqual([3, 2, 1]);
   });

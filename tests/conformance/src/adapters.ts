@@ -24,9 +24,11 @@ export const loadAdapters = async (caseFile: string): Promise<Adapters> => {
     const path = `./adapters/${caseFile}/${name}.js`;
     const found = await load<Readonly<Record<string, Area>>>(path, 'areas', problems);
     for (const [area, adapter] of Object.entries(found ?? {})) {
-      if (areas.has(area))
+      if (areas.has(area)) {
         problems.push(`${path}: another adapter already answers for area ${area}`);
-      else areas.set(area, adapter);
+      } else {
+        areas.set(area, adapter);
+      }
     }
   }
   const optional = async <T>(folder: string, key: string): Promise<T | undefined> =>

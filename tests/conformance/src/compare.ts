@@ -17,8 +17,9 @@ export const compareKeys = (
   actual: unknown,
   { unordered = [], contains = [] }: CompareOptions = {},
 ): readonly string[] => {
-  if (!isRecord(expected) || !isRecord(actual))
+  if (!isRecord(expected) || !isRecord(actual)) {
     return differences(plain(expected), plain(actual), 'answer');
+  }
   return Object.entries(expected).flatMap(([key, wanted]) => {
     const given = actual[key];
     if (contains.includes(key) && typeof wanted === 'string') {

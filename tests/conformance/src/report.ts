@@ -48,10 +48,11 @@ export const conformance = async ({
   const known = [...new Set(cases.map(({ input }) => input.area))];
   const unknown = (only ?? []).filter((area) => !known.includes(area));
   if (only?.length === 0) return refused('no area is named; leave --only out to run them all');
-  if (unknown.length > 0)
+  if (unknown.length > 0) {
     return refused(
       `no case in ${file} has the area ${unknown.join(', ')}; there are: ${known.join(', ')}`,
     );
+  }
 
   const wanted = cases.filter(({ input }) => only === undefined || only.includes(input.area));
   const chosen = wanted.filter(({ input }) => !supportedOnly || areas.has(input.area));
@@ -74,20 +75,24 @@ export const conformance = async ({
     const { outcome } = each;
     judged.push(each);
     count[tally[outcome.kind]] += 1;
-    if (outcome.kind === 'failed')
+    if (outcome.kind === 'failed') {
       lines.push(`FAIL ${id} (${area})`, ...outcome.because.map((line) => `     ${line}`));
-    if (outcome.kind === 'differ')
+    }
+    if (outcome.kind === 'differ') {
       lines.push(`DIFFER ${id} (${area}): by ${marksOf(outcome.by).join(', ')}`);
-    if (outcome.kind === 'unsupported')
+    }
+    if (outcome.kind === 'unsupported') {
       unsupported.set(area, [...(unsupported.get(area) ?? []), id]);
+    }
   }
   unsupported.forEach((ids, area) =>
     lines.push(
       `FAIL ${area}: unsupported, ${ids.length} ${ids.length === 1 ? 'case' : 'cases'}: ${ids.join(' ')}`,
     ),
   );
-  if (supportedOnly && chosen.length < wanted.length)
+  if (supportedOnly && chosen.length < wanted.length) {
     lines.push(leftOut(wanted.map(({ input }) => input.area).filter((area) => !areas.has(area))));
+  }
   lines.push(...strays.map((stray) => `BROKEN an adapter left work behind that failed: ${stray}`));
   count.failed += strays.length;
   lines.push(...[spellingLine(judged) ?? []].flat());

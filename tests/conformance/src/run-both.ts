@@ -23,8 +23,9 @@ export const runBoth = async (
   const outcome = await runCase(test, area, rows);
   if (outcome.kind === 'unsupported') return { outcome };
   const respelled = respell?.(test);
-  if (respelled === undefined || respelled.rewritten.length === 0)
+  if (respelled === undefined || respelled.rewritten.length === 0) {
     return { outcome, ...(respelled && { respelled }) };
+  }
   return { outcome: joined(outcome, await runCase(respelled.test, area, rows)), respelled };
 };
 

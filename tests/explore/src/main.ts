@@ -80,10 +80,11 @@ async function run(): Promise<boolean> {
   const outcomes = await (minutes === undefined
     ? exploreAll(jobs, 2, told)
     : exploreAll(jobs.toReversed(), 2, told, AbortSignal.timeout(minutes * 60_000)));
-  if (outcomes.length < jobs.length)
+  if (outcomes.length < jobs.length) {
     console.log(
       `left out after ${minutes} min: ${jobs.length - outcomes.length} of ${jobs.length} pools`,
     );
+  }
   const sum = (count: (outcome: Outcome) => number): number =>
     outcomes.reduce((total, outcome) => total + count(outcome), 0);
   const broken = sum(({ findings }) => findings.length);

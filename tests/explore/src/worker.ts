@@ -8,15 +8,16 @@ import { loadSubject } from './subject.js';
 
 parentPort?.on('message', ({ configuration, subject: url, seed }: Job) => {
   void loadSubject(url).then((subject) => {
-    if ('conductors' in configuration)
+    if ('conductors' in configuration) {
       parentPort?.postMessage(exploreConductors(subject, configuration));
-    else if ('badKernel' in configuration)
+    } else if ('badKernel' in configuration) {
       parentPort?.postMessage(exploreInPlacePool(subject, configuration));
-    else
+    } else {
       parentPort?.postMessage(
         configuration.walks === undefined
           ? explore(subject, configuration)
           : walk(subject, configuration, seed),
       );
+    }
   });
 });

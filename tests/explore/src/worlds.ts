@@ -22,8 +22,9 @@ const machinesWorld: World = {
 };
 
 export function modelOf(subject: Subject, configuration: Configuration): Model {
-  if (configuration.withoutMachines !== undefined)
+  if (configuration.withoutMachines !== undefined) {
     return { subject, configuration, world: nodesWorld, classOf: (target) => target };
+  }
   const hashes = new Map(
     deploymentsOf(configuration).flatMap((deployment) =>
       classes.map(

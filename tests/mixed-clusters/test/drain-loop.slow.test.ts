@@ -25,8 +25,9 @@ const fixedSeeds = [4, 8, 11, 14, 15, 17, 18, 19, 21, 24, 25, 46, 5044];
  * InPlacePool and one other kind.
  */
 function casesOf(seed: number): (readonly [kind: string, limit: number])[] {
-  if (!isShort)
+  if (!isShort) {
     return Object.keys(kinds).flatMap((kind) => [1, 2].map((limit) => [kind, limit] as const));
+  }
   const others = Object.keys(kinds).filter((kind) => kind !== 'InPlacePool');
   const sample = ['InPlacePool', others[seed % others.length]];
   const cases = Object.keys(kinds).map((kind, index) => [kind, 1 + ((seed + index) % 2)] as const);
@@ -35,7 +36,7 @@ function casesOf(seed: number): (readonly [kind: string, limit: number])[] {
 
 for (const seed of isShort
   ? fixedSeeds
-  : seeds(Number(first ?? 1), Number(count ?? 1)).filter(loopFinishes))
+  : seeds(Number(first ?? 1), Number(count ?? 1)).filter(loopFinishes)) {
   describe(`seed ${seed}: ${randomWorld(seed).recipe.join('; ')}`, () => {
     test('the loop finishes', () => expect(loopFinishes(seed)).toBe(true));
 
@@ -48,3 +49,4 @@ for (const seed of isShort
       },
     );
   });
+}

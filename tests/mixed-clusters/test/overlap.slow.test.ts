@@ -21,8 +21,9 @@ const fixedSeeds = [
 ];
 
 function seedsToPlay(): readonly number[] {
-  if (first !== undefined || count !== undefined)
+  if (first !== undefined || count !== undefined) {
     return range(Number(first ?? 1), Number(count ?? 1));
+  }
   return process.env['FULL_MATRIX'] === '1'
     ? [...new Set([...fixedSeeds, ...range(1, 70)])]
     : fixedSeeds;

@@ -23,20 +23,23 @@ async function main([name = '', ...args]: readonly string[]): Promise<number> {
 
   process.env[optionsVariable] = JSON.stringify(run.options ?? {});
   const patterns = [run.pattern, argv.testNamePattern].filter((pattern) => pattern !== undefined);
-  if (patterns.length > 0)
+  if (patterns.length > 0) {
     argv.testNamePattern =
       patterns.length === 1
         ? patterns[0]!
         : `^${patterns.map((each) => `(?=.*(?:${each}))`).join('')}`;
+  }
   if (run.atOnce !== undefined) argv['maxConcurrency'] = run.atOnce;
   const { results } = await runCLI(argv, [config]);
 
   const { length } = startedIn(results);
-  if (length === 0 && results.success) console.log('no test has such a name');
-  else if (run.stories !== undefined)
+  if (length === 0 && results.success) {
+    console.log('no test has such a name');
+  } else if (run.stories !== undefined) {
     console.log(
       `${length} ${run.stories} in ${Math.round((Date.now() - results.startTime) / 60_000)} min`,
     );
+  }
   const { passed, failed, skipped } = totalsOf(results, run.stories !== undefined);
   console.log(`${passed} passed, ${failed} failed, ${skipped} skipped`);
   return failed === 0 ? 0 : 1;

@@ -132,11 +132,12 @@ async function assemble(
   await copyFile(targetNode, executable);
   await chmod(executable, 0o755);
   // Stripping after the injection breaks the executable.
-  if (isNative)
+  if (isNative) {
     await run('strip', [executable]).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'ENOENT') throw error;
       console.error('strip is not installed, so the executable keeps its symbols and is larger.');
     });
+  }
   const postject = createRequire(import.meta.url).resolve('postject/dist/cli.js');
   await run(
     process.execPath,
@@ -153,7 +154,8 @@ async function assemble(
 async function prune(cache: string): Promise<void> {
   for (const name of await readdir(cache)) {
     const used = (await stat(join(cache, name)).catch(() => undefined))?.mtimeMs ?? 0;
-    if (Date.now() - used > 3_600_000)
+    if (Date.now() - used > 3_600_000) {
       await rm(join(cache, name), { recursive: true, force: true });
+    }
   }
 }

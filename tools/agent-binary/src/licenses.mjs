@@ -31,8 +31,9 @@ function licenseOf(folder) {
     .filter((file) => /licen[cs]e|notice|^copying/i.test(file))
     .sort()
     .map(read);
-  if (texts.length === 0 && license === undefined)
+  if (texts.length === 0 && license === undefined) {
     throw new Error(`${name} ${version} has no license, so it cannot be bundled`);
+  }
   return section(
     `${name} ${version}`,
     texts.join('\n') || `License: ${license}. The package contains no license file.`,

@@ -29,8 +29,9 @@ export const sha256 = (content: string | Uint8Array): string =>
  * shared libraries that a node does not have.
  */
 export async function downloadNode(folder: string, target = platform): Promise<string> {
-  if (checksums[target] === undefined)
+  if (checksums[target] === undefined) {
     throw new Error(`there is no Node for ${target}; use ${Object.keys(checksums).join(' or ')}`);
+  }
   await mkdir(folder, { recursive: true });
   await run(
     'npm',
@@ -57,8 +58,9 @@ export async function downloadNode(folder: string, target = platform): Promise<s
 export async function verifyNode(release: string, target = platform): Promise<void> {
   const file = join(release, 'bin/node');
   const found = sha256(await readFile(file));
-  if (found !== checksums[target])
+  if (found !== checksums[target]) {
     throw new Error(
       `${file} is not Node ${nodeVersion} for ${target}: its SHA-256 is ${found}, not ${checksums[target]}`,
     );
+  }
 }

@@ -78,31 +78,34 @@ CoreV1Api.prototype.createNamespacedPodEviction = async function (request) {
     await policy.deleteNamespacedPodDisruptionBudget({ namespace, name: 'app' });
     throw error;
   }
-  if (evictions.length === 3)
+  if (evictions.length === 3) {
     await core.deleteNamespacedPod({ namespace, name: 'app', gracePeriodSeconds: 0 });
+  }
 };
 
 let beats = 0;
 let conflicts = 0;
 const amidConflicts = (send) =>
   async function (request, options) {
-    if (request.body.metadata.resourceVersion !== undefined && (beats += 1) % 2 === 1)
+    if (request.body.metadata.resourceVersion !== undefined && (beats += 1) % 2 === 1) {
       await patchNode.call(
         core,
         { name, body: { metadata: { annotations: { beat: String(beats) } } } },
         merge(),
       );
+    }
     const stored = await send.call(this, request, options).catch((error) => {
       if (error.code === 409) conflicts += 1;
       throw error;
     });
     const { marks } = decodeNode(stored);
-    if (marks.ready)
+    if (marks.ready) {
       assert.deepEqual(
         [marks.cordoned, await podNames()],
         [true, ['daemon']],
         'it is marked ready, but not drained',
       );
+    }
     return stored;
   };
 CoreV1Api.prototype.patchNode = amidConflicts(patchNode);

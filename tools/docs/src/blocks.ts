@@ -55,8 +55,9 @@ function prepare(
     return [];
   }
   if (file === undefined && language === 'sh') return [{ script: code, expected: [] }];
-  if (file === undefined && language === 'console')
+  if (file === undefined && language === 'console') {
     return code.split(/^\$ /m).slice(1).map(parseExchange);
+  }
   const isProgram = file === undefined && (language === 'js' || language === 'ts');
   const path = join(folder, file ?? `.line-${line}.m${language}`);
   mkdirSync(dirname(path), { recursive: true });

@@ -36,8 +36,9 @@ export function keepBusy(cluster: TestCluster): TestCluster {
     const { status } = (node ?? {}) as Reporting;
     const lastHeartbeatTime = new Date(Date.UTC(2026, 0) + (beats += 1) * 1000).toISOString();
     const conditions = status?.conditions?.map((each) => ({ ...each, lastHeartbeatTime }));
-    if (node !== undefined && conditions !== undefined)
+    if (node !== undefined && conditions !== undefined) {
       store.put(nodes, { ...node, status: { ...status, conditions } });
+    }
     return true;
   }
   const timer = setInterval(
@@ -45,8 +46,9 @@ export function keepBusy(cluster: TestCluster): TestCluster {
     heartbeatMilliseconds,
   ).unref();
   cluster.onRequest(({ verb, resource, name = '' }) => {
-    if (resource === 'nodes' && (verb === 'patch' || verb === 'update') && beat(name))
+    if (resource === 'nodes' && (verb === 'patch' || verb === 'update') && beat(name)) {
       lastHit.set(name, performance.now());
+    }
   });
   cluster.faults.add({ effect: { type: 'lag', milliseconds: lagMilliseconds } });
   return {

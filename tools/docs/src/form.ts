@@ -96,20 +96,24 @@ function blockProblem(
   read: Read,
 ): string | undefined {
   const unknown = Object.keys(attributes).find((name) => !attributeNames.includes(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     return `unknown attribute ${unknown}; use ${attributeNames.join(', ')}`;
+  }
   const { length } = code.trimEnd().split('\n');
-  if (length > Number(attributes['lines'] ?? Infinity))
+  if (length > Number(attributes['lines'] ?? Infinity)) {
     return `the block has ${length} lines, more than its ${attributes['lines']}`;
+  }
   const coveredBy = attributes['covered-by'];
-  if (coveredBy !== undefined)
+  if (coveredBy !== undefined) {
     return coveredBy !== '' && exists(coveredBy)
       ? coverageProblem(code, coveredBy, read(coveredBy))
       : `${coveredBy} does not exist`;
+  }
   if (attributes['file'] !== undefined || attributes['add-to'] !== undefined) return undefined;
   if (language === 'console' && !code.startsWith('$ ')) return 'a console block starts with "$ "';
-  if (language === 'text' && /^(\$|kubectl|npm|npx) /m.test(code))
+  if (language === 'text' && /^(\$|kubectl|npm|npx) /m.test(code)) {
     return 'commands in a text block are not run; use sh or console';
+  }
   return languages.includes(language)
     ? undefined
     : `this block would not be run; add file= or use ${languages.join(', ')}`;

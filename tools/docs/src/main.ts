@@ -74,8 +74,9 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
     }
   };
   try {
-    if (!existsSync(join(scratch, 'store/package-lock.json')))
+    if (!existsSync(join(scratch, 'store/package-lock.json'))) {
       await fillStore(root, join(scratch, 'store'), stopping.signal);
+    }
     await Promise.all([work(), work(), work()]);
   } finally {
     if (kept === undefined) rmSync(scratch, { recursive: true, force: true });
@@ -125,8 +126,9 @@ const runnable = [tasksTogether, ...pages.map((page) => withSamplePool(page, pag
     ({ cluster }) =>
       values.only === undefined || (cluster === 'real') === (values.only === 'real-cluster'),
   );
-if (values.only !== undefined && runnable.length === 0)
+if (values.only !== undefined && runnable.length === 0) {
   report(`--only ${values.only}`, ['no page has blocks to run']);
+}
 if (!values.form && runnable.length > 0) await runPages(runnable, values.keep);
 console.log(`${count.passed} passed, ${count.failed} failed, ${count.skipped} skipped`);
 process.exitCode = count.failed === 0 ? 0 : 1;

@@ -39,12 +39,14 @@ export function parsePage(path: string, text: string): Page {
   let parent = '';
   for (const { type, map, info, content, children } of markdown.parse(text, {})) {
     if (map !== null) line = map[0] + 1;
-    if (type === 'fence' || type === 'code_block')
+    if (type === 'fence' || type === 'code_block') {
       page.blocks.push({ line, code: content, ...parseInfo(info) });
+    }
     if (type === 'html_block') readDirectives(page, content, line);
     if (type === 'tr_open') page.rows.add(line);
-    if (parent === 'heading_open')
+    if (parent === 'heading_open') {
       page.anchors.add(slugger.slug((children ?? []).map((child) => child.content).join('')));
+    }
     for (const child of children ?? []) {
       const target = child.attrGet('href') ?? child.attrGet('src');
       if (target !== null) page.links.push({ line, target });

@@ -22,7 +22,8 @@ export function providePromtool(scratch: string): boolean {
   const download = (): boolean =>
     ['promtool', 'prometheus'].some((name) => succeeds('apt-get', 'download', name));
   if (!download() && succeeds('apt-get', 'update')) download();
-  for (const file of readdirSync(cwd).filter((name) => name.endsWith('.deb')))
+  for (const file of readdirSync(cwd).filter((name) => name.endsWith('.deb'))) {
     execFileSync('dpkg-deb', ['--extract', file, '.'], { cwd });
+  }
   return isUnpacked();
 }

@@ -61,24 +61,29 @@ function createFolder({ path, blocks }: Page, { root, scratch, binaries }: Works
   writeFileSync(join(folder, 'package.json'), '{ "type": "module" }');
   // The sample of a README has to work as pasted, with no file and no package that it doesn't name.
   if (!isReadme(path)) {
-    for (const name of ['shoot.yaml', 'cloudprofile.yaml', 'workloads.yaml'])
+    for (const name of ['shoot.yaml', 'cloudprofile.yaml', 'workloads.yaml']) {
       copyFileSync(join(root, 'examples/quickstart', name), join(folder, name));
+    }
     if (
       !blocks
         .filter(isRunnable)
         .some(({ code }) => /(npm install|install\.mjs) (?!-g|--global)/.test(code))
-    )
+    ) {
       symlinkSync(join(scratch, 'store/node_modules'), join(folder, 'node_modules'));
+    }
   }
   mkdirSync(join(folder, '.bin'));
   const program = (name: string, script: string) =>
     writeFileSync(join(folder, '.bin', name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
   for (const name of ['npm', 'npx'] as const) program(name, npmScript(name));
   program('install-kernel', 'exec node "$REPO/examples/playground/dist/install-kernel.js" "$@"');
-  if (binaries === undefined) program('kubectl', 'plugin=$1; shift; exec "kubectl-$plugin" "$@"');
-  else
-    for (const name of ['kubectl', 'kube-scheduler'])
+  if (binaries === undefined) {
+    program('kubectl', 'plugin=$1; shift; exec "kubectl-$plugin" "$@"');
+  } else {
+    for (const name of ['kubectl', 'kube-scheduler']) {
       symlinkSync(join(binaries, name), join(folder, '.bin', name));
+    }
+  }
   return folder;
 }
 
@@ -114,8 +119,9 @@ const environment = (
 async function startPlainCluster() {
   const cluster = keepBusy(await startTestCluster());
   const status = { conditions: [{ type: 'Ready', status: 'True' }] };
-  for (const name of ['metal-1', 'metal-2'])
+  for (const name of ['metal-1', 'metal-2']) {
     cluster.store.put(nodes, { metadata: { name, labels: { pool: 'metal' } }, status });
+  }
   return { kubeconfig: cluster.kubeconfig(), stop: cluster.stop };
 }
 
@@ -133,8 +139,9 @@ async function startCluster(name: string): Promise<Pick<Playground, 'kubeconfig'
     const busy = keepBusy(cluster);
     return { kubeconfig, stop: () => stop().then(busy.stop) };
   }
-  if (name !== 'real')
+  if (name !== 'real') {
     throw new Error(`unknown cluster "${name}"; see docs/maintainers/documentation.md`);
+  }
   const controlPlane = await startControlPlane();
   return { kubeconfig: controlPlane.kubeconfig(), stop: () => controlPlane.stop() };
 }

@@ -59,13 +59,15 @@ function conflictingTasks(pages: readonly Page[]): string[] {
   for (const { path, block } of blocksOf(pages).filter((each) => isTask(each.block))) {
     const report = (problem: string) => problems.push(`${path}:${block.line}: ${problem}`);
     const [fields = {}] = documentsOf(block);
-    if (block.attributes['add-to'] !== sample.file) report(`a task adds to ${sample.file}`);
-    else if (Object.keys(fields).join() !== 'spec')
+    if (block.attributes['add-to'] !== sample.file) {
+      report(`a task adds to ${sample.file}`);
+    } else if (Object.keys(fields).join() !== 'spec') {
       report('a task shows only the fields to add, from "spec:" down');
-    else
+    } else {
       sum = merge(sum, fields, (field) =>
         report(`another task sets ${field} to a different value`),
       );
+    }
   }
   return problems;
 }
@@ -98,10 +100,11 @@ function samplePool(pages: readonly Page[]): Block {
   const block = pages
     .find(({ path }) => path === sample.page)
     ?.blocks.find(({ attributes }) => attributes['file'] === sample.file);
-  if (block === undefined)
+  if (block === undefined) {
     throw new Error(
       `${sample.page} has no block with file=${sample.file}, to which the tasks add their fields`,
     );
+  }
   return block;
 }
 

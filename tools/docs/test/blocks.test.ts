@@ -17,8 +17,10 @@ async function failuresOf(...blocks: readonly string[]): Promise<string[]> {
   const env = { PATH: process.env['PATH'], REPO: join(import.meta.dirname, '../../..') };
   const shell = createShell(folder, env, new AbortController().signal);
   const failures = [];
-  for (const block of parsePage('a.md', blocks.map((text) => `~~~${text}\n~~~\n`).join('')).blocks)
+  for (const block of parsePage('a.md', blocks.map((text) => `~~~${text}\n~~~\n`).join(''))
+    .blocks) {
     failures.push(await runBlock(block, folder, shell));
+  }
   return failures.filter((failure) => failure !== undefined);
 }
 

@@ -28,7 +28,8 @@ export async function cruiseFolders(
     { ...options, validate: true, ruleSet: { forbidden } },
     options.enhancedResolveOptions,
   );
-  if (typeof output === 'string')
+  if (typeof output === 'string') {
     throw new Error(`dependency-cruiser answered with text: ${output}`);
+  }
   return { result: output, floors };
 }

@@ -46,10 +46,11 @@ export function apply(
   for (const { path, text, place = /[^]*/ } of generated.outputs) {
     const file = join(folder, path);
     const present = existsSync(file) ? readFileSync(file, 'utf8') : '';
-    if (!place.test(present))
+    if (!place.test(present)) {
       problems.push(
         `${path} has lost the place of a generated section: nothing matches ${String(place)}`,
       );
+    }
     const wanted = present.replace(place, () => text);
     if (wanted === present) continue;
     if (!changed.includes(path)) changed.push(path);

@@ -52,8 +52,9 @@ export async function recordBaseline(
 ): Promise<void> {
   const { declarations, surface } = files(directory);
   mkdirSync(join(directory, 'configurations'), { recursive: true });
-  if (!existsSync(join(directory, 'exceptions.json')))
+  if (!existsSync(join(directory, 'exceptions.json'))) {
     writeFileSync(join(directory, 'exceptions.json'), '[]\n');
+  }
   writeFileSync(declarations, packDeclarations(readDeclarations(checkout)));
   writeFileSync(
     surface,

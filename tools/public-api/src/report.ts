@@ -10,8 +10,9 @@ export function describe({ open, meant, idle }: Sorted, commit: string): string 
   const unused = idle
     .map(({ place }) => `${file}: nothing needs the entry for ${place} any more; remove it\n`)
     .join('');
-  if (open.length === 0)
+  if (open.length === 0) {
     return `${unused}All that programs written against ${commit} rely on is there; ${meant.length} exceptions.`;
+  }
   const list = [...places]
     .map(([place, found]) => [place, ...found.map(({ what }) => `  ${what}`)].join('\n'))
     .join('\n');

@@ -18,8 +18,9 @@ export interface Pin {
 export function readPin(source: string): Pin {
   const version = versionPlace.exec(source)?.[0];
   const platforms = [...source.matchAll(checksumPlace)].map(([, platform = '']) => platform);
-  if (version === undefined || platforms.length === 0)
+  if (version === undefined || platforms.length === 0) {
     throw new Error(`${pinFile} has lost its version or its checksums.`);
+  }
   return { version, platforms };
 }
 
@@ -45,8 +46,9 @@ function newestRelease({ version, platforms }: Pin, versionsOf = published): str
   const sameMajor = new RegExp(`^${Number.parseInt(version, 10)}\\.\\d+\\.\\d+$`);
   const releases = platforms.flatMap((platform) => {
     const versions = versionsOf(platform);
-    if (!versions.includes(version))
+    if (!versions.includes(version)) {
       throw new Error(`The registry does not list node-${platform}@${version}.`);
+    }
     return versions.filter((each) => sameMajor.test(each));
   });
   return releases.sort(compareVersions).at(-1) ?? version;
@@ -88,8 +90,9 @@ export function raiseAgentNode(): Report {
   const source = read(pinFile);
   const pin = readPin(source);
   const version = newestRelease(pin);
-  if (version === pin.version)
+  if (version === pin.version) {
     return { done: [`Node ${version} is the newest release of its major.`], decisions: [] };
+  }
   const raised = withPin(source, version, (platform) => downloadedChecksum(platform, version));
   write(pinFile, raised);
   writeSupport(withFlags(readSupport(), { node: version }));

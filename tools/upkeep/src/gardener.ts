@@ -79,16 +79,18 @@ function codeToReview(
  * Moves schemas, feature tables, the oracle and the interop programs to a newer Gardener release.
  */
 export function addGardener(wanted: string): Report {
-  if (!/^v?1\.\d+(\.\d+)?$/.test(wanted))
+  if (!/^v?1\.\d+(\.\d+)?$/.test(wanted)) {
     throw new Error(
       `"${wanted}" is not a Gardener version. Example: npm run upkeep -- gardener 1.156`,
     );
+  }
   const goMod = `${gardenerModule}/go.mod`;
   const previous = pinnedVersion(goMod, gardener);
   const previousManager = pinnedVersion(goMod, machineControllerManager);
   const version = resolveVersion(gardener, wanted.replace(/^v?/, 'v'));
-  if (compareVersions(version, previous) < 0)
+  if (compareVersions(version, previous) < 0) {
     throw new Error(`Gardener ${version} is older than ${previous}, which is already supported.`);
+  }
   const knownFields = new Set(fieldPaths(read(fieldsFile)));
 
   console.log(`Moving ${goMod} to ${version}`);

@@ -72,10 +72,11 @@ export function readFeatures(files: ReadonlyMap<string, string>): readonly Upstr
     withoutComments(files.get('registry.go') ?? ''),
     /^\t(\w+\.\w+),$/gm,
   ).length;
-  if (registered === 0 || registered !== features.length)
+  if (registered === 0 || registered !== features.length) {
     throw new Error(
       `component-helpers registers ${registered} features, but ${features.length} were found in its files.`,
     );
+  }
   return features.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 

@@ -148,9 +148,11 @@ function updateSchemas(from: string, to: string, features: readonly UpstreamFeat
 /** go.mod pins the newest minor; each older one has a module file of its own. */
 function updateOracle(version: string, newest: string): void {
   const order = compareVersions(minorOf(version), newest);
-  if (order > 0)
-    for (const type of ['mod', 'sum'])
+  if (order > 0) {
+    for (const type of ['mod', 'sum']) {
       write(`${oracle}/kubernetes-${newest}.${type}`, read(`${oracle}/go.${type}`));
+    }
+  }
   const name = order < 0 ? `kubernetes-${minorOf(version)}` : 'go';
   remember(`${oracle}/${name}.mod`, `${oracle}/${name}.sum`);
   const packages = [
@@ -176,10 +178,11 @@ function updateOracle(version: string, newest: string): void {
  */
 export function addKubernetes(wanted: string, isPorted = false): Report {
   const [, number, patch = ''] = /^v?1\.([1-9]\d{0,2})(\.\d+)?$/.exec(wanted) ?? [];
-  if (number === undefined)
+  if (number === undefined) {
     throw new Error(
       `"${wanted}" is not a Kubernetes version. Example: npm run upkeep -- kubernetes 1.39`,
     );
+  }
   const minor = `1.${number}`;
   const support = readSupport();
   const minors = support.kubernetes.map(minorOf);
@@ -188,10 +191,11 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
     [minor, `1.${Number(number) - 1}`].includes(minorOf(each)),
   );
   const ported = readPorted()[minor] ?? readPorted()[`1.${Number(number) - 1}`];
-  if (previous === undefined || ported === undefined)
+  if (previous === undefined || ported === undefined) {
     throw new Error(
       `Cannot add ${minor}. Name one of ${minors.join(', ')}, or the minor after ${newest}.`,
     );
+  }
 
   const version = resolveVersion(library, libraryVersion(minor + patch)).replace(/^v0/, '1');
   const featuresOf = (each: string) =>

@@ -20,17 +20,19 @@ See docs/maintainers/upkeep.md.`;
 
 function perform(command: string | undefined, args: string[]): Report {
   const string = { type: 'string' } as const;
-  if (command === 'support')
+  if (command === 'support') {
     return changeSupport(
       parseArgs({
         args,
         options: { node: string, 'oldest-node': string, 'oldest-typescript': string },
       }).values,
     );
+  }
   if (command === 'agent-node' && args.length === 0) return raiseAgentNode();
   const [version, ...rest] = args;
-  if (command === 'kubernetes' && version !== undefined && rest.join() === '--ported')
+  if (command === 'kubernetes' && version !== undefined && rest.join() === '--ported') {
     return addKubernetes(version, true);
+  }
   if (version !== undefined && rest.length === 0) {
     if (command === 'kubernetes') return addKubernetes(version);
     if (command === 'gardener') return addGardener(version);

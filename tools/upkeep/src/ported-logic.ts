@@ -103,8 +103,9 @@ export function changedDeclarations(before: Files, after: Files, only?: RegExp):
       );
     });
     if (names.length === 0) return [];
-    if (only === undefined && before.has(file) !== after.has(file))
+    if (only === undefined && before.has(file) !== after.has(file)) {
       return [`${file} (${after.has(file) ? 'new' : 'removed'})`];
+    }
     return [
       `${file}: ${names.map((name) => name + (old.has(name) ? (current.has(name) ? '' : ' (removed)') : ' (new)')).join(', ')}`,
     ];
@@ -120,10 +121,11 @@ function filesOf({ module, folder }: Watched, sources: Sources): Files {
         other.folder.startsWith(`${folder}/`) &&
         file.startsWith(`${other.folder}/`),
     );
-  if (!existsSync(path))
+  if (!existsSync(path)) {
     throw new Error(
       `${modules[module]}@${sources[module]} has no ${folder}. Correct upkeep/src/ported-logic.ts.`,
     );
+  }
   const files = [...goFiles(path)].map(([file, source]) => [join(folder, file), source] as const);
   return new Map(
     files.filter(([file]) => !isCovered(file) && !dirname(file).split('/').includes('testing')),

@@ -24,9 +24,11 @@ const originals = new Map<string, string | undefined>();
 
 /** Lets `restore` undo what another program is about to write to these files. */
 export function remember(...paths: readonly string[]): void {
-  for (const path of paths)
-    if (!originals.has(path))
+  for (const path of paths) {
+    if (!originals.has(path)) {
       originals.set(path, existsSync(inRoot(path)) ? read(path) : undefined);
+    }
+  }
 }
 
 export function write(path: string, text: string): void {
@@ -55,10 +57,11 @@ export function run(program: string, args: readonly string[], cwd = root): strin
     maxBuffer: 2 ** 28,
   });
   if (error) throw new Error(`Cannot run ${program}; is it installed? (${error.message})`);
-  if (status !== 0)
+  if (status !== 0) {
     throw new Error(
       `\`${program} ${args.join(' ')}\` failed:\n${(stdout + stderr).trim().slice(-1500)}`,
     );
+  }
   return stdout;
 }
 
@@ -82,8 +85,9 @@ export function resolveVersion(module: string, wanted: string): string {
     (version) => version === wanted || version.startsWith(`${wanted}.`),
   );
   const found = matching.findLast((version) => !version.includes('-')) ?? matching.at(-1);
-  if (found === undefined)
+  if (found === undefined) {
     throw new Error(`${module} has no version ${wanted}. The newest is ${listed.at(-1)}.`);
+  }
   return found;
 }
 

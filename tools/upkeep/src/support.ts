@@ -83,8 +83,9 @@ function renderTable({
 export function supportFiles(
   support: Support,
 ): readonly { readonly path: string; readonly text: string }[] {
-  if (!tablePlace.test(read(page)))
+  if (!tablePlace.test(read(page))) {
     throw new Error(`${page} has lost the comments around its table.`);
+  }
   const packages = readdirSync(inRoot('packages')).filter((name) => !name.startsWith('.'));
   const manifests = ['package.json', ...packages.map((name) => `packages/${name}/package.json`)];
   return [
@@ -139,15 +140,19 @@ export type SupportFlags = Readonly<
 export function withFlags(support: Support, flags: SupportFlags): Support {
   const { node: added, 'oldest-node': oldestNode = support.oldestNode } = flags;
   const oldestTypeScript = flags['oldest-typescript'] ?? support.oldestTypeScript;
-  if (added !== undefined && !/^\d+\.\d+\.\d+$/.test(added))
+  if (added !== undefined && !/^\d+\.\d+\.\d+$/.test(added)) {
     throw new Error(`--node needs a full version such as 24.1.0, not "${added}".`);
-  for (const value of [oldestNode, oldestTypeScript])
-    if (!/^\d+\.\d+$/.test(value))
+  }
+  for (const value of [oldestNode, oldestTypeScript]) {
+    if (!/^\d+\.\d+$/.test(value)) {
       throw new Error(
         `The oldest version needs a major and a minor such as 22.12, not "${value}".`,
       );
-  if (added !== undefined && compareVersions(added, oldestNode) < 0)
+    }
+  }
+  if (added !== undefined && compareVersions(added, oldestNode) < 0) {
     throw new Error(`Node ${added} is older than ${oldestNode}.`);
+  }
   const byMajor = new Map(
     [...support.node, ...(added === undefined ? [] : [added])].map((version) => [
       majorOf(version),
@@ -157,8 +162,9 @@ export function withFlags(support: Support, flags: SupportFlags): Support {
   const node = [...byMajor.values()]
     .filter((version) => compareVersions(version, oldestNode) >= 0)
     .sort(compareVersions);
-  if (majorOf(node[0] ?? '') !== majorOf(oldestNode))
+  if (majorOf(node[0] ?? '') !== majorOf(oldestNode)) {
     throw new Error(`Node ${oldestNode} would be untested. Add a version with --node.`);
+  }
   return { ...support, node, oldestNode, oldestTypeScript };
 }
 

@@ -97,12 +97,14 @@ export const NodeStepper = defineComponent(() => {
   function send(event: NodeEvent): void {
     try {
       const next = transitionNode(node.value, event, { now: new Date(), target: target.value });
-      if (next.ok)
+      if (next.ok) {
         show([
           ...steps.value,
           { ...next, event, from: phase.value, node: asStored(next.node, next.patches.length) },
         ]);
-      else refusal.value = `${next.error.code}: ${next.error.detail}; ${next.error.help}`;
+      } else {
+        refusal.value = `${next.error.code}: ${next.error.detail}; ${next.error.help}`;
+      }
     } catch (error) {
       // The library throws for a target that is empty or too long.
       if (!(error instanceof TypeError)) throw error;

@@ -16,11 +16,12 @@ const fates: Readonly<Record<PoolFate, string>> = {
 
 function headline({ errors, notes }: Review): (VNode | string)[] {
   if (errors.length > 0) return [badge('Refused', 'bad'), ' The Shoot breaks these rules:'];
-  if (notes.length > 0)
+  if (notes.length > 0) {
     return [
       badge('Partly checked', 'warning'),
       ' The Shoot breaks none of the rules that could be checked.',
     ];
+  }
   return [badge('Allowed', 'good'), ' The change breaks no rule.'];
 }
 
@@ -92,11 +93,12 @@ const step = ({ kubernetes, image, expired, controlPlane }: UpdateStep): VNode =
 
 function poolPath({ pool, possible, steps, reasons }: PoolPath): VNode[] {
   const title = (text: string): VNode => h('p', [h('strong', pool), ` ${text}`]);
-  if (!possible)
+  if (!possible) {
     return [
       title('cannot reach these versions in place, as the current Shoot is:'),
       ...reasons.map((each) => hint(describeError(each))),
     ];
+  }
   return [
     title(
       steps.length === 1

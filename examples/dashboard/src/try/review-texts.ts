@@ -63,14 +63,16 @@ function read<T>(
   const refuse = (...messages: readonly string[]) => ({
     problems: messages.map((message) => ({ field, message })),
   });
-  if (text.length > maxLength)
+  if (text.length > maxLength) {
     return refuse('more than 2 million characters: paste one object only');
+  }
   try {
     const value = parseYaml(text);
-    if (value === null)
+    if (value === null) {
       return field === 'shoot'
         ? refuse('the field is empty: paste a Shoot, or choose an example')
         : { problems: [] };
+    }
     // The other two come from a server, which may be newer than the library. The verdict names
     // unknown fields of the changed Shoot.
     const errors = checkStructure(field === 'cloudProfile' ? 'CloudProfile' : 'Shoot', value, {
@@ -106,10 +108,12 @@ function pathsOf(
   cloudProfile: CloudProfile | undefined,
   now: Date,
 ): Review['paths'] {
-  if (!old || !cloudProfile)
+  if (!old || !cloudProfile) {
     return 'To see a path, fill in the current Shoot and its CloudProfile.';
-  if (hasTooManyVersions(cloudProfile))
+  }
+  if (hasTooManyVersions(cloudProfile)) {
     return `The CloudProfile has more than ${maxVersions} versions of Kubernetes or of one image. Use kubectl inplace path instead.`;
+  }
   const inPlace = (old.spec?.provider?.workers ?? []).filter((pool) =>
     isInPlace(pool?.updateStrategy),
   );
@@ -165,12 +169,14 @@ function belongingTo(shoot: Shoot, current: Shoot | undefined, profile: CloudPro
       ? profile
       : undefined;
   const notes: string[] = [];
-  if (!old)
+  if (!old) {
     notes.push(
       `the current Shoot ${current ? 'has another name or namespace' : 'is empty'}, so this was checked as a new cluster`,
     );
-  if (profile && !usesProfile(shoot, profile))
+  }
+  if (profile && !usesProfile(shoot, profile)) {
     notes.push('the CloudProfile is not the one that the changed Shoot names');
+  }
   return { old, cloudProfile, notes };
 }
 
@@ -190,10 +196,11 @@ export function reviewTexts(
     { now, featureGates: { InPlaceNodeUpdates: true } },
   );
   // A misspelt field reads as absent, so an impact would mislead.
-  if (review.refusedBy === 'structure')
+  if (review.refusedBy === 'structure') {
     return {
       problems: review.errors.map((each) => ({ field: 'shoot', message: describeError(each) })),
     };
+  }
   const { pools } = review.impact();
   return {
     errors: review.errors,

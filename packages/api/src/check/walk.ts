@@ -72,8 +72,9 @@ export class Walk {
   /** An optional field. As for an API server, `null` counts as absent. */
   optional(validator: Validator, parent: Parent, key: string | number, step: PathStep = key): void {
     const value = own(parent, key);
-    if (this.advance() && value !== undefined && value !== null)
+    if (this.advance() && value !== undefined && value !== null) {
       this.descend(validator, value, step);
+    }
   }
 
   /** An entry of a map. */
@@ -114,18 +115,22 @@ export class Walk {
 
   private problemOf({ keyword, params }: AjvError, value: unknown): StructureProblem {
     const path = [...this.path];
-    if (keyword === 'required')
+    if (keyword === 'required') {
       return { problem: 'missing', path: [...path, params.missingProperty] };
-    if (keyword === 'type')
+    }
+    if (keyword === 'type') {
       return { problem: 'type', path, value, expected: [this.format ?? params.type].flat() };
+    }
     if (keyword === 'format') return { problem: 'type', path, value, expected: [params.format] };
-    if (keyword === 'enum')
+    if (keyword === 'enum') {
       return { problem: 'enum', path, value, expected: [...params.allowedValues] };
+    }
     return { problem: 'range', path, value, limit: params.limit };
   }
 
   private report(problem: StructureProblem): void {
-    if (this.problems.length < maxProblems && this.tolerates?.(problem) !== true)
+    if (this.problems.length < maxProblems && this.tolerates?.(problem) !== true) {
       this.problems.push(problem);
+    }
   }
 }

@@ -27,11 +27,15 @@ export function mergePatch(target: unknown, patch: unknown): unknown {
   if (!isRecord(patch)) return patch;
   let merged: Record<string, unknown> = { ...(isRecord(target) ? target : {}) };
   for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete merged[key];
+    if (value === null) {
+      delete merged[key];
+    }
     // Assigning to this key would replace the prototype.
-    else if (key === '__proto__')
+    else if (key === '__proto__') {
       merged = { ...merged, [key]: mergePatch(own(merged, key), value) };
-    else merged[key] = mergePatch(own(merged, key), value);
+    } else {
+      merged[key] = mergePatch(own(merged, key), value);
+    }
   }
   return merged;
 }
@@ -57,14 +61,16 @@ export function sameContent(
   for (let pair = pending.pop(); pair; pair = pending.pop()) {
     const [left, right] = pair;
     if (left === right || (isAbsent(left) && isAbsent(right))) continue;
-    if (!isObject(left) || !isObject(right) || Array.isArray(left) !== Array.isArray(right))
+    if (!isObject(left) || !isObject(right) || Array.isArray(left) !== Array.isArray(right)) {
       return false;
+    }
     if (Array.isArray(left) && left.length !== right['length']) return false;
     const partners = compared.get(left) ?? new Set();
     if (partners.has(right)) continue;
     compared.set(left, partners.add(right));
-    for (const key of new Set([...Object.keys(left), ...Object.keys(right)]))
+    for (const key of new Set([...Object.keys(left), ...Object.keys(right)])) {
       pending.push([own(left, key), own(right, key)]);
+    }
   }
   return true;
 }

@@ -138,7 +138,7 @@ function unreplacedIn(
   names: readonly string[],
   isDefined: (name: string) => boolean,
 ): string | undefined {
-  for (const [pattern, upper, any] of lookAlikes)
+  for (const [pattern, upper, any] of lookAlikes) {
     for (const [all, written = ''] of [...upper, ...any].includes(place)
       ? text.matchAll(pattern)
       : []) {
@@ -146,12 +146,15 @@ function unreplacedIn(
       if (
         name === undefined ||
         (written !== written.toUpperCase() && !(any.includes(place) && ofPools.includes(name)))
-      )
+      ) {
         continue;
+      }
       const isPlaceholder = all === `$(${written})` && nameOf(written) === name;
       if (!names.includes(name)) {
         if (isPlaceholder) return `has ${all}, which only checks and hooks get`;
-      } else if (!all.startsWith('$(') && isDefined(written)) continue;
+      } else if (!all.startsWith('$(') && isDefined(written)) {
+        continue;
+      }
       // Any program may hand such a word to a shell, and these names were never meant for anything
       // else.
       else if (
@@ -159,15 +162,19 @@ function unreplacedIn(
         /^\$\{?\w/.test(all) &&
         written.startsWith(olderPrefix) &&
         text.includes(' ')
-      )
+      ) {
         continue;
-      else if (place === 'script') {
-        if (names !== ofCalls || (all !== '$(NODE)' && all !== '$(POOL)'))
+      } else if (place === 'script') {
+        if (names !== ofCalls || (all !== '$(NODE)' && all !== '$(POOL)')) {
           return `has ${all} in a script, where it is not replaced; write "$${name}"`;
-      } else if (place === 'program')
+        }
+      } else if (place === 'program') {
         return `has ${all} in its program, where it is not replaced; make it an argument`;
-      else if (!isPlaceholder) return `has ${all}, which is not replaced; write $(${name})`;
+      } else if (!isPlaceholder) {
+        return `has ${all}, which is not replaced; write $(${name})`;
+      }
     }
+  }
   return undefined;
 }
 

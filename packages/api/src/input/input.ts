@@ -63,18 +63,20 @@ const maxObjects = 200_000;
 
 function isPlain(value: object, depth: number, budget: { objects: number }): boolean {
   if (depth === 0 || (budget.objects -= 1) < 0) return false;
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return value.every(
       (entry) => typeof entry !== 'object' || entry === null || isPlain(entry, depth - 1, budget),
     );
+  }
   let isEmpty = true;
   for (const name in value) {
     const member = (value as Record<string, unknown>)[name];
     if (
       member === undefined ||
       (typeof member === 'object' && member !== null && !isPlain(member, depth - 1, budget))
-    )
+    ) {
       return false;
+    }
     isEmpty = false;
   }
   return !isEmpty || formatDate(value) === undefined;
@@ -84,32 +86,37 @@ function plainCopy(root: object): unknown {
   const copies = new Map<object, object>();
   const copyOf = (value: unknown): unknown => {
     if (typeof value !== 'object' || value === null) return value;
-    if (!Array.isArray(value) && Object.prototype.toString.call(value) !== '[object Object]')
+    if (!Array.isArray(value) && Object.prototype.toString.call(value) !== '[object Object]') {
       return formatDate(value) ?? value;
+    }
     if (!copies.has(value)) copies.set(value, Array.isArray(value) ? [] : {});
     return copies.get(value);
   };
   const result = copyOf(root);
   // The loop also visits the entries that it adds, so no depth overflows the stack.
   for (const [original, copy] of copies) {
-    if (Array.isArray(copy))
+    if (Array.isArray(copy)) {
       for (const entry of original as readonly unknown[]) copy.push(copyOf(entry));
-    else
-      for (const [name, member] of Object.entries(original))
+    } else {
+      for (const [name, member] of Object.entries(original)) {
         if (member !== undefined) setMember(copy, name, copyOf(member));
+      }
+    }
   }
   return result;
 }
 
 function setMember(target: object, name: string, value: unknown): void {
-  if (name in target)
+  if (name in target) {
     Object.defineProperty(target, name, {
       value,
       enumerable: true,
       writable: true,
       configurable: true,
     });
-  else (target as Record<string, unknown>)[name] = value;
+  } else {
+    (target as Record<string, unknown>)[name] = value;
+  }
 }
 
 /**

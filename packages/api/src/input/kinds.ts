@@ -28,8 +28,9 @@ function mistakeIn(value: unknown, kind: string): string | undefined {
   const object = value as Unchecked;
   if (object.kind === kind) return undefined;
   if (typeof object.then === 'function') return 'a promise: await it first';
-  if (Symbol.iterator in object || Array.isArray(object.items))
+  if (Symbol.iterator in object || Array.isArray(object.items)) {
     return kind === 'array' ? 'a list: pass its items' : 'a list: pass one of its items';
+  }
   if (typeof object.ok === 'boolean') return 'a result: pass what it holds';
   const template = object.template ?? object.spec?.template ?? object.spec?.jobTemplate;
   if (kind === 'Pod' && isRecord(template)) return 'a workload: pass its pod template';

@@ -44,8 +44,9 @@ export function nearestName(name: string, known: readonly string[]): string | un
  * `string` of `strict`.
  */
 function isTypo(written: string, meant: string): boolean {
-  if (meant.length < 4)
+  if (meant.length < 4) {
     return sorted(written) === sorted(meant) && editDistance(written, meant) <= 1;
+  }
   return meant.length > 6 || editDistance(written, meant) <= 1;
 }
 

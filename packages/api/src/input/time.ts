@@ -3,8 +3,9 @@
  * iframes and of jest's sandbox.
  */
 function millisecondsIn(value: unknown): number | undefined {
-  if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function')
+  if (typeof value !== 'object' || typeof (value as Partial<Date> | null)?.getTime !== 'function') {
     return undefined;
+  }
   try {
     return Date.prototype.getTime.call(value);
   } catch {

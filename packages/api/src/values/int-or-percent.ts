@@ -26,17 +26,20 @@ export function resolveIntOrPercent(
   total: number,
   round: 'up' | 'down',
 ): Result<number> {
-  if (!isIntOrPercent(value))
+  if (!isIntOrPercent(value)) {
     return fail(
       'INT_OR_PERCENT_UNPARSABLE',
       value,
       'is neither an integer nor digits followed by %',
     );
+  }
   if (typeof value === 'number') return ok(value);
-  if (value.length > longestText)
+  if (value.length > longestText) {
     return fail('INT_OR_PERCENT_OUT_OF_RANGE', value, `is longer than ${longestText} characters`);
-  if (!Number.isSafeInteger(total) || total < 0)
+  }
+  if (!Number.isSafeInteger(total) || total < 0) {
     return fail('TOTAL_INVALID', total, 'is not a non-negative integer');
+  }
   const hundredths = BigInt(value.slice(0, -1)) * BigInt(total);
   const resolved = Number((hundredths + (round === 'up' ? 99n : 0n)) / 100n);
   return Number.isSafeInteger(resolved)

@@ -45,17 +45,19 @@ const scale = (digits: bigint, power: number): bigint =>
  * @source Kubernetes resource quantity grammar
  */
 export function parseQuantity(text: string | number): Result<Quantity> {
-  if (typeof text === 'string' && text.length > longestText)
+  if (typeof text === 'string' && text.length > longestText) {
     return fail('QUANTITY_OUT_OF_RANGE', text, `is longer than ${longestText} characters`);
+  }
   const match = syntax.exec(
     typeof text === 'number' ? String(text) : typeof text === 'string' ? text : '',
   );
-  if (!match)
+  if (!match) {
     return fail(
       'QUANTITY_UNPARSABLE',
       text,
       'is not a number followed by one of n u m k M G T P E Ki Mi Gi Ti Pi Ei or an exponent',
     );
+  }
   const [, sign, number = '', exponentMark, exponentText, suffix = ''] = match;
   const [whole = '', fraction = ''] = number.split('.');
   const digits = BigInt(`${sign === '-' ? '-' : ''}1`) * BigInt(whole + fraction);
@@ -67,8 +69,9 @@ export function parseQuantity(text: string | number): Result<Quantity> {
     });
   }
   const exponent = exponentMark ? Number(exponentText) : 3 * decimalSuffixes.indexOf(suffix) - 9;
-  if (Math.abs(exponent) > maximumExponent)
+  if (Math.abs(exponent) > maximumExponent) {
     return fail('QUANTITY_OUT_OF_RANGE', text, `has an exponent beyond ${maximumExponent}`);
+  }
   return ok({
     nano: scale(digits, exponent - fraction.length),
     format: exponentMark ? 'exponent' : 'decimal',

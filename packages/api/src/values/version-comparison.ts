@@ -94,8 +94,9 @@ const holds: Readonly<Record<VersionOperator, (version: SemVer, bound: Bound) =>
  * @source Gardener, `CompareVersions`
  */
 export function comparisonResult(a: string, operator: VersionOperator, b: string): Result<boolean> {
-  if (typeof operator !== 'string' || !Object.hasOwn(holds, operator))
+  if (typeof operator !== 'string' || !Object.hasOwn(holds, operator)) {
     return fail('VERSION_OPERATOR_UNKNOWN', operator, 'is not one of < <= > >= =');
+  }
   const bound = parseBound(b);
   if (!bound.ok) return bound;
   const version = toSemVer(a);

@@ -42,19 +42,22 @@ export function cached<T>(read: (text: string) => Result<T>): (text: string) => 
 }
 
 const readVersion = cached((text): Result<Version> => {
-  if (typeof text === 'string' && text.length > longest)
+  if (typeof text === 'string' && text.length > longest) {
     return unparsable(text, `is longer than ${longest} characters`);
+  }
   const match = typeof text === 'string' ? loose.exec(text) : null;
-  if (!match)
+  if (!match) {
     return unparsable(
       text,
       'is not a version: one to three numbers, then optionally -prerelease and +build',
     );
+  }
   const major = Number(match[1]);
   const minor = Number(match[2] ?? 0);
   const patch = Number(match[3] ?? 0);
-  if (![major, minor, patch].every(Number.isSafeInteger))
+  if (![major, minor, patch].every(Number.isSafeInteger)) {
     return unparsable(text, 'has a number above 9007199254740991');
+  }
   const prerelease = match[4] ?? '';
   if (prerelease.split('.').some((identifier) => zeroLed.test(identifier))) {
     return unparsable(text, 'has a numeric pre-release identifier that starts with 0');

@@ -22,8 +22,9 @@ const readGepFields = (
   spec: OperatingSystemConfigSpec,
 ): OperatingSystemConfigInPlaceUpdates | undefined => {
   const { osVersion, kubeletVersion, credentialsRotation } = spec;
-  if ((osVersion ?? kubeletVersion ?? credentialsRotation ?? undefined) === undefined)
+  if ((osVersion ?? kubeletVersion ?? credentialsRotation ?? undefined) === undefined) {
     return undefined;
+  }
   const versions = { operatingSystemVersion: osVersion ?? '', kubelet: kubeletVersion ?? '' };
   return credentialsRotation ? { ...versions, credentialsRotation } : versions;
 };

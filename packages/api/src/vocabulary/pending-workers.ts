@@ -89,11 +89,12 @@ export function writePendingWorkers(
   const status = Object.keys(others).length > 0 ? { ...rest, inPlaceUpdates: others } : rest;
   const { auto = [], manual = [] } = value ?? {};
   if (auto.length + manual.length === 0) return shoot?.status ? { ...shoot, status } : { ...shoot };
-  if (vocabulary === 'gep')
+  if (vocabulary === 'gep') {
     return {
       ...shoot,
       status: { ...status, pendingWorkersInPlaceUpdate: [...new Set([...auto, ...manual])] },
     };
+  }
   const pendingWorkerUpdates = {
     ...list('autoInPlaceUpdate', auto),
     ...list('manualInPlaceUpdate', manual),

@@ -45,8 +45,9 @@ const fieldsOf = (schema: Schema, path: readonly string[] = []): readonly (reado
 const accepts = (root: Schema, schema: Schema, path: readonly string[]): boolean => {
   const [step, ...rest] = path;
   if (step === undefined) return true;
-  if (schema.$ref !== undefined)
+  if (schema.$ref !== undefined) {
     return accepts(root, root.definitions?.[schema.$ref.replace('#/definitions/', '')] ?? {}, path);
+  }
   const variants = [...(schema.allOf ?? []), ...(schema.anyOf ?? [])];
   if (variants.length > 0) return variants.some((variant) => accepts(root, variant, path));
   if (step === '[]') return schema.items === undefined || accepts(root, schema.items, rest);

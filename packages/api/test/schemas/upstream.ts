@@ -9,8 +9,9 @@ const folder =
 /** Whether a copy of the upstream manifests and CRDs lies beside the repository. */
 export const upstreamIsPresent = existsSync(join(folder, 'shoot.yaml'));
 
-if (!upstreamIsPresent)
+if (!upstreamIsPresent) {
   console.log(`skipped: no upstream manifests in ${folder} (set GARDENER_INPLACE_UPSTREAM)`);
+}
 
 /** The document in an upstream file, with its `<placeholders>` filled in. */
 export const readUpstream = (file: string): unknown =>

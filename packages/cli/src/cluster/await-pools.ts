@@ -40,8 +40,9 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
         loaded = await readVisiblePools(cluster, needed);
         const pools = reportPools(call, awaited(loaded, call.names?.[0]), policy, cluster.now());
         const problem = needOfPerson(pools);
-        if (problem !== undefined || pools.every(isSettled))
+        if (problem !== undefined || pools.every(isSettled)) {
           return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
+        }
         const open = pools.filter((pool) => !isSettled(pool));
         progress = listed(open.map(progressOf));
         explain = explainCommand(open[0]!);
@@ -51,8 +52,9 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
           call.signal?.aborted ||
           !isKubeError(error) ||
           retryFor(error).kind === 'never'
-        )
+        ) {
           throw error;
+        }
         progress = `the API server (${error.message})`;
       }
       if (progress !== last) writeLine(call.stderr, `waiting for ${progress}`);
@@ -75,8 +77,9 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
 function awaited(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
   const name = wanted?.name;
   const [skipped] = loaded.unreadable;
-  if (name === undefined || loaded.pools.some((pool) => pool.name === name))
+  if (name === undefined || loaded.pools.some((pool) => pool.name === name)) {
     return narrowPools(loaded, wanted);
+  }
   if (skipped === undefined && readDuration(name) !== undefined) throw durationAsPool(name);
   if (skipped === undefined) return narrowPools(loaded, wanted);
   const detail = `no pool that can be read has this name, and ${skipped}`;

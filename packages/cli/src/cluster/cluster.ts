@@ -107,8 +107,9 @@ async function isGarden({ control, target, namespace, options }: Cluster): Promi
       (await ifVisible(client.list(resource, { ...options, namespace, limit: 1 })))?.items.length,
     );
   if (await shows(target, resources.nodes)) return false;
-  if (!(await shows(target, resources.cloudProfiles)) && !(await shows(target, resources.shoots)))
+  if (!(await shows(target, resources.cloudProfiles)) && !(await shows(target, resources.shoots))) {
     return false;
+  }
   return control !== target || !(await shows(target, resources.machineDeployments));
 }
 

@@ -69,12 +69,14 @@ async function versionsOf(
         ({ phase, node }) =>
           phase === 'Candidate' && node.metadata?.annotations?.[marks.appliedChecksum] === checksum,
       )
-    )
+    ) {
       return undefined;
+    }
     return await versionsIn(secret);
   } catch (error) {
-    if (!options.signal?.aborted && (isKubeError(error) || error instanceof Problem))
+    if (!options.signal?.aborted && (isKubeError(error) || error instanceof Problem)) {
       return undefined;
+    }
     throw error;
   }
 }

@@ -47,8 +47,9 @@ function lapsedOf(cluster: Cluster, leases: readonly Lease[]): LapsedLease | und
   // One that was never held says nothing.
   const held = leases.filter((lease) => !Number.isNaN(renewedAt(lease)));
   const [last] = held.toSorted((a, b) => renewedAt(b) - renewedAt(a));
-  if (last === undefined || held.some((lease) => endOf(lease) >= Date.parse(cluster.now())))
+  if (last === undefined || held.some((lease) => endOf(lease) >= Date.parse(cluster.now()))) {
     return undefined;
+  }
   const since = new Date(renewedAt(last)).toISOString().replace(/\.\d+/, '');
   return { namespace: last.metadata?.namespace ?? '', name: nameOf(last), since };
 }
@@ -68,8 +69,9 @@ export async function readLeaders(
   );
   // Without leader election our controller has no Lease.
   const isOursKnown = leases.some((lease) => nameOf(lease) === controllerLease);
-  if (isOursKnown && lapsedOf(cluster, ofLeaders) !== undefined)
+  if (isOursKnown && lapsedOf(cluster, ofLeaders) !== undefined) {
     return { ...others, leader: 'nobody' };
+  }
   return leader === undefined || leader === 'nobody' ? others : { ...others, leader };
 }
 

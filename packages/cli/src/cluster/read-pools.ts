@@ -54,8 +54,9 @@ export const readPools = (
       ours.length > 0 ||
       nodes.some(obeysInPlacePools) ||
       (plain.refusal === undefined && nodes.length > 0 && labels.size === 0);
-    if (!isPlain || names.some((name) => labels.has(name) && !ours.includes(name)))
+    if (!isPlain || names.some((name) => labels.has(name) && !ours.includes(name))) {
       throw withoutMachines(command, refusal, labels.size > 0);
+    }
     if (ours.length === 0 && plain.refusal !== undefined) throw plain.refusal;
     // The nodes are not listed a second time.
     const again: Lister = async (...asked) =>
@@ -123,8 +124,9 @@ export async function listVisiblePools(
   const expectsMachines = cluster.control !== cluster.target;
   const [{ items: deployments, refusal }, plain] = await listPoolObjects(cluster, list);
   if (expectsMachines && refusal !== undefined) throw refusal;
-  if (expectsMachines || deployments.length > 0)
+  if (expectsMachines || deployments.length > 0) {
     return load(cluster, list, needed, plain, deployments);
+  }
   const loaded = await load(cluster, list, needed, plain);
   const needsPools = typeof needed === 'string' || needed.about !== 'drains';
   const reason = loaded.objects.nodes.some(obeysInPlacePools) ? plain.refusal : refusal;

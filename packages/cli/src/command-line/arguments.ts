@@ -111,19 +111,22 @@ export function readArguments(command: Command, words: readonly string[], at: nu
     if (
       flag === undefined ||
       (name === undefined && index < at && globalFlags.includes(flag as FlagName))
-    )
+    ) {
       continue;
+    }
     if (name === undefined) throw unknownFlag(where, words, token, known);
-    if (name in flags && singleFlags.includes(name))
+    if (name in flags && singleFlags.includes(name)) {
       throw usage(`--${name} can be given only once`);
+    }
     const { type, multiple, short } = flagRow(name, command);
     if (type === 'boolean') {
       const meaning = booleans.get(value ?? 'true');
-      if (meaning === undefined)
+      if (meaning === undefined) {
         throw usage(
           `${JSON.stringify(value)} is not a valid value for --${name}`,
           'use true or false',
         );
+      }
       if (flagRow(name).type === 'boolean') flags[name] = meaning;
       else if (meaning) flags[name] = 'true';
       else delete flags[name];
@@ -132,11 +135,12 @@ export function readArguments(command: Command, words: readonly string[], at: nu
     const title = `option '${short === undefined ? '' : `-${short}, `}--${name} <value>'`;
     if (value === undefined) throw usage(`${title} argument missing`);
     // A forgotten value must not swallow the next flag, which may be --dry-run.
-    if (/^-./.test(value) && !token.isInline)
+    if (/^-./.test(value) && !token.isInline) {
       throw usage(
         `option '${rawName}' argument is ambiguous`,
         `give it a value; write --${name}=VALUE for one that begins with a dash`,
       );
+    }
     flags[name] = multiple ? [...((flags[name] ?? []) as readonly string[]), value] : value;
   }
   const extra = positionals.splice(maxPositionals(command));
@@ -187,10 +191,12 @@ export function withSuggestedValue(error: unknown, command: Command, flags: Flag
       values.length === 0 ||
       values.includes(typed) ||
       /did you mean/.test(detail + help)
-    )
+    ) {
       continue;
-    if (where.endsWith(`--${name}`) || detail.includes(JSON.stringify(typed)))
+    }
+    if (where.endsWith(`--${name}`) || detail.includes(JSON.stringify(typed))) {
       return new Problem(error.code, { where, detail, help: suggesting(typed, values, help) });
+    }
   }
   return error;
 }

@@ -38,8 +38,9 @@ function readName(word: string, command: Command): Name {
   if (kind !== undefined && takes.includes(placeholders[kind])) return { kind, name };
   // `roll` finds its pool by a label of nodes, so it could not keep to a namespace.
   const takesNamespace = takes.includes('POOL') && command.name !== 'roll';
-  if (kind === undefined)
+  if (kind === undefined) {
     return takesNamespace && mayBeNamespace ? { namespace: prefix, name } : { name: word };
+  }
   const wanted = takes.filter((each) => each === 'NODE' || each === 'POOL');
   // The other commands also take the path of a file.
   if (wanted.length === 0) return { name: word };

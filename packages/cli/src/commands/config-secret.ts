@@ -18,13 +18,15 @@ const usage = (detail: string, help: string): Problem =>
  */
 export async function execute(call: Call): Promise<number> {
   const { output = 'yaml', pool } = call.flags;
-  if (output !== 'yaml' && output !== 'json')
+  if (output !== 'yaml' && output !== 'json') {
     throw usage(
       `a Secret cannot be printed as ${JSON.stringify(output)}`,
       'use -o yaml or -o json',
     );
-  if (pool !== undefined && !isPoolName(pool))
+  }
+  if (pool !== undefined && !isPoolName(pool)) {
     throw usage(`${JSON.stringify(pool)} is not the name of a pool`, poolHelp);
+  }
   const file = await readConfig(call);
   const { errors, warnings } = reviewConfigFile(file);
   warnAbout(call, file, warnings);
@@ -50,8 +52,9 @@ const problemAt = (
 async function readConfig(call: Call): Promise<FileObject> {
   const [path, ...others] = [...(call.flags.filename ?? []), ...call.positionals];
   if (path === undefined) throw usage('no file specified', 'pass -f FILE, or -f - for stdin');
-  if (others.length > 0)
+  if (others.length > 0) {
     throw usage('a Secret holds only one config', 'run the command once for each file');
+  }
   const texts = await readTexts(call, path);
   const file = onlyObject(objectsIn(texts, path));
   texts.forEach(refuseRepeatedJsonKeys);
@@ -75,8 +78,9 @@ function secretOf(call: Call, file: FileObject): Secret {
     problemAt(file, { code: 'CONFIG_INVALID', field, detail, help });
   const pool =
     call.flags.pool ?? (stringAt(file.value, 'metadata', 'labels', marks.pool) || undefined);
-  if (pool !== undefined && !isPoolName(pool))
+  if (pool !== undefined && !isPoolName(pool)) {
     throw refuse(`metadata.labels[${marks.pool}]`, 'must be the name of a pool', poolHelp);
+  }
   const usualName = pool && `gardener-node-agent-${pool}`;
   const secret = nodeAgentSecretOf(file.value as unknown as OperatingSystemConfig, {
     name: stringAt(file.value, 'metadata', 'name') === '' ? usualName : undefined,
@@ -85,14 +89,16 @@ function secretOf(call: Call, file: FileObject): Secret {
     onWarning: () => undefined,
   });
   const name = secret.metadata?.name ?? '';
-  if (name === '')
+  if (name === '') {
     throw refuse('metadata.name', 'the Secret needs a name', 'set metadata.name, or pass --pool');
-  if (!isSecretName(name))
+  }
+  if (!isSecretName(name)) {
     throw refuse(
       'metadata.name',
       'must be the name of a Secret',
       'use lowercase letters, digits, hyphens and dots',
     );
+  }
   if (usualName !== undefined && name !== usualName) {
     const detail = `the roles from "kubectl inplace manifests" for pool ${pool} cover only the Secret ${usualName}`;
     warnAbout(call, file, [

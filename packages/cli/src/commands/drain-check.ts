@@ -47,11 +47,12 @@ export async function execute(call: Call): Promise<number> {
   const targets = targetsOf(call, loaded, policy, subject);
   noteMissingVolumes(call, loaded);
   requirePods(call, loaded);
-  if (targets.some((target) => target.policy === undefined))
+  if (targets.some((target) => target.policy === undefined)) {
     writeLine(
       call.stderr,
       'note: nodes do not show the drain timeout; set drainTimeout with --policy to check grace periods against it',
     );
+  }
   const notes = new Set<string>();
   const found = grouped(targets, (target) => JSON.stringify([target.policy])).flatMap((group) =>
     drainRisks(call, loaded.objects, namesOf(group), group[0].policy, (note) => notes.add(note)),
@@ -111,8 +112,9 @@ function noProblems(
   notes: readonly string[],
 ): string {
   const all = [...gaps];
-  if (flags.filename !== undefined && budgets.length === 0)
+  if (flags.filename !== undefined && budgets.length === 0) {
     all.push('the files contain no PodDisruptionBudget');
+  }
   if (notes.some((note) => note.startsWith('not checked:'))) all.push('some pods were not checked');
   return all.length === 0
     ? 'No problems found.'
@@ -128,16 +130,18 @@ const usage = (detail: string, help: string): Problem =>
 /** Returns the value of `--fail-on`. */
 function checkArguments({ flags }: Call): string {
   const { 'fail-on': failOn = 'blocks', 'kubernetes-version': version } = flags;
-  if (!levels.includes(failOn))
+  if (!levels.includes(failOn)) {
     throw usage(
       `${JSON.stringify(failOn)} is not a valid value for --fail-on`,
       `one of ${levels.join(', ')}`,
     );
-  if (version !== undefined && !parseVersion(version).ok)
+  }
+  if (version !== undefined && !parseVersion(version).ok) {
     throw usage(
       `${JSON.stringify(version)} is not a version`,
       'for example --kubernetes-version 1.36.2',
     );
+  }
   return failOn;
 }
 
@@ -152,11 +156,12 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
     });
   }
   if (flags.filename === undefined) return;
-  if (objects.workloadKinds?.length)
+  if (objects.workloadKinds?.length) {
     writeLine(
       stderr,
       `note: skipping every ${objects.workloadKinds.join(' and ')}; only Pods are checked, not their templates`,
     );
+  }
   if (!hasPlacedPods(objects)) {
     throw new Problem('NO_PODS', {
       where: flags.filename.join(', '),
@@ -168,10 +173,12 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
     });
   }
   const unplaced = pods.filter(({ spec }) => !spec?.nodeName).length;
-  if (unplaced > 0)
+  if (unplaced > 0) {
     writeLine(stderr, `note: skipping ${counted(unplaced, 'pod')} without spec.nodeName`);
-  if (budgets.length === 0)
+  }
+  if (budgets.length === 0) {
     writeLine(stderr, 'note: the files contain no PodDisruptionBudget, so none was checked');
+  }
 }
 
 /** A pool, or else a node. Without a name: all pools, or all nodes if there are no pools. */
@@ -211,11 +218,12 @@ function targetsOf(
     ofPool.length > 0
       ? ofPool
       : [...byPool.flat(), ...others].filter(({ node }) => node === (subject ?? node));
-  if (subject === undefined && ofPool.length > 0 && others.length > 0)
+  if (subject === undefined && ofPool.length > 0 && others.length > 0) {
     writeLine(
       call.stderr,
       `note: skipping ${counted(others.length, 'node')} in no in-place pool; name a node to check it`,
     );
+  }
   if (found.length > 0) return found;
   const names = [...byPool.flat(), ...others].flatMap(({ pool, node }) => [pool ?? node, node]);
   throw new Problem('POOL_UNKNOWN', {

@@ -93,7 +93,7 @@ function answerOf(
   pools: readonly ReportedPool[],
 ): Answer | undefined {
   const named = isNode ? undefined : pools.find(({ pool }) => pool === subject);
-  if (named !== undefined)
+  if (named !== undefined) {
     return {
       data: dataOf(named),
       blocks: ({ isWide }) => [
@@ -103,6 +103,7 @@ function answerOf(
       ],
       names: [`pool/${subject}`],
     };
+  }
   // Of several InPlacePools, the one that has come furthest with the node is first.
   const rankOf = ({ phase, isUpdated }: NodeReport): number =>
     phase === 'Idle' ? Number(isUpdated) : phase === 'Candidate' ? -1 : -2;

@@ -8,11 +8,13 @@ export async function execute(
   commands: readonly Command[],
 ): Promise<void> {
   const [name] = positionals;
-  if (flags.markdown) stdout.write(markdownHelp(commands));
-  else
+  if (flags.markdown) {
+    stdout.write(markdownHelp(commands));
+  } else {
     stdout.write(
       name === undefined
         ? overview(commands, stdout)
         : commandHelp(commandNamed(commands, name), stdout),
     );
+  }
 }

@@ -35,8 +35,9 @@ export async function execute(call: Call): Promise<number> {
   const dryRun = dryRunOf(call);
   if (call.flags.failed) return withCluster(call, (cluster) => releaseFailed(call, cluster, names));
   const hold = call.command === 'hold' ? requestedHold(call) : undefined;
-  if (hold?.cancelDrain === true)
+  if (hold?.cancelDrain === true) {
     return withCluster(call, (cluster) => cancelDrains(call, cluster, names, hold));
+  }
   const body = holdPatch(hold);
   return withCluster(call, async (cluster) => {
     const nodes = await Promise.all(names.map((name) => getNode(cluster, name)));
@@ -58,8 +59,9 @@ export async function execute(call: Call): Promise<number> {
         hold === undefined ? warningOfRelease(after) : warningOfHold(call, after, hold);
       if (warning !== undefined) writeLine(call.stderr, `warning: node/${name} ${warning}`);
     }
-    if (hold !== undefined && !nodes.every(obeysInPlacePools))
+    if (hold !== undefined && !nodes.every(obeysInPlacePools)) {
       warnIfHoldIsIgnored(call, nodes, await readPoolsIfPossible(cluster));
+    }
     const isChanged = nodes.some((node) => differs(node, hold));
     return exitCodeFor(call, isChanged);
   });
@@ -112,10 +114,12 @@ const warningOfRelease = (node: Node): string | undefined =>
 function warningOfHold(call: Call, node: Node, hold: Hold): string | undefined {
   const state = drainStateOf(node);
   if (state === 'none' || state === 'conducted') return undefined;
-  if (state === 'failed')
+  if (state === 'failed') {
     return 'has failed, and a hold does not change that; retry it, or set it aside';
-  if (state !== 'ours')
+  }
+  if (state !== 'ours') {
     return 'is already selected; the hold does not stop an update that has begun';
+  }
   const command = commandsFor(call, '').cancelDrain(nameOf(node), hold);
   return `is being drained, and a plain hold does not stop an update that has begun; to get the node back, run ${command}`;
 }
@@ -147,8 +151,9 @@ async function cancelDrains(
 function noteOn(state: DrainState, isDryRun: boolean): string {
   if (state === 'none') return 'is not being drained';
   if (isDryRun) return 'is being drained, and the hold would cancel that';
-  if (state === 'conducted')
+  if (state === 'conducted') {
     return 'is uncordoned once roll has seen the hold; the next node is then drained, unless you stop roll';
+  }
   return 'is uncordoned once its controller has seen the hold; the next node is then drained, unless you pause the pool';
 }
 
@@ -180,17 +185,19 @@ async function releaseFailed(
     const { phase } = decodeNode(node);
     const refuse = (detail: string, help: string) =>
       new Problem('USAGE', { where: `node/${nameOf(node)}`, detail, help });
-    if (pool !== undefined)
+    if (pool !== undefined) {
       throw refuse(
         `the InPlacePool ${nameOf(pool)} selects the node`,
         'retry a failed update; --failed is for nodes without a pool',
       );
+    }
     if (phase === 'Updating') throw refuse('its agent is still at work', 'wait for its result');
-    if (phase !== 'Idle' && writesOf(node).length === 0)
+    if (phase !== 'Idle' && writesOf(node).length === 0) {
       throw refuse(
         'the node has no finished update of an InPlacePool',
         'check its agent, or retry it in its own pool',
       );
+    }
   }
   const taken = nodes.filter((node) => writesOf(node).length > 0);
   for (const node of nodes) {
@@ -243,18 +250,20 @@ function endOf(text: string, now: number): string {
   const time = /T.+(Z|[+-]\d\d:\d\d)$/.test(stamp) ? timeOf(stamp) : undefined;
   const end = duration === undefined ? time : now + duration;
   const help = 'use a duration such as 8h or 3d, or a time such as 2030-01-31T18:00:00+01:00';
-  if (end === undefined)
+  if (end === undefined) {
     throw usage(
       'until',
       `${JSON.stringify(text)} is neither a duration nor a time with a UTC offset`,
       help,
     );
+  }
   if (end <= now) throw usage('until', `${JSON.stringify(text)} is not in the future`, help);
-  if (end > latestEnd)
+  if (end > latestEnd) {
     throw usage(
       'until',
       `${JSON.stringify(text)} is too far in the future`,
       'leave out --until to hold the node until it is released',
     );
+  }
   return new Date(Math.ceil(end / 1000) * 1000).toISOString().replace('.000', '');
 }

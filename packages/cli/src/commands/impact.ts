@@ -37,15 +37,17 @@ export async function execute(call: Call): Promise<number> {
   formatOf(call);
   const options = ruleOptions(call);
   const { filename, old, new: changed } = call.flags;
-  if (filename !== undefined && changed !== undefined)
+  if (filename !== undefined && changed !== undefined) {
     throw usage('-f and --new both name the new Shoot');
+  }
   if (filename === undefined && old === undefined) throw usage('--old FILE is missing');
   const paths = filename ?? [required(call, 'new')];
   const name = call.positionals[0];
   const objects = await readShootFiles(call, paths, name);
   const earlier = old === undefined ? undefined : await readShootFiles(call, [old], name);
-  if (earlier === undefined && call.flags.cloudprofile !== undefined)
+  if (earlier === undefined && call.flags.cloudprofile !== undefined) {
     throw usage('--cloudprofile needs --old: the garden uses its own profiles');
+  }
   const stored = earlier === undefined ? [] : ofKind(earlier, 'Shoot');
   const isAdded = (manifest: FileObject): boolean =>
     !stored.some((each) => maySame(each, manifest));
@@ -71,10 +73,12 @@ export async function execute(call: Call): Promise<number> {
       isInNamespace(call, each) && !(shoots ?? [only!]).some((manifest) => maySame(each, manifest)),
   );
   const removed = [...new Set(gone.map(titleOf))];
-  if (shoots !== undefined)
+  if (shoots !== undefined) {
     return printAll(call, await forEachShoot(call, shoots, impactOf), removed);
-  if (areFolders && removed.length > 0)
+  }
+  if (areFolders && removed.length > 0) {
     writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
+  }
   const impact = await impactOf(call, only!);
   print(call, { data: impact, blocks: ({ isWide }) => impactBlocks(impact, isWide) });
   return impact.allowed ? 0 : 1;
@@ -163,16 +167,17 @@ function fromFiles(
   const { unresolved, old: completed } = review;
   const assumed = assumedVersions(old, versionsIn(completed));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
-  if (old === undefined)
+  if (old === undefined) {
     writeLine(
       call.stderr,
       'note: no old Shoot has this name and namespace, so its creation is checked',
     );
-  else if (nameOf(old) !== nameOf(shoot))
+  } else if (nameOf(old) !== nameOf(shoot)) {
     writeLine(
       call.stderr,
       `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`,
     );
+  }
   if (cloudProfile === undefined) writeLine(call.stderr, `note: ${withoutProfile(unresolved)}`);
   return changeOf(review);
 }
@@ -184,19 +189,21 @@ async function fromServer(
 ): Promise<ShootChange> {
   const manifest = typed<Shoot>(file, 'Shoot');
   const name = manifest.metadata?.name;
-  if (!name)
+  if (!name) {
     throw new Problem('STRUCTURE', {
       where: file.where('metadata'),
       detail: 'the Shoot has no name',
       help: 'set metadata.name',
     });
+  }
   const { dryRun } = await import('../shoots/garden.js');
   const answer = await dryRun(call, name, manifest);
-  if (answer.old === undefined)
+  if (answer.old === undefined) {
     writeLine(
       call.stderr,
       `note: there is no Shoot ${name} in ${answer.namespace}, so its creation was checked`,
     );
+  }
   const review = reviewShoot(
     { old: answer.old, shoot: answer.shoot, cloudProfile: answer.cloudProfile },
     { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 },

@@ -37,11 +37,12 @@ export async function execute(call: Call): Promise<number> {
   if (
     leader === undefined &&
     nodes.some((node) => readMarks(node).claim !== undefined && !obeysInPlacePools(node))
-  )
+  ) {
     writeLine(
       call.stderr,
       'note: nodes do not show which controller is running; assuming gardener-inplace-controller',
     );
+  }
   const needs = affected.length === 0 ? await needsIn(call, pools) : [];
   print(call, {
     data: { nodes: affected },

@@ -20,17 +20,19 @@ export async function execute(call: Call): Promise<void> {
     );
   }
   const { output = 'yaml', ...given } = call.flags;
-  if (output !== 'yaml' && output !== 'json')
+  if (output !== 'yaml' && output !== 'json') {
     throw usage(
       `manifests cannot be printed as ${JSON.stringify(output)}`,
       'use -o yaml or -o json',
     );
+  }
   const foreign = Object.keys(given).find((flag) => !component.flags.some((own) => own === flag));
-  if (foreign !== undefined)
+  if (foreign !== undefined) {
     throw usage(
       `--${foreign} does not apply to the ${name}`,
       `its flags are --${component.flags.join(', --')}`,
     );
+  }
   const items = await component.manifests(call);
   call.stdout.write(
     output === 'json'

@@ -36,15 +36,17 @@ export async function execute(call: Call): Promise<number> {
   function fromFile(noting: Call, file: FileObject): Forecast {
     const shoot = typedWithWarning<Shoot>(noting, file, 'Shoot');
     const cloudProfile = profiles.ofShoot(shoot);
-    if (cloudProfile === undefined && only !== undefined)
+    if (cloudProfile === undefined && only !== undefined) {
       throw usage('--cloudprofile FILE is missing');
+    }
     const detail = `its profile ${profileReference(shoot).name} was not found`;
-    if (cloudProfile === undefined)
+    if (cloudProfile === undefined) {
       throw new Problem('PROFILE_UNKNOWN', {
         where: file.where(),
         detail,
         help: 'add it with --cloudprofile',
       });
+    }
     return forecastOf(noting, shoot, cloudProfile);
   }
   if (shoots === undefined) return printOne(call, fromFile(call, only!));
@@ -82,11 +84,12 @@ function printOne(call: Call, forecast: Forecast): number {
 }
 
 function forecastOf(call: Call, shoot: Shoot, cloudProfile: CloudProfile): Forecast {
-  if (!shoot.spec.maintenance?.timeWindow)
+  if (!shoot.spec.maintenance?.timeWindow) {
     writeLine(
       call.stderr,
       'note: the Shoot has no maintenance window, so Gardener picks an hour of the day',
     );
+  }
   const now = nowOf(call);
   const versions = nextMaintenance({ shoot, cloudProfile, now });
   const assumed = assumedVersions(
@@ -214,7 +217,7 @@ function blocksOf(
   const open = all.filter(({ version }) => version === '');
   const rows = versions.flatMap((each) => {
     const { pool = '(control plane)', image = 'kubernetes', version, next, unreachable } = each;
-    if (next === undefined)
+    if (next === undefined) {
       return [
         [
           pool,
@@ -225,6 +228,7 @@ function blocksOf(
           unreachable ? 'no version can be reached in place' : 'no update is due',
         ],
       ];
+    }
     return updatesOf(each).map((update) => [
       pool,
       image,

@@ -54,11 +54,12 @@ export async function execute(call: Call): Promise<number> {
       'write --from KUBERNETES,IMAGE:VERSION, or pass the stored Shoot with -f',
     );
   }
-  if (image === noImage && shoot === undefined)
+  if (image === noImage && shoot === undefined) {
     writeLine(
       call.stderr,
       "note: no image is given, so it was not checked which kubelets the pool's image runs",
     );
+  }
   const { pool } = call.flags;
   const subject =
     shoot === undefined
@@ -76,16 +77,18 @@ function versionsOf(call: Call, flag: 'from' | 'to'): Partial<PoolVersions> {
   const [, kubernetes, name, version] =
     /^(?:v?([^,:\s]+)(?:\s*,\s*(?=.)|$))?(?:([^,:\s]+)\s*:\s*([^,:\s]+))?$/i.exec(text.trim()) ??
     [];
-  if (name !== undefined && version !== undefined)
+  if (name !== undefined && version !== undefined) {
     return { ...(kubernetes !== undefined && { kubernetes }), image: { name, version } };
+  }
   if (kubernetes !== undefined && /^\d/.test(kubernetes)) return { kubernetes };
   const help = 'write KUBERNETES, IMAGE:VERSION or both, for example 1.31.1,gardenlinux:1592.1.0';
   throw usage(`--${flag}`, `${JSON.stringify(text)} is not a version or a pair of versions`, help);
 }
 
 async function fromFlags(call: Call, current: Start['current']): Promise<Start> {
-  if (call.flags.pool !== undefined)
+  if (call.flags.pool !== undefined) {
     throw usage('--pool', '--pool needs a Shoot', 'pass the Shoot with -f');
+  }
   required(call, 'cloudprofile');
   return { current, cloudProfile: (await readProfiles(call)).choose(call.positionals[0]) };
 }
@@ -99,12 +102,13 @@ async function fromShoot(call: Call, from: Start['current']): Promise<Start> {
     'Shoot',
   );
   const cloudProfile = (await readProfiles(call, objects)).ofShoot(shoot);
-  if (cloudProfile === undefined)
+  if (cloudProfile === undefined) {
     throw usage(
       '--cloudprofile',
       '--cloudprofile FILE is missing',
       "pass the Shoot's CloudProfile",
     );
+  }
   return { current: { ...poolVersions(shoot, call.flags.pool), ...from }, cloudProfile, shoot };
 }
 
@@ -137,12 +141,13 @@ function poolVersions(shoot: Shoot, name: string | undefined): Start['current'] 
   const names = workers.map((pool) => pool.name);
   const help =
     names.length === 0 ? 'use --from instead of -f' : `choose one with --pool: ${names.join(', ')}`;
-  if (name !== undefined)
+  if (name !== undefined) {
     throw new Problem('POOL_UNKNOWN', {
       where: `pool ${name}`,
       detail: 'the Shoot has no such pool',
       help: suggesting(name, names, help),
     });
+  }
   throw usage(
     '--pool',
     pools.length === 0

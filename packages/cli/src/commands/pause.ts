@@ -15,12 +15,13 @@ import { exitCodeFor } from '../steering/unchanged.js';
 export async function execute(call: Call): Promise<number> {
   const dryRun = dryRunOf(call);
   const { names = [] } = call;
-  if (names.length === 0)
+  if (names.length === 0) {
     throw new Problem('USAGE', {
       where: `kubectl inplace ${call.command}`,
       detail: 'no pool specified',
       help: `see kubectl inplace ${call.command} --help`,
     });
+  }
   return withCluster(call, async (cluster) => {
     const loaded = await readPools(call.command, cluster, 'none', call.positionals);
     const pools = loaded.pools.filter((pool) => 'pause' in pool);
@@ -28,14 +29,16 @@ export async function execute(call: Call): Promise<number> {
     const chosen = named.map((pool) => pool.pause!());
     if (dryRun !== 'client') await requirePauseRights(cluster, chosen);
     let isChanged = false;
-    for (const pause of chosen)
+    for (const pause of chosen) {
       isChanged = (await setPaused(call, cluster, pause, call.command === 'pause')) || isChanged;
-    if (call.command === 'pause')
+    }
+    if (call.command === 'pause') {
       warnOfLimitsOfPause(
         call,
         named,
         (pool) => pool.mayBeConducted && isBeingRolled(loaded.objects, pool.name),
       );
+    }
     return exitCodeFor(call, isChanged);
   });
 }

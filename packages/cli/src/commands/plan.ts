@@ -26,9 +26,11 @@ export async function execute(call: Call): Promise<void> {
     const { report, advice } = reports[index]!;
     if (leader !== undefined) writeLine(call.stderr, notes[leader](advice));
     // A plan has no step for a node that is worse or lost. Only a person can take one.
-    for (const { blocker, detail } of report.nodes)
-      if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST')
+    for (const { blocker, detail } of report.nodes) {
+      if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST') {
         writeLine(call.stderr, `note: ${detail}`);
+      }
+    }
     return { namespace: pool.namespace, pool: pool.name, decisions, leader };
   });
   print(call, {

@@ -68,13 +68,15 @@ const refusal = (node: Node, detail: string, help: string): Problem =>
 function poolOf(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
   const { obeyed = [], selectedBy } = assignmentOf(node, loaded.objects.inPlacePools ?? []);
   const named = call.pool === undefined ? undefined : narrowPools(loaded, call.pool).pools[0]!.name;
-  if (named === undefined && selectedBy.length > 1)
+  if (named === undefined && selectedBy.length > 1) {
     throw refusal(node, `the pools ${listed(selectedBy)} select the node`, 'name one with --pool');
+  }
   const found = obeyed.find((each) => named === undefined || nameOf(each) === named);
   if (found !== undefined) return found;
   const { pool } = indexMembers(call, loaded)(nameOf(node));
-  if (pool.kind === 'inplacepool')
+  if (pool.kind === 'inplacepool') {
     throw refusal(node, `the node does not obey pool ${named}`, `use --pool ${pool.name}`);
+  }
   const detail = `pool ${pool.name} is not an InPlacePool: it updates a node only to a new target, and has no commands to run again`;
   throw refusal(node, detail, 'change the pool, or drain and reboot the node yourself');
 }
@@ -92,12 +94,13 @@ function requestOf(
     request?.pool !== undefined &&
     request.pool !== nameOf(pool) &&
     selectedBy.includes(request.pool)
-  )
+  ) {
     throw refusal(
       node,
       `the node already has a request for pool ${request.pool}`,
       'wait for that update, or withdraw it with --undo',
     );
+  }
   const value = [`pool=${nameOf(pool)}`, ...(reason ? [reason] : [])].join(' ');
   const annotated = {
     ...node,
@@ -122,8 +125,9 @@ function withdrawalOf(call: Call, loaded: LoadedPools, node: Node): null | undef
   if (
     call.pool !== undefined &&
     !narrowPools(loaded, call.pool).pools.some(({ name }) => name === request.pool)
-  )
+  ) {
     return undefined;
+  }
   const asked = inPlacePools.filter((each) => nameOf(each) === request.pool);
   const hasBegun =
     assignmentOf(node, asked).isClaimedOnRequest === true &&
@@ -141,14 +145,16 @@ function tellConsequences(call: Call, pool: InPlacePool, node: Node): void {
     writeLine(call.stderr, `note: node/${nameOf(node)}: pool ${name} ${text}`);
   if (reboot === 'Never') note('runs its commands, but does not reboot');
   if (paused === true) note(`is paused, so the request waits for ${commands.resume(name)}`);
-  if (orchestrationType === 'Manual')
+  if (orchestrationType === 'Manual') {
     note(`is manual, so the request waits for ${commands.select(nameOf(node), name)}`);
+  }
   const isCordonedByOthers =
     node.spec?.unschedulable === true && decodeNode(node).marks.claim === undefined;
-  if (isCordonedByOthers && policy?.['skipForeignCordons'] !== false)
+  if (isCordonedByOthers && policy?.['skipForeignCordons'] !== false) {
     note(
       'skips cordoned nodes, so the request waits; to update them and keep their cordon, set skipForeignCordons: false',
     );
+  }
 }
 
 /**

@@ -35,11 +35,12 @@ export async function execute(call: Call): Promise<void> {
     const patches = members.map(decide);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);
     tellUnknowns(call, loaded);
-    for (const name of names.filter((each) => late.includes(each)))
+    for (const name of names.filter((each) => late.includes(each))) {
       writeLine(
         call.stderr,
         `warning: node/${name} has only timed out; its agent may still be updating it`,
       );
+    }
     if (dryRun === 'none') await confirm(call, `drain and retry ${names.join(', ')}`);
     for (const member of members) {
       if (dryRun !== 'client') await writeNode(call, cluster, member, decide, dryRun === 'server');

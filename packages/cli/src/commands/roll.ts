@@ -72,8 +72,9 @@ export const execute = (call: Call): Promise<number> =>
       const patiently = <T>(check: () => Promise<T>): Promise<T> =>
         outlastRestart(check, cluster, pool, policy, restart);
       try {
-        if (call.flags.follow && dryRun === 'none')
+        if (call.flags.follow && dryRun === 'none') {
           await patiently(() => warnOfMissingLease(call, cluster, pool));
+        }
         policy = await patiently(() => continuedPolicy(call, cluster, pool, policy));
         // The conductor itself warns of deletions.
         warnOfPolicy(call, forGardener(policy), 'KEY_IGNORED');
@@ -126,8 +127,9 @@ async function roll(
       // A pool that is scaled to zero may get nodes later.
       if (plan.nodes.length === 0) reporter.warn(`pool ${pool} has no nodes`);
       reporter.warnAbout(plan);
-      if (dryRun === 'none' && !call.flags.yes && !isFinal(plan))
+      if (dryRun === 'none' && !call.flags.yes && !isFinal(plan)) {
         await ask(call, pool, policy, plan, objectsOf);
+      }
       isRolling = dryRun === 'none';
     },
     onPlan(plan, objectsOf) {
@@ -175,16 +177,18 @@ async function requireRollable(
   const isStrategyKnown = await requireManual(call, cluster, pool, names);
   if (names.length === 0) await refuseGarden(cluster);
   if (names.length === 0) await refuseOtherKinds(call, cluster, pool);
-  if (!isStrategyKnown && (names.length > 0 || call.flags.follow))
+  if (!isStrategyKnown && (names.length > 0 || call.flags.follow)) {
     noteThatRollMayNotLead(call, pool);
+  }
   if (call.flags.follow) return;
   if (names.length === 0) onlyPool(nodePools(objectsOf([])), pool);
   // Nothing that happens in the cluster can end this wait, so a pipeline would hang.
-  if (plan.maxUnavailable === 0 && plan.nodes.some(({ state }) => state === 'waiting'))
+  if (plan.maxUnavailable === 0 && plan.nodes.some(({ state }) => state === 'waiting')) {
     throw usage(
       'maxUnavailable is 0, so no node could ever start',
       'pass --max-unavailable 1 or more',
     );
+  }
 }
 
 const usage = (detail: string, help: string): Problem =>
@@ -207,11 +211,12 @@ function poolOf(call: Call): string {
  */
 function finalPlans({ flags: { follow, wait = '0s' } }: Call): (plan: ConductorPlan) => boolean {
   const duration = readDuration(wait);
-  if (duration === undefined)
+  if (duration === undefined) {
     throw usage(
       `--wait ${JSON.stringify(wait)} is not a duration`,
       'use a value such as 90s, 15m or 2d',
     );
+  }
   let earliestEnd = performance.now() + duration;
   return ({ state, blocker, poolStatus }) => {
     const mayAwaitFix = [blocker, poolStatus.needsPerson].some(
@@ -238,8 +243,9 @@ async function continuedPolicy(
   const lease = await readLease(cluster, pool);
   const stored = readConductorRecord(lease);
   if (call.flags.policy !== undefined) {
-    if (stored.ok && stored.value?.endedAt === undefined)
+    if (stored.ok && stored.value?.endedAt === undefined) {
       warnOfDroppedCalls(call, stored.value?.policy ?? {}, given);
+    }
     return given;
   }
   if (stored.ok && stored.value?.policyError !== undefined && stored.value.endedAt === undefined) {
@@ -259,11 +265,12 @@ async function continuedPolicy(
       help: 'run this command again with --time-zone; the rest of the policy is kept',
     });
   }
-  if (Object.keys(policy).length > Object.keys(given).length)
+  if (Object.keys(policy).length > Object.keys(given).length) {
     writeLine(
       call.stderr,
       `note: continuing with the policy ${JSON.stringify(policy)}; use --policy to replace it`,
     );
+  }
   warnOfUnknownCalls(call, policy);
   return policy;
 }

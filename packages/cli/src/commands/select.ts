@@ -31,8 +31,9 @@ export async function execute(call: Call): Promise<number> {
     const contested = contestedNodes(visible);
     const unclear =
       call.flags.pool === undefined ? members.find(({ name }) => contested.has(name)) : undefined;
-    if (unclear !== undefined)
+    if (unclear !== undefined) {
       throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
+    }
     const decide = (member: PoolMember) =>
       selectionOf(call, member, nowOf(call), contested.has(member.name));
     const patches = members.map(decide);
@@ -44,8 +45,9 @@ export async function execute(call: Call): Promise<number> {
         : { ...loaded, pools: [...new Set(members.map(({ pool }) => pool))] };
     tellUnknowns(call, concerned);
     tellObstacles(call, concerned, new Set(open));
-    if (open.length > 0 && dryRun === 'none')
+    if (open.length > 0 && dryRun === 'none') {
       await confirm(call, `drain and update ${open.join(', ')}`);
+    }
     let isChanged = false;
     for (const member of members) {
       const isWritten =
@@ -77,13 +79,15 @@ function contestedNodes(loaded: LoadedPools): ReadonlySet<string> {
 const isUnclear = ({ isAuto }: Pool): boolean => isAuto === undefined;
 
 function allCandidates(call: Call, loaded: LoadedPools): readonly PoolMember[] {
-  if (call.positionals.length > 0)
+  if (call.positionals.length > 0) {
     throw usage('node names cannot be combined with --all', 'use one or the other');
-  if (loaded.pools.some(isUnclear) && call.flags.pool === undefined)
+  }
+  if (loaded.pools.some(isUnclear) && call.flags.pool === undefined) {
     throw usage(
       '--all needs --pool here, because nodes do not show which pools are manual',
       'add --pool, or use roll',
     );
+  }
   const candidates = membersOf(loaded).filter(
     ({ phase, marks, isAuto }) => phase === 'Candidate' && marks.candidate && isAuto !== true,
   );
@@ -99,19 +103,22 @@ function tellObstacles(call: Call, loaded: LoadedPools, names: ReadonlySet<strin
     for (const { node, waitsFor, detail, blocker, notes } of report.nodes.filter((each) =>
       names.has(each.node),
     )) {
-      if (orchestration !== 'Unknown' && !usual.has(waitsFor))
+      if (orchestration !== 'Unknown' && !usual.has(waitsFor)) {
         writeLine(call.stderr, `note: node/${node}: ${shortSentence(detail, blocker)}`);
-      if (orchestration === 'Unknown' && waitsFor !== 'SELECTION')
+      }
+      if (orchestration === 'Unknown' && waitsFor !== 'SELECTION') {
         writeLine(
           call.stderr,
           `warning: roll would not select node/${node} now: ${shortSentence(detail, blocker)}`,
         );
+      }
       for (const note of notes) writeLine(call.stderr, `warning: node/${node}: ${note}`);
     }
   }
-  if (loaded.pools.some(isUnclear) && names.size > 1)
+  if (loaded.pools.some(isUnclear) && names.size > 1) {
     writeLine(
       call.stderr,
       `warning: all ${names.size} nodes are drained at the same time; roll keeps to maxUnavailable`,
     );
+  }
 }

@@ -47,12 +47,13 @@ export async function execute(call: Call): Promise<number> {
       first ??= step;
       const write = step?.write;
       if (write === undefined) break;
-      if (attempt > maxAttempts)
+      if (attempt > maxAttempts) {
         throw new Problem('Conflict', {
           where,
           detail: 'its pool keeps changing',
           help: 'try again',
         });
+      }
       try {
         if (dryRun !== 'client') await send(cluster, write, dryRun === 'server');
         isChanged = true;
@@ -84,20 +85,23 @@ function warnOfWhoSeesIt(call: Call, name: string, { pool, hasLease }: Step): vo
 }
 
 function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside | undefined {
-  if (undo && (given ?? reason) !== undefined)
+  if (undo && (given ?? reason) !== undefined) {
     throw usage('--undo cannot be combined with --because or --reason', 'leave them out');
+  }
   if (undo) return undefined;
   const as = kinds.find((kind) => kind === given);
   const help = 'pass --because gone (for good), --because repair, or --because accepted (as it is)';
-  if (as === undefined)
+  if (as === undefined) {
     throw usage(
       given === undefined
         ? '--because is required'
         : `${JSON.stringify(given)} is not a valid value for --because`,
       help,
     );
-  if (reason !== undefined && reason.length > maxReasonLength)
+  }
+  if (reason !== undefined && reason.length > maxReasonLength) {
     throw usage(`the reason has ${reason.length} characters`, `use at most ${maxReasonLength}`);
+  }
   return { as, reason };
 }
 
@@ -175,17 +179,19 @@ async function decide(
       help: suggesting(name, names, help),
     });
   }
-  if (other !== undefined)
+  if (other !== undefined) {
     throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
+  }
   const { pool, lease, result } = found;
   // A Lease that the user may not read must not pass for one that does not exist.
   if (lease === undefined && pool.mayBeConducted) await readLease(cluster, pool.name);
-  if (!result.ok)
+  if (!result.ok) {
     throw new Problem(result.error.code, {
       where,
       detail: result.error.detail,
       help: helps[result.error.code] ?? '',
     });
+  }
   return { pool, hasLease: lease !== undefined, write: result.value };
 }
 
@@ -216,13 +222,15 @@ async function send(
   dryRun: boolean,
 ): Promise<void> {
   const client = write.store === 'control' ? control : target;
-  if (write.verb === 'create')
+  if (write.verb === 'create') {
     await client.create(write.resource, write.body, { ...options, dryRun });
-  if (write.verb === 'patch')
+  }
+  if (write.verb === 'patch') {
     await client.patch(
       write.resource,
       write.object,
       { type: write.type, body: write.body },
       { ...options, dryRun },
     );
+  }
 }

@@ -30,8 +30,9 @@ export async function execute(call: Call): Promise<void> {
   const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
   tellUnknowns(call, loaded);
   const pools = forecastPools(call, loaded, policy, assumptions);
-  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide')))
+  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) {
     writeLine(call.stderr, line);
+  }
   // Scripts read the column AFTER as minutes.
   const afterText = call.stdout.isTTY
     ? minutesText
@@ -98,8 +99,9 @@ function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readon
     const names = group.map(({ name }) => name);
     return `${listed(names, isWide ? Infinity : 20)}; ${shortSentence(group[0].reason ?? '', group[0].blocker)}`;
   });
-  if (notes.length < groups.length)
+  if (notes.length < groups.length) {
     notes.push(`${groups.slice(shownReasons).flat().length} more; -o wide lists them all`);
+  }
   return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);
 }
 

@@ -35,8 +35,9 @@ export async function execute(call: Call): Promise<void> {
     : { loaded: await loadPools(call, needed), problem: undefined };
   const answer = answerOf(call, loaded, policy, await contextName(call));
   tellUnknowns(call, loaded);
-  if (formatOf(call) === 'name')
+  if (formatOf(call) === 'name') {
     for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
+  }
   print(call, answer);
   if (problem !== undefined) throw problem;
 }
@@ -45,12 +46,15 @@ function checkFlags({ flags: { watch: isWatch, wait, timeout, filename } }: Call
   const usage = (flag: string, detail: string, help: string) =>
     new Problem('USAGE', { where: `kubectl inplace status ${flag}`, detail, help });
   const flag = isWatch ? '--watch' : wait && '--wait';
-  if (flag && filename !== undefined)
+  if (flag && filename !== undefined) {
     throw usage(flag, `${flag} cannot be used with files`, `leave out -f or ${flag}`);
-  if (isWatch && wait)
+  }
+  if (isWatch && wait) {
     throw usage('--wait', '--wait cannot be combined with --watch', 'leave out one of them');
-  if (timeout !== undefined && !wait)
+  }
+  if (timeout !== undefined && !wait) {
     throw usage('--timeout', '--timeout needs --wait', 'add --wait, or use --request-timeout');
+  }
 }
 
 function answerOf(
@@ -92,8 +96,9 @@ const maxListedNodes = 100;
  */
 function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]): readonly Block[] {
   const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;
-  if (isLarge && (stdout.isTTY || flags.watch))
+  if (isLarge && (stdout.isTTY || flags.watch)) {
     return [...summaryBlocks(pools), ['Use -o wide to list every node.']];
+  }
   const tables = statusBlocks(pools);
   if (!stdout.isTTY || !flags.watch) return tables;
   const width = widthOf(stdout);
@@ -121,9 +126,11 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
       );
       if (last === undefined) tellUnknowns(call, loaded);
       if (last === undefined && text === '') writeLine(call.stderr, noPools);
-      if (view !== undefined) view.update(text);
-      else if (text !== last)
+      if (view !== undefined) {
+        view.update(text);
+      } else if (text !== last) {
         call.stdout.write(last === undefined ? text : separatorOf(call) + text);
+      }
       last = text;
     },
     warn: (line) =>

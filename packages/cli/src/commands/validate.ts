@@ -86,9 +86,11 @@ export async function execute(call: Call): Promise<number> {
     return line;
   });
   const isValid = lines.every(({ errors }) => errors.length === 0);
-  for (const [kind, unchecked] of limits)
-    if (lines.some(({ object, errors }) => kind.test(object) && errors.length === 0))
+  for (const [kind, unchecked] of limits) {
+    if (lines.some(({ object, errors }) => kind.test(object) && errors.length === 0)) {
       writeLine(call.stderr, `note: not checked: ${unchecked}`);
+    }
+  }
   before.noteUnmatched();
   print(call, {
     data: { valid: isValid, objects: lines },
@@ -122,14 +124,18 @@ function lineOf(
   object: FileObject,
   { errors, depth, note, warnings = [] }: Checked,
 ): Line {
-  for (const warning of warnings)
+  for (const warning of warnings) {
     writeLine(call.stderr, `warning: ${object.where()}: ${nameOf(object.value)}: ${warning}`);
-  if (depth !== 'nothing' && !object.value['apiVersion'])
+  }
+  if (depth !== 'nothing' && !object.value['apiVersion']) {
     writeLine(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
-  if (note !== undefined)
+  }
+  if (note !== undefined) {
     writeLine(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
-  if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig')
+  }
+  if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig') {
     warnAboutNodeConfig(call, object);
+  }
   return {
     where: object.where(),
     object: nameOf(object.value),
@@ -178,9 +184,10 @@ function filesOf({ flags, positionals }: Call): readonly string[] {
 }
 
 const linesOf = ({ object, errors, checked }: Line): readonly string[] => {
-  if (errors.length > 0)
+  if (errors.length > 0) {
     return errors.map(
       ({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`,
     );
+  }
   return checked === 'nothing' ? [] : [`${object} valid`];
 };

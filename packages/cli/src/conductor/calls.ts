@@ -31,12 +31,14 @@ export function refuseCommands(policy: PoolPolicy, where: string): void {
 
 export function warnOfUnmountedDirectories({ stderr }: Stderr, policy: PoolPolicy): void {
   const help = 'use "secret: NAMESPACE/NAME" instead, or add a volume to the Deployment';
-  for (const { title, secretDirectory } of actionsOf(policy))
-    if (secretDirectory !== undefined)
+  for (const { title, secretDirectory } of actionsOf(policy)) {
+    if (secretDirectory !== undefined) {
       writeLine(
         stderr,
         `warning: these manifests mount nothing at ${secretDirectory}, so ${title} will fail; ${help}`,
       );
+    }
+  }
 }
 
 /** A Lease holds only the names of checks and hooks. */
@@ -77,7 +79,8 @@ export function warnOfDroppedCalls(
 export function withoutCalls({ stderr }: Stderr, policy: PoolPolicy): PoolPolicy {
   const { checks: _checks, hooks: _hooks, ...others } = policy;
   const titles = actionsOf(policy).map(({ title }) => title);
-  if (titles.length > 0)
+  if (titles.length > 0) {
     writeLine(stderr, `note: a dry run calls nothing, and leaves out ${listed(titles)}`);
+  }
   return others;
 }

@@ -34,8 +34,9 @@ const unusable = (detail: string): Problem =>
 export async function withProbes<T>(call: Call, work: (probes: Probes) => Promise<T>): Promise<T> {
   const port = call.flags['probe-port'];
   if (port === undefined) return work({});
-  if (!/^\d+$/.test(port) || Number(port) > 65_535)
+  if (!/^\d+$/.test(port) || Number(port) > 65_535) {
     throw unusable(`${JSON.stringify(port)} is not a port`);
+  }
   const metrics = createMetrics({ program: 'kubectl-inplace', version: call.version ?? 'unknown' });
   let checks: Readonly<Record<'live' | 'ready', Check>> = {
     live: () => undefined,
@@ -126,11 +127,12 @@ export async function withEvents<T>(
     ),
   );
   const refused = eventNamespaces.filter((_, at) => missing[at]?.length);
-  if (refused.length > 0)
+  if (refused.length > 0) {
     writeLine(
       call.stderr,
       `warning: may not record Events in ${refused.join(' and ')}; generate and apply the manifests of this Deployment again`,
     );
+  }
   const recorder = createEventRecorder({
     client: target,
     reportingController: 'inplace.gardener.cloud/conductor',

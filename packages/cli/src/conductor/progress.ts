@@ -80,11 +80,13 @@ export function waitOf(
   const stop = state === 'stopped' ? findCauseOfStop(plan) : unresolved;
   // If `roll` keeps running although it needs manual action, the log has to say why.
   const isBrief = endsAtStop && (state === 'stopped' || poolStatus.needsPerson === undefined);
-  if (stop !== undefined && isBrief)
+  if (stop !== undefined && isBrief) {
     return `stopped: ${shortCause(stop)}; see ${advice.commands.explain(advice.argument())}`;
+  }
   if (stop !== undefined) return `stopped: ${detailOf(stop, advice)}`;
-  if (blocker === undefined || (state === 'rolling' && ordinaryWaits.includes(blocker.code)))
+  if (blocker === undefined || (state === 'rolling' && ordinaryWaits.includes(blocker.code))) {
     return undefined;
+  }
   return `waiting: ${detailOf(blocker, advice)}`;
 }
 

@@ -70,8 +70,9 @@ export class Reporter {
   }
 
   warnAbout({ warnings = [] }: ConductorPlan): void {
-    for (const { code, detail, help } of warnings)
+    for (const { code, detail, help } of warnings) {
       if (this.isNew(code, detail)) this.warn(`${detail}; ${help}`);
+    }
   }
 
   /** Reports what has happened since the last plan, and the pods that this one puts at risk. */
@@ -93,8 +94,9 @@ export class Reporter {
       drainPolicyOf(plan, this.policy),
     );
     const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
-    for (const line of limited(lines, commandsFor(this.call).drainCheck(this.pool)))
+    for (const line of limited(lines, commandsFor(this.call).drainCheck(this.pool))) {
       this.warn(line);
+    }
   }
 
   written({ purpose, object: { name } }: ConductorWrite, suffix = ''): void {
@@ -128,8 +130,9 @@ export class Reporter {
       `${kind} ${name} ${when} node/${node} ${!isOk ? 'failed' : kind === 'hook' ? 'called' : 'passes again'}: ${detail}`,
     );
     const lines = output.split(/\r?\n/).filter((line) => line.trim() !== '');
-    for (const line of lines.slice(-linesOfOutput))
+    for (const line of lines.slice(-linesOfOutput)) {
       this.view.log(`${kind} ${name}: ${line}`, this.call.stderr);
+    }
   }
 
   show(plan: ConductorPlan, snapshot: ConductorSnapshot): void {
@@ -156,13 +159,15 @@ export class Reporter {
       timeZone: this.policy.timeZone,
       forecast: this.forecastOf(plan, snapshot, now),
     });
-    if (stdout.isTTY)
+    if (stdout.isTTY) {
       return this.view.update(progressView(progress(), heightOf(stdout), widthOf(stdout)));
+    }
     const counts = countsOf(plan);
     const wait =
       plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice, endsAtStop);
-    if (this.isNew('counts', counts))
+    if (this.isNew('counts', counts)) {
       this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress())].join('; '));
+    }
     if (this.isNew('wait', wait)) this.log(wait);
   }
 
@@ -201,32 +206,37 @@ export class Reporter {
     { record }: ConductorPlan,
   ): void {
     const detail = node.detail && shorten(node.detail);
-    if (this.isNew(`failure/${name}`, state === 'failed' ? detail : undefined))
+    if (this.isNew(`failure/${name}`, state === 'failed' ? detail : undefined)) {
       this.log(`node/${name} failed: ${detail}`);
+    }
     if (
       state === 'draining' &&
       detail !== undefined &&
       this.isNew(`drain/${name}`, detail.split(':')[0])
-    )
+    ) {
       this.log(`node/${name} waits: ${detail}`);
+    }
     const isKeptBack = state !== 'failed' && state !== 'waiting' && blocker !== undefined;
-    if (this.isNew(`verdict/${name}`, isKeptBack && !awaitsAnswer(blocker) ? detail : undefined))
+    if (this.isNew(`verdict/${name}`, isKeptBack && !awaitsAnswer(blocker) ? detail : undefined)) {
       this.log(
         `node/${name} ${blocker?.shownAs === 'STARTING' ? 'waits' : 'is not back'}: ${detail}`,
       );
+    }
     if (state === 'done' && this.running.has(name)) {
       const update = record?.finished.findLast(({ node }) => node === name);
       const took =
         update?.endedAt && durationText(Date.parse(update.endedAt) - Date.parse(update.startedAt));
       this.log(took ? `node/${name} updated in ${took}` : `node/${name} is back in service`);
     }
-    if (state === 'done' || state === 'waiting' || state === 'failed') this.running.delete(name);
-    else if (!this.running.has(name)) {
+    if (state === 'done' || state === 'waiting' || state === 'failed') {
+      this.running.delete(name);
+    } else if (!this.running.has(name)) {
       this.running.add(name);
-      if (!isKeptBack)
+      if (!isKeptBack) {
         this.log(
           `node/${name} is being ${record?.slots.some((slot) => slot.node === name && slot.isDraining) ? 'drained' : 'updated'}`,
         );
+      }
     }
   }
 
@@ -244,8 +254,9 @@ export class Reporter {
       plan.blocker?.code,
       Math.floor(Date.parse(now) / forecastLifetimeMilliseconds),
     ].join();
-    if (this.forecast?.key !== key)
+    if (this.forecast?.key !== key) {
       this.forecast = { key, value: forecastConductor(snapshot, this.policy, { now }) };
+    }
     return this.forecast.value;
   }
 

@@ -58,8 +58,9 @@ export async function requireRights(
     ...question,
     namespace: conductorLease(pool).namespace,
   });
-  for (const { namespace, rules } of callSecretAccess(policy))
+  for (const { namespace, rules } of callSecretAccess(policy)) {
     await requireAccess(target, rules, { ...question, namespace });
+  }
 }
 
 /** How long the checks at the start wait for an API server. */
@@ -91,8 +92,9 @@ export async function outlastRestart<T>(
       const isMissing = error instanceof MissingAccessError;
       const mayPass = isMissing || (isKubeError(error) && retryFor(error).kind !== 'never');
       const left = end - systemClock.monotonic();
-      if (!mayPass || !isPatient() || left <= 0 || cluster.options.signal?.aborted === true)
+      if (!mayPass || !isPatient() || left <= 0 || cluster.options.signal?.aborted === true) {
         throw error;
+      }
       if (isMissing || (isKubeError(error) && error.code === 403)) {
         await refuseGarden(cluster);
         await requireRights(cluster, pool, policy, { patienceMilliseconds: left, onFailure });
@@ -202,15 +204,21 @@ export async function requireManual(
     // A seed holds the machines of many Shoots, whose pools may have the same name.
     const machines = await listVisible<Machine>(cluster, resources.machines, at);
     const named = machines.flatMap(({ metadata }) => metadata?.labels?.[marks.machineNode] ?? []);
-    if (named.length > 0 && nodeNames.length > 0 && !named.some((name) => nodeNames.includes(name)))
+    if (
+      named.length > 0 &&
+      nodeNames.length > 0 &&
+      !named.some((name) => nodeNames.includes(name))
+    ) {
       continue;
+    }
     isVisible = true;
     if (
       !deployments.some(
         (deployment) => deployment.metadata?.namespace === at && isAutomatic(deployment),
       )
-    )
+    ) {
       continue;
+    }
     throw new Problem('NOT_MANUAL', {
       where: `pool ${pool}`,
       detail: 'the pool selects its nodes automatically',
@@ -252,8 +260,9 @@ async function listVisible<T extends KubeObject>(
             patienceMilliseconds: reviewMilliseconds,
           })
         ).length > 0
-      )
+      ) {
         return [];
+      }
       await sleep(systemClock, retryMilliseconds, options.signal);
     }
   }

@@ -62,8 +62,13 @@ function unblockFix(
 ): readonly string[] {
   const node =
     action?.workload === undefined ? undefined : nodes.find(({ name }) => name === action.node);
-  if (node?.state !== 'waiting' || node.blocker === undefined || node.blocker.code === 'SET_ASIDE')
+  if (
+    node?.state !== 'waiting' ||
+    node.blocker === undefined ||
+    node.blocker.code === 'SET_ASIDE'
+  ) {
     return [];
+  }
   return [
     `unblock the update of ${node.name}: ${shortSentence(sentenceOf(node.blocker, advice, [node.name]), node.blocker)}`,
   ];

@@ -18,8 +18,9 @@ export async function whereItRuns(call: Call, file: string): Promise<number> {
   const { nodes } = await nodesAndPods(call, false);
   const version = call.flags['kubernetes-version'] ?? newestKubelet(nodes);
   const required = [...new Set(pods.flatMap((pod) => neededFeatures(pod, version, file)))].sort();
-  if (pods.length > 1)
+  if (pods.length > 1) {
     writeLine(call.stderr, `note: the needs of ${pods.length} pod templates are combined`);
+  }
   const index = createNodeFeatureIndex(nodes);
   const fitting = [...index.feasible(required)].map(nameOf);
   const { message, shortfalls } = index.explain(required);

@@ -38,12 +38,13 @@ export function decodeText(name: string, bytes: Uint8Array, firstLine = 1): stri
   }
   const lenient = new TextDecoder(encoding).decode(bytes);
   const where = `${name}:${firstLine - 1 + lenient.slice(0, lenient.search(/[\0\uFFFD]/)).split('\n').length}`;
-  if (bytes[0] === 0x1f && bytes[1] === 0x8b)
+  if (bytes[0] === 0x1f && bytes[1] === 0x8b) {
     throw new Problem('NOT_TEXT', {
       where: name,
       detail: 'the file is compressed',
       help: 'unpack it, or pipe it through gunzip to -f -',
     });
+  }
   throw new Problem('NOT_TEXT', {
     where,
     detail: lenient.includes('\0')

@@ -35,11 +35,12 @@ export const documentsOf = (file: TextFile, options?: YamlOptions): readonly Fil
  */
 export function refuseRepeatedJsonKeys(file: TextFile): void {
   const found = fromJson(file) && repeatedKey(file.text);
-  if (found)
+  if (found) {
     throw notYaml(
       `${file.name}:${lineFinder(file.text)(found.at)}`,
       `${givenTwice(found.key)}: remove one`,
     );
+  }
 }
 
 const givenTwice = (key: string): string => `the key ${key.slice(0, 80)} is given twice`;

@@ -43,8 +43,9 @@ const closeBracket = 0x5d;
  */
 const afterValue = (text: string, start: number): number => {
   if (text[start] === '"') return afterString(text, start);
-  if (text[start] !== '{' && text[start] !== '[')
+  if (text[start] !== '{' && text[start] !== '[') {
     return Math.max(after(scalar, text, start), start + 1);
+  }
   let depth = 0;
   // By character code: a dump of a large cluster has a hundred million characters.
   for (let at = start; at < text.length; at += 1) {
@@ -154,9 +155,11 @@ export function repeatedKey(
 ): { readonly key: string; readonly at: number } | undefined {
   const open: Set<string>[] = [];
   for (let at = 0; at < text.length; at += 1) {
-    if (text[at] === '{') open.push(new Set());
-    else if (text[at] === '}') open.pop();
-    else if (text[at] === '"') {
+    if (text[at] === '{') {
+      open.push(new Set());
+    } else if (text[at] === '}') {
+      open.pop();
+    } else if (text[at] === '"') {
       const end = afterString(text, at);
       if (text[after(space, text, end)] === ':') {
         const key = JSON.parse(text.slice(at, end)) as string;

@@ -34,8 +34,9 @@ function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
     typeof apiVersion !== 'string' ||
     !apiVersion.includes('/') ||
     /garden|sapcloud/i.test(apiVersion)
-  )
+  ) {
     return known;
+  }
   return known.filter(
     ({ group, kind }) =>
       (group === 'core.gardener.cloud' && kind === stated) ||

@@ -47,10 +47,13 @@ export async function listFiles(
     if (!files.has(real)) files.set(real, { path, name: path, isFound });
   };
   for (const path of (await Promise.all(values.map(pathsIn))).flat()) {
-    if (path === '-') files.set(files.size, { path, name: 'stdin', isFound: false });
-    else if (await isFolder(path))
+    if (path === '-') {
+      files.set(files.size, { path, name: 'stdin', isFound: false });
+    } else if (await isFolder(path)) {
       for (const found of await filesIn(source, path, skip)) await add(found, true);
-    else await add(path, false);
+    } else {
+      await add(path, false);
+    }
   }
   return [...files.values()];
 }

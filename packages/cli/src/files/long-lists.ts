@@ -54,8 +54,9 @@ function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const takeValue = async (opening: string): Promise<Part> => {
     const find = (bytes: string): number => endOfValue(opening + bytes) - opening.length;
     const end = await reader.seek(find);
-    if (end < 0)
+    if (end < 0) {
       throw cutOff(`${reader.name}:${reader.line}`, 'a bracket or a quote is never closed');
+    }
     const part = await reader.take(() => end);
     return { ...part, text: opening + part.text };
   };
@@ -65,8 +66,9 @@ function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
     nextItem: async () => {
       for (;;) {
         reader.skip(Math.max(await reader.seek((bytes) => bytes.search(/[^\s,]/)), 0));
-        if (!reader.bytes.startsWith('#'))
+        if (!reader.bytes.startsWith('#')) {
           return reader.bytes.startsWith(']') ? undefined : takeValue('');
+        }
         await reader.take((bytes) => bytes.indexOf('\n'));
       }
     },
@@ -135,8 +137,9 @@ export function itemsOfList(
     // These items belong to something else, or the document has a mistake, which is reported when
     // it is parsed as a whole.
   }
-  if (!isRecord(head) || !('items' in head) || ('kind' in head && !isListKind(head['kind'])))
+  if (!isRecord(head) || !('items' in head) || ('kind' in head && !isListKind(head['kind']))) {
     return undefined;
+  }
   return readItems(reader, head, layout, parse);
 }
 
@@ -155,8 +158,9 @@ async function* readItems(
   let waiting: Shelf | undefined;
   for (let part = await layout.nextItem(); part !== undefined; part = await layout.nextItem()) {
     const items = waiting ? [] : typed(head, layout.parseItem(part));
-    if (!('kind' in head) && items.some(({ value }) => isRecord(value) && !('kind' in value)))
+    if (!('kind' in head) && items.some(({ value }) => isRecord(value) && !('kind' in value))) {
       waiting = new Shelf();
+    }
     if (waiting) waiting.add(part);
     else yield* items;
   }
@@ -196,10 +200,11 @@ class Shelf {
   }
 
   *[Symbol.iterator](): Generator<Part> {
-    for (let pack = this.packs.shift(); pack !== undefined; pack = this.packs.shift())
+    for (let pack = this.packs.shift(); pack !== undefined; pack = this.packs.shift()) {
       yield* JSON.parse(
         process.getBuiltinModule('node:zlib').inflateRawSync(pack).toString(),
       ) as Part[];
+    }
     yield* this.parts;
   }
 }

@@ -70,12 +70,13 @@ export async function visitObjects(
       for (const object of opened(file.name, document, file.isFound ? skip : undefined)) {
         count += 1;
         const kept = visit(object);
-        if (kept !== undefined)
+        if (kept !== undefined) {
           guard(
             object.where,
             kept === object ? object.value : kept,
             kept === object ? 1000 + size : 0,
           );
+        }
         if (kept === object) size = 0;
         report(progress);
       }
@@ -85,15 +86,17 @@ export async function visitObjects(
   };
   await withProgress(stderr, async (report) => {
     // One after the other: stdin can be read only once, and messages keep the order of the files.
-    for (const file of files)
+    for (const file of files) {
       await FileReader.use(source, file, (reader) => read(file, reader, report));
+    }
   });
   if (count === 0 && !mayBeEmpty) throw noObject(paths.join(', '));
-  for (const name of blank)
+  for (const name of blank) {
     writeLine(
       stderr,
       `warning: ${name}: the file is empty; if an export failed, objects are missing`,
     );
+  }
   if (blank.length > 0) gaps.add('a file is empty');
   return [...gaps];
 }
@@ -132,8 +135,9 @@ export async function readFiles(
       const wanted = isWanted(object.value);
       const key = wanted ? keyOf(object.value) : identityOf(object.value).kind;
       const first = firsts.get(key);
-      if (first !== undefined && (!wanted || isDeepStrictEqual(first.value, object.value)))
+      if (first !== undefined && (!wanted || isDeepStrictEqual(first.value, object.value))) {
         return undefined;
+      }
       firsts.set(key, first ?? object);
       objects.push(object);
       return object;
@@ -206,14 +210,16 @@ function opened(
   }
   // Go writes a list without items as null.
   const items = value['items'] === null ? [] : value['items'];
-  if (!isListKind(value['kind']) || !Array.isArray(items))
+  if (!isListKind(value['kind']) || !Array.isArray(items)) {
     return [{ value, where, line: (field = '') => line(field) }];
-  if (depth > 20)
+  }
+  if (depth > 20) {
     throw new Problem('NOT_AN_OBJECT', {
       where: where(),
       detail: 'Lists are nested too deeply',
       help: 'pass one List',
     });
+  }
   return items.flatMap((item: unknown, index) =>
     opened(
       name,

@@ -52,8 +52,9 @@ function podSpecsIn(object: FileObject['value']): readonly PodSpecField[] {
   if (kind === 'Pod') return [specAt(object, 'spec')];
   // The group of a custom resource has a dot. Volcano, for example, has a Job of its own.
   const isBuiltIn = !stringAt(object, 'apiVersion').includes('.');
-  if (isBuiltIn && kind === 'CronJob')
+  if (isBuiltIn && kind === 'CronJob') {
     return [specAt(object, 'spec.jobTemplate.spec.template.spec')];
+  }
   if (isBuiltIn && builtInWorkloads.has(kind)) return [specAt(object, 'spec.template.spec')];
   return Object.entries(content).flatMap(([name, value]) => search(value, name, 1));
 }
@@ -77,8 +78,9 @@ function isPodSpec(value: Readonly<Record<string, unknown>>, field: string): boo
 
 function search(value: unknown, field: string, depth: number): readonly PodSpecField[] {
   if (depth > maxDepth) return [{ field, spec: undefined, isTooDeep: true }];
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return value.flatMap((item, index) => search(item, `${field}[${index}]`, depth + 1));
+  }
   if (!isRecord(value)) return [];
   const nested = Object.entries(value).flatMap(([name, member]) =>
     search(member, `${field}.${name}`, depth + 1),
@@ -88,12 +90,13 @@ function search(value: unknown, field: string, depth: number): readonly PodSpecF
 
 function checkedPod({ where }: FileObject, { field, spec, isTooDeep }: PodSpecField): Pod {
   const help = 'correct the object';
-  if (isTooDeep)
+  if (isTooDeep) {
     throw new Problem('STRUCTURE', {
       where: where(),
       detail: 'the object is nested too deeply to find its templates',
       help,
     });
+  }
   const problemAt = (place: string, detail: string) =>
     new Problem('STRUCTURE', { where: `${where(place)} ${place}`, detail, help });
   const pod: unknown = { apiVersion: 'v1', kind: 'Pod', spec };

@@ -41,17 +41,20 @@ export function warnOfPolicy(
   policy: PoolPolicy,
   only?: PoolWarning['code'],
 ): void {
-  for (const { code, detail, help } of policyWarnings(policy, 'manual'))
+  for (const { code, detail, help } of policyWarnings(policy, 'manual')) {
     if (only === undefined || code === only) writeLine(stderr, `warning: ${detail}; ${help}`);
+  }
 }
 
 export function warnOfVariables(
   { stderr }: Pick<Call, 'stderr'>,
   { checks = [], hooks = [] }: PoolPolicy,
 ): void {
-  for (const action of [...checks, ...hooks])
-    for (const [field, detail] of unreplacedVariables(action))
+  for (const action of [...checks, ...hooks]) {
+    for (const [field, detail] of unreplacedVariables(action)) {
       writeLine(stderr, `warning: ${action.name} will fail: its ${field} ${detail}`);
+    }
+  }
 }
 
 /** @throws Problem `POLICY_INVALID` if the policy lets pods stay. */
@@ -82,16 +85,18 @@ async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
     });
   }
   const { where, value } = policyObject(files, path);
-  if (Object.keys(value).join() === 'policy')
+  if (Object.keys(value).join() === 'policy') {
     return checked(value['policy'] ?? {}, (field) =>
       where(field === '' ? 'policy' : `policy.${field}`),
     );
+  }
   const bare = checkPolicy(value);
   if (bare.ok) return bare.value;
   const { controllerConfigSchema, parseControllerConfig } =
     await import('@gardener-inplace/controller');
-  if (!Object.keys(controllerConfigSchema.properties ?? {}).some((key) => key in value))
+  if (!Object.keys(controllerConfigSchema.properties ?? {}).some((key) => key in value)) {
     return checked(value, where);
+  }
   // The controller's own parser gives the verdict. Only the namespace is optional, because -n
   // provides it.
   const text =

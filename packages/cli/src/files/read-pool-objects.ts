@@ -77,13 +77,15 @@ export async function readPoolObjects(
   const gaps = await visitObjects(call, paths, { visit, skip });
   if (warnings.count() > 0) gaps.push('parts of the files were skipped');
   for (const line of warnings.lines) writeLine(call.stderr, `warning: ${line}`);
-  if (warnings.count() > mostWarnings)
+  if (warnings.count() > mostWarnings) {
     writeLine(call.stderr, `warning: and ${warnings.count() - mostWarnings} more like these`);
-  if (copies.count() > 0)
+  }
+  if (copies.count() > 0) {
     writeLine(
       call.stderr,
       `note: skipping ${counted(copies.count(), 'object')} listed twice, such as ${copies.lines[0]}; the first copy counts`,
     );
+  }
   const all = <T>(kind: Kind): readonly T[] => [...(found.get(kind)?.values() ?? [])] as T[];
   return {
     deployments: all<MachineDeployment>('MachineDeployment'),
@@ -117,14 +119,16 @@ function checkedKind(object: FileObject, warn: (line: () => string) => void): Ki
   const { value, where } = object;
   const { kind: given, namespace, name } = identityOf(value);
   if (given === 'Lease' || given === 'PersistentVolume') return given;
-  if (given === 'ConfigMap')
+  if (given === 'ConfigMap') {
     return namespace === shootInfoName.namespace && name === shootInfoName.name ? given : undefined;
+  }
   const stated = kindOf(value);
   const error = stated === undefined ? kindError(value) : undefined;
   if (error?.type === 'NotSupported') throw structureProblem(object, error);
   // kubectl writes the kind of a List last.
-  if (error !== undefined && 'apiVersion' in value && 'items' in value)
+  if (error !== undefined && 'apiVersion' in value && 'items' in value) {
     throw cutOff(where(), 'the list has no kind');
+  }
   if (error !== undefined) warn(() => `${where()}: skipping an object without a kind`);
   const kind = kinds.find((each) => each === stated);
   if (kind !== undefined) typed(object, kind);

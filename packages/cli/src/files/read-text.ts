@@ -96,8 +96,9 @@ export class FileReader {
   skip(length: number): void {
     // In a file of one line, a search of all the bytes would run to their end for every object.
     const skipped = this.bytes.slice(0, length);
-    for (let at = skipped.indexOf('\n'); at >= 0; at = skipped.indexOf('\n', at + 1))
+    for (let at = skipped.indexOf('\n'); at >= 0; at = skipped.indexOf('\n', at + 1)) {
       this.line += 1;
+    }
     this.bytes = this.bytes.slice(length);
   }
 
@@ -167,7 +168,8 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
 export async function readTexts(source: Source, path: string): Promise<readonly TextFile[]> {
   const files: TextFile[] = [];
   // One after the other: a folder may hold more files than a process may open.
-  for (const file of await listFiles(source, [path]))
+  for (const file of await listFiles(source, [path])) {
     files.push(await FileReader.use(source, file, (reader) => reader.take(() => -1)));
+  }
   return files;
 }

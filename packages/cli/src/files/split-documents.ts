@@ -63,8 +63,9 @@ async function skipLog(reader: FileReader): Promise<void> {
   const { line } = reader;
   while (!reader.bytes.includes(logEnd)) {
     reader.skip(Math.max(reader.bytes.length - logEnd.length, 0));
-    if (!(await reader.fill(reader.bytes.length + 1)))
+    if (!(await reader.fill(reader.bytes.length + 1))) {
       throw cutOff(`${reader.name}:${line}`, 'the log that begins here has no end');
+    }
   }
   reader.skip(reader.bytes.indexOf(logEnd));
   await reader.take((bytes) => bytes.indexOf('\n'));

@@ -99,12 +99,14 @@ async function valueChoices(
   const { type, value } = flagRow(flag, command);
   if (type === 'boolean') return ['true', 'false'];
   if (value === 'FILE') return 'files';
-  if (flag === 'time-zone')
+  if (flag === 'time-zone') {
     return ['UTC', ...Intl.supportedValuesOf('timeZone').filter((zone) => zone !== 'UTC')];
+  }
   if (flag === 'window') return ['shoot'];
   if (flag === 'feature-gates') return ['InPlaceNodeUpdates=true', 'InPlaceNodeUpdates=false'];
-  if (flag === 'context' || flag === 'namespace' || flag === 'pool')
+  if (flag === 'context' || flag === 'namespace' || flag === 'pool') {
     return lookUp(call, [flag.toUpperCase()]);
+  }
   if (flag !== 'pools') return flagValues(command, flag);
   const earlier = typed.split(',').slice(0, -1);
   return (await lookUp(call, ['POOL']))

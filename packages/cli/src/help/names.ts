@@ -30,10 +30,11 @@ import { poolsIn } from '../pools/kinds/kinds.js';
  */
 export async function namesOf(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
   if (kinds.includes('CONTEXT')) return (await kubeconfigContexts(call)).names;
-  if (kinds.includes('NAMESPACE'))
+  if (kinds.includes('NAMESPACE')) {
     return withAnyCluster(call, async (each) =>
       (await list(each, each.control, resources.namespaces)).map(nameOf),
     );
+  }
   // `path` reads files only, and its pools are those of a Shoot.
   if (kinds.includes('SHOOT') || call.command === 'path') {
     const shoots = await readShoots(call);
@@ -54,10 +55,11 @@ export async function namesOf(call: Call, kinds: readonly string[]): Promise<rea
 
 async function readShoots(call: Call): Promise<readonly Shoot[]> {
   const { filename = call.command === 'path' ? [] : undefined } = call.flags;
-  if (filename === undefined)
+  if (filename === undefined) {
     return withAnyCluster(call, (each) =>
       list<Shoot>(each, each.control, resources.shoots, each.namespace),
     );
+  }
   return (await readFiles(call, filename)).flatMap(({ value }) =>
     value['kind'] === 'Shoot' ? (value as unknown as Shoot) : [],
   );
@@ -74,8 +76,9 @@ async function readCluster(cluster: Cluster, kinds: readonly string[]) {
         listPoolLeases(cluster),
       ])
     : [];
-  if (deployments.length > 0 && !kinds.includes('NODE'))
+  if (deployments.length > 0 && !kinds.includes('NODE')) {
     return { deployments, inPlacePools, leases, nodes: [] };
+  }
   const transform = ({ metadata }: Node): Node => ({
     metadata: { name: metadata?.name ?? '', labels: metadata?.labels ?? {} },
   });

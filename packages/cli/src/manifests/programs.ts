@@ -76,11 +76,13 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
     } as WebhookManifestOptions);
   };
   const file = await readConfig(call, generate);
-  for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {}))
+  for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {})) {
     writeLine(call.stderr, `warning: ${warning}`);
+  }
   const manifests = locatingProblems(call, file, () => generate(file?.value));
-  if (namespace !== 'garden' && manifests.target.some(checksGardenKinds))
+  if (namespace !== 'garden' && manifests.target.some(checksGardenKinds)) {
     writeLine(call.stderr, unreachableWarning);
+  }
   return forCluster(call, manifests);
 }
 
@@ -120,11 +122,12 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
       help: 'add that flag, or leave them out',
     });
   }
-  if ((image ?? namespace) !== undefined)
+  if ((image ?? namespace) !== undefined) {
     writeLine(
       call.stderr,
       'The agent runs as a systemd unit, so --image and --namespace have no effect.',
     );
+  }
   return locatingProblems(call, undefined, () => agentManifests(options));
 }
 
@@ -183,8 +186,9 @@ function forCluster(
   { flags, stderr }: Call,
   { control, target }: ControllerManifests,
 ): readonly Manifest[] {
-  if (flags.for === undefined && target.length > 0)
+  if (flags.for === undefined && target.length > 0) {
     writeLine(stderr, 'Run again with --for target, and apply that to the target cluster.');
+  }
   if (flags.for === undefined || flags.for === 'control') return control;
   if (flags.for === 'target' && target.length > 0) return target;
   throw new Problem('USAGE', {
@@ -220,8 +224,9 @@ export function locatingProblems<T>(
 ): T {
   const locate = ({ path: given = '', detail, help }: ConfigErrorFacts): ConfigErrorFacts => {
     const path = given.replace(/^inPlacePools\./, '');
-    if (path.startsWith('config.policy.') && call.flags.policy !== undefined)
+    if (path.startsWith('config.policy.') && call.flags.policy !== undefined) {
       return { object: call.flags.policy, path: path.replace('config.policy.', ''), detail, help };
+    }
     const flag = flagOfOption.get(path.replace(/\[\d+\]$/, ''));
     const field = path.replace(/^config\.?/, '');
     return file !== undefined &&

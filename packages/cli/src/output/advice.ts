@@ -109,8 +109,9 @@ function retryRequest(
     .filter(({ type, node }) => type === 'retry' && advice.isMember(node))
     .map(({ node }) => node);
   const [first] = failures;
-  if (first === undefined || retried.length > 0)
+  if (first === undefined || retried.length > 0) {
     return requestOf(action, first === undefined ? named : retried, advice);
+  }
   if (first.type !== 'retry') return requestOf(first, [first.workload ?? first.node], advice);
   const command = setAside(first.node, 'repair', advice);
   return `${first.node} has left the pool, so restore its labels and retry it; to go on without it, run ${command}`;

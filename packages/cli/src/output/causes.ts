@@ -39,8 +39,9 @@ export class ShownCauses {
     const longClauses = clausesOf(shorten(cause)).filter(
       ({ length }) => length > longestRepeatedClause,
     );
-    for (const text of [cause, ...longClauses].map(withoutPrefix))
+    for (const text of [cause, ...longClauses].map(withoutPrefix)) {
       if (!this.titles.has(text)) this.titles.set(text, title);
+    }
   }
 
   /** Where the cause, or else its main clause, was shown. */

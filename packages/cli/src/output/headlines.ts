@@ -57,8 +57,9 @@ function describePool(pool: ReportedPool): Headline {
       ? { state: 'updating', cause: `${cause}, which needs manual action` }
       : { state: 'stopped', cause };
   }
-  if (failure !== undefined)
+  if (failure !== undefined) {
     return { state: isMoving ? 'updating' : 'waiting', cause: shortCause(failure) };
+  }
   if (blocker?.code === 'PAUSED') return { state: 'paused', cause: progress(pool) };
   if (pool.absence !== undefined) return { state: 'waiting', cause: pool.absence.summary };
   return isMoving ? describeMovingPool(pool) : { state: 'waiting', cause: describeWait(pool) };
@@ -69,11 +70,12 @@ function describeFailure(pool: ReportedPool, failure: Blocker): Headline {
   const { poolStatus } = pool.report;
   const cause = shortCause(failure);
   const blocked = findBlockedFix(pool, failure);
-  if (blocked !== undefined)
+  if (blocked !== undefined) {
     return {
       state: 'stopped',
       cause: `${cause}, and the update of ${blocked.node} is blocked (${reasonOf(blocked)})`,
     };
+  }
   if (!isBeingResolved(poolStatus, failure)) return { state: 'stopped', cause };
   const state = poolStatus.state === 'rolling' ? 'updating' : 'waiting';
   const workload = failure.action?.workload;
@@ -141,13 +143,15 @@ function describeMovingPool(pool: ReportedPool): Headline {
   const podProblem = findAwaitedPod(pool, underWay);
   if (podProblem !== undefined) return { state: 'waiting', cause: podProblem };
   const [first] = underWay;
-  if (first !== undefined && underWay.every(isStuck))
+  if (first !== undefined && underWay.every(isStuck)) {
     return {
       state: 'waiting',
       cause: `the drain of ${first.node} is held up by ${shortCause(first.blocker)}`,
     };
-  if (blocker !== undefined && isAboutHealth(blocker) && !isLeftToGardener(pool))
+  }
+  if (blocker !== undefined && isAboutHealth(blocker) && !isLeftToGardener(pool)) {
     return { state: 'waiting', cause: shortCause(blocker) };
+  }
   return { state: 'updating', cause: progress(pool) };
 }
 
@@ -163,8 +167,9 @@ function findAwaitedPod(
     if (!isUpdated) continue;
     for (const problem of podProblems) {
       const [, pod] = problem.split(' ');
-      if (underWay.some(({ blocker }) => blocker.cause.includes(` ${pod} (`)))
+      if (underWay.some(({ blocker }) => blocker.cause.includes(` ${pod} (`))) {
         return `on updated node ${node}, ${problem}`;
+      }
     }
   }
   return undefined;

@@ -40,8 +40,9 @@ export function podProblemLines(
     blocker === undefined ||
     isSaid ||
     !podProblems.some((problem) => blocker.cause.includes(problem))
-  )
+  ) {
     return lines;
+  }
   return [
     ...lines,
     ...writer.lines(

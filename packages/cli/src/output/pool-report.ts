@@ -68,8 +68,9 @@ function waitOf(
 ): string | undefined {
   if (absence !== undefined) return `but ${absence.summary}`;
   if (report.poolStatus.needsPerson !== undefined) return 'but the pool needs manual action';
-  if (findFailure(report.poolStatus, () => undefined) !== undefined)
+  if (findFailure(report.poolStatus, () => undefined) !== undefined) {
     return 'the rollout goes on once the failure is over';
+  }
   if (doubt?.isStale) return 'provided that a controller runs';
   if (unseenProgram === 'roll') return `if roll has stopped, run ${commands.roll(pool.name)}`;
   return unseenProgram && `the rollout goes on while ${unseenProgram} runs`;
@@ -98,8 +99,9 @@ export function needLines(
   if (
     need === undefined ||
     shown.some(({ phase, waitsFor }) => phase === 'Failed' && waitsFor === need.code)
-  )
+  ) {
     return [];
+  }
   return writer.lines(
     `${subject}needs manual action (${need.code})`,
     need,

@@ -37,12 +37,17 @@ export function formatOf({ flags, command }: Pick<Call, 'flags' | 'command'>): F
 /** Prints an answer in the form that was asked for. */
 export function print(call: Call, { data, blocks, names, html }: Answer): void {
   const format = formatOf(call);
-  if (format === 'json') call.stdout.write(jsonOf(data));
-  else if (format === 'yaml') call.stdout.write(yamlOf(data));
-  else if (format === 'name') call.stdout.write(joined((names ?? noNames(call)).map(sanitize)));
-  else if (format === 'html')
+  if (format === 'json') {
+    call.stdout.write(jsonOf(data));
+  } else if (format === 'yaml') {
+    call.stdout.write(yamlOf(data));
+  } else if (format === 'name') {
+    call.stdout.write(joined((names ?? noNames(call)).map(sanitize)));
+  } else if (format === 'html') {
     call.stdout.write(html?.() ?? htmlOf(titleOf(call), blocks({ isWide: true })));
-  else writeBlocks(call.stdout, blocks({ isWide: format === 'wide' }));
+  } else {
+    writeBlocks(call.stdout, blocks({ isWide: format === 'wide' }));
+  }
 }
 
 /** What was asked, as it heads a page. */

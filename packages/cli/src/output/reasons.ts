@@ -118,8 +118,9 @@ function sharedHelp(
 ): string {
   const { action, cause } = blocker;
   const isNeed = cause === report.poolStatus.needsPerson?.cause;
-  if (action?.node === undefined || action.type !== 'retry')
+  if (action?.node === undefined || action.type !== 'retry') {
     return helpOf(blocker, isNeed ? adviceForNeed(advice) : advice, nodes.map(nameOf));
+  }
   const alike = report.nodes.filter((node) => {
     const own = node.blocker.action;
     return own?.node === nameOf(node) && own.type === action.type && own.intro === action.intro;

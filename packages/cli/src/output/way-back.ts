@@ -37,10 +37,11 @@ export function wayBackText(
   if (wayBack === undefined) return [];
   const { cordonOwner, cordon, pods, uncordon, notes } = wayBack;
   const names = [...uncordon, ...pods.flatMap(({ namespace, name }) => [namespace, name])];
-  if (!names.every(isName))
+  if (!names.every(isName)) {
     return [
       [`pool ${pool} gets no commands for the way back, because a node or pod has an invalid name`],
     ];
+  }
   const deletions = grouped(pods, ({ namespace }) => namespace).flatMap((same) => {
     const inNamespace = same.map(({ name }) => name);
     return commands.deletePods(same[0].namespace, inNamespace);

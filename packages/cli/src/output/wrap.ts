@@ -22,9 +22,11 @@ export function filled(
   for (const piece of pieces) {
     const last = lines.at(-1);
     const room = lines.length === 1 ? firstWidth : width;
-    if (last !== undefined && last.length + piece.length < room)
+    if (last !== undefined && last.length + piece.length < room) {
       lines[lines.length - 1] = `${last} ${piece}`;
-    else lines.push(piece);
+    } else {
+      lines.push(piece);
+    }
   }
   return lines;
 }

@@ -45,11 +45,12 @@ export function warnIfIgnored(
   decision: string,
 ): void {
   const unknown = pools.filter(({ gardenerSelects }) => gardenerSelects === 'if-automatic');
-  if (unknown.length > 0)
+  if (unknown.length > 0) {
     writeLine(
       call.stderr,
       `warning: ${ifAutomatic(namesOf(unknown), `ignores ${decision} and keeps updating the pool`)}`,
     );
+  }
 
   const automatic = pools.filter(isAutomaticUnderGardener);
   const [first] = automatic;
@@ -68,11 +69,12 @@ export function warnOfLimitsOfPause(
   isRolled: (pool: Pool) => boolean,
 ): void {
   const rolled = pools.filter(isRolled);
-  if (rolled.length > 0)
+  if (rolled.length > 0) {
     writeLine(
       stderr,
       `warning: a pause does not stop roll, which has begun to update ${poolsText(rolled)}. To stop it, ${stepsToStopRoll}.`,
     );
+  }
 
   const automatic = pools.filter(({ gardenerSelects }) => gardenerSelects === 'yes');
   if (automatic.length === 0) return;

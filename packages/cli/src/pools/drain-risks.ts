@@ -45,11 +45,12 @@ export function drainRisks(
       ...(isDeclaring && { requiredFeatures }),
     },
   );
-  if (errors.size > 0)
+  if (errors.size > 0) {
     writeLine(
       call.stderr,
       `warning: declared features were not checked for ${counted(errors.size, 'pod')}: ${[...errors.values()][0]}`,
     );
+  }
   return risks;
 }
 

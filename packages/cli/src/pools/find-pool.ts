@@ -240,12 +240,13 @@ export function indexMembers(
     refuseStranded(call, loaded, name);
     const pools = inPlacePoolsOf(loaded, name);
     const detail = `the pools ${listed(pools)} select the node, and it obeys none that fits this command`;
-    if (pools.length > 1)
+    if (pools.length > 1) {
       throw new Problem('NODE_UNKNOWN', {
         where: `node/${name}`,
         detail,
         help: `run ${commandsFor(call).explain(name)}`,
       });
+    }
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${name}`,
       detail: 'the node is not in an in-place pool',
@@ -272,8 +273,9 @@ export function strandedNodes(call: Pick<Call, 'flags'>, loaded: LoadedPools) {
     if (
       phase !== 'Failed' ||
       planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0
-    )
+    ) {
       return [];
+    }
     const detail = `its update has failed (${found.failureMessage ?? 'no result in time'}), and its InPlacePool is gone`;
     const help = `create the pool again, or check the host and run ${commandsFor(call, '').releaseFailed(name)}`;
     return assignmentOf(node, inPlacePools).selectedBy.length > 0

@@ -67,8 +67,9 @@ export function forecastPools(
       ...(rollout.warnings ?? []),
       ...(isConducted ? policyWarnings(policy, 'manual') : []),
     ];
-    for (const { detail, help } of warnings)
+    for (const { detail, help } of warnings) {
       writeLine(call.stderr, `warning: pool ${pool.name}: ${detail}; ${help}`);
+    }
     const pending = rollout.nodes
       .filter(({ outcome }) => outcome !== 'done')
       .map(({ name }) => name);

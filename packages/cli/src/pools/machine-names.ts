@@ -38,8 +38,9 @@ function plainName(typed: Name, { deployments, machineSets, machines }: MachineO
     kind === 'machineset'
       ? ownerOf(onlyNamed(machineSets, typed), deployments)
       : onlyNamed(deployments, typed);
-  if (deployment === undefined)
+  if (deployment === undefined) {
     throw notFound('POOL_UNKNOWN', typed, 'no pool has an object of this name');
+  }
   return {
     kind: 'machinedeployment',
     name: poolNameOf(deployment),

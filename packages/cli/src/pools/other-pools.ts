@@ -29,8 +29,9 @@ export function otherPools({
       strategy !== 'InPlaceUpdate' &&
       !deletionTimestamp &&
       leader !== 'machine-controller-manager'
-    )
+    ) {
       found.set(`${namespace}/${pool}`, { namespace, pool, strategy, leader });
+    }
   }
   return [...found.keys()].sort().map((key) => found.get(key)!);
 }

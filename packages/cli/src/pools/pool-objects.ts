@@ -32,11 +32,12 @@ export async function poolsOf(call: Call): Promise<LoadedPools> {
   const pools = loaded.pools.filter((pool) => 'plan' in pool);
   const skipped = loaded.pools.filter((pool) => !('plan' in pool));
   tellMissing(call, { ...loaded, pools }, filename && whatIsMissing(loaded.objects));
-  if (pools.length > 0 && skipped.length > 0 && call.positionals.length === 0)
+  if (pools.length > 0 && skipped.length > 0 && call.positionals.length === 0) {
     writeLine(
       call.stderr,
       `note: skipping ${listed(skipped.map(({ name }) => name))}, whose machines are not visible`,
     );
+  }
   return { ...loaded, pools };
 }
 
@@ -73,11 +74,12 @@ export async function loadPools(
     filename && deployments.length === 0 && !isPlain(loaded.objects)
       ? membersOf(loaded).length
       : nodes.length;
-  if (pooled < nodes.length)
+  if (pooled < nodes.length) {
     writeLine(
       call.stderr,
       `note: skipping ${counted(nodes.length - pooled, 'node')} without a name or the label ${marks.pool}`,
     );
+  }
   const isEnough = loaded.pools.some(({ isAuto }) => isAuto === undefined);
   const isEmpty = nodes.length + deployments.length + loaded.pools.length === 0;
   tellMissing(
@@ -102,8 +104,9 @@ export function noteMissingVolumes(
   { stderr }: Call,
   { objects: { pods = [], volumes = [] } }: LoadedPools,
 ): void {
-  if (volumes.length === 0 && hasClaims(pods))
+  if (volumes.length === 0 && hasClaims(pods)) {
     writeLine(stderr, 'note: no PersistentVolumes are visible, so local volumes were not checked');
+  }
 }
 
 export const noPools = 'No in-place pools found.';
@@ -116,8 +119,9 @@ export function tellUnknowns(call: Call, loaded: LoadedPools): void {
   ].flat();
   for (const note of new Set(notes)) writeLine(call.stderr, `note: ${note}`);
   // Files may simply lack the pool.
-  for (const { where, detail, help } of call.flags.filename ? [] : strandedNodes(call, loaded))
+  for (const { where, detail, help } of call.flags.filename ? [] : strandedNodes(call, loaded)) {
     writeLine(call.stderr, `warning: ${where}: ${detail}; ${help}`);
+  }
 }
 
 /** A note if nodes obey InPlacePools that are not among the objects. */
@@ -144,8 +148,9 @@ function whatIsMissing(objects: ClusterObjects): string | undefined {
       nodes.length === 0 ? 'Node' : inPlacePools.length === 0 ? 'InPlacePool' : undefined;
     return kind && `the files contain no ${kind}. ${howToSavePools}`;
   }
-  if (deployments.length === 0)
+  if (deployments.length === 0) {
     return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;
+  }
   if (machineSets.length === 0) return `the files contain no MachineSet. ${whereMachinesAre}`;
   if (machines.length === 0) return `the files contain no Machine. ${whereMachinesAre}`;
   const present = new Set(nodes.map(({ metadata }) => metadata?.name));
@@ -170,11 +175,12 @@ export async function nodesAndPods(
 }
 
 export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObjects): void {
-  if (flags.filename !== undefined && objects.nodes.length === 0)
+  if (flags.filename !== undefined && objects.nodes.length === 0) {
     writeLine(
       stderr,
       `note: the files contain no Node. ${isPlain(objects) ? howToSavePools : whereNodesAre}`,
     );
+  }
 }
 
 /** Who works on the pools of the namespace; undefined where nobody tells, as in files. */

@@ -22,8 +22,9 @@ export function namespaceWarnings(
 ): readonly PoolWarning[] {
   const { emptyNamespaces, pods = [] } = objects;
   if (workloadNamespaces.length === 0) return [];
-  if (emptyNamespaces === undefined)
+  if (emptyNamespaces === undefined) {
     return hasPlacedPods(objects) ? unmatchedAmong(workloadNamespaces, namespacesOf(pods)) : [];
+  }
   const empty = workloadNamespaces.filter((entry) => emptyNamespaces.includes(entry));
   return unmatchedAmong(empty, []);
 }

@@ -37,12 +37,13 @@ const askAdministrator =
 /** Any failure as a problem; what we did not foresee is told without a stack. */
 export function explainFailure(error: unknown): Problem {
   if (error instanceof Problem) return error;
-  if (isLackOfRights(error))
+  if (isLackOfRights(error)) {
     return new Problem(error.code, {
       where: 'API server',
       detail: error.message,
       help: error.help,
     });
+  }
   if (isRefusal(error)) {
     return new Problem(error.reason, {
       where: 'API server',
@@ -58,13 +59,15 @@ export function explainFailure(error: unknown): Problem {
 }
 
 function helpFor({ code, reason, message }: Refusal): string {
-  if (code === 0 && /through the proxy|^HTTPS?_PROXY/.test(message))
+  if (code === 0 && /through the proxy|^HTTPS?_PROXY/.test(message)) {
     return `check the proxy (HTTPS_PROXY, NO_PROXY, or proxy-url in the kubeconfig) and ${reason === 'ClientTimeout' ? '--request-timeout' : 'the server'}`;
+  }
   const known = helps[reason];
   if (known !== undefined) return known;
   if (code === 0) return 'check the server in the kubeconfig, and any proxy in front of it';
-  if (code >= 500)
+  if (code >= 500) {
     return "try again later; if the error lasts, check the API server's health and its admission webhooks";
+  }
   return code === 403 ? forbiddenHelp(message) : askAdministrator;
 }
 

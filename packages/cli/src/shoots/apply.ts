@@ -52,8 +52,9 @@ function merge(sides: Sides, path: string, lists: typeof mergedLists): unknown {
   if (wanted === undefined) return last === undefined ? stored : undefined;
   if (wanted === null) return undefined;
   const keyOf = own(lists, path);
-  if (keyOf !== undefined && Array.isArray(wanted))
+  if (keyOf !== undefined && Array.isArray(wanted)) {
     return mergeItems(sides, keyOf, (item) => merge(item, path, lists));
+  }
   if (!isRecord(wanted)) return wanted;
   const members = [...new Set([...namesOf(stored), ...namesOf(wanted)])].map((name) => {
     const member = mapSides(sides, (side) => memberOf(side, name));
@@ -95,8 +96,9 @@ const isNested = (value: unknown): boolean => typeof value === 'object' && value
  */
 function needsMissingSchema(sides: Sides, path: string): boolean {
   const keyOf = own(mergedLists, path);
-  if (keyOf !== undefined && Array.isArray(sides.wanted))
+  if (keyOf !== undefined && Array.isArray(sides.wanted)) {
     return sides.wanted.some((item) => needsMissingSchema(itemSides(sides, item, keyOf), path));
+  }
   return namesOf(sides.wanted).some((name) => {
     const member = mapSides(sides, (side) => memberOf(side, name));
     if (!withoutSchema.test(path)) return needsMissingSchema(member, `${path}.${name}`);
@@ -151,8 +153,9 @@ function knownPartOf({ status: _status, ...stored }: Shoot): Shoot {
         (value, name) => (Array.isArray(value) ? value[Number(name)] : memberOf(value, name)),
         copy,
       );
-    if (problem === 'unknown' && isRecord(parent))
+    if (problem === 'unknown' && isRecord(parent)) {
       Reflect.deleteProperty(parent, names.at(-1) ?? '');
+    }
   }
   return copy;
 }

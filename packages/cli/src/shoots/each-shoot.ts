@@ -33,8 +33,9 @@ export async function readShootFiles(
     wrong !== undefined &&
     name === undefined &&
     objects.some(({ value }) => value['kind'] === 'Shoot')
-  )
+  ) {
     throw structureProblem(wrong, kindError(wrong.value)!);
+  }
   return objects;
 }
 

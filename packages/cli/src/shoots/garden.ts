@@ -45,8 +45,9 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
     for (let attempt = 1; ; attempt += 1) {
       const old = await storedShoot(cluster, namespace, name);
       const applied = old && appliedTo(old, placed);
-      if (old !== undefined && applied === undefined && attempt === 1)
+      if (old !== undefined && applied === undefined && attempt === 1) {
         writeLine(call.stderr, notMergedNote);
+      }
       // Sent as an update, because a patch would need one more right.
       const shoot = old === undefined ? placed : (applied ?? asUpdateOf(old, placed));
       try {
@@ -107,8 +108,9 @@ const storedShoot = (
 
 async function profileOf({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
   const { kind, namespace, name } = profileReference(shoot);
-  if (kind !== 'NamespacedCloudProfile')
+  if (kind !== 'NamespacedCloudProfile') {
     return withSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));
+  }
   const { status } = await control.get<NamespacedCloudProfile>(
     resources.namespacedCloudProfiles,
     { namespace, name },

@@ -63,8 +63,9 @@ export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): r
       .map((path) => `  pool ${pool}: ${path}`),
   );
   // A misspelt field reads as absent, so the table would show effects that the author never meant.
-  if (errors.some(({ rule }) => rule === 'STRUCTURE-01'))
+  if (errors.some(({ rule }) => rule === 'STRUCTURE-01')) {
     return section('The change is not allowed:', reasons);
+  }
   return [
     impact,
     ...section('What changes:', changed),

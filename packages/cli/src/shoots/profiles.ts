@@ -102,15 +102,17 @@ export async function readProfiles(
     const differs = ({ value }: FileObject): boolean =>
       keyOf(value) === keyOf(found?.value) && !isDeepStrictEqual(value, found?.value);
     const twin = (given.length > 0 ? given : all).find(differs);
-    if (twin)
+    if (twin) {
       writeLine(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
+    }
     if (given.length === 0) return found && tryResolve(found);
     if (found !== undefined) return resolve(found);
-    if (only === undefined)
+    if (only === undefined) {
       throw missing(
         `${titleOf(wanted)} was not found`,
         'add it with --cloudprofile, or correct its name',
       );
+    }
     if (wanted.name !== '') {
       const used = titleOf(identityOf(only.value));
       writeLine(

@@ -44,8 +44,9 @@ export function refusalOf({
   if (
     ![400, 403, 422].includes(code) ||
     /^(PUT|POST) |cannot \S+ resource "|does not support dry run/.test(message)
-  )
+  ) {
     return undefined;
+  }
   return causes.length === 0
     ? errorsIn(message)
     : causes.map((cause) => errorAt(cause.field || 'Shoot', cause.message ?? message));

@@ -25,8 +25,9 @@ export function operationLines(
 ): readonly string[] {
   const names = scheduledOperations(shoot);
   const notStarted = names.map((name) => `${name}: does not start`);
-  if (shoot.metadata?.deletionTimestamp)
+  if (shoot.metadata?.deletionTimestamp) {
     return [...notStarted, 'The Shoot is being deleted, so it gets no maintenance.'];
+  }
 
   // Judge the annotation as if it were added now, because the Shoot's state may have changed since
   // the server accepted it.
@@ -37,32 +38,36 @@ export function operationLines(
   );
   const unknown = errors.filter(({ type }) => type === 'NotSupported');
   const refusals = [...errors.filter((error) => !unknown.includes(error)), ...updateErrors];
-  if (refusals.length > 0)
+  if (refusals.length > 0) {
     return [
       ...notStarted,
       'Gardener will refuse this maintenance as a whole until the cause is fixed:',
       ...reasonLines(refusals),
     ];
-  if (shoot.status?.lastOperation?.state === 'Failed')
+  }
+  if (shoot.status?.lastOperation?.state === 'Failed') {
     return [
       ...notStarted,
       "The Shoot's last operation has failed. Maintenance starts no operation until a retry succeeds.",
     ];
+  }
 
   const { pools } = reviewShoot(
     { old, shoot: scheduled },
     { now, unknownFields: 'ignore' },
   ).impact();
   const lines = names.map((name) => `${name}: ${describeEffect(name, pools, shoot)}`);
-  if (unknown.length > 0)
+  if (unknown.length > 0) {
     lines.push(
       'Only a Gardener that is newer than this plugin could accept this annotation:',
       ...reasonLines(unknown),
     );
-  if (!hasStatus(shoot))
+  }
+  if (!hasStatus(shoot)) {
     lines.push(
       'The Shoot has no status, so Gardener may refuse this maintenance. Pass the stored Shoot to find out.',
     );
+  }
   return lines;
 }
 

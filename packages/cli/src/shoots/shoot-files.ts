@@ -65,8 +65,9 @@ export function earlierShoot(
       : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
   const twin =
     found && shoots.find((other) => other !== found && keyOf(other.value) === keyOf(found.value));
-  if (twin)
+  if (twin) {
     writeLine(stderr, `warning: ${twin.where()}: ignoring a second Shoot ${namesOf([twin])}`);
+  }
   if (found !== undefined) return found;
   throw new Problem('SHOOT_UNKNOWN', {
     where: shoots[0].where(),

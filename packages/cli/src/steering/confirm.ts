@@ -31,8 +31,9 @@ export async function confirm(call: Call, what: string): Promise<void> {
 
 /** A terminal gives a line at a time. */
 async function firstChunk(input: Input): Promise<string> {
-  for await (const chunk of input)
+  for await (const chunk of input) {
     return typeof chunk === 'string' ? chunk : new TextDecoder().decode(chunk);
+  }
   return '';
 }
 

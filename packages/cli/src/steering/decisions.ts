@@ -34,16 +34,19 @@ export function selectionOf(
   const refusal = (help: string, detail = result.error.detail): Problem =>
     new Problem(code, { where: placeOf(member), detail, help });
   if (code === 'NOT_MANUAL') throw refusal(`follow the rollout with ${commands.watch(pool.name)}`);
-  if (code === 'FAILED')
+  if (code === 'FAILED') {
     throw refusal(`see ${commands.explain(name)}, then run ${commands.retry([name])}`);
+  }
   if (code === 'HELD') throw refusal(`first run ${commands.release([name])}`);
-  if (isUpdated === true)
+  if (isUpdated === true) {
     throw refusal('select it when an update is pending', 'the node is already up to date');
-  if (isUpdated === false)
+  }
+  if (isUpdated === false) {
     throw refusal(
       `try again in a moment; see ${commands.status(pool.name)}`,
       'the node is not a candidate yet',
     );
+  }
   throw refusal(`see ${commands.explain(name)}`);
 }
 

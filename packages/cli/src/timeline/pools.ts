@@ -66,8 +66,9 @@ export function forecastPage(
       `Assumes ${Number(rollout.minutesPerNode.toFixed(2))} min per node. The share of the drain is an estimate.`,
     ),
     nodes: rollout.nodes.map(({ outcome, reason, ...node }) => {
-      if (outcome !== 'failed')
+      if (outcome !== 'failed') {
         return { ...node, note: outcome === 'done' ? 'up to date' : reason };
+      }
       return {
         ...node,
         failure: messages.get(node.name) ?? reason,

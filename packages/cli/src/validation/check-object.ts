@@ -101,8 +101,9 @@ export function checkObject(
     const review = reviewShoot({ old, shoot: changedShoot(old, object), cloudProfile }, options);
     const { allowed, errors, unresolved, old: completed } = review;
     const warnings = allowed ? poolDrainWarnings(review.shoot) : [];
-    if (allowed && cloudProfile === undefined)
+    if (allowed && cloudProfile === undefined) {
       return { depth: 'rules', errors, warnings, note: withoutProfile(unresolved) };
+    }
     return {
       depth: 'rules',
       errors,

@@ -84,8 +84,9 @@ function describeWait(
   const shortest = byRetries.retries < byTimeout.retries ? byRetries : byTimeout;
   const when = shortest.retries > 0 ? `after ${waitText(shortest)}` : 'at once';
   const longer = configured.find((limit) => limit.retries > shortest.retries);
-  if (longer === undefined)
+  if (longer === undefined) {
     return `${when}, as set by ${configured.map(({ name }) => name).join(' and ')}`;
+  }
   const cause = shortest.isConfigured ? shortest.name : `the default of ${shortest.name}`;
   return `${when}, because ${cause} runs out first; raise it to ${shortest.valueFor(longer.retries)} to wait ${waitText(longer)}`;
 }

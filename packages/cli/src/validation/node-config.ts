@@ -21,6 +21,7 @@ export function warnAbout(
   { where }: FileObject,
   problems: readonly NodeConfigProblem[],
 ): void {
-  for (const { code, field, detail, help } of problems)
+  for (const { code, field, detail, help } of problems) {
     writeLine(stderr, `warning: ${where(field)}: ${field}: ${detail}; ${help} (${code})`);
+  }
 }

@@ -58,8 +58,9 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
     kinds.add(object.value['kind']);
     return old;
   };
-  if (call.flags.old !== undefined)
+  if (call.flags.old !== undefined) {
     await visitObjects(call, [call.flags.old], { visit, mayBeEmpty: true });
+  }
   return {
     match: ({ flags, stderr }, { value, where }) => {
       const identity = identityOf(value);
@@ -77,19 +78,23 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
           help: 'specify its namespace with -n',
         });
       }
-      if (old === undefined && flags.old !== undefined && (kinds.has(kind) || kinds.size === 0))
+      if (old === undefined && flags.old !== undefined && (kinds.has(kind) || kinds.size === 0)) {
         writeLine(
           stderr,
           `warning: ${where()}: ${nameOf(value)}: no old object has this name and namespace, so its creation is checked`,
         );
+      }
       if (old?.mistake !== undefined) writeLine(stderr, `warning: ${old.mistake}`);
       return old?.value;
     },
     noteUnmatched: () => {
-      for (const [name, namesakes] of byName)
-        for (const { where, isMatched } of namesakes)
-          if (!isMatched)
+      for (const [name, namesakes] of byName) {
+        for (const { where, isMatched } of namesakes) {
+          if (!isMatched) {
             writeLine(call.stderr, `note: ${where}: ${name}: no file has the new object`);
+          }
+        }
+      }
     },
   };
 }

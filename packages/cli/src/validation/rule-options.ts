@@ -19,8 +19,9 @@ export function ruleOptions(call: Call): JudgeShootOptions {
 function inPlaceGate(call: Call): boolean {
   const text = call.flags['feature-gates'] ?? 'InPlaceNodeUpdates=true';
   const [, value] = /^InPlaceNodeUpdates=(true|false)$/.exec(text) ?? [];
-  if (value === undefined)
+  if (value === undefined) {
     throw usage(call, 'feature-gates', text, 'InPlaceNodeUpdates=true or InPlaceNodeUpdates=false');
+  }
   return value === 'true';
 }
 

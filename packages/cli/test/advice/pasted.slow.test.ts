@@ -321,10 +321,11 @@ function pasteToKubectl(
   { node, cluster }: Landscape,
   [verb, , name = '', last = '']: readonly string[],
 ): string {
-  if (verb === 'get')
+  if (verb === 'get') {
     return cluster.store.list(resources.leases).some(({ metadata }) => metadata?.namespace === last)
       ? ''
       : 'no namespace';
+  }
   const labels = node(name)?.metadata?.labels;
   return labels === undefined || (verb === 'label' && !(last.slice(0, -1) in labels))
     ? 'not found'
@@ -352,10 +353,11 @@ it.each(rows.map(([start, typed, advised, action]) => ({ start, typed, advised, 
     expect(commands).toContain(wanted);
     expect(commands.join()).not.toMatch(/\b(NODE|POOL)\b/);
 
-    if (action !== undefined)
+    if (action !== undefined) {
       expect((await landscape.inplace('status', '-o', 'json')).stdout).toContain(
         `"type": "${action}"`,
       );
+    }
     const words = commands[commands.indexOf(wanted)]!.slice(program.length + 1).split(' ');
     expect(program === 'kubectl' ? pasteToKubectl(landscape, words) : await paste(words)).toBe('');
   },

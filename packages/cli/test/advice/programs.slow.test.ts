@@ -25,8 +25,9 @@ afterEach(() => landscape.stop());
 async function outputs(node: string, now?: () => Date): Promise<readonly string[]> {
   const lines = ['status', `explain ${node}`, 'status --wait --timeout 1ms'];
   const outcomes: Outcome[] = [];
-  for (const line of lines)
+  for (const line of lines) {
     outcomes.push(await landscape.inplaceWith(now ? { now } : {}, ...line.split(' ')));
+  }
   expect(outcomes.map(({ code }) => code)).toEqual([0, 0, 1]);
   // A wait has to say it before it ends.
   return outcomes.map(({ stdout, stderr }, index) =>

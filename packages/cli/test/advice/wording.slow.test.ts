@@ -32,22 +32,24 @@ it.each([
   ['a pool under runNodeRollout', leased((node) => failing(claimed(node, 'v2')))],
 ])('no command gives the all-clear for %s that needs manual action', async (_, start) => {
   landscape = await start();
-  for (const line of ['status', 'plan', 'lint', 'simulate'])
+  for (const line of ['status', 'plan', 'lint', 'simulate']) {
     expect([line, await output(line)]).toEqual([
       line,
       expect.not.stringMatching(/nothing to do|no problems|no action needed/i),
     ]);
+  }
   for (const line of ['plan', 'lint']) expect(await output(line)).toContain('needs manual action');
 });
 
 it('lint gives it for a healthy rollout, also to a user who may only list nodes', async () => {
   landscape = await inPlace()();
   expect(await output('lint')).toBe('No problems found.\n');
-  for (const resource of ['inplacepools', 'pods', 'leases'])
+  for (const resource of ['inplacepools', 'pods', 'leases']) {
     landscape.cluster.faults.add({
       match: { resource },
       effect: { type: 'error', code: 403, reason: 'Forbidden' },
     });
+  }
   expect(await output('lint')).toBe('No problems found.\n');
 });
 

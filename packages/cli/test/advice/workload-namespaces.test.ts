@@ -55,10 +55,12 @@ describe('in a cluster', () => {
   async function start(situation: Situation): Promise<void> {
     landscape = await situation();
     const { store } = landscape.cluster;
-    for (let index = 0; index < 40; index += 1)
+    for (let index = 0; index < 40; index += 1) {
       store.put(resources.nodes, { metadata: { name: `other-${index}` } });
-    for (const name of ['shop', 'prod-a', 'prod-b', 'empty'])
+    }
+    for (const name of ['shop', 'prod-a', 'prod-b', 'empty']) {
       store.put(resources.namespaces, { metadata: { name } });
+    }
     for (const where of ['shop', 'prod-b']) store.put(resources.pods, podIn(where));
   }
 

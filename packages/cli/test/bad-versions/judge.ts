@@ -148,8 +148,9 @@ export function createJudge(
     installed.add(node);
     const count = counted(installed).length;
     if (count === 2) isTried = hasApplicationFailed();
-    if (isTried && count > (weDrain ? 1 : 2))
+    if (isTried && count > (weDrain ? 1 : 2)) {
       fail(`${node} was updated although an application had failed on the canary`);
+    }
   };
   const seePod = (before: Pod | undefined, after: Pod | undefined): void => {
     const node = after?.spec?.nodeName;
@@ -157,22 +158,25 @@ export function createJudge(
       appOf(after) === 'web' &&
       after?.metadata?.deletionTimestamp !== undefined &&
       taken.has(node ?? '')
-    )
+    ) {
       countedAt = Math.min(countedAt, elapsed());
+    }
     if (
       node === undefined ||
       before?.spec?.nodeName !== undefined ||
       after?.metadata?.ownerReferences?.[0]?.kind === 'DaemonSet'
-    )
+    ) {
       return;
+    }
     note(`a pod of ${appOf(after)} lands on ${node}`);
     if (
       version.needsLoad &&
       appOf(after) === 'web' &&
       lives.get(node)?.bootedAt !== undefined &&
       !landings.has(node)
-    )
+    ) {
       landings.set(node, elapsed());
+    }
   };
 
   return {
@@ -184,14 +188,16 @@ export function createJudge(
     note,
     seeRequest: (request) => {
       burst = { at: elapsed(), requests: burst.at === elapsed() ? burst.requests + 1 : 1 };
-      if (burst.requests > mostRequestsAtOnce)
+      if (burst.requests > mostRequestsAtOnce) {
         violation ??= `a hot loop sent ${mostRequestsAtOnce} requests, then ${JSON.stringify(request)}`;
+      }
     },
     seeWrite: ({ resource, name, before, after }) => {
       if (resource.kind === 'Pod') seePod(before as Pod | undefined, after as Pod | undefined);
       if (resource.kind !== 'Node') return;
-      if (before === undefined || after === undefined)
+      if (before === undefined || after === undefined) {
         note(`Node ${name} ${after ? 'registers' : 'is deleted'}`);
+      }
       if (before === undefined && started.includes(name)) {
         registered.add(name);
         // Limit: only its Node shows that a host was updated in an earlier round, or with other
@@ -202,17 +208,20 @@ export function createJudge(
       if (after !== undefined && isTaken(before) && !isTaken(after)) {
         note(`${name} is released`);
         const { downSince, hasRun } = lives.get(name) ?? {};
-        if (downSince !== undefined && !hasRun && !excused.has(name))
+        if (downSince !== undefined && !hasRun && !excused.has(name)) {
           fail(`${name} was released before its kubelet was back`);
+        }
       }
       if (!isTaken(after) || isTaken(before)) return;
       note(`${name} is started`);
-      if (!installed.has(name) && hasApplicationFailed(startupMinutes))
+      if (!installed.has(name) && hasApplicationFailed(startupMinutes)) {
         fail(`${name} was started while an application was failing`);
+      }
       if (started.includes(name)) return;
       demandProof('a second node was started', started);
-      if (version.check && !announced.has(name))
+      if (version.check && !announced.has(name)) {
         violation ??= `${name} was started without its hook`;
+      }
       started.push(name);
       lastStart = elapsed();
     },
@@ -239,8 +248,9 @@ export function createJudge(
     },
     seeEnd: () => {
       const [kept] = counted(taken).filter((node) => !installed.has(node));
-      if (weDrain && kept !== undefined && hasApplicationFailed(35))
+      if (weDrain && kept !== undefined && hasApplicationFailed(35)) {
         fail(`${kept} was drained and not given back`);
+      }
     },
     seeEdit: (kind, hasNode) => {
       // Limit: other commands are another version, with a canary of its own. Only a node that has
@@ -264,11 +274,13 @@ export function createJudge(
     },
     hasStartedAfter: (minutes) => lastStart > minutes * minute,
     seeSuccess: (isNew) => {
-      if (isNew && hasApplicationFailed())
+      if (isNew && hasApplicationFailed()) {
         fail('success was reported while an application was failing');
+      }
       demandProof('success was reported', started);
-      if (announced.size > 0)
+      if (announced.size > 0) {
         violation ??= `success was reported before the hook after ${[...announced].join(', ')}`;
+      }
     },
     updatedFor: (node) => {
       const { bootedAt } = lives.get(node) ?? {};

@@ -90,9 +90,11 @@ export function createNoise(
     });
     // The workload controller has to see the template first.
     clock.startTimer(1000, () => {
-      for (const pod of store.list(resources.pods) as readonly Pod[])
-        if (appOf(pod) === 'metrics')
+      for (const pod of store.list(resources.pods) as readonly Pod[]) {
+        if (appOf(pod) === 'metrics') {
           store.remove(resources.pods, { namespace, name: pod.metadata!.name! });
+        }
+      }
     });
   };
 
@@ -122,13 +124,16 @@ export function createNoise(
   return {
     prepare: () => {
       for (const noise of noises) {
-        if (noise.kind === 'old crash')
+        if (noise.kind === 'old crash') {
           store.put(resources.deployments, workload('legacy', noise.replicas));
-        if (noise.kind === 'restarting DaemonSet')
+        }
+        if (noise.kind === 'restarting DaemonSet') {
           store.put(resources.daemonSets, workload('logs'));
+        }
         if (noise.kind === 'slow loader') store.put(resources.deployments, workload('model', 1));
-        if (noise.kind === 'wrong tag in a DaemonSet')
+        if (noise.kind === 'wrong tag in a DaemonSet') {
           store.put(resources.daemonSets, workload('metrics'));
+        }
       }
       return noises.length > 0;
     },
@@ -158,8 +163,9 @@ export function createNoise(
         const pod =
           resource.kind === 'Pod' ? (store.get(resource, at) as Pod | undefined) : undefined;
         const isStart = (patch.body as Pod).status?.phase === 'Running';
-        if (!isStart || pod?.spec?.containers?.[0]?.image !== wrongImage)
+        if (!isStart || pod?.spec?.containers?.[0]?.image !== wrongImage) {
           return client.patch(resource, at, patch, options);
+        }
         if (pod.status?.containerStatuses !== undefined) return pod;
         return client.patch(
           resource,

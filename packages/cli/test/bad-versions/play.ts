@@ -72,8 +72,9 @@ async function removePlainNode({ pool, judge }: Run, name: string): Promise<bool
     node === undefined ||
     nodes.length < 2 ||
     nodes.some(({ spec }) => spec?.taints?.some((taint) => taint.key === key))
-  )
+  ) {
     return false;
+  }
   judge.excuse(name);
   const body = { spec: { taints: [...(node.spec?.taints ?? []), { key, effect: 'NoSchedule' }] } };
   await pool.client.patch(resources.nodes, { name }, { type: 'merge', body });
@@ -88,8 +89,9 @@ async function scaleDown(run: Run, node: string | undefined): Promise<boolean> {
   const machine = machineOf(pool, node);
   const { metadata, spec } = objectsOf(pool).deployments[0]!;
   const { replicas = 0 } = spec;
-  if (machine === undefined || replicas < 2 || metadata?.annotations?.[marks.triggerDeletion])
+  if (machine === undefined || replicas < 2 || metadata?.annotations?.[marks.triggerDeletion]) {
     return false;
+  }
   const annotations = {
     [marks.triggerDeletion]: `${machine}~${new Date(pool.time.clock.now()).toISOString()}`,
   };
@@ -163,20 +165,22 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
       { type: 'merge', body: { spec } },
     );
   const { kind, at } = edit;
-  if (kind === 'add a flag')
+  if (kind === 'add a flag') {
     return [
       step(at, kind, () => {
         judge.seeEdit(kind, (node) => hasNode(pool, node));
         return patch({ apply: ['update', '--verbose'] });
       }),
     ];
-  if (kind === 'mistype the selector')
+  }
+  if (kind === 'mistype the selector') {
     return [
       step(at, kind, () => patch({ nodeSelector: { matchLabels: { pool: 'gup' } } })),
       step(at + edit.minutes, 'correct the selector', () =>
         patch({ nodeSelector: { matchLabels: plainLabels } }),
       ),
     ];
+  }
   return [
     step(at, kind, () => {
       judge.seeEdit(kind, (node) => hasNode(pool, node));
@@ -196,8 +200,9 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
 function correctBlamedTag({ pool, judge }: Run, { noise }: Story): void {
   const wrong = noise.find(({ kind }) => kind === 'wrong tag in a DaemonSet');
   const isAnyOld = pool.names.some((node) => hasNode(pool, node) && !judge.started.includes(node));
-  if (wrong === undefined || !('at' in wrong) || isAnyOld || judge.hasStartedAfter(wrong.at))
+  if (wrong === undefined || !('at' in wrong) || isAnyOld || judge.hasStartedAfter(wrong.at)) {
     return;
+  }
   if (pool.noise.correctTag()) judge.note('the tag of the DaemonSet is corrected');
 }
 
@@ -277,8 +282,9 @@ export async function play(
     const state = `${pool.cluster.store.resourceVersion}/${Math.floor(elapsed() / minute)}`;
     if (planner === 'conductor' || state === explained) return;
     explained = state;
-    if (planner === 'InPlacePool')
+    if (planner === 'InPlacePool') {
       return report(...verdictOf(pool.list<InPlacePool>(resources.inPlacePools)[0]));
+    }
     const { isComplete, selection, failed } = explain(
       objectsOf(pool),
       policy,

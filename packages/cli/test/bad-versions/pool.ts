@@ -230,19 +230,22 @@ export async function startPool(
     simulation.startNodeLifecycle(options, signal),
   ].map(({ stopped }) => stopped);
 
-  for (const name of ['old', 'new'])
+  for (const name of ['old', 'new']) {
     cluster.store.put(resources.machineClasses, {
       metadata: { namespace, name },
       nodeTemplate: {},
     });
-  if (hasMachines)
+  }
+  if (hasMachines) {
     await client.create(
       resources.machineDeployments,
       machineDeployment(story, planner === 'controller' ? 'Auto' : 'Manual'),
     );
-  else
-    for (const name of names)
+  } else {
+    for (const name of names) {
       kubelets.join({ metadata: { name, labels: plainLabels } }, forKubelet(newHost(name)));
+    }
+  }
   await client.create(resources.daemonSets, workload('device-plugin'));
   await client.create(resources.deployments, workload('web', story.replicas));
 

@@ -70,8 +70,9 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
       // stretch of virtual time.
       async *watch<T extends KubeObject>(...call: Parameters<KubeClient['watch']>) {
         for await (const event of client.watch<T>(...call)) {
-          while (clock.monotonic() < silentUntil && !own.signal.aborted)
+          while (clock.monotonic() < silentUntil && !own.signal.aborted) {
             await sleep(clock, silentUntil - clock.monotonic(), own.signal);
+          }
           yield event;
         }
       },
@@ -137,10 +138,13 @@ export const inPlacePools: Program = (client, clock, signal) =>
   runInPlacePools({ client, namespace, log: silentLogger, clock }, signal, signal);
 
 export async function send(client: KubeClient, write: Write): Promise<void> {
-  if (write.verb === 'create') await client.create(write.resource, write.body);
-  else if (write.verb === 'patch')
+  if (write.verb === 'create') {
+    await client.create(write.resource, write.body);
+  } else if (write.verb === 'patch') {
     await client.patch(write.resource, write.object, { type: write.type, body: write.body });
-  else throw new TypeError(`unexpected write: ${write.verb}`);
+  } else {
+    throw new TypeError(`unexpected write: ${write.verb}`);
+  }
 }
 
 export const readLease = (client: KubeClient): Promise<KubeObject | undefined> =>
@@ -169,8 +173,9 @@ export const conductor =
     let changed = new AbortController();
     const wake = (): void => changed.abort();
     signal.addEventListener('abort', wake);
-    for (const informer of [nodes, pods])
+    for (const informer of [nodes, pods]) {
       informer.onChange({ added: wake, updated: wake, deleted: wake });
+    }
     const exiting = new AbortController();
     const watching = Promise.all(
       [nodes, pods].map((informer) => informer.start(AbortSignal.any([signal, exiting.signal]))),
@@ -243,8 +248,9 @@ export const conductor =
             ? 0
             : Math.min(wait, Date.parse(plan.requeueAt ?? '') - clock.now() || wait);
         const { calls = [] } = plan;
-        if (calls.length > 0)
+        if (calls.length > 0) {
           wait = calls.every(({ id }) => id in answers) ? Math.min(wait, 15_000) : 0;
+        }
         if (!signal.aborted) answers = Object.fromEntries(await Promise.all(calls.map(answer)));
       } catch (error) {
         if (!isKubeError(error)) throw error;

@@ -48,8 +48,9 @@ describe('a landscape where machines and nodes live apart', () => {
 
   it('is left without a connection', async () => {
     await inplace('status');
-    while (control.connections + target.connections > 0)
+    while (control.connections + target.connections > 0) {
       await new Promise((resolve) => setTimeout(resolve, 5));
+    }
     expect([control.connections, target.connections]).toEqual([0, 0]);
   });
 });

@@ -151,11 +151,12 @@ describe('a pool with the strategy RollingUpdate', () => {
       metadata: { labels: { 'worker.gardener.cloud/pool': 'general' } },
       spec: { class: { name: 'general' } },
     };
-    for (const name of ['general-z1', 'general-z2'])
+    for (const name of ['general-z1', 'general-z2']) {
       landscape.cluster.store.put(resources.machineDeployments, {
         metadata: { name, namespace },
         spec: { replicas: 1, strategy: { type: 'RollingUpdate' }, template },
       } as never);
+    }
   });
 
   it.each([

@@ -334,11 +334,12 @@ describe('with nodes alone', () => {
       const outcome = await shoot.inplace(...command);
       refuse('resourceslices', 404);
       expect([await shoot.inplace(...command), reads]).toEqual([outcome, 2]);
-      for (const { metadata } of shoot.cluster.store.list(resources.nodes))
+      for (const { metadata } of shoot.cluster.store.list(resources.nodes)) {
         shoot.cluster.store.put(
           resources.nodes,
           node(metadata?.name ?? '', {}, 'UpdateSuccessful'),
         );
+      }
       await shoot.inplace(...command);
       expect(reads).toBe(2);
     },

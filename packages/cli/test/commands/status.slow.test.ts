@@ -201,7 +201,9 @@ describe('status --watch', () => {
             spec: { ...node.spec, providerID: 'metal://1' },
           }));
           setTimeout(pause, 500);
-        } else interrupt.abort();
+        } else {
+          interrupt.abort();
+        }
       },
     };
     const { code, stderr } = await landscape.inplaceWith(

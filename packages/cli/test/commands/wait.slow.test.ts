@@ -109,8 +109,9 @@ it('outlasts an outage, and ends when the last node is updated', async () => {
   landscape = await startPlainCluster([workers, plainNode('w1', workers, 'outdated')]);
   const lines: string[] = [];
   const write = (line: string): void => {
-    if (lines.push(line) > 1)
+    if (lines.push(line) > 1) {
       return landscape.changeNode('w1', () => plainNode('w1', workers, 'up-to-date'));
+    }
     landscape.cluster.faults.add({
       match: { resource: 'nodes' },
       times: 1,

@@ -195,10 +195,11 @@ it.each([
     [],
     false,
   ]);
-  if (line.startsWith('roll'))
+  if (line.startsWith('roll')) {
     expect(withoutStrategyNote(stderr) + stdout).toMatch(
       /leaves out check ceph.*hook chat\n.*node\/a selected/,
     );
+  }
 });
 
 it('prints the hooks of a node, and nothing about checks that pass', async () => {
@@ -231,8 +232,9 @@ it('says at Ctrl-C that the hooks after a running update are left to the next ru
 });
 
 it("tells a hook the versions in the Secret of the pool's agents", async () => {
-  for (const name of ['a', 'b'])
+  for (const name of ['a', 'b']) {
     shoot.put(name, { ...candidate, [marks.nodeAgentSecretName]: 'agents' });
+  }
   const config = {
     kind: 'OperatingSystemConfig',
     spec: { inPlaceUpdates: { kubelet: '1.36.2', operatingSystemVersion: '1592.4.0' } },
@@ -305,11 +307,12 @@ it('runs no command as a Deployment', async () => {
       await policyFile(policy),
     ]),
   ];
-  for (const outcome of outcomes)
+  for (const outcome of outcomes) {
     expect(outcome).toEqual({
       code: 1,
       stdout: '',
       stderr: expect.stringContaining('use a url instead'),
     });
+  }
   expect(outcomes[0]?.stderr).toContain('checks[0].command');
 });

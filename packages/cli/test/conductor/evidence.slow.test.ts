@@ -136,8 +136,9 @@ describe('roll', () => {
     let lists = 0;
     let last = 0;
     shoot.cluster.onRequest(({ verb, resource }) => {
-      if (verb === 'list' && resource === 'nodes' && ++lists === last)
+      if (verb === 'list' && resource === 'nodes' && ++lists === last) {
         shoot.cluster.store.put(resources.leases, lease);
+      }
     });
     // The first run counts the lists of nodes up to the final one.
     await shoot.run('roll gpu --yes');
@@ -159,8 +160,9 @@ describe('roll', () => {
         spec: { replicas },
       });
       shoot.onSelected = (name) => {
-        if (name === 'a')
+        if (name === 'a') {
           shoot.cluster.store.remove(resources.pods, { namespace: 'lab', name: 'app-1' });
+        }
         shoot.finish(name);
       };
       await shoot.run('roll gpu --yes --wait-for-pods', interruptAt(line));
@@ -210,8 +212,9 @@ describe('set-aside', () => {
     await shoot.run('set-aside a --because repair --dry-run=server');
     expect(shoot.cluster.store.list(resources.leases)).toEqual([]);
     const codes = [];
-    for (const line of ['--because repair', '--because repair'])
+    for (const line of ['--because repair', '--because repair']) {
       codes.push((await shoot.run(`set-aside a ${line} --exit-code`)).code);
+    }
     expect([codes, (await shoot.run('roll gpu --yes')).code, shoot.selections]).toEqual([
       [0, 3],
       3,

@@ -95,8 +95,9 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
       ...node?.metadata?.labels,
       ...node?.metadata?.annotations,
     }));
-    for (const key of Object.keys({ ...old, ...now }))
+    for (const key of Object.keys({ ...old, ...now })) {
       if (old?.[key] !== now?.[key]) written.add(key);
+    }
   });
   const report = (state: string): void => {
     const annotations = { [marks.staging]: JSON.stringify({ state, checksum: 'new' }) };

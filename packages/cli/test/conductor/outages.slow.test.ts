@@ -108,8 +108,9 @@ describe('roll', () => {
     let stderr = '';
     const write = (text: string): void => {
       stderr += text;
-      if (text.includes('retrying'))
+      if (text.includes('retrying')) {
         writeFileSync(shoot.kubeconfig, config.replace(/(token"?: *"?)test-cluster/, '$1renewed'));
+      }
     };
     const { code } = await shoot.run('roll gpu --yes', { stderr: { write } });
     guard.close().closeAllConnections();

@@ -100,11 +100,12 @@ it('does not trust a cache that has missed a cordon', async () => {
     effect: { type: 'watch', end: 'silence' },
   });
   shoot.cluster.onRequest(({ verb, resource }) => {
-    if (verb === 'watch' && resource === 'nodes')
+    if (verb === 'watch' && resource === 'nodes') {
       shoot.cluster.store.put(resources.nodes, {
         ...shoot.node('c'),
         spec: { unschedulable: true },
       });
+    }
   });
   await shoot.run('roll gpu --yes', interruptAt('pool gpu:'));
   expect(shoot.selections).toEqual([]);

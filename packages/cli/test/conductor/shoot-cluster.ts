@@ -69,8 +69,9 @@ export async function startShootCluster(names: readonly string[]): Promise<Shoot
   cluster.onWrite(({ after }) => {
     // The kubelet's part of an eviction.
     const { name = '', namespace, deletionTimestamp } = (after as Pod | undefined)?.metadata ?? {};
-    if (namespace && deletionTimestamp)
+    if (namespace && deletionTimestamp) {
       queueMicrotask(() => cluster.store.remove(resources.pods, { namespace, name }));
+    }
   });
   return shoot;
 }

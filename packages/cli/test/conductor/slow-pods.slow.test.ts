@@ -17,8 +17,9 @@ it('roll, status, explain and simulate each warn once about a node that fits no 
   const outcomes = [
     await shoot.run('roll gpu --yes --window 11:30-12:30', interruptAt('1 of 2 nodes up to date')),
   ];
-  for (const command of ['status', 'explain gpu', 'explain a', 'simulate'])
+  for (const command of ['status', 'explain gpu', 'explain a', 'simulate']) {
     outcomes.push(await shoot.run(command));
+  }
   const warnings = outcomes.map(
     ({ stdout, stderr }) => (stdout + stderr).match(/no window is long enough for a /g)?.length,
   );

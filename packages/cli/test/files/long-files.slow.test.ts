@@ -101,8 +101,9 @@ describe('a long file', () => {
       { kind: 'Basket', items: pods },
       { spec: { items: pods }, kind: 'Basket' },
     ];
-    for (const text of values.flatMap((value) => [yaml(value), json(value)]))
+    for (const text of values.flatMap((value) => [yaml(value), json(value)])) {
       expect(await read(text)).toHaveLength(1);
+    }
   });
 
   it('keeps its items if a later document has items too', async () => {

@@ -85,8 +85,9 @@ it.each([
     ]);
     expect(wide).toContain(detail);
   }
-  for (const columns of [50, 100])
+  for (const columns of [50, 100]) {
     expect(commandsIn(await watched(columns, 40)).toSorted()).toEqual(commandsIn(text).toSorted());
+  }
 });
 
 it('gives different failures one command, after their causes', async () => {

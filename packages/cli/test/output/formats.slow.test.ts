@@ -49,11 +49,12 @@ describe.each(['status', 'plan', 'simulate', 'features', 'lint'])(
         expect(rows.length).toBeGreaterThan(0);
         for (const row of rows) {
           const [, ...inner] = columns(titles);
-          for (const start of inner)
+          for (const start of inner) {
             expect([row.slice(start - 3, start), row.charAt(start)]).toEqual([
               '   ',
               expect.stringMatching(/\S/),
             ]);
+          }
         }
       },
     );

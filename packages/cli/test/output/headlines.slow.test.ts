@@ -67,10 +67,12 @@ it.each<[string, given.Situation, string]>([
   ],
 ])('status begins with the state and the cause of %s', async (_, start, headline) => {
   landscape = await start();
-  for (const line of ['status', 'status -o wide'])
+  for (const line of ['status', 'status -o wide']) {
     expect((await output(line)).split('\n').slice(0, 2)).toEqual([headline, '']);
-  for (const format of ['json', 'yaml', 'name'])
+  }
+  for (const format of ['json', 'yaml', 'name']) {
     expect(await output(`status -o ${format}`)).not.toContain(headline);
+  }
 });
 
 it('status has no sentence for a complete pool, and names a stopped pool first', async () => {
@@ -132,6 +134,7 @@ it("explain shows each agent's message whole, even if it contains that of anothe
     ...messages.map((message, index) => failsWith(`os-${index + 1}`, message)),
   )();
   const text = await output('explain os');
-  for (const [index, message] of messages.entries())
+  for (const [index, message] of messages.entries()) {
     expect(text).toContain(`FAILED: os-${index + 1}: ${message}`);
+  }
 });

@@ -124,8 +124,9 @@ describe("before the first node is updated, the agents' Secret", () => {
       name: 'agents',
       annotations: { [marks.secretChecksum]: checksum },
     };
-    if (text !== undefined)
+    if (text !== undefined) {
       shoot.cluster.store.put(resources.secrets, { metadata, data: { 'osc.yaml': btoa(text) } });
+    }
     const { stdout, stderr } = await shoot.inplace('status');
     await shoot.stop();
     expect([/: kubelet (.*); OS (.*)/.exec(stdout)?.slice(1), stderr]).toEqual([cells, '']);

@@ -49,8 +49,9 @@ async function underFlux(inGit: InPlacePool): Promise<() => void> {
   cluster.onWrite(({ resource, before, after, userAgent, fieldManager = userAgent }) => {
     if (resource.kind !== 'InPlacePool') return;
     const earlier = fieldsOf(before as InPlacePool);
-    for (const [path, value] of fieldsOf(after as InPlacePool))
+    for (const [path, value] of fieldsOf(after as InPlacePool)) {
       if (!sameContent(value, earlier.get(path))) managers.set(path, fieldManager);
+    }
   });
   return () => {
     const lost = [...managers].filter(([, manager]) =>

@@ -98,13 +98,16 @@ export async function startPlainCluster(
   gardenerPools?: readonly PoolFixture[],
 ): Promise<Landscape> {
   const landscape = await startLandscape(gardenerPools ?? []);
-  for (const object of objects)
+  for (const object of objects) {
     landscape.cluster.store.put(
       object.kind === 'Node' ? resources.nodes : resources.inPlacePools,
       object,
     );
-  if (gardenerPools === undefined)
-    for (const resource of ['machinedeployments', 'machinesets', 'machines'])
+  }
+  if (gardenerPools === undefined) {
+    for (const resource of ['machinedeployments', 'machinesets', 'machines']) {
       refuse(landscape, resource, 404);
+    }
+  }
   return landscape;
 }

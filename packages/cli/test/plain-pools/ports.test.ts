@@ -72,8 +72,9 @@ const otherNumbers: Readonly<Record<string, readonly string[]>> = {
 function pagesIn(folder: string): readonly string[] {
   return readdirSync(join(root, folder), { withFileTypes: true }).flatMap((entry) => {
     const path = `${folder}/${entry.name}`;
-    if (entry.isDirectory())
+    if (entry.isDirectory()) {
       return /^(\.|node_modules$|dist$)/.test(entry.name) ? [] : pagesIn(path);
+    }
     return entry.name.endsWith('.md') ? [path] : [];
   });
 }

@@ -64,8 +64,9 @@ it('requests an update once, and shows what it waits for', async () => {
   report('m1', { state: 'outdated', onRequest: true });
   advance('m1', 'template-changed');
   await run('pause metal');
-  for (const line of ['status', 'explain m1'])
+  for (const line of ['status', 'explain m1']) {
     expect((await run(line)).stdout).toMatch(/m1 is requested.*paused/s);
+  }
 });
 
 it('names the pool of a shared node', async () => {

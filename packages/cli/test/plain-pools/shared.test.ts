@@ -54,8 +54,9 @@ it('a node of two manual pools is selected for the one that is named', async () 
 it('a failed node is explained by each of its pools, with its kernel, and set aside in all', async () => {
   landscape = await startPlainCluster([boot, os, shared(failedNode('a', boot), [boot, os])]);
   const { stdout } = await run('explain a');
-  for (const text of ['disk full', 'a has failed under pool boot', '6.12.48-amd64'])
+  for (const text of ['disk full', 'a has failed under pool boot', '6.12.48-amd64']) {
     expect(stdout).toContain(text);
+  }
   expect((await run('status boot')).stdout).toContain('6.12.48-amd64');
   expect((await run('set-aside a --because repair')).code).toBe(0);
   expect((await run('explain a')).stdout.match(/SET_ASIDE/g)).toHaveLength(2);

@@ -90,10 +90,11 @@ it('releases a failed node only once no pool selects it', async () => {
     stderr: expect.stringContaining('the InPlacePool workers selects'),
   });
   landscape.cluster.store.remove(resources.inPlacePools, { name: 'workers' });
-  for (const line of ['status', 'explain w2', 'retry w2 --yes'])
+  for (const line of ['status', 'explain w2', 'retry w2 --yes']) {
     expect((await run(line)).stderr).toMatch(
       /its update has failed \(disk full\), and its InPlacePool is gone.*release w2 --failed/s,
     );
+  }
   expect((await run('release w2 --failed --dry-run=server')).stdout).toBe(
     'node/w2 released (server dry run)\n',
   );

@@ -53,8 +53,9 @@ describe.each([
         runCommand([...words.split(' '), '--kubeconfig', landscape.kubeconfig]);
       landscape.cluster.store.put(resources.nodes, gpuNode('gpu-1', candidate));
       await run('hold w3');
-      for (const resource of ['resourceslices', 'persistentvolumes'])
+      for (const resource of ['resourceslices', 'persistentvolumes']) {
         refuse(landscape, resource, code);
+      }
       const before = landscape.cluster.save();
       expect(await run(`${line} --dry-run=${mode}`)).toMatchObject({
         code: 0,

@@ -152,8 +152,9 @@ describe.each(['f2acea1'])(
 
     it('stays stopped although the other pod is ready, and finishes once a new pod runs on the canary', async () => {
       await open(release, 'failed-pods');
-      for (const time of ['12:20', '12:40', '14:00'])
+      for (const time of ['12:20', '12:40', '14:00']) {
         expect(await rollOnce(time)).toMatch(/stopped: .*default\/web has failed/);
+      }
       expect(shoot.selections).toEqual([]);
 
       shoot.cluster.store.put(resources.pods, webPod('web-new', 'a', '14:05'));

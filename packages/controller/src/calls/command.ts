@@ -34,8 +34,9 @@ export async function runCommand(command: Command, signal: AbortSignal): Promise
   if (running.add(child).size === 1) process.on('exit', killAll);
   try {
     const [code, killedBy] = await endOf(child);
-    if (code !== 0)
+    if (code !== 0) {
       throw new CallFailure(code === null ? `was ended by ${killedBy}` : `exited with ${code}`);
+    }
   } finally {
     signal.removeEventListener('abort', kill);
     running.delete(child);
@@ -54,8 +55,9 @@ function start({ words: [program = '', ...args], env, onOutput }: Command): Chil
       detached: hasGroups,
     });
     // The streams are missing if the process has run out of file descriptors.
-    for (const stream of [child.stdout, child.stderr])
+    for (const stream of [child.stdout, child.stderr]) {
       stream?.setEncoding('utf8').on('data', onOutput);
+    }
     return child;
   } catch (error) {
     throw notStarted(error);

@@ -28,8 +28,9 @@ export async function readCredentials(
   target: Pick<KubeClient, 'get'>,
   signal: AbortSignal,
 ): Promise<Credentials> {
-  if (secret !== undefined)
+  if (secret !== undefined) {
     return credentialsOf(await readSecret(secret, target, signal), 'Secret');
+  }
   return secretDirectory === undefined
     ? {}
     : credentialsOf(await readDirectory(secretDirectory, signal), 'secretDirectory');
@@ -63,8 +64,9 @@ async function readDirectory(directory: string, signal: AbortSignal): Promise<Va
     );
     if (file === undefined) return [];
     // Reading a pipe would block a thread for ever.
-    if (!file.isFile() || file.size > largestFileBytes)
+    if (!file.isFile() || file.size > largestFileBytes) {
       throw new CallFailure(`needs a file of at most 1 MiB for ${key}`);
+    }
     return [[key, await readFile(path, { encoding: 'utf8', signal })]];
   }
   try {
@@ -93,12 +95,14 @@ function credentialsOf(values: Values, source: string): Credentials {
   const username = values.username?.trim();
   const password = values.password?.replace(/\r?\n$/, '');
   const url = values.url?.trim();
-  if ((username === undefined) !== (password === undefined))
+  if ((username === undefined) !== (password === undefined)) {
     throw found('only one of username and password');
+  }
   if ((cert === undefined) !== (key === undefined)) throw found('only one of tls.crt and tls.key');
   if (token !== undefined && username !== undefined) throw found('both a token and a username');
-  if (token !== undefined && !/^[!-~]+$/.test(token))
+  if (token !== undefined && !/^[!-~]+$/.test(token)) {
     throw found('a token with white space or other than ASCII');
+  }
   const basic = username && `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
   return {
     url,

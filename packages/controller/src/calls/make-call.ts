@@ -58,8 +58,9 @@ export async function makeCall(
     if (
       call.kind === 'check' &&
       systemClock.now() - began > call.timeoutMilliseconds + slackMilliseconds
-    )
+    ) {
       abort();
+    }
     limit.signal.throwIfAborted();
     return { isOk: true, detail };
   } catch (error) {
@@ -109,8 +110,9 @@ async function perform(
   const [[field, misspelt] = []] = unreplacedVariables(given.action);
   if (misspelt !== undefined) throw new CallFailure(`its ${field} ${misspelt}`);
   if (command !== undefined) {
-    if (caller.allowCommands !== true)
+    if (caller.allowCommands !== true) {
       throw new CallFailure('is a command, which this program does not run');
+    }
     const call = await withTarget(given, caller);
     await runCommand({ words: wordsOf(command, call), env: environmentOf(call), onOutput }, signal);
     return 'exited with 0';
@@ -126,10 +128,11 @@ async function perform(
     notification: given.action.notification,
   });
   // What looks like an unknown variable may be part of a token.
-  if (inSecret !== undefined)
+  if (inSecret !== undefined) {
     throw new CallFailure(
       `the url of its credentials ${inSecret.replace(/(?<=^has ).*(?=, which is unknown)/, 'a variable')}`,
     );
+  }
   const call = await withTarget(given, caller, address);
   const request = {
     ...credentials,
@@ -137,8 +140,9 @@ async function perform(
     headers: headersOf(call),
   };
   signal.throwIfAborted();
-  if (query === undefined)
+  if (query === undefined) {
     return `answered ${(await send({ ...request, ...(call.kind === 'hook' && { json: bodyOf(call) }) }, signal)).status}`;
+  }
   requireNoSeries(
     (
       await send(

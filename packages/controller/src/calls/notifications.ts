@@ -82,8 +82,9 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
     if (wait <= 0) return;
     await sleep(clock, wait, stopping.signal);
     const hasTime = ending !== undefined && !ending.interrupted.aborted;
-    if (stopping.signal.aborted && (hasTime || hasLimit))
+    if (stopping.signal.aborted && (hasTime || hasLimit)) {
       await sleep(realClock, Math.max(0, readyAt - clock.monotonic()), aborting.signal);
+    }
   }
 
   async function deliver(chat: Chat, { make }: Message): Promise<CallResult> {
@@ -115,8 +116,13 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
   }
 
   async function sendAll(chat: Chat): Promise<void> {
-    for (let message = chat.waiting.shift(); message !== undefined; message = chat.waiting.shift())
+    for (
+      let message = chat.waiting.shift();
+      message !== undefined;
+      message = chat.waiting.shift()
+    ) {
       finish(message, await deliver(chat, message));
+    }
     chat.sending = undefined;
   }
 
@@ -126,8 +132,9 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
       ending === undefined ||
       ending.interrupted.aborted ||
       now - stoppedAt >= longestEndMinutes * 60_000
-    )
+    ) {
       return false;
+    }
     const isThrottled = [...chats.values()].some(
       ({ sending, isThrottling }) => sending !== undefined && isThrottling,
     );
@@ -144,16 +151,19 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
       () => aborting.abort(),
     );
     await sleep(realClock, graceMilliseconds, aborting.signal);
-    if (pending > 0 && isWorthWaiting(stoppedAt))
+    if (pending > 0 && isWorthWaiting(stoppedAt)) {
       ending?.onWarning(
         `waiting for up to ${longestEndMinutes} minutes to send ${counted(pending)}`,
       );
-    while (pending > 0 && isWorthWaiting(stoppedAt))
+    }
+    while (pending > 0 && isWorthWaiting(stoppedAt)) {
       await sleep(realClock, spacingMilliseconds, aborting.signal);
+    }
     aborting.abort();
     await allEnded;
-    if (lostAtEnd > 0)
+    if (lostAtEnd > 0) {
       ending?.onWarning(`gave up ${counted(lostAtEnd)} that could not be delivered`);
+    }
   }
 
   return {

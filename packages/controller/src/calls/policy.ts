@@ -29,8 +29,9 @@ export const commandProblems = (
 /** @throws TypeError if a check or hook is a command. */
 export function refuseCommands(caller: string, policy: Actions, help?: string): void {
   const [first] = commandProblems(policy);
-  if (first !== undefined)
+  if (first !== undefined) {
     throw new TypeError(`${caller}: policy.${first.field} ${first.detail}; ${help ?? first.help}.`);
+  }
 }
 
 interface KeySchema {

@@ -90,8 +90,9 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
   return {
     answers: (pool) => runners.get(pool)?.answers() ?? {},
     follow(pool, calls, seen) {
-      if (!isStopped && calls.length > 0 && !runners.has(pool))
+      if (!isStopped && calls.length > 0 && !runners.has(pool)) {
         runners.set(pool, createRunner(pool));
+      }
       runners.get(pool)?.follow(calls, seen);
     },
     async stop() {

@@ -22,14 +22,16 @@ export function requireNoSeries(body: Buffer): void {
   const { status, data, warnings, isPartial } = isRecord(answer) ? answer : {};
   if (status === 'error') throw new CallFailure('reported an error in the query');
   const { resultType, result } = isRecord(data) ? data : {};
-  if (status === 'success' && (resultType === 'scalar' || resultType === 'string'))
+  if (status === 'success' && (resultType === 'scalar' || resultType === 'string')) {
     throw new CallFailure(`returned a ${resultType}; the query must select series`);
+  }
   if (
     status !== 'success' ||
     (resultType !== 'vector' && resultType !== 'matrix') ||
     !Array.isArray(result)
-  )
+  ) {
     throw new CallFailure('did not answer like Prometheus');
+  }
   if (result.length > 0) throw new CallFailure(describeSeries(result));
   // Prometheus and Thanos warn of a store that did not answer; VictoriaMetrics sets `isPartial`.
   // That store may have the series. Thanos also puts PromQL's hints there, which Prometheus lists
@@ -37,8 +39,9 @@ export function requireNoSeries(body: Buffer): void {
   const hasWarnings = [warnings || []]
     .flat()
     .some((each) => typeof each !== 'string' || !each.startsWith('PromQL info: '));
-  if (hasWarnings || isPartial === true)
+  if (hasWarnings || isPartial === true) {
     throw new CallFailure('returned warnings, so its result may be incomplete');
+  }
 }
 
 /** The record keeps this much of a result. */

@@ -25,13 +25,16 @@ const isLoopback = ({ hostname }: URL): boolean =>
   /^(localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
 export function parseAddress(text: string | undefined): URL {
-  if (text === undefined)
+  if (text === undefined) {
     throw new CallFailure('has no url, neither in the policy nor with its credentials');
+  }
   const url = URL.canParse(text) ? new URL(text) : undefined;
-  if (url?.protocol !== 'http:' && url?.protocol !== 'https:')
+  if (url?.protocol !== 'http:' && url?.protocol !== 'https:') {
     throw new CallFailure('has a url that is not an http or https address');
-  if (url.username + url.password !== '')
+  }
+  if (url.username + url.password !== '') {
     throw new CallFailure('has a url with a user or password; use the keys username and password');
+  }
   return url;
 }
 
@@ -44,19 +47,22 @@ export async function send(request: Request, signal: AbortSignal): Promise<Respo
     request.authorization !== undefined &&
     request.url.protocol === 'http:' &&
     !isLoopback(request.url)
-  )
+  ) {
     throw new CallFailure('would send credentials over plain http; use https');
+  }
   const agent = agentFor(request.url);
   try {
     const response = await open(request, agent, signal).catch((error: unknown) => {
       throw new CallFailure(`could not connect${codeOf(error)}`);
     });
     const { statusCode: status = 0, headers } = response;
-    if (status < 200 || status > 299)
+    if (status < 200 || status > 299) {
       throw new CallFailure(`answered ${status}`, retryAfterOf(status, headers));
+    }
     // A cache may ignore `no-cache`, but then it has to state the age of its copy.
-    if (request.json === undefined && Number.parseInt(headers.age ?? '0', 10) > 0)
+    if (request.json === undefined && Number.parseInt(headers.age ?? '0', 10) > 0) {
       throw new CallFailure('answered from a cache');
+    }
     return { status, body: await bodyOf(response) };
   } finally {
     agent.destroy();

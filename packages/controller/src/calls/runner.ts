@@ -140,11 +140,14 @@ export function createCallRunner({
     let next = Infinity;
     for (const entry of entries.values()) {
       const { call, answer: last, dueAt } = entry;
-      if (dueAt > now) next = Math.min(next, dueAt);
+      if (dueAt > now) {
+        next = Math.min(next, dueAt);
+      }
       // A repeat would replace an answer that no record knows yet, and a failure might go
       // unnoticed.
-      else if (last !== undefined && seen[call.id] !== last) continue;
-      else if (call.kind === 'check') {
+      else if (last !== undefined && seen[call.id] !== last) {
+        continue;
+      } else if (call.kind === 'check') {
         entry.dueAt = Infinity;
         const key = requestKeyOf(call);
         queued.set(key, [entry, ...(queued.get(key) ?? []).filter(isListed)]);

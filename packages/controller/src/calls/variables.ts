@@ -86,17 +86,22 @@ export const expand = (
     if (place === 'script' && written !== 'NODE' && written !== 'POOL') return undefined;
     const value = valuesOf(call)[name]!;
     const isName = name === 'NODE_NAME' || name === 'POOL';
-    if (isName && !/^\w[\w.-]*$/.test(value))
+    if (isName && !/^\w[\w.-]*$/.test(value)) {
       throw new CallFailure(`cannot use this name for $(${written})`);
-    if (value === '' && call.kind === 'check')
+    }
+    if (value === '' && call.kind === 'check') {
       throw new CallFailure(`has no value for $(${written})`);
-    if (unsafe[place].test(value))
+    }
+    if (unsafe[place].test(value)) {
       throw new CallFailure(`cannot use the value of $(${written}) in its ${place}`);
-    if (isCode && !isSafeInCode(value))
+    }
+    if (isCode && !isSafeInCode(value)) {
       throw new CallFailure(`cannot use the value of $(${written}) where it may be read as code`);
+    }
     // In a regular expression, `1.34.3+k3s1` would not match itself.
-    if (place === 'query' && isInPattern(text, written) && /[+*?()[\]{}|^$]/.test(value))
+    if (place === 'query' && isInPattern(text, written) && /[+*?()[\]{}|^$]/.test(value)) {
       throw new CallFailure(`cannot use the value of $(${written}) inside a pattern`);
+    }
     // A header takes only ASCII, which the text for a chat need not be.
     const sent = place === 'header' ? value : sentValuesOf(call)[name]!;
     return place === 'url' ? encodeURIComponent(sent) : sent;
@@ -135,8 +140,9 @@ function fill(value: unknown, values: Readonly<Record<string, string>>): unknown
 export function bodyOf(call: PoolCall): object {
   const { name, when, pool, node, target, othersAway, outcome, action } = call;
   const values = sentValuesOf(call);
-  if (action.body === undefined)
+  if (action.body === undefined) {
     return { hook: name, when, pool, node, target, othersAway, outcome, text: values['TEXT'] };
+  }
   const forChat = mapValues(valuesOf(call), chatText);
   return mapValues(action.body, (value, key) =>
     fill(value, isShownInChat(key, action.notification === true) ? forChat : values),

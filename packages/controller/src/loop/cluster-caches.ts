@@ -180,9 +180,11 @@ export function createWatchCheck(informer: Pick<Informer<KubeObject>, 'health'>)
   return () => {
     const { consecutiveFailures, lastFailure, totals } = informer.health();
     const { failures, watches } = totals;
-    if (failures !== last.failures) last = { failures, watches, since: Infinity };
-    else if (watches > last.watches)
+    if (failures !== last.failures) {
+      last = { failures, watches, since: Infinity };
+    } else if (watches > last.watches) {
       last = { failures, watches, since: Math.min(last.since, performance.now()) };
+    }
     return consecutiveFailures > 1 && performance.now() - last.since < settledMilliseconds
       ? lastFailure
       : undefined;

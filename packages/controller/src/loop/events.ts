@@ -158,7 +158,7 @@ export function createPoolEvents(
     if (wording === undefined) return undefined;
     const { node = regarding?.kind === 'Node' ? regarding.metadata?.name : undefined } = occurrence;
     const note = withoutOutput(occurrence.note, node);
-    if (regarding)
+    if (regarding) {
       recorder?.record({
         type: 'Normal',
         ...wording,
@@ -166,6 +166,7 @@ export function createPoolEvents(
         regarding,
         note,
       });
+    }
     const fields = { pool, reason: wording.reason, ...(node !== undefined && { node }), why: note };
     return wording.type === 'Warning'
       ? ({ level: 'warn', fields: { ...fields, help: commandFor(node) } } as const)
@@ -200,8 +201,9 @@ export function createPoolEvents(
   function recordNewWarnings({ regarding, warnings = warned }: PoolView): void {
     // The first plan may have yet to create the pool's Lease.
     if (regarding === undefined) return;
-    for (const warning of warnings.filter((each) => !warned.includes(each)))
+    for (const warning of warnings.filter((each) => !warned.includes(each))) {
       record('doubtful', regarding, warning, { action: `Validating${fnv32a(warning)}` });
+    }
     warned = warnings;
   }
 
@@ -257,21 +259,25 @@ export function createPoolEvents(
           steps.some(({ kind }) => kind === 'candidate'));
       const cause = needsPerson && reasonOf(needsPerson);
       recordNewWarnings(view);
-      if (isRunning && !before.isRunning)
+      if (isRunning && !before.isRunning) {
         record('started', regarding, `the update of pool ${pool} has started`);
+      }
       for (const { name, state, detail = 'the update failed' } of status.nodes) {
-        if (state === 'failed' && !before.failed.includes(name))
+        if (state === 'failed' && !before.failed.includes(name)) {
           record('failed', nodeNamed(name), detail);
-        if (state === 'done' && before.away?.includes(name))
+        }
+        if (state === 'done' && before.away?.includes(name)) {
           record('release', nodeNamed(name), 'the node is back in service');
+        }
       }
       if (needsPerson && cause !== before.cause) stopped(regarding, needsPerson);
-      if (!isRunning && before.isRunning)
+      if (!isRunning && before.isRunning) {
         record(
           'completed',
           regarding,
           blocker?.detail ?? `no node of pool ${pool} is waiting for an update`,
         );
+      }
       const away = view.isReleasedByOthers ? namesOf(status, 'updating', 'failed') : [];
       lastStatus = status;
       isInterrupted = false;

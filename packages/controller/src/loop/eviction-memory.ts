@@ -90,8 +90,9 @@ export function answerOf(result: EvictionOutcome): Answer {
   switch (result.outcome) {
     case 'gone':
     case 'replaced':
-      if (message !== '')
+      if (message !== '') {
         return { outcome: 'error', detail: notPassedOn, seconds: acceptedRetrySeconds };
+      }
       // A stale cache still shows the pod. Without an answer, the eviction would be repeated
       // without a pause.
       return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };

@@ -67,8 +67,9 @@ export function createFaultyNodes(
         before !== undefined &&
         before.version === version &&
         now - before.last < shortestMilliseconds
-      )
+      ) {
         return;
+      }
       const { refusals = 0, since = now } = before ?? {};
       const pause =
         refusals < toleratedRefusals
@@ -95,8 +96,9 @@ export function createFaultyNodes(
       if (isLasting && !before?.isLasting) onLasting(node, cause);
     },
     written(kind: Decision['kind'], writes: readonly Write[]): void {
-      for (const node of writes.flatMap((write) => nodeOf(write) ?? []))
+      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) {
         if ((recent(node)?.denied ?? kind) === kind) known.delete(node);
+      }
     },
     /** Whether the write tries a node again that has been refusing for long. */
     isRetry: (write: Write): boolean => {

@@ -62,14 +62,16 @@ export function createHeartbeatReader(
       if (
         !isRefusal(error) ||
         (heartbeats !== undefined && now - refusedSince < refusalMilliseconds)
-      )
+      ) {
         throw error;
-      if (!hasWarned)
+      }
+      if (!hasWarned) {
         onRefused(
           'Leases in kube-node-lease',
           'a stopped kubelet is noticed only when its node is not ready',
           error,
         );
+      }
       heartbeats = undefined;
       readAt = now;
       lifetime = refusalMilliseconds;
@@ -83,10 +85,11 @@ export function createHeartbeatReader(
     async read(signal: AbortSignal): Promise<Heartbeats | undefined> {
       // The wall clock also runs while a laptop sleeps.
       const age = clock.now() - readAt;
-      if (age < 0 || age >= lifetime)
+      if (age < 0 || age >= lifetime) {
         await (reading ??= list(signal).finally(() => {
           reading = undefined;
         }));
+      }
       return heartbeats;
     },
     areNeeded: (work: Work): boolean =>

@@ -126,12 +126,14 @@ export function createLoop(options: LoopOptions): Loop {
     // Broken watches are routine and are resumed. A failure before the first list blocks all work,
     // so it deserves a warning.
     const isFilled = Object.values(informers).every((informer) => informer.hasSynced());
-    if (isFilled)
+    if (isFilled) {
       log[isKubeError(error) && error.code === 0 ? 'debug' : 'warn'](
         { err: error },
         'Watch interrupted',
       );
-    else log.warn({ err: error }, 'Caches could not be filled yet');
+    } else {
+      log.warn({ err: error }, 'Caches could not be filled yet');
+    }
     brokenWatch();
     running?.onFailure?.(error, isFilled ? 'watch' : 'first-list');
   }
@@ -237,8 +239,9 @@ export function createLoop(options: LoopOptions): Loop {
         onReconciled: (report) => {
           const { key: pool, reconcileID, error } = report;
           if (error !== undefined) {
-            if (error !== brokenWatch())
+            if (error !== brokenWatch()) {
               log.warn({ pool, reconcileID, err: error }, 'Reconcile of pool failed');
+            }
             driver.onFailure?.(error, 'reconcile');
           }
           metrics?.observeReconcile(report);

@@ -118,8 +118,9 @@ async function mayList(
     if (
       (await missingAccess(target, access, { patienceMilliseconds: reviewMilliseconds, signal }))
         .length > 0
-    )
+    ) {
       return false;
+    }
     await target.list(resource, { limit: 1, signal });
     return true;
   } catch (error) {
@@ -149,8 +150,9 @@ function createOptionalCache<T extends KubeObject>(
     giveUpWaiting = () => resolve(true);
   });
   const list: KubeClient['list'] = async (_, request) => {
-    if (refusal?.code === 404 && request?.continue === undefined)
+    if (refusal?.code === 404 && request?.continue === undefined) {
       await sleep(clock, absentMilliseconds, stopped);
+    }
     return target.list(resource, request);
   };
   const informer = createInformer<T>({ ...target, list }, resource, {
@@ -171,8 +173,9 @@ function createOptionalCache<T extends KubeObject>(
     isAsking = true;
     try {
       if (await mayList(target, resource, stopped)) return;
-      if (!informer.hasSynced() && error.code === 403)
+      if (!informer.hasSynced() && error.code === 403) {
         onRefused(`${resource.kind}s`, `${unnoticed[resource.kind]} are not noticed`, error);
+      }
       refusal = error;
       giveUpWaiting();
     } catch (failure) {

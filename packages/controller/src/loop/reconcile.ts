@@ -201,7 +201,9 @@ export function createReconciler(
       if (refused.length === 0) {
         applied.push(step);
         report(step);
-      } else if (step.isRequired) return { applied, refusals, isStored: false };
+      } else if (step.isRequired) {
+        return { applied, refusals, isStored: false };
+      }
     }
     return { applied, refusals, isStored: unstored.size === 0 };
   }
@@ -227,8 +229,9 @@ export function createReconciler(
       failedTo("read the pool's objects"),
     );
     failingReads.succeeded();
-    if (plan.work !== undefined)
+    if (plan.work !== undefined) {
       work = around.heartbeats.areNeeded(plan.work) ? plan.work : undefined;
+    }
     if (wasIdle && work !== undefined) return { againAfterMilliseconds: 0 };
     const steps = plan.begin();
     const skipped = Object.keys(facts().unwritable);
@@ -250,8 +253,9 @@ export function createReconciler(
     const due = isStored ? plan.calls?.() : undefined;
     if (due !== undefined) calls.follow(pool, due, facts().answers);
     const asked = await plan.end({ applied, isRefused: refusals.length > 0 });
-    if (refusals.length > 0)
+    if (refusals.length > 0) {
       return { againAfterMilliseconds: refusalBackoff(refusals, refusedRounds++) };
+    }
     refusedRounds = 0;
     const nextRead = plan.work && work && around.heartbeats.requeueAfter(work);
     // It has to count as a change, or a driver may skip the plan.

@@ -46,18 +46,20 @@ export function createShootInfoReader(
       return data;
     } catch (error) {
       if (signal.aborted || !isKubeError(error)) throw error;
-      if (!hasWarned)
+      if (!hasWarned) {
         log.warn(
           { err: error },
           'Cannot get ConfigMap kube-system/shoot-info; pools with "window: shoot" start no node',
         );
+      }
       hasWarned = true;
       return undefined;
     }
   };
   return async (signal) => {
-    if (last === undefined || clock.monotonic() >= last.until)
+    if (last === undefined || clock.monotonic() >= last.until) {
       last = { data: await read(signal), until: clock.monotonic() + freshMilliseconds };
+    }
     return last.data;
   };
 }

@@ -89,11 +89,12 @@ export function createAgentSecrets(
       const isPassing = error.code === 0 || error.code === 429 || error.code >= 500;
       if (isPassing) return { checksum: undefined, keepMilliseconds: freshMilliseconds };
       const name = `${secret.namespace ?? ''}/${secret.name}`;
-      if (!told.has(name))
+      if (!told.has(name)) {
         log.warn(
           { err: error, secret: name },
           "Secret of a pool's node agents can't be read: updates by Gardener's own agent stay unconfirmed; allow the controller to get it",
         );
+      }
       told.add(name);
       return { checksum: undefined, keepMilliseconds: refusedMilliseconds };
     }

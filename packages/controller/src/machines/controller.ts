@@ -108,10 +108,11 @@ export async function runPoolController(
     const found = typeof policy === 'function' ? policy(pool) : policy;
     refuseTypos('runPoolController', found);
     refuseCommands('runPoolController', found);
-    if (found.drainPodSelector !== undefined)
+    if (found.drainPodSelector !== undefined) {
       throw new TypeError(
         "runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.",
       );
+    }
     return found;
   };
   if (typeof policy !== 'function') policyOf('');
@@ -158,8 +159,9 @@ async function logWhenSynced(log: Logger, caches: Caches, namespace: string): Pr
   const pools = new Set(
     caches.deployments.list().flatMap(({ isInPlace, poolKey }) => (isInPlace ? [poolKey] : [])),
   ).size;
-  if (filled.every(Boolean))
+  if (filled.every(Boolean)) {
     log.info({ namespace, pools, nodes: caches.nodes.list().length }, 'Watching pools');
+  }
 }
 
 /** With the default interval, enough for a restart of the API server. */
@@ -183,8 +185,9 @@ async function refuseRivals(
         readsLeft === 1 ||
         !isKubeError(error) ||
         retryFor(error).kind === 'never'
-      )
+      ) {
         throw error;
+      }
       log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
       await sleep(clock, rivalCheckMilliseconds, signal);
       return look(readsLeft - 1);
@@ -219,8 +222,9 @@ async function watchForRivals(
       stopping.abort();
       return lease;
     } catch (error) {
-      if (!stopping.signal.aborted)
+      if (!stopping.signal.aborted) {
         log.warn({ err: error }, 'Leases of machine-controller-manager could not be read');
+      }
     }
   }
   return undefined;

@@ -104,8 +104,9 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
       active.delete(key);
       return poolIsGone(reportAgain);
     }
-    if (error !== undefined)
+    if (error !== undefined) {
       return withoutPolicy(readSnapshot({ ...objects, ...facts }), now, error);
+    }
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
     const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
     const pool = readSnapshot({

@@ -77,12 +77,13 @@ export function createRivalGuard(
       seen.delete(name);
       return false;
     }
-    if (before?.renewal !== renewTime)
+    if (before?.renewal !== renewTime) {
       seen.set(name, {
         renewal: renewTime,
         changed: clock.monotonic(),
         durationMilliseconds: leaseDurationSeconds * 1000,
       });
+    }
     return before !== undefined && before.renewal !== renewTime;
   };
   return {

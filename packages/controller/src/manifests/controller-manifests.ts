@@ -207,8 +207,9 @@ export function controllerManifests(options: ControllerManifestOptions): Control
     toleratesCordon: config.inPlacePools,
     ...(target && { secrets: { target: { secretName: target.secret, mountPath: targetFolder } } }),
   });
-  if (config.inPlacePools)
+  if (config.inPlacePools) {
     return { control: [...poolInstallation(program, namespace), ...workload], target: [] };
+  }
   return {
     control: [
       ...workload.filter(({ kind }) => kind === 'ServiceAccount'),

@@ -42,8 +42,9 @@ export function createCallbackGuard(): CallbackGuard {
 export function refusingPromises<P>(isFinal: (plan: P) => unknown): (plan: P) => boolean {
   return (plan) => {
     const answer = isFinal(plan);
-    if (answer instanceof Promise)
+    if (answer instanceof Promise) {
       throw new TypeError('runNodeRollout: "isFinal" must not be async.');
+    }
     return Boolean(answer);
   };
 }

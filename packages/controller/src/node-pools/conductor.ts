@@ -139,17 +139,20 @@ export async function runConductor(
 ): Promise<ConductorPlan | undefined> {
   requireOptions('runConductor', options, ['target', 'pool']);
   const { pool, dryRun = 'client' } = options;
-  if (pool === '' || !isLabel([marks.pool, pool]))
+  if (pool === '' || !isLabel([marks.pool, pool])) {
     throw new TypeError('runConductor: "pool" must be the name of one pool.');
-  if (dryRun !== 'client' && dryRun !== 'server')
+  }
+  if (dryRun !== 'client' && dryRun !== 'server') {
     throw new TypeError('runConductor: "dryRun" must be "client" or "server".');
+  }
   refuseTypos('runConductor', options.policy ?? {});
-  if (options.allowCommands !== true)
+  if (options.allowCommands !== true) {
     refuseCommands(
       'runConductor',
       options.policy ?? {},
       'use a url instead, or set "allowCommands"',
     );
+  }
   const unused = createUnusedMarks(options);
   const onPlan: ConductorOptions['onPlan'] = (plan, objectsOf) => {
     unused.begin();
@@ -207,8 +210,9 @@ function manualPool(
       writes: [write],
       isRequired: write.verb !== 'evict',
     };
-    if (write.purpose === 'drain')
+    if (write.purpose === 'drain') {
       return { ...step, kind: 'drain', why: 'the node must be empty before it is selected' };
+    }
     const refusal = (write.body as KubeObject).metadata?.annotations?.[marks.drainRefused]?.replace(
       /^\S+ /,
       '',

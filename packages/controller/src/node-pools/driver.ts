@@ -117,8 +117,9 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
     const isAfterGap = systemClock.now() - (lastApplied ?? 0) >= gapMilliseconds;
     const same =
       loop.takeChange(pool) || isAfterGap || current?.polled !== version ? undefined : current;
-    if (same !== undefined && clock.now() < same.until && !isFinal(same.plan))
+    if (same !== undefined && clock.now() < same.until && !isFinal(same.plan)) {
       return nothingToDo(nextPoll(same.until));
+    }
     current = undefined;
     const cached = reader.cached(polled);
     // The time is taken before the pods are read, so that they prove a soak up to then even if the
@@ -157,15 +158,17 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
         hooks.onApplied(plan, snapshot);
         if (isRefused) return undefined;
         const isStored = applied.some(({ isRecord }) => isRecord);
-        if (isLive && isFinal(plan) && (isStored || (await isLeaseUnchanged())))
+        if (isLive && isFinal(plan) && (isStored || (await isLeaseUnchanged()))) {
           hooks.onFinal(plan);
+        }
         // A refused eviction changes no object, but the next plan has to see it. A hook is called
         // only once it is due in the stored record.
         if (
           applied.some(({ isRequired }) => !isRequired) ||
           (isStored && kind.policy.hooks?.length)
-        )
+        ) {
           return 0;
+        }
         // A status report frees the slot of a skipped node, but does not count as a change.
         const lifetime =
           Object.keys(given.unwritable).length > 0 ? pollMilliseconds : resyncMilliseconds;

@@ -140,24 +140,29 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
   requireOptions('runNodeRollout', options, ['client', 'labels', 'lease', 'target']);
   const { labels, lease, update } = options;
   requireOptions('runNodeRollout: lease', lease, ['namespace', 'name']);
-  if (!isRecord(labels) || !Object.entries(labels).every(isLabel))
+  if (!isRecord(labels) || !Object.entries(labels).every(isLabel)) {
     throw new TypeError(
       'runNodeRollout: "labels" must map label keys to label values, such as { pool: "metal" }.',
     );
-  if (Object.keys(labels).length === 0)
+  }
+  if (Object.keys(labels).length === 0) {
     throw new TypeError('runNodeRollout: "labels" is empty, which would select every node.');
-  if (Object.hasOwn(labels, marks.pool))
+  }
+  if (Object.hasOwn(labels, marks.pool)) {
     throw new TypeError(`runNodeRollout: Gardener updates ${marks.pool} pools; use runConductor.`);
+  }
   refuseCommands('runNodeRollout', options.policy ?? {});
   refuseTypos('runNodeRollout', options.policy ?? {});
-  if (update !== undefined && typeof update !== 'function')
+  if (update !== undefined && typeof update !== 'function') {
     throw new TypeError('runNodeRollout: "update" must be a function.');
+  }
   const wrong = callbackNames.find((name) => options[name] && typeof options[name] !== 'function');
   if (wrong !== undefined) throw new TypeError(`runNodeRollout: "${wrong}" must be a function.`);
-  if (signal !== undefined && !(isRecord(signal) && 'aborted' in signal))
+  if (signal !== undefined && !(isRecord(signal) && 'aborted' in signal)) {
     throw new TypeError(
       'runNodeRollout: the second argument must be an AbortSignal, such as the "signal" of an AbortController.',
     );
+  }
 }
 
 /**
@@ -168,24 +173,31 @@ export function requireValidOptions(options: NodeRolloutOptions, signal: unknown
 function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   const policy = isRecord(options['policy']) ? options['policy'] : {};
   const policyKeys = Object.keys(policySchema.properties);
-  if (options['signal'] !== undefined && signal === undefined)
+  if (options['signal'] !== undefined && signal === undefined) {
     yield '"signal" is not an option; pass it as the second argument.';
-  if (policy['updateStrategy'] !== undefined)
+  }
+  if (policy['updateStrategy'] !== undefined) {
     yield '"updateStrategy" is not a key of the policy; write it beside "policy".';
+  }
   const stated = Object.entries(options).filter(
     ([key, value]) => value !== undefined && !optionNames.includes(key),
   );
   for (const [key, value] of stated) {
     const isDryRun =
       key === 'dryRun' || nearMisses({ [key]: value }, ['dryRun'], 'option').length > 0;
-    if (isDryRun && value)
+    if (isDryRun && value) {
       yield `there is no "${key}", so the nodes would be updated. To see a plan without applying it, call planNodes.`;
+    }
     const [asOption] = nearMisses({ [key]: value }, optionNames, 'option');
     const [asPolicyKey] = nearMisses({ [key]: value }, policyKeys, 'option');
     if (policyKeys.includes(key)) {
-      if (!sameContent(value, policy[key]))
+      if (!sameContent(value, policy[key])) {
         yield `"${key}" is a key of the policy; write policy: { ${key}: … }.`;
-    } else if (asOption !== undefined) yield asOption;
-    else if (asPolicyKey !== undefined) yield `${asPolicyKey} That is a key of "policy".`;
+      }
+    } else if (asOption !== undefined) {
+      yield asOption;
+    } else if (asPolicyKey !== undefined) {
+      yield `${asPolicyKey} That is a key of "policy".`;
+    }
   }
 }

@@ -105,8 +105,9 @@ export async function runNodeRollout(
     if (plan.record !== snapshot.record && !isStandingBy()) rivals.stored(snapshot.target);
     updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
     // The policy cannot change, so `runNodePool` warns of deletions once.
-    for (const { code, detail, help } of plan.warnings)
+    for (const { code, detail, help } of plan.warnings) {
       if (code !== 'DELETES_PROTECTED_PODS') onWarning(`${detail}; ${help}`);
+    }
     const alarm = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
     const subject = alarm && `${alarm.code} ${alarm.action?.node}`;
     if (alarm !== undefined && subject !== lastAlarm) onWarning(alarm.detail);
@@ -135,10 +136,11 @@ export async function runNodeRollout(
     );
     guard.signal.throwIfAborted();
   } catch (error) {
-    if (isBusy?.())
+    if (isBusy?.()) {
       warnOfUpdate(
         `the rollout ends once its running updates have finished: ${describeError(error)}`,
       );
+    }
     throw error;
   } finally {
     await updates?.close();
@@ -230,7 +232,7 @@ function labelledPool(
       };
       const found = planNodes(snapshot, policy, now, asked);
       const reported = () => ({ isRunning: annotationOf(lease, updatingAnnotation) !== undefined });
-      if (abandoned !== undefined)
+      if (abandoned !== undefined) {
         return {
           plan: asAbandoned(found, snapshot, own),
           snapshot,
@@ -238,6 +240,7 @@ function labelledPool(
           requeueAt: Infinity,
           stored: reported,
         };
+      }
       const explained = withGardenersNodes(
         withHelpForLabels(found, labels),
         matched.filter(isGardeners),
@@ -284,10 +287,11 @@ function labelledPool(
 function strategyOf({ updateStrategy }: NodeRolloutOptions): NodesOptions['updateStrategy'] {
   if (typeof updateStrategy !== 'function') return updateStrategy;
   const answer: NodesOptions['updateStrategy'] = updateStrategy();
-  if (answer === undefined)
+  if (answer === undefined) {
     throw new TypeError(
       'runNodeRollout: "updateStrategy" must return AutoInPlaceUpdate or ManualInPlaceUpdate.',
     );
+  }
   return answer;
 }
 

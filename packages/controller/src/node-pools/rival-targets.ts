@@ -204,19 +204,21 @@ export function createRivalTargets(
       const silence = isAwaited ? standby.silenceOf(resourceVersion) : 0;
       const isGone = silence >= patienceWith(found, own);
       const takesOver = isGone && stated !== own;
-      if (takesOver && !isInCharge && standby.hasWarned)
+      if (takesOver && !isInCharge && standby.hasWarned) {
         onWarning(
           `the replica with the target ${stored} no longer answers; this one goes on with ${own}`,
         );
+      }
       isInCharge = takesOver;
       if (takesOver) return 'plan';
       if (stated === own || silence >= afterStopMilliseconds) warnOnce(standby, own);
       if (isGone && (isUnfinished || stored === undefined)) abandoned = standby.rival;
       if (abandoned !== undefined) return 'plan';
-      if (isGone && !standby.isAlone)
+      if (isGone && !standby.isAlone) {
         onWarning(
           `the replica with the target ${stored} is gone, so none is active; start it again, or restart this one for ${own}`,
         );
+      }
       standby.isAlone = isGone;
       return !isAwaited && clock.monotonic() >= standby.askAt ? 'ask' : 'wait';
     },

@@ -93,8 +93,9 @@ export async function runNodePool<P extends NodePoolPlan, S>(
   function waitOut(error: KubeError | StartError, text: string, why: string): void {
     // The update may be the cause of the outage, as on a sole control plane node.
     if (options.isBusy?.()) outage.end();
-    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= outageMilliseconds)
+    if (stopping.signal.aborted || dryRun !== undefined || outage.failed() >= outageMilliseconds) {
       return endWith({ error });
+    }
     unready = why;
     onWarning(`${text}; retrying`);
   }
@@ -116,15 +117,17 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     if (dryRun !== undefined) return endWith({ error });
     if (error === undefined) return;
     // The loop goes on without a node that refuses every write.
-    if (!isRecord)
+    if (!isRecord) {
       return isOvertaken
         ? undefined
         : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
+    }
     const lease = `the Lease ${write.object.namespace}/${write.object.name}`;
     if (isOvertaken) {
       const why = `${lease} changes faster than it can be written to`;
-      if ((conflicts += 1) > toleratedConflicts)
+      if ((conflicts += 1) > toleratedConflicts) {
         waitOut(error, `${why}; stop what keeps rewriting it`, why);
+      }
       return;
     }
     if (write.verb !== 'create' || error.code !== 403) return onFailure(error);
@@ -138,8 +141,9 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     });
     const help = `create it yourself (Argo CD does not sync Leases): echo '${emptyLease}' | kubectl create -f -`;
     const missing = new StartError('LEASE_MISSING', { where: `pool ${kind.pool}`, detail, help });
-    if (!hasSeenLease && creation.failed() >= neverAllowedMilliseconds)
+    if (!hasSeenLease && creation.failed() >= neverAllowedMilliseconds) {
       return endWith({ error: missing });
+    }
     waitOut(missing, `${detail}; ${help}`, why);
   }
 
@@ -195,8 +199,9 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       options.onPlan?.(plan, objectsOf);
     },
     onStep(step, refusal) {
-      if (refusal !== undefined) onRefused(step, refusal);
-      else if (step.isRecord) {
+      if (refusal !== undefined) {
+        onRefused(step, refusal);
+      } else if (step.isRecord) {
         hasSeenLease = true;
         conflicts = 0;
       }

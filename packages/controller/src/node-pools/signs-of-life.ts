@@ -73,8 +73,9 @@ const isRunning = (note: Note | undefined): boolean => isRecord(note) && 'runnin
 function parse(text: string | undefined): Note {
   try {
     const found: unknown = JSON.parse(text ?? 'null');
-    if (found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried']))))
+    if (found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried'])))) {
       return found;
+    }
     const numberAt = (key: string): number =>
       isRecord(found) && typeof found[key] === 'number' ? found[key] : 0;
     return { runningAt: 0, timeout: numberAt('timeout'), deaths: numberAt('deaths') };
@@ -156,8 +157,9 @@ export function createSignsOfLife(
         const sent = [...notes];
         try {
           if (sent.length > 0) await write(sent);
-          for (const [node, note] of sent)
+          for (const [node, note] of sent) {
             if (!isRunning(note) && notes.get(node) === note) notes.delete(node);
+          }
         } catch (error) {
           onFailure(error);
         }
@@ -182,8 +184,9 @@ export function createSignsOfLife(
         if (
           silence >= 2 * renewalMilliseconds &&
           clock.monotonic() - lastWrite >= renewalMilliseconds
-        )
+        ) {
           await write([]);
+        }
         const unwritten = notes.get(node);
         const text = (await read(signal)).metadata?.annotations?.[keyOf(node)];
         const note = unwritten === undefined ? parse(text) : unwritten;

@@ -141,13 +141,15 @@ export function createUnusedMarks({
         );
       }
       const [what, help] = own(optional, purpose)?.(object.name) ?? [];
-      if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code))
+      if (what === undefined || error === undefined || ![400, 403, 422].includes(error.code)) {
         return false;
+      }
       // One node that refuses writes must not make the conductor hand over the others with their
       // pods.
       if (purpose === 'cordon' && !error.message.includes('the conductor may')) return false;
-      if (!deniedAt.has(purpose))
+      if (!deniedAt.has(purpose)) {
         onWarning?.(`may not ${what} (${error.message}); apply the manifests again to ${help}`);
+      }
       deniedAt.set(purpose, clock.monotonic());
       return true;
     },

@@ -100,8 +100,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
         return await step();
       } catch (error) {
         if (givesUp(error)) return undefined;
-        if (!isKubeError(error) || error.code !== 409)
+        if (!isKubeError(error) || error.code !== 409) {
           onWarning(`node/${name}: ${describeError(error)}; retrying`);
+        }
         await sleep(clock, Math.min(pollMilliseconds, 20 * 2 ** round));
       }
     }
@@ -152,10 +153,11 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
         marks.attempt?.started,
         phase === 'Updating',
       );
-      if (silenceLimit !== undefined && !hasWarned)
+      if (silenceLimit !== undefined && !hasWarned) {
         onWarning(
           `node/${name}: the process that updates it is silent; the update is repeated after ${durationText(silenceLimit)} of silence`,
         );
+      }
       hasWarned = silenceLimit !== undefined;
       if (!isFree) return 'wait';
       if (deaths >= mostDeaths) {
@@ -188,11 +190,12 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       await sleep(clock, Math.max(pollMilliseconds, 100 * workers.size), closing.signal);
     }
     // If its patch was stored, other replicas need not wait for a call that was never made.
-    if (sent !== undefined && (isStored || isStopping()))
+    if (sent !== undefined && (isStored || isStopping())) {
       life.note(name, {
         stopped: sent.attempt.started,
         ...(sent.known && { carried: sent.known }),
       });
+    }
     return undefined;
   }
 
@@ -205,8 +208,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     if (
       run.target === wantedTarget &&
       (await isStillDrained(client, run.node, drainPodSelector, stop))
-    )
+    ) {
       return run;
+    }
     await patch(nameOf(run.node), drainAgainPatch(run.node, run.attempt, clock.now()));
     return undefined;
   }
@@ -261,10 +265,11 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     let recording: Promise<void> | undefined;
     let deadline = clock.startTimer(timeoutMilliseconds, onOverdue);
     function onOverdue(): void {
-      if (overdue.signal.aborted)
+      if (overdue.signal.aborted) {
         onWarning(
           `node/${name}: the update to ${run.target} ignores its signal, and no other begins until it ends`,
         );
+      }
       overdue.abort(new Error(tooLate));
       const write = () => recordTimeout(run);
       recording = Promise.resolve(recording).then(() => persist(name, write, () => hasEnded));
@@ -300,8 +305,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       if (stop.aborted || isHopeless) roundsLeft -= 1;
       return roundsLeft < 0;
     }
-    if (await persist(name, () => record(run, outcome.failure), givesUp))
+    if (await persist(name, () => record(run, outcome.failure), givesUp)) {
       return life.note(name, null);
+    }
     const until = clock.now() + carriedMilliseconds;
     const { target, node } = run;
     const carried = {

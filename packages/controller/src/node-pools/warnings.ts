@@ -14,8 +14,9 @@ export function warnOnStandardError(
   const written = new Map<string, number>();
   return (text) => {
     const now = clock.monotonic();
-    for (const [earlier, at] of written)
+    for (const [earlier, at] of written) {
       if (now - at >= repeatMilliseconds) written.delete(earlier);
+    }
     if (written.has(text)) return;
     written.set(text, now);
     process.stderr.write(`warning: pool ${pool}: ${text}\n`);
@@ -41,8 +42,9 @@ export const summarizeError = (thrown: unknown): string =>
 
 function chainOf(thrown: unknown): readonly unknown[] {
   const chain = new Set([thrown]);
-  for (const each of chain)
+  for (const each of chain) {
     for (const cause of causesOf(each)) if (chain.size < mostCauses) chain.add(cause);
+  }
   return [...chain];
 }
 

@@ -24,12 +24,13 @@ export const withSecret = (
 ): { readonly target: Pick<KubeClient, 'get'> } => ({
   target: {
     async get() {
-      if (typeof found === 'number')
+      if (typeof found === 'number') {
         throw new KubeError({
           code: found,
           reason: 'Forbidden',
           message: 'secrets "hidden" is forbidden',
         });
+      }
       return {
         data: Object.fromEntries(Object.entries(found).map(([key, value]) => [key, btoa(value)])),
       } as never;

@@ -156,8 +156,9 @@ it('counts the hooks of all pools with the same Secret as one chat', async () =>
     gpu: 'ops/slack',
     cpu: 'ops/slack',
     arm: 'ops/teams',
-  }))
+  })) {
     calls.follow(pool, [checkOf({ secret, notification: true }, { kind: 'hook', name: pool })], {});
+  }
   await clock.advance(0);
   expect(asked).toEqual(['slack', 'teams']);
 });

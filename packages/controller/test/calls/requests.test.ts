@@ -299,8 +299,9 @@ describe('credentials', () => {
   it('are read from a directory for each call', async () => {
     const secretDirectory = await mkdtemp(join(tmpdir(), 'credentials-'));
     const call = checkOf({ url: endpoint.url, secretDirectory });
-    for (const token of ['old', 'new'])
+    for (const token of ['old', 'new']) {
       await writeFile(join(secretDirectory, 'token'), token).then(() => ask(call));
+    }
     await mkdir(join(secretDirectory, 'ca.crt'));
     const withFolder = await ask(call);
     await rm(secretDirectory, { recursive: true });

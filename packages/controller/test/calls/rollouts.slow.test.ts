@@ -130,7 +130,7 @@ describe('a controller', () => {
       metadata: { namespace: 'kube-system', name: 'agents' },
       data,
     } as never);
-    for (const { metadata, ...node } of pool.nodes())
+    for (const { metadata, ...node } of pool.nodes()) {
       store.put(resources.nodes, {
         ...node,
         metadata: {
@@ -138,6 +138,7 @@ describe('a controller', () => {
           labels: { ...metadata?.labels, [marks.nodeAgentSecretName]: 'agents' },
         },
       });
+    }
     await pool.time.runUntil(() => pool.isRolled('metal-v2'));
     expect(endpoint.received[0]?.path).toBe('/kubelet%201.36.2%2C%20OS%201592.4.0');
   });
@@ -248,8 +249,9 @@ describe('a pool without Machines', () => {
     const stopping = new AbortController();
     let before: readonly string[] = [];
     pool.cluster.onWrite(({ after }) => {
-      if (stopping.signal.aborted || !JSON.stringify(after).includes('"unschedulable":true'))
+      if (stopping.signal.aborted || !JSON.stringify(after).includes('"unschedulable":true')) {
         return;
+      }
       before = [...new Set(endpoint.received.map(({ path }) => path))];
       stopping.abort();
     });

@@ -80,8 +80,9 @@ it('repeats a failed hook after 10 seconds to 5 minutes, and never one that succ
     const { length } = made;
     await made.at(-1)!.end(isOk);
     let seconds = 0;
-    for (; made.length === length && seconds < 1000; seconds += 10)
+    for (; made.length === length && seconds < 1000; seconds += 10) {
       await clock.advance(10_000).then(() => plan(hook('a')));
+    }
     waits.push(seconds);
   }
   expect(waits).toEqual([10, 20, 40, 80, 160, 300, 300, 1000]);

@@ -100,8 +100,9 @@ export async function startFleet({
     hosts.set(name, host);
     kubelets.join(manifest, host);
   };
-  for (const node of list<Node>(resources.nodes))
+  for (const node of list<Node>(resources.nodes)) {
     switchOn(node.metadata?.name ?? '', { metadata: { name: node.metadata?.name ?? '' } }, node);
+  }
   const inventory = servers.map((name) => ({
     node: { metadata: { name, labels: { [marks.pool]: 'pool' } } },
     boot: async (manifest: Node) => (hosts.has(name) ? undefined : switchOn(name, manifest)),
@@ -180,11 +181,12 @@ export async function createPool(
   client: KubeClient,
   deployments: readonly MachineDeployment[],
 ): Promise<void> {
-  for (const name of ['metal-v1', 'metal-v2', 'metal-v3'])
+  for (const name of ['metal-v1', 'metal-v2', 'metal-v3']) {
     await client.create<MachineClass>(resources.machineClasses, {
       metadata: { name, namespace },
       nodeTemplate: {},
     });
+  }
   const template = {
     metadata: { labels: { app: 'web' } },
     spec: { containers: [{ name: 'main', image: 'registry.example/web:1' }] },
@@ -193,6 +195,7 @@ export async function createPool(
     metadata: { name: 'web', namespace: 'default' },
     spec: { replicas: 2, selector: { matchLabels: { app: 'web' } }, template },
   });
-  for (const deployment of deployments)
+  for (const deployment of deployments) {
     await client.create(resources.machineDeployments, deployment);
+  }
 }

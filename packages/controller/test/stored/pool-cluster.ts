@@ -92,7 +92,7 @@ export async function goOnFrom(state: StoredState) {
       metadata: { annotations: { [marks.updateRequest]: null } },
       status: { nodeInfo: { osImage: target, bootID: 'new' } },
     };
-    if (!isReported)
+    if (!isReported) {
       note(node, marks.hostReport, {
         revision,
         state: answer,
@@ -101,12 +101,18 @@ export async function goOnFrom(state: StoredState) {
         onRequest,
         agentLevel: last?.agentLevel,
       });
-    else if (request !== undefined && (report?.state !== 'staged' || report.checksum !== revision))
+    } else if (
+      request !== undefined &&
+      (report?.state !== 'staged' || report.checksum !== revision)
+    ) {
       note(node, marks.staging, { state: 'staged', checksum: revision });
-    else if (phaseOf(node) === 'Ready' && (await send(node, 'attempt-started')))
+    } else if (phaseOf(node) === 'Ready' && (await send(node, 'attempt-started'))) {
       seen.started.push(nameOf(node));
-    else if (phaseOf(node) === 'Updating' && answer === 'outdated') patch(node, updated);
-    else if (phaseOf(node) === 'Updating') await send(node, 'update-succeeded');
+    } else if (phaseOf(node) === 'Updating' && answer === 'outdated') {
+      patch(node, updated);
+    } else if (phaseOf(node) === 'Updating') {
+      await send(node, 'update-succeeded');
+    }
   }
 
   const stopping = new AbortController();
@@ -128,18 +134,22 @@ export async function goOnFrom(state: StoredState) {
    */
   async function pass(milliseconds: number): Promise<void> {
     for (const end = time.clock.now() + milliseconds; time.clock.now() < end && !isComplete();) {
-      for (const { metadata } of cluster.store.list(resources.pods))
-        if (metadata.deletionTimestamp !== undefined)
+      for (const { metadata } of cluster.store.list(resources.pods)) {
+        if (metadata.deletionTimestamp !== undefined) {
           cluster.store.remove(resources.pods, { namespace: 'default', name: metadata.name });
-      for (const name of nodes().map(nameOf))
+        }
+      }
+      for (const name of nodes().map(nameOf)) {
         await actAsAgent(nodes().find((node) => nameOf(node) === name)!);
+      }
       const next = nodes().find((node) => phaseOf(node) === 'Candidate');
       if (
         pool().spec.orchestrationType === 'Manual' &&
         next &&
         nodes().every((node) => ['Idle', 'Candidate'].includes(phaseOf(node)))
-      )
+      ) {
         patch(next, { metadata: { labels: { [marks.selected]: 'true' } } });
+      }
       let isOver = false;
       time.clock.startTimer(20_000, () => (isOver = true));
       await time.runUntil(() => isOver);

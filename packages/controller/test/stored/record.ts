@@ -33,7 +33,7 @@ function signatureOf(objects: Objects): string {
     ({ kind, metadata, spec, status }): readonly unknown[] => {
       const { labels, annotations, ownerReferences } = metadata;
       const all = { kind, labels, annotations, owner: ownerReferences?.[0]?.name };
-      if (kind === 'Node')
+      if (kind === 'Node') {
         return [
           {
             ...all,
@@ -42,11 +42,13 @@ function signatureOf(objects: Objects): string {
             conditions: status?.conditions?.map(({ type, reason }) => [type, reason]),
           },
         ];
+      }
       if (kind === 'Machine') return [{ ...all, spec, phase: status?.currentStatus?.phase }];
-      if (kind === 'Pod')
+      if (kind === 'Pod') {
         return [
           { kind, node: spec?.nodeName, isLeaving: metadata.deletionTimestamp !== undefined },
         ];
+      }
       return kind === 'MachineSet' || kind === 'MachineDeployment' ? [{ ...all, spec }] : [];
     },
   );

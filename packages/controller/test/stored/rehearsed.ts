@@ -55,8 +55,9 @@ export function rehearseFrom(state: StoredState, scenario: Scenario): Ending {
     const decided = decide(world, scenario, now);
     const lived = live(world, scenario, now, updatedTwice);
     idle = decided || lived ? 0 : idle + 1;
-    if (time - Date.parse(state.now) > 86_400_000)
+    if (time - Date.parse(state.now) > 86_400_000) {
       throw new Error('the rollout finds no end within a day');
+    }
   }
   // An empty old set stays for up to ten minutes.
   decide(world, scenario, new Date(time + 10 * 60_000).toISOString());
@@ -90,9 +91,11 @@ function live(world: Rehearsal, scenario: Scenario, now: string, updatedTwice: s
   runMachines(world.snapshot(), doing, scenario, now);
   for (const node of world.snapshot().nodes) {
     const name = node.metadata?.name ?? '';
-    if (isWaitingForPerson(node, scenario)) doing.change('nodes', name, helpFrom(node));
-    else if (answerOrder(node, systemWantedOn(node, world.snapshot()), doing, now))
+    if (isWaitingForPerson(node, scenario)) {
+      doing.change('nodes', name, helpFrom(node));
+    } else if (answerOrder(node, systemWantedOn(node, world.snapshot()), doing, now)) {
       updatedTwice.push(name);
+    }
   }
   return hasLived;
 }
@@ -149,30 +152,32 @@ function runMachines(
   for (const { metadata, status } of nodes) {
     const { name = '', uid = '' } = metadata ?? {};
     const conditions = status?.conditions ?? [];
-    if (!served.has(name))
+    if (!served.has(name)) {
       perform(
         { verb: 'delete', store: 'target', resource: resources.nodes, object: { name }, uid },
         now,
       );
-    else if (
+    } else if (
       !conditions.some((condition) => condition.type === 'Ready' && condition.status === 'True')
-    )
+    ) {
       change('nodes', name, {
         status: {
           conditions: [...conditions.filter(({ type }) => type !== 'Ready'), ...ready],
           nodeInfo,
         },
       });
+    }
   }
   for (const { metadata } of pods.filter(
     ({ spec, status }) => spec?.nodeName !== undefined && status?.phase === 'Pending',
-  ))
+  )) {
     change('pods', metadata?.name ?? '', {
       status: {
         phase: 'Running',
         conditions: [{ type: 'Ready', status: 'True', lastTransitionTime: now }],
       },
     });
+  }
   for (const { metadata } of pods.filter((pod) => pod.metadata?.deletionTimestamp !== undefined)) {
     const { name = '', uid = '' } = metadata ?? {};
     perform(

@@ -137,12 +137,13 @@ export const scenarios: readonly Scenario[] = [
 /** Names the machine class that every machine must have from now on. */
 export async function useClass({ client, deployments }: Fleet, name: string): Promise<void> {
   const body = { spec: { template: { spec: { class: { name } } } } };
-  for (const { metadata } of deployments())
+  for (const { metadata } of deployments()) {
     await client.patch(
       resources.machineDeployments,
       { namespace, name: metadata?.name ?? '' },
       { type: 'merge', body },
     );
+  }
 }
 
 export const isComplete = ({ deployments }: Fleet): boolean =>

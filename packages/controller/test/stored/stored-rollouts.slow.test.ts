@@ -76,10 +76,11 @@ describe('a rollout that an earlier release left half way', () => {
       const { snapshot, updatedTwice } = rehearseFrom(state, scenario);
       expect({ index, ...ending(snapshot) }).toEqual({ index, ...goodEnding(snapshot) });
       expect({ index, updatedTwice }).toEqual({ index, updatedTwice: [] });
-      if (keepsMachines(scenario))
+      if (keepsMachines(scenario)) {
         expect(snapshot.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(
           uidsOf(state, 'Machine').toSorted(),
         );
+      }
     }
   });
 });
@@ -172,10 +173,11 @@ describe('the controller on a saved cluster of an earlier release', () => {
       expect(ending(pool)).toEqual(goodEnding(pool));
       expect([...fleet.reboots.values()].filter((times) => times > 1)).toEqual([]);
       expect(fleet.inVain).toEqual([]);
-      if (keepsMachines(scenario))
+      if (keepsMachines(scenario)) {
         expect(pool.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(
           uidsOf(state, 'Machine').toSorted(),
         );
+      }
     },
   );
 });

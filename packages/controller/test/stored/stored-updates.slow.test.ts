@@ -71,9 +71,11 @@ async function goOnFrom(state: StoredState) {
   };
 
   function endEvictedPods(): void {
-    for (const { metadata } of store.list(resources.pods))
-      if (metadata.deletionTimestamp !== undefined)
+    for (const { metadata } of store.list(resources.pods)) {
+      if (metadata.deletionTimestamp !== undefined) {
         store.remove(resources.pods, { namespace: 'default', name: metadata.name });
+      }
+    }
   }
 
   /** Lets so much time pass, or less if the pool is complete before. */

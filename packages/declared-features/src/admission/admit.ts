@@ -39,8 +39,9 @@ export function admit(
   const settled = settle(server);
   if (!settled.isOn) return allowed;
   try {
-    if (typeof request.resource !== 'string')
+    if (typeof request.resource !== 'string') {
       throw new TypeError('"resource" must be a name such as "pods"');
+    }
     if (request.resource === 'pods') return admitPodUpdate(request, state, settled);
     const { release } = settled;
     const isGateOn =

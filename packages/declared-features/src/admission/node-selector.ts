@@ -55,8 +55,9 @@ const problemWithExpression = (requirement: Requirement): string | undefined => 
       break;
     case 'Gt':
     case 'Lt':
-      if (given.length !== 1 || integerOf(given[0]) === undefined)
+      if (given.length !== 1 || integerOf(given[0]) === undefined) {
         return `${operator} needs one integer`;
+      }
       break;
     default:
       return `"${operator}" is not a node selector operator`;
@@ -68,16 +69,18 @@ const problemWithExpression = (requirement: Requirement): string | undefined => 
 const problemWithField = (requirement: Requirement): string | undefined => {
   const { key, operator, given } = read(requirement);
   if (key !== 'metadata.name') return `"${key}" is not a selectable node field`;
-  if (operator !== 'In' && operator !== 'NotIn')
+  if (operator !== 'In' && operator !== 'NotIn') {
     return `"${operator}" is not an operator for node fields`;
+  }
   return given.length === 1 ? undefined : `${operator} needs one value`;
 };
 
 /** Why a selector can't be used, or undefined. @internal */
 export const problemWith = (selector: NodeSelector): string | undefined => {
   const terms: unknown = selector.nodeSelectorTerms ?? [];
-  if (typeof selector !== 'object' || !Array.isArray(terms))
+  if (typeof selector !== 'object' || !Array.isArray(terms)) {
     return 'nodeSelectorTerms is not a list';
+  }
   return list(selector.nodeSelectorTerms)
     .flatMap((term) => [
       ...list(term.matchExpressions).map(problemWithExpression),

@@ -44,8 +44,9 @@ export const admitPodUpdate = (
     forbidden('pods', pod.metadata?.name, message);
   if (!isReady) return refuse(notReady);
   const required = inferForUpdate(oldPod, pod, server);
-  if (!required.ok)
+  if (!required.ok) {
     return refuse(`failed to infer pod capability requirements: ${required.error.detail}`);
+  }
   if (required.value.length === 0) return allowed;
   const node = nodes.get(nodeName);
   if (!node) return refuse(`node "${nodeName}" not found`);

@@ -57,12 +57,14 @@ export const admitResourceSlice = (
   { nodes, isReady = true }: AdmissionState<Input<Node>>,
   release: Release,
 ): AdmissionVerdict => {
-  if ((request.operation !== 'CREATE' && request.operation !== 'UPDATE') || request.subresource)
+  if ((request.operation !== 'CREATE' && request.operation !== 'UPDATE') || request.subresource) {
     return allowed;
-  if (!isResourceSlice(request.object))
+  }
+  if (!isResourceSlice(request.object)) {
     return badRequest(
       `expected a ResourceSlice but got a ${kindOf(request.object, 'ResourceSlice')}`,
     );
+  }
   const mistake = wrongKind(request.object, 'ResourceSlice');
   if (mistake !== undefined) return badRequest(mistake);
   warnOfDroppedFields(request.object, [['spec', 'devices', 'nodeAllocatableResources']]);
@@ -113,8 +115,9 @@ const admitDevice = (
   const problem = nodeSelector ? problemWith(nodeSelector) : undefined;
   if (problem) return badRequest(`node selector of device "${device}" can't be used: ${problem}`);
   for (const node of nodes.values()) {
-    if ((!nodeSelector || selects(nodeSelector, node)) && !declares(node))
+    if ((!nodeSelector || selects(nodeSelector, node)) && !declares(node)) {
       return lacks(nameOf(node) ?? '');
+    }
   }
   return allowed;
 };

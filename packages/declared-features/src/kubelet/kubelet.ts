@@ -49,8 +49,9 @@ export function admitPod(pod: Input<Pod>, kubelet: Kubelet): PodAdmission {
   const { isOn, version, registry } = settle(kubelet);
   const required = isOn ? requiredForScheduling(pod, version, registry) : notAPod(pod);
   if (required === undefined) return admitted;
-  if (!required.ok)
+  if (!required.ok) {
     return rejected(`Failed to infer pod's feature requirements: ${required.error.detail}`);
+  }
   const answer = match(required.value, kubelet.declaredFeatures);
   return answer.isMatch ? admitted : rejected(unavailable(answer.unsatisfied));
 }

@@ -59,7 +59,9 @@ export const explain = <N>(
     if (known) {
       known.groups.push(group);
       known.size += group.size;
-    } else short.set(key, { missing, groups: [group], size: group.size });
+    } else {
+      short.set(key, { missing, groups: [group], size: group.size });
+    }
   }
   const shortfalls = [...short.values()]
     .sort(

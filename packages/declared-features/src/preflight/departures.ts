@@ -55,8 +55,9 @@ export const departuresOf = (
     if (isRefused) refused.push(affected);
     else ignored.push(affected);
     // A pod that is tied to its node is never rescheduled, so only the kubelet can reject it.
-    if (isRefused || !isTied(pod))
+    if (isRefused || !isTied(pod)) {
       departures.push({ affected, plan, podClass, isTied: isTied(pod) });
+    }
   }
   return { refused, ignored, departures, unreadable };
 };

@@ -150,8 +150,9 @@ const proof = (
     const isDeclared = before.declared.has(name);
     if (isDeclared) Object.assign(flags, requirements.runtimeFeatures);
     if (!isDeclared && requirements.runtimeFeatures) continue;
-    for (const gate of requirements.featureGates)
+    for (const gate of requirements.featureGates) {
       if ((defaults[gate] ?? false) !== isDeclared) gates[gate] = isDeclared;
+    }
   }
   return { gates, flags };
 };

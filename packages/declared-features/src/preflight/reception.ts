@@ -13,8 +13,9 @@ interface Lists {
 
 const pack = (lists: readonly (readonly number[])[]): Lists => {
   const starts = new Uint32Array(lists.length + 1);
-  for (const [position, { length }] of lists.entries())
+  for (const [position, { length }] of lists.entries()) {
     starts[position + 1] = (starts[position] ?? 0) + length;
+  }
   return { numbers: Uint32Array.from(lists.flat()), starts };
 };
 
@@ -42,8 +43,9 @@ export const createReception = (
     const isDeclared = new Uint8Array(known.size);
     for (const [name, number] of known) if (declared.has(name)) isDeclared[number] = 1;
     const reception = new Uint8Array(classes.length).fill(1);
-    for (const viewpoint of new Set(isChecking ? [0, viewpointOf(version)] : [0]))
+    for (const viewpoint of new Set(isChecking ? [0, viewpointOf(version)] : [0])) {
       refuse(reception, required[viewpoint], isDeclared);
+    }
     return reception;
   };
 };

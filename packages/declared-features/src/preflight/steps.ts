@@ -36,8 +36,9 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
     const after = prospect.after === prospect.before ? before : takenIn(prospect.after);
     const loses: number[] = [];
     const gains: number[] = [];
-    for (let id = 0; id < classes.length; id += 1)
+    for (let id = 0; id < classes.length; id += 1) {
       if (before[id] !== after[id]) (before[id] === 1 ? loses : gains).push(id);
+    }
     const receptions = { before, after, loses, gains };
     known.set(prospect, receptions);
     return receptions;
@@ -45,13 +46,15 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
   return {
     coverage: (plans, when) => {
       const open = new Map<Prospect, number>();
-      for (const { prospect, isOpen } of plans)
+      for (const { prospect, isOpen } of plans) {
         if (isOpen) open.set(prospect, (open.get(prospect) ?? 0) + 1);
+      }
       const coverage = classes.map(() => 0);
       for (const [prospect, count] of open) {
         const reception = receptionsOf(prospect)[when];
-        for (let id = 0; id < classes.length; id += 1)
+        for (let id = 0; id < classes.length; id += 1) {
           if (reception[id] === 1) coverage[id] = (coverage[id] ?? 0) + count;
+        }
       }
       return coverage;
     },

@@ -51,8 +51,9 @@ export function strandedPods(
       if (
         required.ok &&
         (required.value.length === 0 || isElsewhere(name, index.feasible(required.value)))
-      )
+      ) {
         continue;
+      }
       const subject = referenceTo(pod);
       const which = `${subject.namespace}/${subject.name}`;
       return required.ok

@@ -103,8 +103,9 @@ const answer = (
     };
   }
   const list = field(args, 'Nodes');
-  if (!Array.isArray(list?.items) && kindProblem(list, 'NodeList') !== undefined)
+  if (!Array.isArray(list?.items) && kindProblem(list, 'NodeList') !== undefined) {
     return failure('Nodes must be an object with items');
+  }
   const items = Array.isArray(list?.items) ? list.items : [];
   const fitting = items.filter((node) => fits(nameOf(node) ?? '', node ?? {}));
   return {

@@ -47,8 +47,9 @@ export function filter(
   const mistake = wrongKind(node, 'Node');
   if (mistake !== undefined) return { status: 'Error', reasons: [mistake] };
   if (!isOn) return success;
-  if (!required)
+  if (!required) {
     return { status: 'Error', reasons: ['PreFilter left no requirement for this pod'] };
+  }
   const answer = match(required, knownNames(registry, declaredFeaturesOf(node)));
   if (answer.isMatch) return success;
   const reason = isSince(release, '1.36')

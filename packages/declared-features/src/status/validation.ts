@@ -59,10 +59,11 @@ const problemWithOrder = (
 ): readonly DeclaredFeaturesError[] => {
   if (typeof previous !== 'string' || typeof name !== 'string') return [];
   const order = byBytes(previous, name);
-  if (order === 0)
+  if (order === 0) {
     return [
       error('Duplicate', field, name, 'is listed twice', `Duplicate value: ${written(name)}`),
     ];
+  }
   return order > 0 ? [invalid(field, name, 'list must be sorted alphabetically')] : [];
 };
 

@@ -82,8 +82,9 @@ describe('an index of nodes by what they declare', () => {
     const current = createNodeFeatureIndex(
       Array.from({ length: 100 }, (_, position) => node(`n${position}`, ['A'])),
     );
-    for (let position = 0; position < 100; position += 1)
+    for (let position = 0; position < 100; position += 1) {
       if (position % 10 !== 3) current.remove(`n${position}`);
+    }
     const expected = ['n3', 'n13', 'n23', 'n33', 'n43', 'n53', 'n63', 'n73', 'n83', 'n93'];
     expect(namesOf(current.feasible(['A']))).toEqual(expected);
     expect(namesOf(current.values())).toEqual(expected);

@@ -89,8 +89,9 @@ export async function missingAccess(
   for (let isConfirming = false; ;) {
     try {
       const refusals = await refusalsOf(client, accesses, question);
-      if (refusals.length === 0 || isConfirming || patienceMilliseconds === 0)
+      if (refusals.length === 0 || isConfirming || patienceMilliseconds === 0) {
         return together(refusals);
+      }
       isConfirming = true;
       await sleep(clock, confirmMilliseconds, question.signal);
     } catch (error) {
@@ -131,8 +132,9 @@ async function refusalsOf(
           spec: { resourceAttributes },
         };
         const { status } = await client.create<Review>(reviews, review, call);
-        if (typeof status?.allowed === 'boolean')
+        if (typeof status?.allowed === 'boolean') {
           return status.allowed ? undefined : { ...access, ...saidBy(status) };
+        }
         throw new KubeError({
           code: 0,
           reason: 'ClientResponse',
@@ -179,9 +181,13 @@ const isTexts = (value: unknown): boolean =>
 /** Each once, however many rules ask for it. */
 function singleAccesses(rules: readonly AccessRule[]): readonly SingleAccess[] {
   if (!isList(rules)) throw new TypeError('the access rules must be a list');
-  for (const rule of rules)
-    if (![rule?.apiGroups, rule?.resources, rule?.verbs, rule?.resourceNames ?? []].every(isTexts))
+  for (const rule of rules) {
+    if (
+      ![rule?.apiGroups, rule?.resources, rule?.verbs, rule?.resourceNames ?? []].every(isTexts)
+    ) {
       throw new TypeError(`a rule needs apiGroups, resources and verbs: ${JSON.stringify(rule)}`);
+    }
+  }
   const single = rules.flatMap(({ apiGroups, resources, verbs, resourceNames = [] }) =>
     apiGroups.flatMap((group) =>
       resources.flatMap((resource) =>

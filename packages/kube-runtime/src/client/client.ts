@@ -87,12 +87,13 @@ const watchGraceMilliseconds = 15_000;
  * await client.close();
  */
 export const createKubeClient = async (options: KubeClientOptions): Promise<ClosableKubeClient> => {
-  if (typeof options?.userAgent !== 'string')
+  if (typeof options?.userAgent !== 'string') {
     throw new KubeError({
       code: 0,
       reason: 'ClientConfiguration',
       message: 'a client needs a userAgent, the name and version of its program',
     });
+  }
   const clock = options.clock ?? systemClock;
   const { fetch: send, maximumRequestsInFlight = 10, env = process.env } = options;
   const access = send === undefined ? await openAccess({ ...options, env }) : undefined;

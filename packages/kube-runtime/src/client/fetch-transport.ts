@@ -44,12 +44,13 @@ async function* chunksOf(answer: FetchAnswer, signal: AbortSignal): AsyncGenerat
 
 /** HTTP through the caller's own client. */
 export const transportThrough = (send: KubeFetch | undefined): Transport => {
-  if (typeof send !== 'function')
+  if (typeof send !== 'function') {
     throw new KubeError({
       code: 0,
       reason: 'ClientConfiguration',
       message: 'fetch must be a function',
     });
+  }
   const running = new Set<() => void>();
   let isClosed = false;
   return {

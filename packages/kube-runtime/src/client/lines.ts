@@ -22,11 +22,12 @@ export async function* lines(
       length = next.length;
       if (line.trim() !== '') yield line;
     }
-    if (length > maximumLength)
+    if (length > maximumLength) {
       throw new KubeError({
         code: 0,
         reason: 'ClientResponse',
         message: `an event is longer than ${maximumLength} characters`,
       });
+    }
   }
 }

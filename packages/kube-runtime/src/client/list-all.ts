@@ -67,12 +67,13 @@ export async function* pagesOf<T extends KubeObject>(
 ): AsyncGenerator<ListResult<T>> {
   const used = new Set<string>();
   const readFrom = async (token: string): Promise<ListResult<T>> => {
-    if (used.has(token))
+    if (used.has(token)) {
       throw new KubeError({
         code: 0,
         reason: 'ClientResponse',
         message: `the list of ${plural} repeats a continue token`,
       });
+    }
     used.add(token);
     return read({ ...first, ...anyVersion, continue: token });
   };
@@ -80,8 +81,9 @@ export async function* pagesOf<T extends KubeObject>(
   yield page;
   while (page.continue !== undefined) {
     page = await readFrom(page.continue).catch((error: unknown) => {
-      if (isKubeError(error) && isExpired(error) && error.continue !== undefined)
+      if (isKubeError(error) && isExpired(error) && error.continue !== undefined) {
         return readFrom(error.continue);
+      }
       throw error;
     });
     yield page;

@@ -5,8 +5,9 @@ type Json = Readonly<Record<string, unknown>>;
 
 const isEqual = (a: unknown, b: unknown): boolean => {
   if (Object.is(a, b)) return true;
-  if (Array.isArray(a) && Array.isArray(b))
+  if (Array.isArray(a) && Array.isArray(b)) {
     return a.length === b.length && a.every((item, index) => isEqual(item, b[index]));
+  }
   if (!isRecord(a) || !isRecord(b)) return false;
   return [...new Set([...Object.keys(a), ...Object.keys(b)])].every((key) =>
     isEqual(own(a, key), own(b, key)),

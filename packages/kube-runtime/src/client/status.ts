@@ -83,10 +83,12 @@ export const errorOfStatus = (
 
 /** Turns whatever went wrong before an answer was complete into a `KubeError`. */
 export const errorOfFailure = (failure: unknown, what: string, limit: TimeLimit): KubeError => {
-  if (limit.cause() === 'caller')
+  if (limit.cause() === 'caller') {
     return new KubeError({ code: 0, reason: 'ClientAborted', message: `${what} was cancelled` });
-  if (limit.cause() === 'timeout')
+  }
+  if (limit.cause() === 'timeout') {
     return new KubeError({ code: 0, reason: 'ClientTimeout', message: `${what} timed out` });
+  }
   if (isKubeError(failure)) return failure;
   const { code, message } = fieldsOf(failure);
   const detail = textOf(code) ?? textOf(message) ?? 'unknown failure';

@@ -136,8 +136,9 @@ export const createTransport = (
         isAnswered ||
         !request.reusedSocket ||
         !isConnectionLost(failure)
-      )
+      ) {
         return reject(failure);
+      }
       isAnswered = true;
       // Not `resolve(attempt())`: if the request was cancelled, nothing would handle that promise's
       // rejection.

@@ -23,8 +23,9 @@ export function withKind<T extends KubeObject>(resource: Resource, object: T): T
     resource.group === '' ? resource.version : `${resource.group}/${resource.version}`;
   // Entries of lists carry neither. Put first they take half the memory of fields that are added to
   // a copy.
-  if (!('kind' in object) && !('apiVersion' in object))
+  if (!('kind' in object) && !('apiVersion' in object)) {
     return { apiVersion, kind: resource.kind, ...object };
+  }
   return {
     ...object,
     apiVersion: object.apiVersion ?? apiVersion,

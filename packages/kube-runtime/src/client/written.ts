@@ -25,18 +25,20 @@ export const patchTypes: Readonly<Record<Patch['type'], string>> = {
 
 /** What is sent for a patch. */
 export const patchBody = (resource: Resource, patch: Patch): unknown => {
-  if (typeof patch !== 'object' || patch === null || !Object.hasOwn(patchTypes, patch.type))
+  if (typeof patch !== 'object' || patch === null || !Object.hasOwn(patchTypes, patch.type)) {
     throw unsendable(
       `a patch of a ${resource.kind} needs a type: ${Object.keys(patchTypes).join(', ')}`,
     );
+  }
   if (
     patch.type === 'json'
       ? !Array.isArray(patch.body)
       : typeof patch.body !== 'object' || patch.body === null || Array.isArray(patch.body)
-  )
+  ) {
     throw unsendable(
       `the body of the ${patch.type} patch of a ${resource.kind} must be ${patch.type === 'json' ? 'a list' : 'an object'}`,
     );
+  }
   // Only this one is a whole object, and says which.
   return patch.type === 'apply' ? withKind(resource, patch.body) : patch.body;
 };

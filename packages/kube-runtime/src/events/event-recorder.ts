@@ -179,8 +179,9 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
   const repeat = (entry: Series) => {
     entry.count += 1;
     entry.lastSeen = clock.now();
-    if (entry.count === 2 || clock.monotonic() - entry.written >= refreshMilliseconds)
+    if (entry.count === 2 || clock.monotonic() - entry.written >= refreshMilliseconds) {
       writeSeries(entry);
+    }
   };
 
   const begin = (key: string, occurrence: Occurrence) => {

@@ -84,18 +84,22 @@ const isAboutBudgets = (error: KubeError): boolean =>
 export const evictionOutcomeOf = (error: KubeError): EvictionOutcome => {
   const retryAfterSeconds = error.retryAfterSeconds ?? customaryRetrySeconds;
   const { code, message, causes } = error;
-  if (code === 404 && !message.includes('denied the request'))
+  if (code === 404 && !message.includes('denied the request')) {
     return { outcome: 'gone', ...(!message.includes('" not found') && { message }) };
+  }
   if (code === 409 && /UID in (the )?precondition/.test(message)) return { outcome: 'replaced' };
-  if (code === 429)
+  if (code === 429) {
     return isAboutBudgets(error)
       ? { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds }
       : { outcome: 'throttled', message, retryAfterSeconds };
-  if (code === 500 && message.includes('more than one PodDisruptionBudget'))
+  }
+  if (code === 500 && message.includes('more than one PodDisruptionBudget')) {
     return { outcome: 'severalBudgets', message };
+  }
   if (code === 403) {
-    if (isAboutBudgets(error))
+    if (isAboutBudgets(error)) {
       return { outcome: 'blocked', budget: budgetIn(error), message, retryAfterSeconds };
+    }
     return causes.some(({ reason }) => reason === 'NamespaceTerminating')
       ? { outcome: 'namespaceTerminating', retryAfterSeconds }
       : { outcome: 'forbidden', message };

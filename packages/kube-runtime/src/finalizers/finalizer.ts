@@ -50,19 +50,23 @@ export async function finalize<T extends KubeObject>(
   { name, cleanUp }: Finalizer<T>,
   options: CallOptions = {},
 ): Promise<Finalized<T>> {
-  if (!qualified.test(name))
+  if (!qualified.test(name)) {
     throw new TypeError(
       `finalizer ${JSON.stringify(name)} needs a domain prefix, as in example.org/disk`,
     );
-  if (resource.group === '' && resource.plural === 'nodes')
+  }
+  if (resource.group === '' && resource.plural === 'nodes') {
     throw new TypeError('finalizers on Nodes are not supported');
-  if (typeof cleanUp !== 'function')
+  }
+  if (typeof cleanUp !== 'function') {
     throw new TypeError(`finalizer ${name} has no cleanUp: its objects could never be deleted`);
+  }
   const { resourceVersion, deletionTimestamp } = object.metadata ?? {};
-  if (!resourceVersion)
+  if (!resourceVersion) {
     throw new TypeError(
       `the ${resource.kind} has no resourceVersion: pass the object as it was read from the server`,
     );
+  }
   const finalizers = object.metadata?.finalizers ?? [];
   const isHeld = finalizers.includes(name);
   const patched = (wanted: readonly string[]): Promise<T> =>
@@ -73,8 +77,9 @@ export async function finalize<T extends KubeObject>(
       { ...object, metadata: { ...object.metadata, finalizers: wanted } },
       options,
     );
-  if (!deletionTimestamp)
+  if (!deletionTimestamp) {
     return { isLeaving: false, object: isHeld ? object : await patched([...finalizers, name]) };
+  }
   if (!isHeld) return { isLeaving: true };
   await cleanUp(object);
   try {

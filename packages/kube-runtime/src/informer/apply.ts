@@ -39,7 +39,9 @@ export const createApplier = <T extends KubeObject>(
     } else if (!isSameVersion(known, object)) {
       store.set(key, object);
       handlers.updated(object, known);
-    } else return false;
+    } else {
+      return false;
+    }
     return true;
   };
   const removeKey = (key: string, object: T, isLastKnown: boolean) => {
@@ -51,8 +53,9 @@ export const createApplier = <T extends KubeObject>(
     remove: (object) => {
       const key = keyOf(object);
       const known = store.get(key);
-      if (known !== undefined)
+      if (known !== undefined) {
         removeKey(key, isSameObject(known, object) ? object : known, !isSameObject(known, object));
+      }
     },
     replace: (objects, isInitial) => {
       const listed = new Set(

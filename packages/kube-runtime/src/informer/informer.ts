@@ -152,8 +152,9 @@ export const createInformer = <T extends KubeObject>(
     // A relist keeps the stored copy of an unchanged object; otherwise the cache would be in memory
     // twice until the list ends.
     const known = store.get(keyOf(object));
-    if (known !== undefined && isSameObject(known, object) && isSameVersion(known, object))
+    if (known !== undefined && isSameObject(known, object) && isSameVersion(known, object)) {
       return known;
+    }
     const trimmed = withoutManagedFields(object);
     const entered = attemptOr(() => transform(trimmed), trimmed, onHandlerError);
     return options.freeze ? deepFreeze(entered) : entered;

@@ -48,8 +48,9 @@ export const createOwnWrites = <T extends KubeObject>(
   return {
     note: (before, written) => {
       const basedOn = versionOf(before);
-      if (versionOf(written) !== basedOn)
+      if (versionOf(written) !== basedOn) {
         noted.set(keyOf(written), { basedOn, at: clock.monotonic() });
+      }
     },
     isBehind: (key) => {
       const write = noted.get(key);

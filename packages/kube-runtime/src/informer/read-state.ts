@@ -62,7 +62,7 @@ export const readState = async <T extends KubeObject>(
   try {
     for await (const page of pagesOf(read, resource, request)) {
       if (pages === 0) changes.version = page.resourceVersion;
-      if (page.continue !== undefined)
+      if (page.continue !== undefined) {
         following ??= follow(
           client,
           resource,
@@ -71,6 +71,7 @@ export const readState = async <T extends KubeObject>(
           listener,
           timing,
         );
+      }
       for (const item of page.items) listed.push(listener.enter(item));
       listener.paged((pages += 1));
     }
@@ -109,8 +110,9 @@ const readPage = async <T extends KubeObject>(
         attempt === attemptsPerPage ||
         request.signal?.aborted ||
         !mayPass(error)
-      )
+      ) {
         throw error;
+      }
       listener.failed(error);
       await sleep(
         timing.clock,
@@ -149,8 +151,9 @@ const follow = async <T extends KubeObject>(
         ...request,
         resourceVersion: changes.version,
       })) {
-        if (event.type === 'BOOKMARK') changes.version = event.resourceVersion ?? changes.version;
-        else if (!isForeign(event.object, resource)) {
+        if (event.type === 'BOOKMARK') {
+          changes.version = event.resourceVersion ?? changes.version;
+        } else if (!isForeign(event.object, resource)) {
           changes.objects.set(
             keyOf(event.object),
             event.type === 'DELETED' ? undefined : enter(event.object),

@@ -140,8 +140,9 @@ export const reflect = async <T extends KubeObject>(
       silenceDue === Infinity ? undefined : startTimeLimit(clock, silenceDue - started, signal);
     try {
       await watch(limit);
-      if (!signal.aborted && clock.monotonic() - started < shortWatchMilliseconds)
+      if (!signal.aborted && clock.monotonic() - started < shortWatchMilliseconds) {
         await sleep(clock, backoff.next(), limit?.signal ?? signal);
+      }
     } catch (error) {
       if (limit?.cause() !== 'timeout') throw error;
     } finally {
@@ -153,8 +154,9 @@ export const reflect = async <T extends KubeObject>(
   const recover = async (error: unknown, lasted: number): Promise<void> => {
     const remedy = remedyFor(error);
     const wasListing = version === undefined;
-    if (options.relistAfterFailure && !wasListing && lasted >= longWatchMilliseconds)
+    if (options.relistAfterFailure && !wasListing && lasted >= longWatchMilliseconds) {
       backoff.reset();
+    }
     if (remedy !== 'resume' || options.relistAfterFailure) {
       // After an expired watch, list a state that is at least as new. If the list expires too, drop
       // the version.

@@ -81,8 +81,9 @@ export function checkConfig(
   required: readonly string[] = [],
 ): asserts value is Readonly<Record<string, unknown>> {
   const help = helpFor(fields);
-  if (!isRecord(value))
+  if (!isRecord(value)) {
     throw new ConfigError('CONFIG_INVALID', { object, detail: 'is not an object', help });
+  }
   const schema = {
     allOf: [schemaOf(fields), ...required.map((path) => requiring(path.split('.')))],
   };
@@ -116,8 +117,9 @@ const failedChecks = (
   Object.entries(value).flatMap(([field, entry]) => {
     const known = Object.hasOwn(fields, field) ? fields[field] : undefined;
     if (known === undefined || entry === undefined) return [];
-    if (typeof known !== 'function' && isRecord(entry))
+    if (typeof known !== 'function' && isRecord(entry)) {
       return failedChecks(entry, known, `${prefix}${field}.`);
+    }
     return typeof known === 'function' && known(entry)
       ? []
       : [{ path: prefix + field, detail: `can't be ${shown(entry)}`, help: '' }];

@@ -54,10 +54,12 @@ const secretPaths = secretNames.flatMap((name) => [name, `*.${name}`, `*.*.${nam
  * stack, and never whatever else hangs on it.
  */
 const errorFields = (error: unknown): unknown => {
-  if (isKubeError(error))
+  if (isKubeError(error)) {
     return { type: error.name, code: error.code, reason: error.reason, message: error.message };
-  if (error instanceof Error)
+  }
+  if (error instanceof Error) {
     return { type: error.name, message: error.message, stack: error.stack };
+  }
   return typeof error === 'string' ? { type: 'string', message: error } : { type: typeof error };
 };
 

@@ -190,8 +190,9 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
       registers,
       collect() {
         this.reset();
-        for (const [informer, { health }] of informers)
+        for (const [informer, { health }] of informers) {
           this.inc({ name: informer }, read(health()));
+        }
       },
     });
   totalOf(
@@ -221,8 +222,9 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
       labelNames: ['name'],
       registers,
       collect() {
-        for (const [informer, { health }] of informers)
+        for (const [informer, { health }] of informers) {
           this.set({ name: informer }, read(health()));
+        }
       },
     });
   stateOf('informer_objects', 'Objects in the cache.', ({ objects }) => objects);

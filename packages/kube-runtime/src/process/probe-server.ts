@@ -121,10 +121,12 @@ export const startProbeServer = async (options: ProbeServerOptions = {}): Promis
     if (method !== 'GET' && method !== 'HEAD') return send(response, 405, 'only GET\n');
     const { pathname, searchParams } = new URL(target, 'http://probe');
     const [, kind = '', only, more] = pathname.split('/');
-    if (kind === 'metrics' && only === undefined && metrics !== undefined)
+    if (kind === 'metrics' && only === undefined && metrics !== undefined) {
       return send(response, 200, await metrics.text(), metrics.contentType);
-    if ((kind === 'healthz' || kind === 'readyz') && more === undefined)
+    }
+    if ((kind === 'healthz' || kind === 'readyz') && more === undefined) {
       return probe(response, kind, only || undefined, searchParams.has('verbose'));
+    }
     return send(response, 404, 'not found\n');
   };
 

@@ -96,8 +96,9 @@ export const onShutdown = (options: ShutdownOptions): Shutdown => {
   };
 
   const onSignal = (name: string) => () => {
-    if (ending === undefined) ending = end(name, 0);
-    else {
+    if (ending === undefined) {
+      ending = end(name, 0);
+    } else {
       log.error({ signal: name }, 'Second signal received');
       target.exit(1);
     }
@@ -136,8 +137,9 @@ const runSteps = async (
     const outcome = budget.aborted
       ? 'aborted'
       : await Promise.race([settled(() => step.stop(budget)), aborted(budget)]);
-    if (outcome === 'aborted')
+    if (outcome === 'aborted') {
       return { stillRunning: steps.slice(index).map(({ name }) => name), failed };
+    }
     if (outcome === undefined) continue;
     failed = true;
     log.error({ step: step.name, err: outcome.error }, 'Shutdown step failed');

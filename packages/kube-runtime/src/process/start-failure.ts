@@ -24,19 +24,22 @@ export class StartError extends Error {
  *   help: use another port
  */
 export function describeStartFailure(error: unknown): string {
-  if (error instanceof AggregateError && error.errors.length > 0)
+  if (error instanceof AggregateError && error.errors.length > 0) {
     return error.errors.map(describeStartFailure).join('\n');
-  if (error instanceof ConfigError)
+  }
+  if (error instanceof ConfigError) {
     return error.problems
       .map((problem) => `${error.code}: ${describeConfigProblem(problem)}\n  help: ${problem.help}`)
       .join('\n');
+  }
   const [what, help] = causeAndHelp(error);
   return `${what}\n  help: ${help}`;
 }
 
 function causeAndHelp(error: unknown): readonly [string, string] {
-  if (error instanceof MissingAccessError)
+  if (error instanceof MissingAccessError) {
     return [`${error.code}: API server: ${error.message}`, error.help];
+  }
   if (error instanceof StartError) return [`${error.code}: ${error.message}`, error.facts.help];
   if (isKubeError(error)) return causeAndHelpOfServer(error);
   const {
@@ -46,20 +49,24 @@ function causeAndHelp(error: unknown): readonly [string, string] {
     ...rest
   } = (error ?? {}) as Partial<NodeJS.ErrnoException> & { readonly port?: number };
   const code = typeof rest.code === 'string' ? rest.code : undefined;
-  if (port !== undefined)
+  if (port !== undefined) {
     return [`PORT_UNUSABLE: port ${port}: ${code ?? message}`, 'use another port'];
-  if (path !== undefined)
+  }
+  if (path !== undefined) {
     return [
       `FILE_UNREADABLE: ${path}: ${code ?? message}`,
       'check that the file exists and is readable',
     ];
-  if (code?.startsWith('ERR_OSSL') === true)
+  }
+  if (code?.startsWith('ERR_OSSL') === true) {
     return [
       `CERTIFICATE_INVALID: certificate, key: ${message}`,
       'use a certificate and its matching key, both in PEM format',
     ];
-  if (code?.startsWith('ERR_PARSE_ARGS') === true)
+  }
+  if (code?.startsWith('ERR_PARSE_ARGS') === true) {
     return [`ARGUMENTS_INVALID: command line: ${message}`, 'see --help'];
+  }
   return [`START_FAILED: program: ${message}`, 'see the log for details'];
 }
 
@@ -67,13 +74,15 @@ function causeAndHelp(error: unknown): readonly [string, string] {
 function causeAndHelpOfServer({ code, reason, message }: KubeError): readonly [string, string] {
   const ours = (help: string) => [`${reason}: kubeconfig: ${message}`, help] as const;
   if (reason === 'ClientConfiguration') return ours('fix the kubeconfig or use another one');
-  if (reason === 'ClientCredentials')
+  if (reason === 'ClientCredentials') {
     return ours('check that the login plugin runs, and that the credential files are readable');
+  }
   if (code === 401) return ours('renew the credentials, or use another kubeconfig');
-  if (code === 403)
+  if (code === 403) {
     return ours(
       'if the API server has just started, try again; otherwise grant this access, or use another kubeconfig',
     );
+  }
   return [
     `${reason}: API server: ${message}`,
     'check that the API server is healthy and reachable',

@@ -46,8 +46,12 @@ export function defineConfig<Config>(
       (a, b) => Number(a.keyword === 'required') - Number(b.keyword === 'required'),
     );
     const byPath = new Map<string | undefined, ConfigProblem>();
-    for (const problem of [...ordered.flatMap(problemOf), ...(isRecord(value) ? rules(value) : [])])
+    for (const problem of [
+      ...ordered.flatMap(problemOf),
+      ...(isRecord(value) ? rules(value) : []),
+    ]) {
       if (!byPath.has(problem.path)) byPath.set(problem.path, problem);
+    }
     return [...byPath.values()].slice(0, maximumProblems);
   };
   const check = (value: unknown, object: string): Config => {
@@ -146,10 +150,12 @@ const isWithin = (path: string, outer: string): boolean =>
  * Never the content of an object: it may be a kubeconfig that was pasted where its path belongs.
  */
 function shown(value: unknown): string {
-  if (typeof value === 'string')
+  if (typeof value === 'string') {
     return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);
-  if (Array.isArray(value))
+  }
+  if (Array.isArray(value)) {
     return value.length === 0 ? 'an empty list' : `a list of ${value.length}`;
+  }
   if (isRecord(value)) return 'an object';
   return typeof value === 'function' ? 'a function' : String(value);
 }

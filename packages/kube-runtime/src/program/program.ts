@@ -116,16 +116,18 @@ export async function runProgram<Config extends CommonConfig>(
     const { values } = parseArgs({ options: flags });
     if (values.help) return console.log(usage(program.name, program.summary));
     if (values.version) return console.log(`${program.name} ${program.version}`);
-    if (values.config === undefined)
+    if (values.config === undefined) {
       throw new StartError('ARGUMENTS_INVALID', {
         where: 'command line',
         detail: '--config FILE is required',
         help: 'see --help',
       });
+    }
     const config = await program.readConfig(values.config);
     if (!values.check) return await serve(program, config, values.config);
-    for (const warning of program.warningsOf?.(config) ?? [])
+    for (const warning of program.warningsOf?.(config) ?? []) {
       console.error(`warning: ${values.config}: ${warning}`);
+    }
     console.log(`${values.config} is valid.`);
   } catch (error) {
     // Exit even if sockets are still open, so that a supervisor can restart the program.
@@ -144,8 +146,9 @@ async function serve<Config extends CommonConfig>(
     level: config.logLevel,
     fields: { component: name, ...program.logFields?.(config) },
   });
-  for (const warning of program.warningsOf?.(config) ?? [])
+  for (const warning of program.warningsOf?.(config) ?? []) {
     log.warn({ file: configFile, warning }, 'Configuration has a warning');
+  }
   const metrics = createMetrics({ program: name, version, withProcess: port !== undefined });
   let probes: ProbeServer | undefined;
   const first: readonly ShutdownStep[] = [

@@ -32,8 +32,9 @@ const passing = new Set([401, 403, 408, 409, 410, 429]);
 export const retryFor = (error: unknown): Retry => {
   if (error instanceof TerminalError) return { kind: 'never' };
   if (!isKubeError(error)) return { kind: 'backoff' };
-  if (error.retryAfterSeconds !== undefined)
+  if (error.retryAfterSeconds !== undefined) {
     return { kind: 'after', milliseconds: error.retryAfterSeconds * 1000 };
+  }
   return error.code >= 400 && error.code < 500 && !passing.has(error.code)
     ? { kind: 'never' }
     : { kind: 'backoff' };

@@ -179,8 +179,9 @@ export const createWorkQueue = (given: WorkQueueOptions = {}): WorkQueue => {
       waiting.clear();
       dirty.clear();
       [...wakeUps.keys()].forEach(cancelWakeUp);
-      for (let taker = takers.shift(); taker !== undefined; taker = takers.shift())
+      for (let taker = takers.shift(); taker !== undefined; taker = takers.shift()) {
         taker(undefined);
+      }
       takersWaiting = 0;
       return running.size === 0
         ? Promise.resolve()

@@ -46,13 +46,14 @@ export function parseYamlDocuments(
  */
 export function parseYaml(text: string, options: YamlOptions = {}): unknown {
   const [first, second] = parseYamlDocuments(text, options).filter(({ value }) => value !== null);
-  if (second !== undefined)
+  if (second !== undefined) {
     throw new YamlError(
       'SEVERAL_DOCUMENTS',
       'the file has more than one YAML document',
       second.line([]),
       1,
     );
+  }
   return first?.value ?? null;
 }
 
@@ -84,17 +85,20 @@ function placesFrom({ text, events }: Syntax, first: number): Place {
   let next = first;
   const place = (): Place => {
     const event = events[next++];
-    if (event?.type !== EVENT_ID.MAPPING && event?.type !== EVENT_ID.SEQUENCE)
+    if (event?.type !== EVENT_ID.MAPPING && event?.type !== EVENT_ID.SEQUENCE) {
       return { offset: startOf(event) };
+    }
     const members = new Map<string, Place>();
     while (events[next]?.type !== EVENT_ID.POP) {
       const key = event.type === EVENT_ID.MAPPING ? events[next++] : undefined;
-      if (key === undefined) members.set(String(members.size), place());
-      else
+      if (key === undefined) {
+        members.set(String(members.size), place());
+      } else {
         members.set(key.type === EVENT_ID.SCALAR ? getScalarValue(text, key) : '', {
           ...place(),
           offset: startOf(key),
         });
+      }
     }
     next += 1;
     return { offset: event.start, members };

@@ -26,8 +26,9 @@ function parseWithRadix(text: string): number | undefined {
   const [, sign, digits] = withRadix.exec(text.replace(/^0b([-+])/, '$10b')) ?? [];
   if (digits === undefined) return undefined;
   const size = BigInt(/^\d/.test(digits) ? `0o${digits}` : `0${digits}`);
-  if (size > (sign === '' ? 2n ** 64n - 1n : sign === '-' ? 2n ** 63n : 2n ** 63n - 1n))
+  if (size > (sign === '' ? 2n ** 64n - 1n : sign === '-' ? 2n ** 63n : 2n ** 63n - 1n)) {
     return undefined;
+  }
   return Number(sign === '-' ? -size : size);
 }
 

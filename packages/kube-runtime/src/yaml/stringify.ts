@@ -18,8 +18,9 @@ const invisible = /[^\P{C}\n]|[\u2028\u2029]|^\s| \n|\s\n$| $/u;
  */
 const quoteForKubectl: ScalarStyleRule = (layout) => {
   const { tag, value } = layout.node;
-  if (tag.endsWith(':str') && (plainValue(value) !== value || invisible.test(value)))
+  if (tag.endsWith(':str') && (plainValue(value) !== value || invisible.test(value))) {
     layout.style = SCALAR_STYLE.DOUBLE_QUOTED;
+  }
 };
 
 /**

@@ -85,8 +85,9 @@ function indented(text: string, offset: number): string | undefined {
   // The parser also takes a tab before or between brackets for indentation.
   const tab = text.lastIndexOf('\t', offset - 1);
   if (tab >= start && tab < offset) return `${text.slice(0, tab)} ${text.slice(tab + 1)}`;
-  if (offset === text.length || /^\s*(?:- |[\w./-]+:(?:\s|$))/.test(lineFrom(text, start)))
+  if (offset === text.length || /^\s*(?:- |[\w./-]+:(?:\s|$))/.test(lineFrom(text, start))) {
     return undefined;
+  }
   const above = lineFrom(text, lineStart(text, Math.max(start - 1, 0)));
   return text.slice(0, start) + ' '.repeat(above.search(/[^ -]|$/) + 1) + text.slice(start);
 }
@@ -120,11 +121,13 @@ const plainer = new Map([
 ]);
 
 function explained(text: string, offset: number, reason: string): YamlError {
-  if (reason.includes('maxDepth'))
+  if (reason.includes('maxDepth')) {
     return errorAt(text, offset, 'TOO_DEEP', 'the YAML is nested too deeply');
+  }
   // With 2>&1, JSON follows a warning. The parser takes all of it for a key.
-  if (reason === multilineKey && text.startsWith('Warning: '))
+  if (reason === multilineKey && text.startsWith('Warning: ')) {
     return errorAt(text, 0, 'SYNTAX', 'the line is a message of kubectl: remove it');
+  }
   // The parser often stumbles only over what follows a slip: a title is read as the start of a
   // string.
   const start = lineStart(text, offset);

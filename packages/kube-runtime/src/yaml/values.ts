@@ -64,8 +64,9 @@ const typeChecks = new Map<string, (value: unknown) => boolean>([
 
 /** Offset of what an event stands for; -1 for a value that is left out. */
 export function startOf(event: Event | undefined): number {
-  if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT)
+  if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT) {
     return -1;
+  }
   if (event.type === EVENT_ID.ALIAS) return event.anchorStart - 1;
   if (event.type !== EVENT_ID.SCALAR) return event.start;
   return (
@@ -96,8 +97,9 @@ export class DocumentBuilder {
   /** @throws YamlError */
   value(isKey = false): unknown {
     const event = this.syntax.events[this.next++];
-    if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT)
+    if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT) {
       return null;
+    }
     if (event.type === EVENT_ID.ALIAS) return this.alias(event);
     const before = this.size;
     this.size += valueSize;
@@ -108,11 +110,12 @@ export class DocumentBuilder {
           ? this.map()
           : this.list();
     // Only a finished value has a name, so there are no cycles.
-    if (event.anchorStart >= 0)
+    if (event.anchorStart >= 0) {
       this.anchors.byName.set(this.syntax.text.slice(event.anchorStart, event.anchorEnd), {
         value,
         size: this.size - before,
       });
+    }
     return value;
   }
 
@@ -124,16 +127,18 @@ export class DocumentBuilder {
     const anchor = this.anchors.byName.get(
       this.syntax.text.slice(event.anchorStart, event.anchorEnd),
     );
-    if (anchor === undefined)
+    if (anchor === undefined) {
       throw this.error(
         event,
         'ALIAS',
         'an alias has no anchor before it; a string that starts with * needs quotes',
       );
+    }
     this.size += anchor.size;
     this.anchors.allowance -= anchor.size;
-    if (this.anchors.allowance < 0)
+    if (this.anchors.allowance < 0) {
       throw this.error(event, 'ALIAS', 'the aliases expand to more than 4 MB');
+    }
     return anchor.value;
   }
 
@@ -203,12 +208,13 @@ export class DocumentBuilder {
     while (!this.ends()) {
       const event = this.syntax.events[this.next];
       const key = this.value(true) as string | number | boolean | object | null;
-      if (typeof key === 'object')
+      if (typeof key === 'object') {
         throw this.error(
           event,
           'SYNTAX',
           'a key is null, a list or a map; if this is a template, render it first',
         );
+      }
       if (key === '<<' && event?.type === EVENT_ID.SCALAR && event.style === SCALAR_STYLE.PLAIN) {
         merged = this.merge(event, map, merged ?? new Set());
         continue;
@@ -218,8 +224,9 @@ export class DocumentBuilder {
         Object.hasOwn(map, name) &&
         merged?.delete(name) !== true &&
         this.options.repeatedKeys !== true
-      )
+      ) {
         throw this.error(event, 'REPEATED_KEY', 'a key is given twice');
+      }
       set(map, name, this.member(name));
     }
     return map;
@@ -233,8 +240,9 @@ export class DocumentBuilder {
     const given = this.value();
     // Of several sources the first one wins.
     for (const source of Array.isArray(given) ? given.toReversed() : [given]) {
-      if (!isRecord(source))
+      if (!isRecord(source)) {
         throw this.error(event, 'SYNTAX', 'only a map, or a list of maps, can follow <<');
+      }
       for (const [name, value] of Object.entries(source)) {
         if (!Object.hasOwn(map, name)) merged.add(name);
         set(map, name, value);
@@ -249,12 +257,14 @@ const detached = (piece: string): string =>
   piece.length < 13 ? piece : [piece[0], piece.slice(1)].join('');
 
 function set(map: Record<string, unknown>, name: string, value: unknown): void {
-  if (name === '__proto__')
+  if (name === '__proto__') {
     Object.defineProperty(map, name, {
       value,
       writable: true,
       enumerable: true,
       configurable: true,
     });
-  else map[name] = value;
+  } else {
+    map[name] = value;
+  }
 }

@@ -10,8 +10,9 @@ const outcomeOf = async (
   let asked = 0;
   const create = async () => {
     const answer = answers[asked++] ?? answers.at(-1);
-    if (typeof answer === 'number')
+    if (typeof answer === 'number') {
       throw new KubeError({ code: answer, reason: 'Failure', message: 'failed' });
+    }
     return { status: { allowed: answer } } as never;
   };
   const outcome = requireAccess(

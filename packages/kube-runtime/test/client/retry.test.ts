@@ -62,10 +62,11 @@ const start = async (trouble: Trouble, times: number) => {
     startTimer: (milliseconds, callback) => {
       const timer = manual.startTimer(milliseconds, callback);
       if (milliseconds <= 20_000) waits.push(milliseconds);
-      if (milliseconds < 10_000)
+      if (milliseconds < 10_000) {
         setImmediate(() => {
           void manual.advance(milliseconds);
         });
+      }
       return timer;
     },
   };

@@ -112,14 +112,16 @@ describe('§2.d §9.l what a watch brings', () => {
     const { client } = await start(
       (response) => response.end(line('ADDED', { metadata })),
       ({ url }, response) => {
-        if (!url.includes('watch=true'))
+        if (!url.includes('watch=true')) {
           return json(response, 200, { metadata: {}, items: [{ metadata }] });
+        }
         response.writeHead(200).end(line('ADDED', { metadata }));
       },
     );
     const listed = (await client.list(nodes)).items;
-    for await (const event of client.watch(nodes))
+    for await (const event of client.watch(nodes)) {
       expect(event).toEqual({ type: 'ADDED', object: listed[0] });
+    }
     expect(listed).toEqual([{ apiVersion: 'v1', kind: 'Node', metadata }]);
   });
 

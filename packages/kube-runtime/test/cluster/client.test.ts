@@ -175,8 +175,9 @@ describe('§1.1 §12.2 every verb of the port', () => {
 
 describe('listAll', () => {
   it('§10.6 follows pages to the end', async () => {
-    for (let index = 0; index < 25; index++)
+    for (let index = 0; index < 25; index++) {
       cluster.store.put(nodes, { metadata: { name: `n${String(index).padStart(2, '0')}` } });
+    }
     const requests: string[] = [];
     cluster.onRequest(({ verb }) => requests.push(verb));
     const { items } = await listAll<Node>(client, nodes, { limit: 10 });
@@ -188,8 +189,9 @@ describe('listAll', () => {
   });
 
   it('§2.b goes on in the current state when the server has forgotten that of the first page', async () => {
-    for (let index = 0; index < 25; index++)
+    for (let index = 0; index < 25; index++) {
       cluster.store.put(nodes, { metadata: { name: `n${index}` } });
+    }
     let requests = 0;
     cluster.onRequest(() => {
       requests += 1;

@@ -110,7 +110,7 @@ describe('§6.5 events over the wire', () => {
       clock,
     });
     const node = cluster.store.put(resources.nodes, { metadata: { name: 'worker-1' } });
-    for (let time = 0; time < 3; time++)
+    for (let time = 0; time < 3; time++) {
       recorder.record({
         regarding: node,
         type: 'Warning',
@@ -118,6 +118,7 @@ describe('§6.5 events over the wire', () => {
         action: 'Evicting',
         note: 'no eviction allowed',
       });
+    }
     await recorder.stop();
     expect(cluster.store.list(resources.events)).toMatchObject([
       {

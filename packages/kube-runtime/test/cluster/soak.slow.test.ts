@@ -144,7 +144,7 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
               { ...node, metadata: { ...node.metadata, labels } },
               { signal },
             );
-            if (written !== node)
+            if (written !== node) {
               recorder.record({
                 regarding: node,
                 type: 'Normal',
@@ -152,6 +152,7 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
                 action: 'Labelling',
                 note: 'label set',
               });
+            }
           } finally {
             running.delete(key);
           }
@@ -163,32 +164,36 @@ describe('soak: §1.2 §9.f whatever events were lost or came twice', () => {
         const name = pick(names);
         const known = cluster.store.get(nodes, { name });
         const roll = random();
-        if (roll < 0.15) cluster.store.remove(nodes, { name });
-        else if (roll < 0.6)
+        if (roll < 0.15) {
+          cluster.store.remove(nodes, { name });
+        } else if (roll < 0.6) {
           cluster.store.put(nodes, {
             ...(roll < 0.5 ? known : {}),
             metadata: { ...(roll < 0.5 ? known?.metadata : {}), name },
             spec: { unschedulable: random() < 0.5 },
           } as Node);
-        else if (roll < 0.8)
+        } else if (roll < 0.8) {
           cluster.store.put(pods, {
             metadata: { name: `p${Math.floor(random() * 60)}`, namespace: pick(['shop', 'bank']) },
             spec: { nodeName: name },
           } as Pod);
-        else if (roll < 0.85)
+        } else if (roll < 0.85) {
           cluster.store.remove(pods, {
             name: `p${Math.floor(random() * 60)}`,
             namespace: pick(['shop', 'bank']),
           });
-        else if (roll < 0.94)
+        } else if (roll < 0.94) {
           cluster.faults.add({ effect: pick(troubles), times: 1 + Math.floor(random() * 3) });
-        else if (roll < 0.95)
+        } else if (roll < 0.95) {
           cluster.faults.add({
             effect: { type: 'stale', resourceVersion: cluster.store.resourceVersion },
             times: 1 + Math.floor(random() * 3),
           });
-        else if (roll < 0.98) cluster.watches.drop(pick(['close', 'reset']));
-        else cluster.store.compact();
+        } else if (roll < 0.98) {
+          cluster.watches.drop(pick(['close', 'reset']));
+        } else {
+          cluster.store.compact();
+        }
         await new Promise((resolve) => setTimeout(resolve, random() * 6));
       }
 

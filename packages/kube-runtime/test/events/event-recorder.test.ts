@@ -169,8 +169,9 @@ describe('§6.6 bounded', () => {
       open_ = () => resolve(undefined);
     });
     const { recorder, dropped, sent } = open(() => gate);
-    for (let index = 0; index < 1500; index++)
+    for (let index = 0; index < 1500; index++) {
       recorder.record({ ...blocked, regarding: node(`n${index}`) });
+    }
     expect(dropped.filter((reason) => reason === 'full').length).toBe(499);
     open_();
     await recorder.stop();
@@ -203,8 +204,9 @@ describe('§6.6 bounded', () => {
 
   it('25 new events per object at once, then one per 5 minutes', async () => {
     const { recorder, sent, clock, dropped } = open();
-    for (let index = 0; index < 30; index++)
+    for (let index = 0; index < 30; index++) {
       recorder.record({ ...blocked, reason: `Reason${index}` });
+    }
     await recorder.flush();
     expect([sent.length, dropped.length]).toEqual([25, 5]);
     await clock.advance(5 * 60_000);

@@ -97,11 +97,12 @@ describe('§2.b a list that outlasts its continue token', () => {
 
   it('ends in listAll too, page by page, with the version of its first page', async () => {
     const { client, server } = await startStubClient((_, response, count) => {
-      if (count === 2)
+      if (count === 2) {
         return json(response, 410, {
           ...status(410, 'Expired', 'too old'),
           metadata: { continue: 'newer' },
         });
+      }
       json(response, 200, {
         metadata: { resourceVersion: `${count}0`, continue: count === 1 ? 'old' : '' },
         items: [node(`n${count}`)],

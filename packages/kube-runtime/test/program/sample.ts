@@ -26,8 +26,9 @@ await runProgram({
     const url = await serveProbes();
     defer('first', () => console.log('first'));
     defer('second', () => console.log('second'));
-    if (config.end === 'error')
+    if (config.end === 'error') {
       throw new StartError('BROKEN', { where: 'here', detail: 'it broke', help: 'repair it' });
+    }
     if (config.end === 'code') return url === undefined ? 3 : 4;
     const readiness = async (): Promise<number> => (await fetch(`${url}/readyz`)).status;
     console.log(await readiness());

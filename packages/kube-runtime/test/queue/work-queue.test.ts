@@ -76,8 +76,9 @@ describe('§3.1 three sets: queued, running, dirty', () => {
           } else if (action.kind === 'done') {
             running.delete(action.key);
             queue.done(action.key);
-          } else if (action.kind === 'time') await clock.advance(10);
-          else if (queue.depth > 0) {
+          } else if (action.kind === 'time') {
+            await clock.advance(10);
+          } else if (queue.depth > 0) {
             const key = (await queue.take())!;
             expect(running.has(key)).toBe(false);
             running.add(key);
@@ -103,8 +104,9 @@ describe('§3.2 failures', () => {
       const before = clock.monotonic();
       queue.addAfterFailure('a');
       const taken = queue.take();
-      for (let wait = 5; queue.running === 0; wait *= 2)
+      for (let wait = 5; queue.running === 0; wait *= 2) {
         await clock.advance(Math.min(wait, 1_000_000) - (clock.monotonic() - before));
+      }
       waits.push(clock.monotonic() - before);
       queue.done((await taken)!);
     }

@@ -68,13 +68,17 @@ export const createFakeSource = (answers: (ListResult<KubeObject> | KubeError)[]
       try {
         for (;;) {
           const next = pending.shift();
-          if (next === undefined)
+          if (next === undefined) {
             await new Promise<void>((resolve) => {
               wake = resolve;
             });
-          else if (next === 'end') return;
-          else if ('error' in next) throw next.error;
-          else yield next as WatchEvent<T>;
+          } else if (next === 'end') {
+            return;
+          } else if ('error' in next) {
+            throw next.error;
+          } else {
+            yield next as WatchEvent<T>;
+          }
         }
       } finally {
         isOver = true;

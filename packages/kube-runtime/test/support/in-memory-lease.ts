@@ -53,22 +53,25 @@ export const createLeaseServer = (initial?: Lease): LeaseServer => {
       return {
         get: <T extends KubeObject>(...[, , options]: Parameters<KubeClient['get']>) =>
           guarded(options?.signal, () => {
-            if (lease === undefined)
+            if (lease === undefined) {
               throw new KubeError({ code: 404, reason: 'NotFound', message: 'not found' });
+            }
             return lease as unknown as T;
           }),
         create: <T extends KubeObject>(...[, object, options]: Parameters<KubeClient['create']>) =>
           guarded(options?.signal, () => {
-            if (lease !== undefined)
+            if (lease !== undefined) {
               throw new KubeError({ code: 409, reason: 'AlreadyExists', message: 'exists' });
+            }
             return store(object) as unknown as T;
           }),
         replace: <T extends KubeObject>(
           ...[, object, options]: Parameters<KubeClient['replace']>
         ) =>
           guarded(options?.signal, () => {
-            if (object.metadata?.resourceVersion !== lease?.metadata?.resourceVersion)
+            if (object.metadata?.resourceVersion !== lease?.metadata?.resourceVersion) {
               throw conflict();
+            }
             return store(object) as unknown as T;
           }),
       };

@@ -52,8 +52,9 @@ export const startProxy = async (
     if (login !== undefined) {
       const given = await next();
       const end = 2 + given.readUInt8(1);
-      if (`${given.toString('utf8', 2, end)}:${given.toString('utf8', end + 1)}` !== login)
+      if (`${given.toString('utf8', 2, end)}:${given.toString('utf8', end + 1)}` !== login) {
         return socket.end(Buffer.of(1, 1));
+      }
       socket.write(Buffer.of(1, 0));
     }
     const request = await next();

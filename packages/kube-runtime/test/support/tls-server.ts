@@ -20,15 +20,16 @@ export const startTlsServer = async (
           .filter((part) => part !== undefined)
           .join(' '),
       );
-      if (isAllowed(headers.authorization))
+      if (isAllowed(headers.authorization)) {
         json(response, 200, { kind: 'Node', apiVersion: 'v1', metadata: { name: 'worker-1' } });
-      else
+      } else {
         json(response, 401, {
           kind: 'Status',
           code: 401,
           reason: 'Unauthorized',
           message: 'Unauthorized',
         });
+      }
     },
     (listener) =>
       https.createServer(

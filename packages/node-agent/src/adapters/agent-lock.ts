@@ -34,8 +34,9 @@ async function take(path: string, own: string): Promise<AgentLock> {
     await writeFile(draft, own, { flag: 'wx', mode: 0o600 });
     for (let attempt = 1; attempt <= attempts; attempt += 1) {
       // A link appears with its content, or not at all.
-      if (await link(draft, path).then(() => true, unlessCode('EEXIST')))
+      if (await link(draft, path).then(() => true, unlessCode('EEXIST'))) {
         return { isHeld: true, release: () => release(path, own) };
+      }
       const other = await textOf(path);
       const pid = await holderOf(other);
       if (pid !== undefined) return { isHeld: false, pid };
@@ -59,8 +60,9 @@ async function removeLeftovers(lock: string): Promise<void> {
     const isDeadDraft =
       name.startsWith(`${basename(lock)}.`) &&
       (await identityOf(Number(name.split('.').at(-1)))) === undefined;
-    if (isDeadDraft || name.endsWith(temporarySuffix))
+    if (isDeadDraft || name.endsWith(temporarySuffix)) {
       await succeeds(rm(join(dirname(lock), name)));
+    }
   }
 }
 

@@ -68,10 +68,11 @@ async function signedCertificate(
     const { certificate, conditions } = request?.status ?? {};
     if (certificate !== undefined) return Buffer.from(certificate, 'base64').toString('utf8');
     const refusal = conditions?.find(({ type }) => type === 'Denied' || type === 'Failed');
-    if (refusal !== undefined)
+    if (refusal !== undefined) {
       throw new Error(
         `CertificateSigningRequest ${name} was ${refusal.type.toLowerCase()}: ${refusal.message ?? 'no message'}`,
       );
+    }
     if (monotonic(clock) >= end) {
       throw new Error(
         `CertificateSigningRequest ${name} was not signed within ${deadline / 1000} s; "kubectl certificate approve ${name}" does it by hand`,
@@ -90,8 +91,9 @@ function unlessGone(error: unknown): undefined {
     isKubeError(error) &&
     (error.code === 0 || error.code === 429 || error.code >= 500) &&
     error.reason !== 'ClientAborted'
-  )
+  ) {
     return undefined;
+  }
   throw error;
 }
 

@@ -49,8 +49,9 @@ export function createRelay(onLine: (line: string) => void) {
     const length = isOver ? bytes.length : bytes.lastIndexOf('\n') + 1;
     seen = { attempt, offset: end - bytes.length + length };
     const lines = bytes.toString('utf8', 0, length).split(/[\r\n]+/);
-    if (end - bytes.length > offset || lines.length > mostLines)
+    if (end - bytes.length > offset || lines.length > mostLines) {
       onLine('[some output is left out]');
+    }
     for (const line of lines.slice(-mostLines)) if (line.trim() !== '') onLine(line);
   }
   return (...args: Parameters<typeof relay>): Promise<void> =>

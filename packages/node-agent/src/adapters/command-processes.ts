@@ -78,8 +78,9 @@ export async function stopProcesses(attempt: string, session: number | undefined
     if (found.length === 0) return;
     for (const { identity } of found) known.add(identity);
     if (performance.now() >= end) kills += 1;
-    if (isFirst || kills > 0)
+    if (isFirst || kills > 0) {
       for (const { pid } of found) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
+    }
     await sleep(pollMilliseconds);
   }
 }

@@ -126,12 +126,13 @@ export function createRunnerWith(
         }, 1000),
       ];
       async function runBehind(supervisor: readonly string[]): Promise<End> {
-        if (supervisor.length === 0)
+        if (supervisor.length === 0) {
           timers.push(
             setInterval(() => {
               void cutBack(outputFile, output).catch(() => undefined);
             }, 20),
           );
+        }
         const [program = '', ...rest] = [...prefix, ...supervisor, located, ...args];
         const child = spawn(program, rest, {
           detached: true,
@@ -141,8 +142,9 @@ export function createRunnerWith(
         const ending = endOf(child, deadlineMilliseconds, signal);
         await Promise.allSettled([ending, noteSession(child.pid, attempt)]);
         const end = await ending;
-        if (end !== undefined)
+        if (end !== undefined) {
           return end.exitCode === 0 && supervisor.length === 0 && !isQuestion ? sync() : end;
+        }
         await stopProcesses(attempt, child.pid);
         // One that has cleared its environment is not found.
         child.kill('SIGKILL');
@@ -179,8 +181,9 @@ export function createRunnerWith(
       const isAlive = await isRunning(attempt);
       if (!isAlive) await removeTraceDraft(traceFile);
       const trace = await readTrace(traceFile, attempt);
-      if (trace?.result !== undefined)
+      if (trace?.result !== undefined) {
         return { result: { ...trace.result, output: await outputOf(attempt) } };
+      }
       if (trace !== undefined) await relay?.(await pathOf(files.commandOutput), attempt, !isAlive);
       return trace;
     },

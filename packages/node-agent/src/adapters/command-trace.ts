@@ -160,8 +160,9 @@ export async function readTrace(file: string, attempt: string): Promise<CommandT
   const note = parseJson(await readFile(file, 'utf8').catch(() => ''));
   if (!isRecord(note) || note['attempt'] !== attempt) return undefined;
   const { exitCode, problem, wasSignalled } = note;
-  if (typeof exitCode === 'number')
+  if (typeof exitCode === 'number') {
     return { result: { exitCode, output: '', ...(wasSignalled === true && { wasSignalled }) } };
+  }
   return typeof problem === 'string'
     ? { result: { exitCode: undefined, output: '', problem } }
     : {};

@@ -61,8 +61,9 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
 export async function removeImageMounts(options: ContainerdImagesOptions): Promise<void> {
   const directory = await stateDirectory(options);
   const names = (await readdir(directory).catch(unlessCode('ENOENT'))) ?? [];
-  for (const name of names)
+  for (const name of names) {
     if (name.startsWith(mountPrefix)) await unmount(join(directory, name), options);
+  }
 }
 
 async function extract(
@@ -88,8 +89,9 @@ async function extract(
     await replaceFile(destination, file.mode, (target) => copyInto(target, from));
     // A killed agent may have created these directories without syncing them. Read-only ones cannot
     // be synced.
-    for (const parent of directoriesAbove(dirname(destination), root))
+    for (const parent of directoriesAbove(dirname(destination), root)) {
       await syncDirectory(parent).catch(() => undefined);
+    }
   } catch (error) {
     await unmount(view, options).catch(() => undefined);
     throw error;

@@ -42,10 +42,11 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
     findByHostName ? { labelSelector: `kubernetes.io/hostname=${nodeName}` } : byName(nodeName);
   const listNode = async (): Promise<Node | undefined> => {
     const { items } = await client.list<Node>(resources.nodes, { ...selectNode(), signal: stop });
-    if (items.length > 1)
+    if (items.length > 1) {
       throw new Error(
         `${items.length} Nodes have the host name ${nodeName}; set nodeName in the agent's config`,
       );
+    }
     const name = items[0]?.metadata?.name;
     if (name !== undefined) {
       nodeName = name;
@@ -71,8 +72,9 @@ export function createNodeApi(client: KubeClient, options: NodeApiOptions): Node
       .get<Secret>(resources.secrets, { namespace, name }, { signal: stop })
       .catch(whenReason('NotFound'));
   const knownName = async (): Promise<string> => {
-    if (findByHostName && (await listNode()) === undefined)
+    if (findByHostName && (await listNode()) === undefined) {
       throw new Error(`no Node has the host name ${nodeName}`);
+    }
     return nodeName;
   };
 
@@ -150,8 +152,9 @@ function startWatch<T extends KubeObject>(
   const failing = (error: unknown): void => {
     const help = `${isForbidden(error) ? 'allow the agent to watch it' : 'check the API server and any proxy in front of it'}; until then the agent polls`;
     const problem = { code: 'WATCH_REFUSED', place, detail: messageOf(error), help } as const;
-    if (!isLogged)
+    if (!isLogged) {
       logger?.error(problem, isForbidden(error) ? 'a watch was refused' : 'a watch keeps failing');
+    }
     isLogged = true;
     problems?.report(source, new ProblemError(problem));
   };

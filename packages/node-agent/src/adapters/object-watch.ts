@@ -109,8 +109,9 @@ export async function keepWatching<T extends KubeObject>(
     watch.seen(undefined);
     // One failure is normal. A read is also how the agent learns that its certificate is no longer
     // accepted.
-    if (failures === (isRefusal(error) || (isKubeError(error) && error.code === 401) ? 1 : 2))
+    if (failures === (isRefusal(error) || (isKubeError(error) && error.code === 401) ? 1 : 2)) {
       watch.changed();
+    }
     if (failures > 1 && !isReported && !isRefusal(error)) await exists();
     isReported ||=
       isRefusal(error) || monotonic(clock) - (readableSince ?? Infinity) >= reportAfter;
@@ -168,16 +169,18 @@ export async function keepWatching<T extends KubeObject>(
     } finally {
       attempt.end();
     }
-    if (silence !== undefined || monotonic(clock) - opened < provenAfter)
+    if (silence !== undefined || monotonic(clock) - opened < provenAfter) {
       throw silence ?? new Error('the watch ended at once');
+    }
     backoff.reset();
   };
 
   const pause = (milliseconds: number): Promise<void> =>
     clock.sleep(milliseconds, signal).catch(() => undefined);
   const poll = async (): Promise<void> => {
-    for (await pause(pollEvery); !signal.aborted; await pause(pollEvery))
+    for (await pause(pollEvery); !signal.aborted; await pause(pollEvery)) {
       if (failures > 0 || !hasAnswered) watch.changed();
+    }
   };
   void poll();
   while (!signal.aborted) {

@@ -41,8 +41,9 @@ export function createPoolList(
         from === 'cache' &&
         last !== undefined &&
         generationsOf(await list(from, true)) === last.generations
-      )
+      ) {
         return last.pools;
+      }
       const items = await list(from, false);
       const pools = readPools(items);
       const generations = generationsOf(items);

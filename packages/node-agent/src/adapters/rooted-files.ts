@@ -201,7 +201,8 @@ export const unlessCode =
       error !== null &&
       'code' in error &&
       codes.includes(String(error.code))
-    )
+    ) {
       return undefined;
+    }
     throw error;
   };

@@ -70,8 +70,9 @@ export function unitStatesFrom(
   output: string,
 ): readonly UnitState[] | undefined {
   const blocks = output.trim().split('\n\n').map(propertiesOf);
-  if (blocks.length !== units.length || !blocks.every((block) => block.has('ActiveState')))
+  if (blocks.length !== units.length || !blocks.every((block) => block.has('ActiveState'))) {
     return undefined;
+  }
   return units.map((unit, at) => {
     const get = (name: (typeof stateProperties)[number]): string => blocks[at]?.get(name) ?? '';
     const wasSkipped =

@@ -81,8 +81,9 @@ export async function readGardenerConfig(root: string): Promise<GardenerConfig> 
   const { apiServer, controllers } = value as GardenerConfigFile;
   const { syncConfigs, syncPeriod } = controllers?.token ?? {};
   const period = syncPeriod === undefined ? undefined : durationMilliseconds(syncPeriod);
-  if (period !== undefined && !(period.ok && period.value > 0))
+  if (period !== undefined && !(period.ok && period.value > 0)) {
     refuse('controllers.token.syncPeriod must be a positive duration');
+  }
   return {
     apiServer: apiServer?.server || undefined,
     clusterCA: apiServer?.caFile || undefined,
@@ -107,8 +108,9 @@ async function newestFile(root: string) {
   for (const name of names.filter((each) => /^config(?:-.+)?\.yaml$/u.test(each))) {
     const path = await belowRoot(root, `${directory}/${name}`, 'followed');
     const facts = await stat(path).catch(unlessAbsent);
-    if (facts?.isFile())
+    if (facts?.isFile()) {
       files.push({ name: `${directory}/${name}`, path, size: facts.size, written: facts.mtimeMs });
+    }
   }
   return files.toSorted((a, b) => a.written - b.written).at(-1);
 }

@@ -29,7 +29,8 @@ export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly st
  */
 export async function withKubeconfig(config: AgentConfig): Promise<AgentConfig | undefined> {
   const files = createRootedFiles(config.root);
-  for (const kubeconfig of placesOf(config))
+  for (const kubeconfig of placesOf(config)) {
     if (await exists(files, kubeconfig)) return { ...config, kubeconfig };
+  }
   return config.kubeconfig === undefined ? config : undefined;
 }

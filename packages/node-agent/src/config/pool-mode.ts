@@ -43,8 +43,9 @@ export async function awaitClient(
       return [client, config];
     } catch (error) {
       if (!isKubeError(error) || config.server !== undefined) throw error;
-      if (error.message !== logged)
+      if (error.message !== logged) {
         log.info({ path: config.kubeconfig, detail: error.message }, 'waiting for the kubeconfig');
+      }
       logged = error.message;
       await systemClock
         .sleep(2 * (config.timeouts.poll ?? defaultTimeouts.poll), signal)

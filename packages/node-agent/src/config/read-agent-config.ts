@@ -198,12 +198,13 @@ function* durationProblems(
   for (const name of names) {
     const value = isRecord(section) ? section[name] : undefined;
     const milliseconds = millisecondsOf(value);
-    if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer))
+    if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer)) {
       yield {
         path: `${path}.${name}`,
         detail: 'must be a duration from 1ms to 596h',
         help: 'write it like 90s, 1h30m or 2d',
       };
+    }
   }
 }
 
@@ -219,19 +220,22 @@ function* furtherProblems({
 }: Section): Generator<ConfigProblem> {
   yield* durationProblems('timeouts', timeouts, Object.keys(defaultTimeouts));
   yield* durationProblems('health', health, ['interval', 'restartAfter']);
-  if (typeof kubeletHealthURL === 'string' && !/^http:/iu.test(kubeletHealthURL))
+  if (typeof kubeletHealthURL === 'string' && !/^http:/iu.test(kubeletHealthURL)) {
     yield {
       path: 'kubeletHealthURL',
       detail: 'must begin with http://',
       help: "use the kubelet's healthzPort, which has no TLS",
     };
-  for (const [at, file] of Array.isArray(unmanagedFiles) ? unmanagedFiles.entries() : [])
-    if (typeof file === 'string' && /\*|\/$/u.test(file))
+  }
+  for (const [at, file] of Array.isArray(unmanagedFiles) ? unmanagedFiles.entries() : []) {
+    if (typeof file === 'string' && /\*|\/$/u.test(file)) {
       yield {
         path: `unmanagedFiles[${at}]`,
         detail: 'must name one file',
         help: 'list each file; directories and patterns match nothing',
       };
+    }
+  }
   if ((kubeconfig === undefined) === (server === undefined)) {
     const detail =
       kubeconfig === undefined
@@ -239,12 +243,13 @@ function* furtherProblems({
         : 'both kubeconfig and server are set';
     yield { path: 'kubeconfig', detail, help: 'set exactly one of them' };
   }
-  if (root !== '/' && systemctl === undefined)
+  if (root !== '/' && systemctl === undefined) {
     yield {
       path: 'systemctl',
       detail: 'is required if root is not /',
       help: "name a replacement, so that this machine's services are left alone",
     };
+  }
 }
 
 function millisecondsOf(value: unknown): number {

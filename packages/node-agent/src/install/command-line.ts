@@ -58,8 +58,9 @@ export async function runInstaller(
   if (values[foreign]) throw badArguments(`${command} has no option --${foreign}`);
   // Checked before it is resolved: an empty value, as from an unset variable, must not mean the
   // current directory.
-  if (!(await stat(values.root ?? '/').catch(() => undefined))?.isDirectory())
+  if (!(await stat(values.root ?? '/').catch(() => undefined))?.isDirectory()) {
     throw badArguments('--root must be an existing directory');
+  }
   const root = resolve(values.root ?? '/');
   const disk = createDisk(root);
   try {
@@ -74,17 +75,20 @@ export async function runInstaller(
     const target = targetOf(root, disk, config);
     const release = { executable, config: given?.text };
     const hasPoolUnit = await disk.has(poolService.unit);
-    if (config?.inPlacePools !== true && hasPoolUnit && command !== 'uninstall')
+    if (config?.inPlacePools !== true && hasPoolUnit && command !== 'uninstall') {
       throw otherMode('obeys InPlacePools');
-    if (config?.inPlacePools !== true && !hasPoolUnit)
+    }
+    if (config?.inPlacePools !== true && !hasPoolUnit) {
       return await locked(disk, StartError, () =>
         command === 'uninstall'
           ? uninstall(target, values.force)
           : { install, update }[command](target, release),
       );
+    }
     if (command === 'update' && !hasPoolUnit) throw notInstalled(poolService.name);
-    if (command !== 'uninstall' && config !== undefined && target.services !== undefined)
+    if (command !== 'uninstall' && config !== undefined && target.services !== undefined) {
       await requireKubeconfig(config, disk);
+    }
     const forPools = { ...target, service: poolService };
     return await locked(disk, TryLater, () =>
       command === 'uninstall'
@@ -107,8 +111,9 @@ export async function runInstaller(
 async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void> {
   const willJoin =
     (await disk.has('/usr/bin/kubeadm')) && !(await disk.has('/var/lib/kubelet/pods'));
-  if ((await withKubeconfig(config)) || (config.kubeconfig === kubeadmKubeconfig && willJoin))
+  if ((await withKubeconfig(config)) || (config.kubeconfig === kubeadmKubeconfig && willJoin)) {
     return;
+  }
   throw new StartError('KUBECONFIG_NOT_FOUND', {
     where: 'kubeconfig',
     detail: `nothing was installed, because there is no kubeconfig at ${placesOf(config).join(', ')}`,
@@ -138,11 +143,12 @@ const relabel = (): Promise<unknown> =>
  */
 function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Target {
   const configured = resolve(config?.root ?? '/');
-  if (configured !== '/' && configured !== root)
+  if (configured !== '/' && configured !== root) {
     throw badArguments(
       `the config is for the root ${configured}`,
       'name that directory with --root',
     );
+  }
   const isRunning = configured === root;
   const { systemctl, ctr } = config ?? {};
   const images = {
@@ -173,12 +179,13 @@ async function locked(
   work: () => Promise<string>,
 ): Promise<string> {
   const lock = await acquireAgentLock(await disk.locate(layout.runtime));
-  if (!lock.isHeld)
+  if (!lock.isHeld) {
     throw new Refusal('INSTALLER_RUNNING', {
       where: `process ${lock.pid}`,
       detail: `another installer is running${Refusal === TryLater ? ', or the agent is beginning an update' : ''}`,
       help: 'wait for it to end',
     });
+  }
   try {
     return await work();
   } finally {

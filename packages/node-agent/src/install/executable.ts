@@ -17,19 +17,22 @@ export async function runExecutable(version: string, licenses: () => string): Pr
   if (first === 'licenses') return console.log(licenses());
   // Not `process.execPath`: started from a pod in the host's mount namespace, the executable has no
   // path there.
-  if (isInstallerCommand(first))
+  if (isInstallerCommand(first)) {
     return runInstaller(first, rest, '/proc/self/exe').then(console.log, fail);
-  if (/^[^-]/.test(first))
+  }
+  if (/^[^-]/.test(first)) {
     return fail(
       badArguments(
         `unknown command ${JSON.stringify(first)}`,
         'use install, update, uninstall or licenses',
       ),
     );
+  }
   const program = agentProgram(version);
   const directory = first === '--config-dir' ? rest[0] : /^--config-dir=(.+)$/.exec(first)?.[1];
-  if (directory === undefined)
+  if (directory === undefined) {
     return runProgram({ ...program, summary: `${program.summary}\n\n${commandsHelp}\n\nOptions:` });
+  }
   // Started by gardenlet's unit, after /etc was reset. Any further arguments are meant for
   // gardener-node-agent.
   process.argv.splice(

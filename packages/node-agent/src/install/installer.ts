@@ -45,8 +45,9 @@ export async function install(target: Target, release: Release): Promise<string>
     });
   } finally {
     await removeTemporaries(disk);
-    if (!(await disk.has(layout.executable)) && !(await isInCharge(disk)))
+    if (!(await disk.has(layout.executable)) && !(await isInCharge(disk))) {
       await forgetOriginal(disk);
+    }
   }
   return `Installed ${layout.executable}. ${stateOfUnit(target)}`;
 }
@@ -115,21 +116,23 @@ export async function switchFiles({ disk, check }: Target): Promise<void> {
 
 export async function stage({ disk, check }: Target, release: Release): Promise<void> {
   const config = release.config ?? (await disk.text(layout.config));
-  if (config === undefined && (await originalConfigs(disk)).length === 0)
+  if (config === undefined && (await originalConfigs(disk)).length === 0) {
     throw new StartError('CONFIG_MISSING', {
       where: layout.originalState,
       detail: 'no gardener-node-agent configuration was found',
       help: 'name a config file with --config',
     });
+  }
   await disk.write(staged.config, config ?? takeoverConfig, 0o600);
   await disk.copyExecutable(release.executable, staged.executable);
   const complaint = await check(staged.executable, staged.config);
-  if (complaint !== undefined)
+  if (complaint !== undefined) {
     throw new StartError('CHECK_FAILED', {
       where: layout.executable,
       detail: `the new executable failed its check, so nothing was changed: ${complaint}`,
       help: 'check the config, and that programs may run from this directory',
     });
+  }
 }
 
 async function forgetOriginal(disk: Disk): Promise<void> {
@@ -150,21 +153,23 @@ async function requireOriginalIdle({ disk, services, childOf }: Target): Promise
   if (!(await disk.has(layout.entry)) || (await isInCharge(disk))) return;
   const pid = (await services?.process?.(unitName))?.mainPID;
   const command = pid ? await childOf?.(pid) : undefined;
-  if (command !== undefined)
+  if (command !== undefined) {
     throw new StartError('UPDATE_IN_PROGRESS', {
       where: unitName,
       detail: `gardener-node-agent is running ${JSON.stringify(command)}, which may be an OS update`,
       help: 'wait until it has finished, or stop the unit first',
     });
+  }
 }
 
 async function requireIdle(disk: Disk): Promise<void> {
-  if (isBusy(await disk.text(paths.journal)))
+  if (isBusy(await disk.text(paths.journal))) {
     throw new StartError('UPDATE_IN_PROGRESS', {
       where: paths.journal,
       detail: 'the agent is in the middle of applying a config',
       help: 'wait until it has finished, or add --force',
     });
+  }
 }
 
 function isBusy(journal = '{}'): boolean {

@@ -49,10 +49,11 @@ async function removeAnnotations(config: AgentConfig | undefined): Promise<void>
     const hasFailed =
       labels?.[marks.updateResult] === 'failed' || labels?.[marks.updateFailed] !== undefined;
     const keys = [...notes, ...poolView(node, '').keys, ...(hasFailed ? [] : [marks.attempt])];
-    if (keys.some((key) => annotations?.[key] !== undefined))
+    if (keys.some((key) => annotations?.[key] !== undefined)) {
       await api.patchNode({
         metadata: { annotations: Object.fromEntries(keys.map((key) => [key, null])) },
       });
+    }
   } finally {
     await client.close();
   }

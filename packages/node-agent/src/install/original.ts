@@ -49,12 +49,14 @@ export async function saveOriginal(disk: Disk): Promise<void> {
   const unit = await disk.text(layout.unit);
   const isPresent =
     (await disk.has(layout.entry)) && !(await isEntryOurs(disk)) && !isOurUnit(unit);
-  if (!isPresent)
+  if (!isPresent) {
     return (await disk.has(layout.record)) ? undefined : writeSaved(disk, { format: 1 });
+  }
   const described = await describedOriginal(disk);
   const configs: Record<string, string> = {};
-  for (const name of await originalConfigs(disk))
+  for (const name of await originalConfigs(disk)) {
     configs[name] = (await disk.text(`${layout.originalState}/${name}`)) ?? '';
+  }
   await disk.hardLink(layout.entry, layout.savedOriginal);
   await writeSaved(disk, {
     format: 1,
@@ -86,13 +88,14 @@ export async function prepareOriginal(
   if (isPulled) await writeSaved(disk, { ...saved, image: source.image, configs: {} });
   const content = (isCurrent || isPulled ? unit?.content : undefined) ?? saved.unit;
   if (!(await disk.has(layout.savedOriginal))) return undefined;
-  if (content === undefined && !force && !(await disk.has(layout.record)))
+  if (content === undefined && !force && !(await disk.has(layout.record))) {
     throw new StartError('RECORD_UNREADABLE', {
       where: layout.record,
       detail:
         "is missing, and no applied config has gardener-node-agent's unit, so the node cannot be handed back",
       help: 'let the agent apply a config first, or add --force to leave the node without any agent',
     });
+  }
   if (content === undefined) return undefined;
   return async () => {
     for (const [name, text] of Object.entries(isPulled ? {} : (saved.configs ?? {}))) {
@@ -128,10 +131,12 @@ async function pull(
 }
 
 async function writeDropIns(disk: Disk, { dropIns = [] }: Unit, saved: Saved): Promise<void> {
-  for (const { name, content } of dropIns)
+  for (const { name, content } of dropIns) {
     await disk.write(`${layout.unit}.d/${name}`, content, 0o600);
-  for (const old of saved.dropIns ?? [])
+  }
+  for (const old of saved.dropIns ?? []) {
     if (!dropIns.some(({ name }) => name === old)) await disk.remove(`${layout.unit}.d/${old}`);
+  }
 }
 
 async function describedOriginal(disk: Disk): Promise<Described> {

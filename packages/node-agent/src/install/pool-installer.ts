@@ -26,13 +26,15 @@ export async function installForPools(target: Target, release: Release): Promise
   const isEnabled = await disk.has(poolService.enabled);
   if (isSame && isEnabled && (await target.services?.process?.(poolService.name))?.mainPID !== 0) {
     await removeTemporaries(disk, poolService);
-    if (!(await disk.has(layout.switching)))
+    if (!(await disk.has(layout.switching))) {
       return `${layout.executable} is up to date. ${stateOfUnit(target)}`;
+    }
   }
   const { run, command } = await journalOf(disk);
   // A result that waits for the API server may be waiting for a corrected config.
-  if (!isSame && (command !== undefined || (run !== undefined && run.step !== 'report')))
+  if (!isSame && (command !== undefined || (run !== undefined && run.step !== 'report'))) {
     throw updateRuns('');
+  }
   try {
     await stage(target, release);
     await switchOver(target, async () => {
@@ -88,8 +90,9 @@ async function isInstalled(disk: Disk, { executable, config }: Release): Promise
     installed === undefined ||
     (config ?? installed) !== installed ||
     (await disk.text(poolService.unit)) !== unitContent
-  )
+  ) {
     return false;
+  }
   return (
     (await disk.has(layout.executable)) &&
     (await digestOf(executable)) === (await digestOf(await disk.locate(layout.executable)))

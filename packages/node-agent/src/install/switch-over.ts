@@ -54,9 +54,11 @@ export async function switchOver(target: Target, change: () => Promise<void>): P
 }
 
 export async function removeTemporaries(disk: Disk, service = gardenerService): Promise<void> {
-  for (const path of service.switched)
-    for (const purpose of ['staged', 'previous', 'inplace-new'] as const)
+  for (const path of service.switched) {
+    for (const purpose of ['staged', 'previous', 'inplace-new'] as const) {
       await disk.remove(beside(path, purpose));
+    }
+  }
 }
 
 export async function removeUnit(target: Target): Promise<void> {
@@ -105,8 +107,9 @@ async function command(
       [state] = (await services?.states?.([service.name])) ?? [];
     }
     const isDown = state?.activeState === 'inactive' || state?.activeState === 'failed';
-    if (state === undefined || isDown !== (verb === 'stop'))
+    if (state === undefined || isDown !== (verb === 'stop')) {
       throw new Error(`the ${verb} of ${service.name} did not succeed`, { cause: error });
+    }
   }
 }
 

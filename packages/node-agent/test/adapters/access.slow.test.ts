@@ -26,11 +26,12 @@ it('§12.5 the rules say exactly what an agent can ask the server for', async ()
   });
   const signed = { certificate: Buffer.from('signed').toString('base64') };
   cluster.onWrite(({ verb, resource, after }) => {
-    if (verb === 'create' && resource.plural === 'certificatesigningrequests')
+    if (verb === 'create' && resource.plural === 'certificatesigningrequests') {
       cluster.store.put(resources.certificateSigningRequests, {
         ...after,
         status: signed,
       } as never);
+    }
   });
   cluster.store.put(resources.nodes, { metadata: { name: 'node-1' } });
   cluster.store.put(resources.secrets, { metadata: { namespace: 'kube-system', name: 'config' } });

@@ -47,10 +47,11 @@ describe("a node's view of its cluster", () => {
   });
 
   it('does not choose between two Nodes with one host name', async () => {
-    for (const name of ['a', 'b'])
+    for (const name of ['a', 'b']) {
       cluster.store.put(resources.nodes, {
         metadata: { name, labels: { 'kubernetes.io/hostname': 'host' } },
       });
+    }
     const byHost = createNodeApi(client, {
       nodeName: 'host',
       findByHostName: true,
@@ -73,8 +74,9 @@ describe("a node's view of its cluster", () => {
     for (const [name, nodeName] of [
       ['here', 'node-1'],
       ['there', 'node-2'],
-    ] as const)
+    ] as const) {
       cluster.store.put(resources.pods, pod(name, nodeName));
+    }
     const [found] = await api.listPods();
     expect((await api.listPods()).map(({ metadata }) => metadata?.name)).toEqual(['here']);
     await api.deletePod({ namespace: 'default', name: 'here', uid: 'another' });
@@ -159,8 +161,9 @@ describe('a certificate request', () => {
   /** Whoever approves and signs: sets the status of the request that comes. */
   const answerWith = (status: object): void => {
     cluster.onWrite(({ verb, resource, after }) => {
-      if (verb === 'create' && resource.plural === 'certificatesigningrequests')
+      if (verb === 'create' && resource.plural === 'certificatesigningrequests') {
         cluster.store.put(resources.certificateSigningRequests, { ...after, status } as never);
+      }
     });
   };
 

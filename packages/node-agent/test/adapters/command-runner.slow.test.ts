@@ -52,8 +52,9 @@ const request = (command: string, change: Partial<CommandRequest> = {}): Command
 
 /** A killed process needs a moment to be gone; the test's own timeout is the limit. */
 const untilGone = async (): Promise<void> => {
-  while (await commands.isRunning(`test-${root}`))
+  while (await commands.isRunning(`test-${root}`)) {
     await new Promise((resolve) => setTimeout(resolve, 20));
+  }
 };
 
 /**
@@ -205,8 +206,9 @@ describeOnLinux('the OS update command', () => {
   it('lives on when its agent goes, is found by its attempt, and can be stopped', async () => {
     const gone = new AbortController();
     const running = commands.run(request(script('orphan', 'sleep 30')), gone.signal);
-    while (!(await commands.isRunning(`test-${root}`)))
+    while (!(await commands.isRunning(`test-${root}`))) {
       await new Promise((resolve) => setTimeout(resolve, 20));
+    }
     gone.abort(new Error('the agent ends'));
     await expect(running).rejects.toThrow('the agent ends');
     expect(await commands.isRunning(`test-${root}`)).toBe(true);
@@ -264,8 +266,9 @@ describeOnLinux('the trace of a command', () => {
       request(script('update', `touch "$INPLACE_ROOT/begun"; ${lines}`)),
       gone.signal,
     );
-    while (!existsSync(join(root, 'begun')))
+    while (!existsSync(join(root, 'begun'))) {
       await new Promise((resolve) => setTimeout(resolve, 20));
+    }
     gone.abort(new Error('the agent ends'));
     await expect(running).rejects.toThrow('the agent ends');
   };

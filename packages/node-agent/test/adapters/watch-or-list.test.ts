@@ -42,8 +42,9 @@ afterEach(async () => {
 const failingWith = (code: number): KubeClient => ({
   ...client,
   async *watch(resource, options) {
-    if (options?.resourceVersion === undefined)
+    if (options?.resourceVersion === undefined) {
       throw new KubeError({ code, reason: '', message: 'no initial events' });
+    }
     yield* client.watch(resource, options);
   },
 });

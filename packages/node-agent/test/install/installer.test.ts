@@ -234,14 +234,15 @@ describe('interrupted before any one of its changes', () => {
         const machine = await prepare();
         if (!(await interrupt(machine.target, at, (target) => command(target, machine)))) break;
         const [, version] = machine.started().split(':');
-        if (version === undefined)
+        if (version === undefined) {
           expect(
             await machine.target.check('/opt/bin/gardener-inplace-node-agent', agentConfig),
           ).toBeUndefined();
-        else
+        } else {
           expect(machine.read(`/var/lib/gardener-node-agent/config-${version}.yaml`)).toBe(
             'kind: NodeAgentConfiguration',
           );
+        }
         await command(machine.target, machine);
         expect([at, machine.files(), machine.state.running]).toEqual([
           at,

@@ -31,11 +31,12 @@ async function start(optionsFor: (url: string) => MachineOptions) {
   const cluster = await startTestCluster();
   cleanUp.push(() => cluster.stop());
   cluster.onWrite(({ verb, resource, after }) => {
-    if (verb === 'create' && resource.plural === 'certificatesigningrequests')
+    if (verb === 'create' && resource.plural === 'certificatesigningrequests') {
       cluster.store.put(resources.certificateSigningRequests, {
         ...after,
         status: { certificate: signed },
       } as never);
+    }
   });
   cluster.store.put(resources.nodes, plainNode);
   cluster.store.put(resources.secrets, secretOf(config()));

@@ -24,10 +24,11 @@ const unitsAre = (state: string): string =>
 
 it.each(['creates', 'takes over'])('the agent %s the heartbeat Lease', async (how) => {
   const scene = await startScene();
-  if (how === 'takes over')
+  if (how === 'takes over') {
     scene.cluster.store.put(resources.leases, {
       metadata: { namespace: 'kube-system', name: 'gardener-node-agent-node-1' },
     });
+  }
   scene.machine.startAgent();
   await until(() => leaseOf(scene)?.metadata.ownerReferences !== undefined);
   expect(leaseOf(scene)).toMatchObject({
@@ -205,11 +206,12 @@ it("the agent finds its Node by host name, and follows Gardener's config file", 
     files,
     settings: { nodeName: undefined },
   });
-  for (const name of ['first', 'second'])
+  for (const name of ['first', 'second']) {
     cluster.store.put(resources.secrets, {
       metadata: { namespace: 'kube-system', name },
       data: { token: btoa(name) },
     } as never);
+  }
   cluster.store.remove(resources.nodes, { name: 'node-1' });
   const agent = machine.startAgent();
   await until(

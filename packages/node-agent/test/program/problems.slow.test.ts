@@ -192,8 +192,9 @@ it('the log says that the Node does not exist', async () => {
 
 it('an agent that may not watch, write its Lease or list Nodes still follows its config', async () => {
   const scene = await startScene();
-  for (const match of [{ verb: ['watch', 'list'] }, { resource: 'leases' }] as const)
+  for (const match of [{ verb: ['watch', 'list'] }, { resource: 'leases' }] as const) {
     scene.cluster.faults.add({ match, effect: { type: 'error', code: 403 } });
+  }
   startAgent(scene);
   await scene.applied();
   const next = config({ files: [textFile('/etc/motd', 'hello')] });

@@ -66,8 +66,9 @@ export function conditionOf(input: Input<Node>): Condition | undefined {
   const existing = inPlaceCondition(node);
   if (phase === 'Idle') return existing;
   if (phase === 'Draining' && existing?.reason === 'DrainSuccessful') return existing;
-  if ((phase === 'Succeeded' || phase === 'Failed') && isResultStale(phase, existing?.reason))
+  if ((phase === 'Succeeded' || phase === 'Failed') && isResultStale(phase, existing?.reason)) {
     return inPlaceConditionFor('SelectedForUpdate');
+  }
   return inPlaceConditionFor(conditionReasonOf(phase), found.failureMessage);
 }
 

@@ -27,8 +27,9 @@ const stateOf = (found: NodeMarks): NodeState => ({ phase: phaseOf(found), marks
 export function phaseOf(found: NodeMarks): Phase {
   const isClaimed = found.claim !== undefined && !isClaimOver(found);
   const takenUp = isClaimed || (found.candidate && found.selected);
-  if (takenUp && found.results.length > 0)
+  if (takenUp && found.results.length > 0) {
     return found.results.includes('failed') ? 'Failed' : 'Succeeded';
+  }
   if (takenUp && isReadyMarkCurrent(found)) return isAttemptRunning(found) ? 'Updating' : 'Ready';
   if (isClaimed) return 'Draining';
   if (found.candidate && isTakenUpElsewhere(found)) return 'Draining';
@@ -66,13 +67,14 @@ export const isClaimOver = ({
 export function isReadyMarkCurrent(found: NodeMarks): boolean {
   if (!found.ready) return false;
   const { claim, readyFor, results, attempt, reasonSince = '' } = found;
-  if (isOrderOfOthers(found))
+  if (isOrderOfOthers(found)) {
     return (
       results.length > 0 ||
       claim === undefined ||
       attempt?.ended === undefined ||
       !isBefore(reasonSince, attempt.ended)
     );
+  }
   return (
     (claim === undefined ? readyFor === undefined : readyFor === claimId(claim)) &&
     (results.length > 0 || !isRunOver(found))
@@ -110,8 +112,9 @@ export function hasOpenAttempt({ attempt, claim, lastUpdate = '' }: NodeMarks): 
   if (attempt === undefined) return false;
   const isOfLastUpdate = lastUpdate.startsWith(`${attempt.target}@`);
   // A host may be claimed for the target that it has reached before.
-  if (attempt.target === claim?.target)
+  if (attempt.target === claim?.target) {
     return !(isOfLastUpdate && Date.parse(attempt.ended ?? '') <= Date.parse(claim?.since ?? ''));
+  }
   const lastClaimedAt = Date.parse(lastUpdate.slice(lastUpdate.lastIndexOf('@') + 1)) || 0;
   return !isOfLastUpdate && Date.parse(attempt.started) >= lastClaimedAt;
 }

@@ -153,8 +153,13 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   cordon: (draft, found, { owner }, node) => {
     // An existing cordon belongs to someone else, and stays after the update. A conductor hands its
     // own over with the node.
-    if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found))
+    if (
+      found.cordoned &&
+      !isCordonOfMachineController(found) &&
+      !isCordonOfConductor(node, found)
+    ) {
       return;
+    }
     draft.unschedulable = true;
     draft.annotations[marks.cordonOwner] = owner;
   },
@@ -177,8 +182,9 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     const { claim, lastUpdate = '' } = found;
     if (claim !== undefined) draft.annotations[marks.readyFor] = claimId(claim);
     // An earlier slot for this target must not pass for the end of the attempt that is ordered now.
-    if (isPlanned && claim !== undefined && lastUpdate.startsWith(`${claim.target}@`))
+    if (isPlanned && claim !== undefined && lastUpdate.startsWith(`${claim.target}@`)) {
       draft.annotations[marks.lastUpdate] = null;
+    }
     draft.annotations[marks.readySince] = now;
     draft.annotations[marks.reboot] = null;
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
@@ -192,22 +198,26 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     // A request to retry answers the failure, so it stays until the node starts over.
     if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
-    if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node))
+    if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node)) {
       draft.condition = verdict(draft, found, now);
+    }
   },
   'start over': (draft, found, { now, keepsSelection = false }, node) => {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
-    for (const annotation of [marks.readyFor, marks.readySince])
+    for (const annotation of [marks.readyFor, marks.readySince]) {
       draft.annotations[annotation] = null;
+    }
     // With both labels and this condition, a machine controller would drain the node. In an
     // automatic pool we do that.
     if (!keepsSelection) draft.labels[marks.selected] = null;
-    if (found.reason !== undefined && (!isWaiting.has(found.reason) || hasRetryRequest(node)))
+    if (found.reason !== undefined && (!isWaiting.has(found.reason) || hasRetryRequest(node))) {
       draft.condition = conditionAt('CandidateForUpdate', now);
+    }
   },
   'add success': (draft, _, { vocabulary, now }) => {
-    if (vocabulary === 'gep') draft.labels[marks.updateSuccessful] = 'true';
-    else {
+    if (vocabulary === 'gep') {
+      draft.labels[marks.updateSuccessful] = 'true';
+    } else {
       draft.labels[marks.updateResult] = 'successful';
       draft.condition = conditionAt('UpdateSuccessful', now);
     }
@@ -229,8 +239,9 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.candidate] = null;
     draft.annotations[marks.drainRefused] = null;
     draft.annotations[marks.waitingSince] = null;
-    for (const effect of ['remove selected', 'drop claim', 'remove result'] as const)
+    for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) {
       writers[effect](draft, found, context, node);
+    }
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
     writers['remove soft taint'](draft, found, context, node);
@@ -307,8 +318,9 @@ function verdict(
   const written = labels[marks.updateResult];
   const message =
     annotations[marks.updateFailedReason] ?? annotations[marks.updateFailureMessage] ?? undefined;
-  if (written === 'failed' || labels[marks.updateFailed] === 'true')
+  if (written === 'failed' || labels[marks.updateFailed] === 'true') {
     return conditionAt('UpdateFailed', now, message);
+  }
   if (written === null) return conditionAt('CandidateForUpdate', now);
   if (results.includes('failed')) return conditionAt('UpdateFailed', now, failureMessage);
   return conditionAt(

@@ -87,8 +87,9 @@ export function inPlaceCondition(node: Node): Condition | undefined {
  */
 export function countRetryRequests(node: Node): number {
   const conditions = inPlaceConditions(node);
-  if (conditions.length === 1)
+  if (conditions.length === 1) {
     return conditions[0]?.message === 'Retrying failed in-place update' ? 1 : 0;
+  }
   return Math.min(conditions.filter(isReadyCondition).length, Math.max(0, conditions.length - 1));
 }
 

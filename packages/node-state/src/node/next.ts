@@ -76,15 +76,17 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
     error: { code, detail: `node ${node.metadata?.name} ${detail}`, help, allowed },
   });
   const row = rows.find(({ on }) => on === event);
-  if (row === undefined)
+  if (row === undefined) {
     return refuse(
       'EVENT_NOT_ALLOWED',
       `is ${from}, where ${event} cannot happen`,
       `use one of ${allowed.join(', ')}`,
     );
+  }
   const withoutCordon = found.cordoned ? undefined : helpWithoutCordon[event];
-  if (withoutCordon !== undefined)
+  if (withoutCordon !== undefined) {
     return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', withoutCordon);
+  }
 
   const other = event === 'move-seen' ? attemptAtOtherTarget(found) : undefined;
   if (other !== undefined) {
@@ -103,8 +105,9 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   const next = patches.reduce(applied, node);
   const { phase } = decodeNode(next);
   // An agent that never ended its attempt at this target is still updating.
-  if (phase === row.to || (phase === 'Updating' && row.to === 'Ready'))
+  if (phase === row.to || (phase === 'Updating' && row.to === 'Ready')) {
     return { ok: true, phase, patches: patches.map((patch) => nodePatch(node, patch)), node: next };
+  }
   return refuse(
     'MARKS_IN_THE_WAY',
     `would be ${phase} instead of ${row.to} after ${event}`,
@@ -118,8 +121,9 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
  */
 function attemptAtOtherTarget(found: NodeMarks): Attempt | undefined {
   const { attempt, claim, lastUpdate = '' } = found;
-  if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target)
+  if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target) {
     return undefined;
+  }
   const isOfLastUpdate =
     attempt.ended !== undefined && !isRunOver(found) && lastUpdate.startsWith(`${attempt.target}@`);
   return isOfLastUpdate ? undefined : attempt;
@@ -135,8 +139,9 @@ function endsAttempt(event: NodeEvent, found: NodeMarks): boolean {
 }
 
 function helpFor(event: NodeEvent, found: NodeMarks): string {
-  if (event === 'attempt-started')
+  if (event === 'attempt-started') {
     return `its target is ${found.claim?.target ?? 'not set'}, so start no other`;
+  }
   return 'remove the labels, annotations and conditions of the earlier update; decodeNode and lint show them';
 }
 
@@ -208,10 +213,11 @@ function claimOf(
   event: NodeEvent,
   { now, target = found.claim?.target }: Context,
 ): Claim {
-  if (target === undefined)
+  if (target === undefined) {
     throw new TypeError(
       `transitionNode: the option "target" is required for ${event}, because the node has none.`,
     );
+  }
   if (event !== 'taken-over') return { target, since: now };
   // Another claim, or a newer one, would cancel the ready mark of the previous orchestrator.
   return (
@@ -236,8 +242,9 @@ function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Con
     ...running,
     ...(target !== undefined && { target }),
   };
-  if (event === 'attempt-started')
+  if (event === 'attempt-started') {
     return { subresource: undefined, body: attemptPatch(node, begun) };
+  }
   const result = event === 'update-failed' ? 'failed' : 'successful';
   const attempt = { ...begun, ended: endOf(target, found.claim, now) };
   return {
@@ -251,7 +258,8 @@ function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Con
  * the last update.
  */
 function endOf(target: string | undefined, claim: Claim | undefined, now: string): string {
-  if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since))
+  if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since)) {
     return now;
+  }
   return new Date(Date.parse(claim.since) + 1).toJSON() ?? now;
 }

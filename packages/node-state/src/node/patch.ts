@@ -35,16 +35,18 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   // The status subresource ignores `spec`, so the cordon and the taint are not written and must not
   // get an owner.
   if (hasCondition && hasSpec) delete draft.annotations[marks.cordonOwner];
-  if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation])
+  if (hasCondition && draft.taints !== undefined && draft.annotations[taintOwnerAnnotation]) {
     draft.annotations[taintOwnerAnnotation] = '';
+  }
   const labels = changed(draft.labels, node.metadata?.labels ?? {});
   const annotations = changed(draft.annotations, node.metadata?.annotations ?? {});
   const metadata: { resourceVersion?: string; labels?: object; annotations?: object } = {};
-  if (node.metadata?.resourceVersion !== undefined)
+  if (node.metadata?.resourceVersion !== undefined) {
     metadata.resourceVersion = node.metadata.resourceVersion;
+  }
   if (labels !== undefined) metadata.labels = labels;
   if (annotations !== undefined) metadata.annotations = annotations;
-  if (hasCondition)
+  if (hasCondition) {
     return {
       subresource: 'status',
       body: {
@@ -54,6 +56,7 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
         },
       },
     };
+  }
   if (labels === undefined && annotations === undefined && !hasSpec) return undefined;
   return { subresource: undefined, body: hasSpec ? { metadata, spec } : { metadata } };
 }

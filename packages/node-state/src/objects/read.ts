@@ -94,18 +94,20 @@ const checkedKindOf = (found: unknown): string | undefined =>
   (found as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
 
 export function readingOf<T>(kind: Kind, shape: Shape, found: unknown): Reading<T> {
-  if (found === undefined || found === null)
+  if (found === undefined || found === null) {
     return {
       value: undefined,
       problems: [{ path: '', detail: 'expected an object, found nothing' }],
     };
+  }
   const checked = checkedKindOf(found);
   if (checked === undefined) {
     warnOfKind(found, kind);
     return readAs(found, shape);
   }
-  if (checked !== kind)
+  if (checked !== kind) {
     throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
+  }
   return found as Reading<T>;
 }
 

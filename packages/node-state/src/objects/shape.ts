@@ -204,13 +204,14 @@ const maximumValues = 100_000;
  */
 function sizeOf(value: unknown, most: number, depth: number): number {
   if (most <= 0 || depth === 0) return Infinity;
-  if (typeof value !== 'object' || value === null)
+  if (typeof value !== 'object' || value === null) {
     return isAbsent(value) ||
       typeof value === 'string' ||
       typeof value === 'boolean' ||
       Number.isFinite(value)
       ? 1
       : Infinity;
+  }
   if (timeOf(value) !== undefined) return Infinity;
   let size = 1;
   for (const entry of Object.values(value)) size += sizeOf(entry, most - size, depth - 1);

@@ -58,10 +58,12 @@ interface OrderOptions {
 export function orderOf(node: ObjectInput<Node>, options: OrderOptions): Order {
   requireOptions('orderOf', options, ['now', 'bootID']);
   const { bootID, checksum, digits = '' } = options;
-  if (typeof bootID !== 'string' || bootID === '')
+  if (typeof bootID !== 'string' || bootID === '') {
     throw new TypeError('orderOf: "bootID" must be a non-empty string.');
-  if (!/^\d{0,6}$/.test(digits))
+  }
+  if (!/^\d{0,6}$/.test(digits)) {
     throw new TypeError('orderOf: "digits" must be at most six digits.');
+  }
   const { claim = '', vocabulary, target, attempt: last } = readiness(node);
   // This clock may be behind, and an attempt that predates its claim would not use up the ready
   // mark.

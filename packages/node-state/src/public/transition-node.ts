@@ -269,11 +269,13 @@ export function transitionNode(
     event === 'slot-granted' || event === 'retargeted' ? ['now', 'target'] : ['now'],
   );
   const problem = kindProblem(node, 'Node');
-  if (problem !== undefined)
+  if (problem !== undefined) {
     throw new TypeError(`transitionNode: the first argument must be ${problem}`);
+  }
   const found = readableNode(node);
-  if (!found.metadata?.name)
+  if (!found.metadata?.name) {
     throw new TypeError('transitionNode: the first argument must be a Node with a name');
+  }
   const [mistake] = mistakesIn(event, options);
   if (mistake !== undefined) throw new TypeError(`transitionNode: ${mistake}`);
   const { now: _, message, ...given } = toPlain<Partial<EncodeContext>>(options);
@@ -301,11 +303,16 @@ function* mistakesIn(event: string, options: TransitionNodeOptions): Generator<s
   yield* nearMisses(options, optionNames, 'option');
   for (const name of ['target', 'owner', 'message'] as const) {
     const value: unknown = options[name];
-    if (value !== undefined && (typeof value !== 'string' || (value === '' && name !== 'message')))
+    if (
+      value !== undefined &&
+      (typeof value !== 'string' || (value === '' && name !== 'message'))
+    ) {
       yield `${name} must be a ${name === 'message' ? '' : 'non-empty '}string`;
-    else if (name !== 'message' && typeof value === 'string' && value.length > longestTarget)
+    } else if (name !== 'message' && typeof value === 'string' && value.length > longestTarget) {
       yield `${name} must have at most ${longestTarget} characters`;
+    }
   }
-  if (![undefined, 'gep', 'shipped'].includes(options.vocabulary))
+  if (![undefined, 'gep', 'shipped'].includes(options.vocabulary)) {
     yield 'vocabulary must be gep or shipped';
+  }
 }

@@ -52,8 +52,9 @@ export async function keepFirstConfig(
     ...settings.timeouts,
     kubeletHealth: Math.min(settings.timeouts.kubeletHealth, firstKubeletWait),
   };
-  if ((await untilHealthy({ ports, settings: { ...settings, timeouts }, signal })).is !== 'done')
+  if ((await untilHealthy({ ports, settings: { ...settings, timeouts }, signal })).is !== 'done') {
     return;
+  }
   const text = await ports.files.read(paths.inProgress);
   if (text !== undefined) await ports.files.write(paths.lastApplied, text, 0o600);
 }
@@ -80,8 +81,9 @@ export async function forgetUnstarted({ run }: Journal, files: FileSystem): Prom
   if (run?.failure !== undefined) return;
   const stored = await files.read(paths.inProgress);
   const applied = await files.read(paths.lastApplied);
-  if (stored && applied && Buffer.compare(stored, applied) !== 0)
+  if (stored && applied && Buffer.compare(stored, applied) !== 0) {
     await files.write(paths.inProgress, applied, 0o600);
+  }
 }
 
 async function cleanUp(

@@ -49,12 +49,14 @@ export async function carryOut(context: StepContext, memory: AgentMemory): Promi
     memory.step = undefined;
     context.ports.problems?.clear('jobs');
     if (outcome.is === 'pending' || outcome.is === 'withdrawn') return outcome.is;
-    if (outcome.is === 'failed') await recordFailure(outcome.failure, context);
-    else
+    if (outcome.is === 'failed') {
+      await recordFailure(outcome.failure, context);
+    } else {
       await context.record({
         done: [...context.run().done, step.name],
         jobs: slowJobs(context.run().jobs),
       });
+    }
     // Clear the last reconciliation's error now, because this one may take many more minutes.
     context.ports.problems?.clear('reconcile');
     if (outcome.is === 'restart') return 'restart';
@@ -96,8 +98,9 @@ async function carryOutStep(
     } catch (error) {
       signal.throwIfAborted();
       const detail = errorDetail(error);
-      if (error instanceof JobsPending)
+      if (error instanceof JobsPending) {
         return monotonic(ports.clock) < deadline ? following : overdue(step, detail, context);
+      }
       if (context.run().failure !== undefined && step.name !== 'report') {
         // The failure must still be reported. The next attempt repairs what this step could not.
         ports.logger.error(
@@ -113,8 +116,9 @@ async function carryOutStep(
         error instanceof JobUnknown
           ? (unknownUntil ?? monotonic(ports.clock) + settings.timeouts.step)
           : undefined;
-      if (monotonic(ports.clock) >= (unknownUntil ?? deadline))
+      if (monotonic(ports.clock) >= (unknownUntil ?? deadline)) {
         return failed('STEP_FAILED', `${step.name}: ${detail}`);
+      }
       ports.logger.error({ step: step.name, detail }, 'an update step failed and will be retried');
       ports.problems?.report('step', error);
       await ports.clock.sleep(pause, signal);

@@ -34,8 +34,9 @@ export async function checkContainerd(
 ): Promise<boolean> {
   const { ports, signal, memory = {} } = agent;
   // While a config is half applied, the files match neither the old config nor the new one.
-  if (journal.leftovers !== undefined || memory.containerdCheckedFor === journal.applied)
+  if (journal.leftovers !== undefined || memory.containerdCheckedFor === journal.applied) {
     return false;
+  }
   try {
     if (await needsRepair(mayRepair && memory.hasRepairedContainerd !== true, agent)) {
       await writeJournal(ports.files, { ...journal, leftovers: emptyPlan });

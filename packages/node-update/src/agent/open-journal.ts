@@ -32,8 +32,9 @@ export async function openJournal(agent: Agent): Promise<Journal> {
     return journal;
   }
   memory.damagedSince ??= monotonic(clock);
-  if (monotonic(clock) - memory.damagedSince < rebuildDelay)
+  if (monotonic(clock) - memory.damagedSince < rebuildDelay) {
     throw damagedState(hasLostConfig ? paths.inProgress : paths.journal);
+  }
   await files.write(paths.damagedJournal, bytes ?? '', 0o600);
   return rebuild(journal, agent);
 }
@@ -52,8 +53,9 @@ async function rebuild(old: Journal | undefined, agent: Agent): Promise<Journal>
   });
   await writeJournal(files, journal);
   // A run that only reports a failure still needs a config, to restore a fresh /etc from.
-  if (old !== undefined)
+  if (old !== undefined) {
     await files.write(paths.inProgress, JSON.stringify(applied ?? { spec: {} }), 0o600);
+  }
   logger.info({ copy: paths.damagedJournal }, 'rebuilt the journal');
   return journal;
 }

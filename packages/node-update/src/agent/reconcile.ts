@@ -68,11 +68,14 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
         delay > 0 &&
         journal.leftovers === undefined &&
         !(seen.node && readiness(seen.node).ready)
-      )
+      ) {
         return { then: 'wait', waitsFor: 'reconciliation delay', requeueAfter: delay, secretName };
-      if (journal.run?.failure !== undefined && journal.run.checksum !== seen.checksum)
+      }
+      if (journal.run?.failure !== undefined && journal.run.checksum !== seen.checksum) {
         await abandon(journal, journal.run, ports);
-      else await start(journal, seen, next.plan, next.order, agent);
+      } else {
+        await start(journal, seen, next.plan, next.order, agent);
+      }
       return { then: 'again', secretName };
     case 'report-applied': {
       // The config's kubelet updates the Node as soon as it runs, which wakes the agent.
@@ -82,8 +85,9 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
     }
     case 'wait':
       // If the node runs another OS version, applying the config again would be an update.
-      if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent))
+      if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent)) {
         return { then: 'again', secretName };
+      }
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await forgetAnsweredOrder(
         { ...seen, journal: await keepShared(journal, ports.files) },
@@ -99,8 +103,9 @@ async function wait(next: Waiting, seen: Observation, agent: Agent): Promise<Rec
   const isShown =
     next.for === 'retry' ||
     (await showHeldBack(reasonOf(next, seen.osHint), seen, agent.ports, report));
-  if (work === undefined)
+  if (work === undefined) {
     return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), ...timer };
+  }
   if (isShown) await work();
   return { then: isShown ? 'again' : 'again-soon', waitsFor: 'staging' };
 }
@@ -231,8 +236,9 @@ function withOutcome(journal: Journal, before: Run): Journal {
       ...(left && { leftovers: left }),
     };
   }
-  if (step === 'configure-mirrors' && run.defersMirrors === true)
+  if (step === 'configure-mirrors' && run.defersMirrors === true) {
     return { ...journal, leftovers: leftovers ?? emptyPlan };
+  }
   return step === 'report' && run.order !== undefined
     ? { ...journal, answered: run.order.claim }
     : journal;
@@ -254,8 +260,9 @@ async function reportApplied(
   { node, checksum, config }: Observation,
   { api }: Ports,
 ): Promise<boolean> {
-  if (node === undefined || checksum === undefined || config === undefined || isBadConfig(config))
+  if (node === undefined || checksum === undefined || config === undefined || isBadConfig(config)) {
     return false;
+  }
   return (await api.patchNode(withApplied(precondition(node), checksum, config))) !== undefined;
 }
 

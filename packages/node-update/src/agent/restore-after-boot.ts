@@ -27,11 +27,12 @@ export async function restoreAfterBoot(
   const seen = { ...journal, seenBoot: bootID };
   const next =
     (await withLostConfig(withoutJobs(seen), journal.applied, bootID, ports, settings)) ?? seen;
-  if (next !== seen)
+  if (next !== seen) {
     ports.logger.info(
       { boot: bootID },
       'units of the applied config are missing; applying it again',
     );
+  }
   await writeJournal(ports.files, next);
   return next;
 }
@@ -62,8 +63,9 @@ async function withLostConfig(
   // one.
   if (!(await hasLostUnits(config, failed, ports.files, settings))) return undefined;
   const plan = await withLost(emptyPlan, config, ports, settings);
-  if (run === undefined || failed === undefined)
+  if (run === undefined || failed === undefined) {
     return withRestoration(journal, applied, text, plan, ports);
+  }
   const leftovers = mergeLeftovers(journal.leftovers, plan);
   return {
     ...journal,
@@ -102,13 +104,15 @@ async function withRestoration(
   ports: Ports,
 ): Promise<Journal> {
   const { run, ...rest } = journal;
-  if (run?.failure !== undefined)
+  if (run?.failure !== undefined) {
     return { ...journal, leftovers: mergeLeftovers(journal.leftovers, plan) };
-  if (run?.finished === false && run.restores !== true)
+  }
+  if (run?.finished === false && run.restores !== true) {
     return {
       ...rest,
       leftovers: mergeLeftovers(await sweepLeftovers(journal.leftovers, run, ports), plan),
     };
+  }
   await ports.files.write(paths.inProgress, text, 0o600);
   return {
     ...rest,

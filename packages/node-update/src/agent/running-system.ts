@@ -24,8 +24,9 @@ export async function isDisproved(context: StepContext): Promise<boolean> {
     osUpdate === undefined ||
     done.includes('report') ||
     !osFailures.includes(failure.code)
-  )
+  ) {
     return false;
+  }
   return (
     (await context.ports.host.bootID()) !== osUpdate.bootID &&
     (await otherSystem(context)) === undefined
@@ -37,11 +38,12 @@ export async function otherSystem(context: StepContext): Promise<Failure | undef
   const wanted = osVersionOf(context.config);
   if (wanted === '') return undefined;
   const running = await readRunningOs(context.config, context);
-  if ('code' in running)
+  if ('code' in running) {
     return {
       code: 'STEP_FAILED',
       detail: `cannot determine the running OS version: ${running.detail}`,
     };
+  }
   return running.isWanted
     ? undefined
     : {
@@ -63,8 +65,9 @@ export async function readRunningOs(
     'code' in running ||
     !running.isWanted ||
     running.version === versionIn(facts.osRelease ?? '', 'PRETTY_NAME')
-  )
+  ) {
     return running;
+  }
   return runningOs(wanted, {
     ...facts,
     previous: osVersionOf(usable(await readApplied(ports.files))),

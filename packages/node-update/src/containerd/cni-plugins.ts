@@ -42,13 +42,15 @@ export async function forwardCniPlugins(
       typeof folder !== 'string' ||
       !folder.startsWith('/') ||
       folder === containerdPaths.cniPlugins
-    )
+    ) {
       continue;
+    }
     for (const name of (await files.list?.(folder)) ?? standardPlugins) {
       const from = `${containerdPaths.cniPlugins}/${name}`;
       const to = `${folder}/${name}`;
-      if (unmanaged.includes(from) || !(await exists(files, to)) || (await exists(files, from)))
+      if (unmanaged.includes(from) || !(await exists(files, to)) || (await exists(files, from))) {
         continue;
+      }
       await files.write(from, `#!/bin/sh\nexec '${to.replaceAll("'", "'\\''")}' "$@"\n`, 0o755);
     }
   }

@@ -109,10 +109,11 @@ function registryEdits(config: Table, plugin: string, hasRegistries: boolean): r
   const isInline =
     Object.keys(tableOf(mirrors)).length > 0 ||
     Object.values(tableOf(configs)).some((host) => 'tls' in tableOf(host));
-  if (isInline && hasRegistries)
+  if (isInline && hasRegistries) {
     throw new Error(
       "registry.mirrors and registry.configs.*.tls cannot be combined with the pool's registries",
     );
+  }
   if (hasRegistries) return [set([plugin, 'registry', 'config_path'], containerdPaths.registries)];
   return isInline
     ? [

@@ -150,8 +150,9 @@ function check(config: Table, settings: ContainerdSettings, release: string | un
   const differenceTo = (isThorough: boolean) =>
     firstDifference(config, withSettings(config, settings, release, isThorough));
   const difference = differenceTo(true) && differenceTo(false);
-  if (difference !== undefined)
+  if (difference !== undefined) {
     throw new Error(`${difference.join('.')} would not have the value that the pool needs`);
+  }
   checkDefaultRuntime(config, release);
 }
 
@@ -162,13 +163,14 @@ function withImport(all: Table, file: Table, release: string | undefined): Table
   const disabled = {
     disabled_plugins: [all, file].flatMap((each) => listOf(each['disabled_plugins'])),
   };
-  if (mayBeRelease1(all, release) && own < 3)
+  if (mayBeRelease1(all, release) && own < 3) {
     return {
       ...all,
       ...file,
       ...disabled,
       plugins: { ...tableOf(all['plugins']), ...tableOf(file['plugins']) },
     };
+  }
   const over = upgraded(file, release);
   if (before < 3 && own < 3) return { ...merged(all, over), ...disabled };
   // Before 2.3, an import of version 3 makes containerd skip the conversion of what came before.

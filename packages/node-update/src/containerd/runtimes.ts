@@ -95,8 +95,9 @@ export function runtimeEdits(
 /** @throws Error if no pod can start with the default runtime */
 export function checkDefaultRuntime(config: Table, release: string | undefined): void {
   const runtimes = runtimesOf(config, release);
-  if (!typeOf(runtimes, runtimes.defaultName))
+  if (!typeOf(runtimes, runtimes.defaultName)) {
     throw new Error(
       `the default runtime "${runtimes.defaultName}" has no table with a runtime_type`,
     );
+  }
 }

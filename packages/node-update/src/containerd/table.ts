@@ -37,8 +37,9 @@ export function edited(table: Table, [[key = '', ...rest], change]: Edit): Table
   const present = valueAt(table, [key]);
   if (present === undefined && change(undefined) === undefined) return table;
   if (rest.length === 0) return { ...table, [key]: change(present) };
-  if (present !== undefined && !isRecord(present))
+  if (present !== undefined && !isRecord(present)) {
     throw new Error(`cannot set ${rest.join('.')}, because ${key} is not a table`);
+  }
   return { ...table, [key]: edited(tableOf(present), [rest, change]) };
 }
 
@@ -57,8 +58,9 @@ export const merged = (under: Table, over: Table): Table =>
  * gardener-node-agent writes for it.
  */
 export function firstDifference(one: unknown, other: unknown): Path | undefined {
-  if (!isRecord(one) && !isRecord(other))
+  if (!isRecord(one) && !isRecord(other)) {
     return isDeepStrictEqual(plain(one), plain(other)) ? undefined : [];
+  }
   for (const key of Object.keys({ ...tableOf(one), ...tableOf(other) })) {
     const rest = firstDifference(tableOf(one)[key], tableOf(other)[key]);
     if (rest !== undefined) return [key, ...rest];

@@ -26,12 +26,15 @@ export function isAtLeast(
  */
 export function versionOf(config: Table, release: string | undefined): number {
   const version = config['version'] ?? 1n;
-  if (typeof version !== 'bigint' || version < 1n || version > 4n)
+  if (typeof version !== 'bigint' || version < 1n || version > 4n) {
     throw new Error('version must be 1, 2, 3 or 4');
-  if (version === 3n && isAtLeast(release, 2, 0) === false)
+  }
+  if (version === 3n && isAtLeast(release, 2, 0) === false) {
     throw new Error('version 3 needs containerd 2.0 or newer');
-  if (version === 4n && isAtLeast(release, 2, 3) === false)
+  }
+  if (version === 4n && isAtLeast(release, 2, 3) === false) {
     throw new Error('version 4 needs containerd 2.3 or newer');
+  }
   return Number(version);
 }
 
@@ -90,6 +93,7 @@ export function checkPluginNames(config: Table): void {
     ...pluginLists.flatMap((key) => listOf(config[key]).map(String)),
   ];
   const short = names.find((name) => name.split('.').length < 4);
-  if (short !== undefined)
+  if (short !== undefined) {
     throw new Error(`the plugin ${short} needs its full name, such as ${criPlugin}`);
+  }
 }

@@ -18,8 +18,9 @@ export async function writeFirstKubeconfig(context: CredentialContext): Promise<
   if (
     (await files.read(paths.bootstrapToken)) === undefined &&
     (await files.read(paths.kubeletClientCertificate)) === undefined
-  )
+  ) {
     return;
+  }
   logger.info({ path }, 'the agent has no kubeconfig and asks for a certificate');
   const kubeconfig = await insist(
     () => newAgentKubeconfig(context, (...wanted) => requestByAnyMeans(context, true, ...wanted)),
@@ -27,12 +28,14 @@ export async function writeFirstKubeconfig(context: CredentialContext): Promise<
     context.signal,
   );
   if (kubeconfig === undefined) return;
-  if ('text' in kubeconfig) await files.write(path, kubeconfig.text, 0o600);
-  else
+  if ('text' in kubeconfig) {
+    await files.write(path, kubeconfig.text, 0o600);
+  } else {
     logger.error(
       { detail: kubeconfig.problem, help: 'set apiServer in the config file' },
       'cannot create a kubeconfig for the agent',
     );
+  }
 }
 
 const firstPause = 1000;

@@ -63,8 +63,9 @@ export async function withOtherAuthorities(
     target === undefined ||
     render(target) !== text ||
     !('certificate-authority-data' in target.cluster)
-  )
+  ) {
     return undefined;
+  }
   const changed = render({ ...target, cluster: withAuthorities(target.cluster, { data }) });
   return changed === text ? undefined : changed;
 }

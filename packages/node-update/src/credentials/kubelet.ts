@@ -16,8 +16,9 @@ export async function kubeletLacks({
   const certificate = await files.read(paths.kubeletClientCertificate);
   if (certificate === undefined) return `${paths.kubeletClientCertificate} is not there`;
   const validity = validityOf(certificate);
-  if (validity !== undefined && validity.to <= clock.now())
+  if (validity !== undefined && validity.to <= clock.now()) {
     return `${paths.kubeletClientCertificate} has expired`;
+  }
   const kubeconfig = await files.read(paths.kubeletKubeconfig);
   if (kubeconfig === undefined) return `${paths.kubeletKubeconfig} is not there`;
   if (access === undefined) return undefined;
@@ -62,8 +63,9 @@ export async function forgetBootstrapCredentials(
 ): Promise<string | undefined> {
   const { files } = context.ports;
   const left: string[] = [];
-  for (const path of [paths.kubeletBootstrapKubeconfig, paths.bootstrapToken])
+  for (const path of [paths.kubeletBootstrapKubeconfig, paths.bootstrapToken]) {
     if (await files.read(path)) left.push(path);
+  }
   if (left.length === 0) return undefined;
   const reason = await kubeletLacks(context);
   if (reason !== undefined) return reason;
@@ -99,8 +101,12 @@ export async function bootstrapKubelet(agent: CredentialContext): Promise<void> 
     token: new TextDecoder().decode(token).trim(),
   });
   const present = await files.read(paths.kubeletBootstrapKubeconfig);
-  if (present !== undefined && !(await isBetter(agent, wanted, new TextDecoder().decode(present))))
+  if (
+    present !== undefined &&
+    !(await isBetter(agent, wanted, new TextDecoder().decode(present)))
+  ) {
     return;
+  }
   await files.write(paths.kubeletBootstrapKubeconfig, wanted, 0o600);
   logger.info(
     { path: paths.kubeletBootstrapKubeconfig },

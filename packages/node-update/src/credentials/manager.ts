@@ -149,11 +149,12 @@ export function createCredentialManager(
         if (isTimeToTry && !isAsking) void renew(isOver);
         await bootstrapKubelet(agent);
         // The agent may need the token itself.
-        if (!mustRenew)
+        if (!mustRenew) {
           logOnce(
             await forgetBootstrapCredentials(agent),
             'keeping the bootstrap credentials of the kubelet',
           );
+        }
         return false;
       }),
   };

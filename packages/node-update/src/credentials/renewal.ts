@@ -22,8 +22,9 @@ export async function newAgentKubeconfig(
   request: (subject: CertificateSubject, destination: Destination) => Promise<ClientCertificate>,
 ): Promise<NewKubeconfig> {
   const destination = await destinationOf(agent);
-  if (destination === undefined)
+  if (destination === undefined) {
     return { problem: `${agent.settings.agentKubeconfig} names no API server` };
+  }
   const certificate = await request(await agentSubject(agent), destination);
   const trial = await tryKubeconfigs(agent, [
     renderKubeconfig(destination.cluster, destination.authorities, certificate),

@@ -27,11 +27,12 @@ export const createTokenSync = (
   return {
     sync: async () => {
       const failures = await inTurn(() => writeTokens(tokens, api, files));
-      for (const { token, error } of failures.filter((failure) => isForbidden(failure.error)))
+      for (const { token, error } of failures.filter((failure) => isForbidden(failure.error))) {
         logger?.error(
           { secret: token.secretName, path: token.path, detail: messageOf(error) },
           'the agent may not read a token',
         );
+      }
       for (const { error } of failures) if (!isForbidden(error)) throw error;
     },
   };
@@ -41,15 +42,17 @@ export const createTokenSync = (
 export async function writeTokens(tokens: readonly TokenFile[], api: ClientApi, files: FileSystem) {
   const write = async ({ secretName, dataKey = 'token', path }: TokenFile): Promise<void> => {
     const token = (await api.getSecret(secretName))?.data?.[dataKey];
-    if (!token)
+    if (!token) {
       throw missingSecret(secretName, `Secret ${secretName} has no ${dataKey} for ${path}`);
+    }
     const next = Buffer.from(token, 'base64');
     const present = await files.read(path);
     if (present === undefined || !next.equals(present)) await files.write(path, next, tokenMode);
   };
   const failures: { readonly token: TokenFile; readonly error: unknown }[] = [];
-  for (const token of tokens)
+  for (const token of tokens) {
     await write(token).catch((error: unknown) => failures.push({ token, error }));
+  }
   return failures;
 }
 

@@ -78,13 +78,16 @@ export function decideNext({
       order,
     };
   }
-  if (run !== undefined && !run.finished)
+  if (run !== undefined && !run.finished) {
     return isReplaced(run, checksum, node) ? { do: 'abandon', run } : { do: 'continue', run };
+  }
   if (checksum === undefined) return { do: 'wait', for: 'config' };
-  if (run?.failure !== undefined && run.checksum === checksum && !isAsked)
+  if (run?.failure !== undefined && run.checksum === checksum && !isAsked) {
     return { do: 'wait', for: 'retry' };
-  if (isApplied(journal, checksum))
+  }
+  if (isApplied(journal, checksum)) {
     return answer(checksum, node, isAsked ? order : undefined, isOtherOs);
+  }
   if (plan === undefined) return { do: 'wait', for: 'config' };
   if ('code' in plan) return { do: 'wait', for: 'corrected-config', problem: plan };
   // Only an ordered run can fail. A retry must report a result, even if the remaining work needs no
@@ -155,10 +158,12 @@ function answer(
   const plan = isOtherOs
     ? { ...emptyPlan, flags: { ...noFlags, operatingSystem: true } }
     : emptyPlan;
-  if (order !== undefined && (isOtherOs || !readMarks(node).results.includes('successful')))
+  if (order !== undefined && (isOtherOs || !readMarks(node).results.includes('successful'))) {
     return { do: 'start', plan, order };
-  if (node.metadata?.annotations?.[marks.appliedChecksum] !== checksum)
+  }
+  if (node.metadata?.annotations?.[marks.appliedChecksum] !== checksum) {
     return { do: 'report-applied' };
+  }
   // After a late rollback, the plan makes the Node show that it runs the wrong operating system.
   return { do: 'wait', for: 'change', ...(isOtherOs && { plan }) };
 }

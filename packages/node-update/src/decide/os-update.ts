@@ -66,15 +66,17 @@ export function decideOsUpdate(
   if (record.state === 'running' && facts.hasBegun === false) return { do: 'run' };
   const mayRunAgain = record.runs - (record.knownRuns ?? 0) < interruptedRuns;
   if (hasRebooted) {
-    if (mayRunAgain && finalFailure === undefined && isUnfinished(record, facts))
+    if (mayRunAgain && finalFailure === undefined && isUnfinished(record, facts)) {
       return { do: 'run' };
+    }
     const reboot = `the node rebooted into ${facts.version} instead of ${facts.wanted}`;
     // Here a reboot by the command cannot be distinguished from a power loss.
-    if (record.state === 'running')
+    if (record.state === 'running') {
       return fail(
         'OS_ROLLED_BACK',
         `${reboot} before the OS update command ended${facts.hint ?? ''}`,
       );
+    }
     const before = record.failure === undefined ? '' : `; before, ${record.failure.detail}`;
     return fail(
       'OS_ROLLED_BACK',

@@ -52,12 +52,14 @@ export function decideStaging({
   now,
 }: StagingFacts): StagingDecision {
   const next = image !== undefined ? 'image' : os === 'wanted' || os === 'begun' ? 'os' : undefined;
-  if (next === undefined && missed !== undefined)
+  if (next === undefined && missed !== undefined) {
     return { state: 'skipped', detail: `cannot pull the sandbox image: ${missed}` };
-  if (next === undefined)
+  }
+  if (next === undefined) {
     return os === 'no-command'
       ? { state: 'skipped', detail: 'the agent has no osStageCommand for the OS' }
       : { state: 'staged' };
+  }
   const mode = node.metadata?.annotations?.[marks.stagingMode];
   if (mode === 'never') return { state: 'skipped', detail: `${marks.stagingMode} is never` };
   if (shortage !== undefined) return { state: 'skipped', detail: shortage };
@@ -72,11 +74,13 @@ export function decideStaging({
   const { candidate, selected } = readMarks(node);
   const isTurn =
     (candidate && selected) || stagingOf(node).request?.checksum === checksum || os === 'begun';
-  if (!isTurn && next === 'os' && mode !== 'always')
+  if (!isTurn && next === 'os' && mode !== 'always') {
     return { state: 'waiting', detail: 'the OS is staged when the rollout asks for it' };
+  }
   const wait = isTurn ? 0 : seenAt + stagingDelay(node) - now;
-  if (wait > 0)
+  if (wait > 0) {
     return { state: 'waiting', detail: 'downloads are spread over time', requeueAfter: wait };
+  }
   return {
     state: 'staging',
     detail: next === 'os' ? 'running osStageCommand' : `fetching ${image}`,

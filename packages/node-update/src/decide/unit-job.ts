@@ -33,8 +33,9 @@ export function followJob(job: UnitJob, state: UnitState, bootID: string): UnitJ
   const crash = hasCrashed && {
     failure: `systemd is starting ${job.unit} again because the unit crashed (restart ${restarts})`,
   };
-  if (isBusy(state))
+  if (isBusy(state)) {
     return { ...job, phase: hasRun ? 'running' : 'queued', restarts, isSlow: true, ...crash };
+  }
   if (hasSucceeded(job, state, hasRun)) return { ...job, phase: 'done', isSlow: true };
   if (!hasRun && state.activeState === 'inactive') {
     const causes = 'the job was cancelled, a dependency failed, or the unit ran and was unloaded';
@@ -69,8 +70,9 @@ function hasSucceeded(
   if (command === 'stop') return activeState === 'inactive' || activeState === 'failed';
   // A job that is cancelled in the queue leaves the unit as it was. So does one whose dependency
   // failed.
-  if (activeState === 'active' || activeState === 'reloading')
+  if (activeState === 'active' || activeState === 'reloading') {
     return hasRun || invocation === undefined;
+  }
   // systemd also reports inactive and success for a unit that does not exist.
   return (
     activeState === 'inactive' &&

@@ -34,8 +34,9 @@ export async function repeat(
       }
     } catch (error) {
       if (signal.aborted) return;
-      if (messageOf(error) !== logged)
+      if (messageOf(error) !== logged) {
         ports.logger.error({ check: name, detail: messageOf(error) }, 'found a problem');
+      }
       logged = messageOf(error);
       ports.problems?.report(name, error);
     }

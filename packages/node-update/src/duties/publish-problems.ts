@@ -25,26 +25,29 @@ export async function publishProblems(
       await changes.wait(ports.clock, checkEvery, signal);
       await ports.clock.sleep(gatherFor, signal);
       const node = await currentNode(ports);
-      if (node === undefined && !wasAbsent)
+      if (node === undefined && !wasAbsent) {
         ports.logger.info(
           { help: 'on a machine that has already joined, check nodeName or the host name' },
           'the Node does not exist',
         );
+      }
       wasAbsent = node === undefined;
       const wanted =
         problems.current().length === 0 ? undefined : JSON.stringify(problems.current());
-      if (node !== undefined && node.metadata?.annotations?.[marks.agentProblems] !== wanted)
+      if (node !== undefined && node.metadata?.annotations?.[marks.agentProblems] !== wanted) {
         await ports.api.patchNode({
           metadata: { annotations: { [marks.agentProblems]: wanted ?? null } },
         });
+      }
       logged = undefined;
     } catch (error) {
       if (signal.aborted) return;
-      if (messageOf(error) !== logged)
+      if (messageOf(error) !== logged) {
         ports.logger.error(
           { detail: messageOf(error) },
           "cannot update the Node's list of problems",
         );
+      }
       logged = messageOf(error);
     }
   }

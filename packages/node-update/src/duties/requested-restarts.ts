@@ -31,8 +31,9 @@ export const requestedRestarts =
       (await ports.api.patchNode({
         metadata: { resourceVersion, annotations: { [annotation]: null } },
       })) === undefined
-    )
+    ) {
       return;
+    }
     const units = new Set(
       request.split(',').map((name) => `${name.trim().replace(/\.service$/u, '')}.service`),
     );
@@ -44,13 +45,14 @@ export const requestedRestarts =
         ports.logger.info({ unit }, 'restarted a unit on request');
       } catch (error) {
         signal.throwIfAborted();
-        if (error instanceof UnitBusy)
+        if (error instanceof UnitBusy) {
           ports.logger.info({ unit }, 'a unit that was restarted on request is still starting');
-        else
+        } else {
           ports.logger.error(
             { unit, detail: messageOf(error) },
             'cannot restart a unit on request',
           );
+        }
       }
     }
     if (isOwnListed) own.restart();

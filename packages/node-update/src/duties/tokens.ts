@@ -51,8 +51,9 @@ export function createTokenKeeper(
         own.length > 0 ? ownPeriod : Infinity,
       );
       const list = JSON.stringify(tokens);
-      if (!isForced && last?.list === list && monotonic(clock) - last.at < period)
+      if (!isForced && last?.list === list && monotonic(clock) - last.at < period) {
         return { unreadable, failures: [] };
+      }
       const failures = await writeTokens(tokens, api, files);
       last = failures.length === 0 ? { list, at: monotonic(clock) } : undefined;
       return { unreadable, failures };
@@ -66,9 +67,11 @@ export function createTokenKeeper(
     // A key rotation does not wait for a Secret that is forbidden, or that Gardener names and has
     // not filled. `keep` reports those.
     sync: async () => {
-      for (const { token, error } of (await write(true)).failures)
-        if (!isForbidden(error) && (own.includes(token) || !(error instanceof ProblemError)))
+      for (const { token, error } of (await write(true)).failures) {
+        if (!isForbidden(error) && (own.includes(token) || !(error instanceof ProblemError))) {
           throw error;
+        }
+      }
     },
   };
 }

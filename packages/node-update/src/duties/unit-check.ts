@@ -40,19 +40,22 @@ export interface Finding {
 export function judgeUnit(state: UnitState, shouldRun: boolean, now: number): Finding | undefined {
   const { unit, activeState } = state;
   const finding = (is: Finding['is'], detail: string): Finding => ({ unit, is, detail });
-  if (state.subState.startsWith('auto-restart'))
+  if (state.subState.startsWith('auto-restart')) {
     return state.result === 'success'
       ? undefined
       : finding('crashing', `failed (${state.result}) and waits for its restart`);
-  if (activeState === 'activating' || activeState === 'deactivating')
+  }
+  if (activeState === 'activating' || activeState === 'deactivating') {
     return now - (state.changed ?? now) < stuckAfter
       ? finding('progressing', activeState)
       : finding('unhealthy', `${activeState} for more than ${stuckAfter / 60_000} minutes`);
+  }
   if (state.hasJob === true) return finding('progressing', 'waiting for another unit');
-  if (!shouldRun)
+  if (!shouldRun) {
     return activeState === 'active'
       ? finding('unhealthy', 'running although it is disabled')
       : undefined;
+  }
   if (activeState === 'failed') return finding('unhealthy', 'failed');
   if (activeState !== 'inactive') return undefined;
   if (state.loadState !== 'loaded') return finding('unhealthy', state.loadState);
@@ -67,10 +70,12 @@ export function conditionOf(
       .flatMap(({ unit, is, detail }) => (kinds.includes(is) ? [`${unit}: ${detail}`] : []))
       .join('; ')
       .slice(0, 4096);
-  if (list('unhealthy') !== '')
+  if (list('unhealthy') !== '') {
     return { status: 'False', reason: 'UnhealthyUnits', message: list('unhealthy') };
-  if (findings.length > 0)
+  }
+  if (findings.length > 0) {
     return { status: 'True', reason: 'ProgressingUnits', message: list('progressing', 'crashing') };
+  }
   return {
     status: 'True',
     reason: 'AllUnitsHealthy',
@@ -109,10 +114,11 @@ export function unitCheck(
       .map(({ unit, detail }) =>
         unitProblem(isSlow(unit) ? 'UNIT_STARTING' : 'UNIT_FAILED', unit, detail),
       );
-    if (states !== undefined)
+    if (states !== undefined) {
       await writeCondition(setCondition, findings, context).catch((error: unknown) =>
         errors.push(error),
       );
+    }
     return throwAll(errors);
   };
 }
@@ -129,8 +135,9 @@ async function writeCondition(
   if (
     name === undefined ||
     (before?.status === status && before.reason === reason && before.message === message)
-  )
+  ) {
     return;
+  }
   const now = new Date(ports.clock.now()).toISOString().replace(/\.\d+/u, '');
   const condition = {
     type,

@@ -45,8 +45,9 @@ export function createMemoryApi(initial: Cluster, effect: (effect: string) => vo
       const { resourceVersion } = (
         body as { readonly metadata: { readonly resourceVersion?: string } }
       ).metadata;
-      if (resourceVersion !== undefined && resourceVersion !== node.metadata?.resourceVersion)
+      if (resourceVersion !== undefined && resourceVersion !== node.metadata?.resourceVersion) {
         return undefined;
+      }
       effect('patch node');
       setNode((before) => mergePatch(before, body) as Node);
       return node;

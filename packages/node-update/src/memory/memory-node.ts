@@ -105,10 +105,12 @@ export function createMemoryNode(
     const text = unit === undefined ? verb : `${verb} ${unit}`;
     effect(text);
     jobs.push(text);
-    if (verb === 'restart' && unit !== undefined && options.failingUnits?.includes(unit))
+    if (verb === 'restart' && unit !== undefined && options.failingUnits?.includes(unit)) {
       throw new Error(`the job "${text}" failed`);
-    if (text === `restart ${kubeletUnit}` && options.signsKubelet !== false)
+    }
+    if (text === `restart ${kubeletUnit}` && options.signsKubelet !== false) {
       await startMemoryKubelet(files, put);
+    }
   };
 
   const note = (fields: object, message: string): void => {

@@ -51,8 +51,9 @@ export async function hasLostUnits(
   settings: Settings,
 ): Promise<boolean> {
   const shared = new Set(unitPaths(other ?? config, settings));
-  for (const path of unitPaths(config, settings))
+  for (const path of unitPaths(config, settings)) {
     if (shared.has(path) && !(await exists(files, path))) return true;
+  }
   return false;
 }
 

@@ -29,27 +29,31 @@ export function runningOs(
   wanted: string,
   { osRelease, osVersionField: field, previous = '' }: OsFacts,
 ): RunningOs | PlanProblem {
-  if (osRelease === undefined)
+  if (osRelease === undefined) {
     return { code: 'OS_RELEASE_MISSING', detail: '/etc/os-release does not exist' };
+  }
   const read = (name: string) =>
     field === undefined || field === name ? versionIn(osRelease, name) : undefined;
   const named = read('PRETTY_NAME');
   const id = field === 'PRETTY_NAME' ? undefined : read(field ?? 'VERSION_ID');
   const version = named === undefined || (id !== undefined && refines(id, named)) ? id : named;
-  if (version === undefined)
+  if (version === undefined) {
     return {
       code: 'OS_VERSION_NOT_FOUND',
       detail: `/etc/os-release has no version in ${field ?? 'PRETTY_NAME or VERSION_ID'}`,
     };
+  }
   // Gardener ignores the suffix of a version that it compares with PRETTY_NAME.
-  if (version === named ? isInLine(version, wanted) : isExactlyInLine(version, wanted))
+  if (version === named ? isInLine(version, wanted) : isExactlyInLine(version, wanted)) {
     return { version, isWanted: true };
+  }
   const other = { version, isWanted: false };
   if (id === undefined || named === undefined) return other;
   // Parts that a field lacks count as 0, so 15.6 can show 15.6.0.
   const parts = numbersOf(wanted).findLastIndex((part) => part !== 0n) + 1;
-  if (!isExactlyInLine(id, wanted))
+  if (!isExactlyInLine(id, wanted)) {
     return [named, id].every((each) => numbersOf(each).length < parts) ? { ...other, hint } : other;
+  }
   if (previous === '' || previous === wanted) return { version: id, isWanted: true };
   // The old system may have had this VERSION_ID too, as in an update from 24.04.2 to 24.04.0.
   if (isInLine(version, previous) || isInLine(previous, id)) return other;

@@ -98,13 +98,15 @@ function needsOsUpdate(
   if (wanted === '') return false;
   const running = runningOs(wanted, { ...facts, previous });
   if ('code' in running) return running;
-  if (running.isWanted || applied === undefined || inPlaceSpecOf(applied).value === undefined)
+  if (running.isWanted || applied === undefined || inPlaceSpecOf(applied).value === undefined) {
     return false;
-  if (facts.osVersionField === undefined && !isComparable(wanted))
+  }
+  if (facts.osVersionField === undefined && !isComparable(wanted)) {
     return {
       code: 'OS_VERSION_INCOMPARABLE',
       detail: `the OS version ${wanted} cannot be compared with the running ${running.version}`,
     };
+  }
   // Outside PRETTY_NAME, a new suffix is a new version.
   return previous !== wanted && (!isInLine(previous, wanted) || isInLine(running.version, wanted));
 }
@@ -126,8 +128,9 @@ function withContainerd(
   const containerd = {
     registries: [...new Set([...(plan.containerd?.registries ?? []), ...upstreams])],
   };
-  if (containerdSettingsOf(desired) === undefined)
+  if (containerdSettingsOf(desired) === undefined) {
     return upstreams.length === 0 ? plan : { ...plan, containerd };
+  }
   // config.toml cannot tell: gardener-node-agent writes it before a drain, and restarts containerd
   // afterwards.
   const isSame = isDeepStrictEqual(readAtStart(applied), readAtStart(desired));

@@ -29,8 +29,9 @@ export async function parseText(text: string): Promise<unknown> {
 export async function readConfig(bytes: Uint8Array): Promise<OperatingSystemConfig | BadConfig> {
   try {
     const value = await parseText(new TextDecoder().decode(bytes));
-    if (!isConfig(value))
+    if (!isConfig(value)) {
       return { code: 'PARSE', detail: 'the text is not an OperatingSystemConfig with a spec' };
+    }
     const problem = checkConfig(value);
     return problem === undefined
       ? withoutEmptyKeys(value)

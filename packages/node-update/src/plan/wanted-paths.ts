@@ -39,8 +39,9 @@ export async function removerFor(
     (await files.locate?.(path)) ?? posix.normalize(path);
   return async (path) => {
     const ending = `/${posix.basename(path)}`;
-    for (const other of wanted)
+    for (const other of wanted) {
       if (other.endsWith(ending) && (await locate(other)) === (await locate(path))) return false;
+    }
     await files.remove(path);
     return true;
   };

@@ -51,8 +51,9 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
   const noted = pools.find((each) => each.noted !== undefined)?.noted;
   if (noted !== undefined) return save(noted);
   // The controller removes the report of a deleted pool, which the cached list may still have.
-  if (given.isConfirmed !== true && pools.some(({ isMissing }) => isMissing))
+  if (given.isConfirmed !== true && pools.some(({ isMissing }) => isMissing)) {
     return { do: 'confirm' };
+  }
   const body = notesPatch(node, reportNotes(node, pools, true));
   if (body !== undefined) return { do: 'patch', body };
   // Questions come last, or slow ones of several pools would leave no time for anything else.
@@ -144,12 +145,14 @@ function afterAnswer(
 ): PoolJournal | undefined {
   const { staged, success } = journal;
   // The next round may need other downloads.
-  if (staged !== undefined && (state === 'up-to-date' || staged.revision !== revision))
+  if (staged !== undefined && (state === 'up-to-date' || staged.revision !== revision)) {
     return { ...journal, staged: undefined };
+  }
   const ofHost = onRequest === true ? 'up-to-date' : state;
   // Someone else has brought the host up to date since its relapse.
-  if (ofHost === 'up-to-date' && success !== undefined && success.at === undefined)
+  if (ofHost === 'up-to-date' && success !== undefined && success.at === undefined) {
     return { ...journal, success: undefined };
+  }
   if (ofHost !== 'outdated' || success?.at === undefined) return undefined;
   const isSoon = success.revision === revision && now - success.at <= Math.max(hour, 2 * interval);
   return { ...journal, success: isSoon ? { revision, relapses: success.relapses + 1 } : undefined };
@@ -168,8 +171,9 @@ function stagingFor(
 ): { readonly staging?: StagingReport; readonly dueIn?: number } {
   if (prepare === undefined || state === 'up-to-date') return {};
   if (staged?.failures === 0) return { staging: { state: 'staged', checksum, os: 'begun' } };
-  if (node.metadata?.annotations?.[marks.stagingMode] === 'never')
+  if (node.metadata?.annotations?.[marks.stagingMode] === 'never') {
     return { staging: { state: 'skipped', checksum, detail: `${marks.stagingMode} is never` } };
+  }
   const isAsked = stagingOf(node).request?.checksum === checksum;
   const isWanted = state === 'outdated' && !isKeptBack && isAsked;
   if (staged !== undefined) {
@@ -180,10 +184,11 @@ function stagingFor(
     const dueIn = now < staged.at ? 0 : staged.at + stagingBackoff(staged.failures) - now;
     return isWanted ? { staging, dueIn } : { staging };
   }
-  if (isWanted)
+  if (isWanted) {
     return {
       staging: { state: 'staging', checksum, detail: 'running prepare', os: 'begun' },
       dueIn: 0,
     };
+  }
   return { staging: { state: 'waiting', checksum, os: 'wanted' } };
 }

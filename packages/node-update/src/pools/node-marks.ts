@@ -39,8 +39,9 @@ export function reportNotes(node: Node, pools: readonly Shown[], areAll = false)
       full && (isShown(full, hostReportOf(seen)) ? own[marks.hostReport] : JSON.stringify(full));
     const shown = staging && { ...staging, applied: found[marks.appliedChecksum] };
     const notes = { ...own, ...changedNotes(seen, { [marks.hostReport]: text }, shown) };
-    for (const mark of [marks.hostReport, marks.staging, marks.stagingRequest])
+    for (const mark of [marks.hostReport, marks.staging, marks.stagingRequest]) {
       wanted.set(keyOf(mark), notes[mark] ?? null);
+    }
   }
   return Object.fromEntries([...wanted].filter(([key, value]) => (found[key] ?? null) !== value));
 }
@@ -54,8 +55,9 @@ function isShown(report: HostReport, shown: HostReport | undefined): boolean {
     shown?.revision !== report.revision ||
     shown.state !== report.state ||
     shown.agentLevel !== agentLevel
-  )
+  ) {
     return false;
+  }
   if (shown.heard !== report.heard || shown.onRequest !== report.onRequest) return false;
   const age = Date.parse(report.at) - Date.parse(shown.at);
   return age >= 0 && age < (shown.detail === report.detail ? 6 * hour : 30 * minute);

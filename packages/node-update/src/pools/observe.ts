@@ -136,8 +136,9 @@ async function readCluster(
   // An agreement that was given while the agent could not look may be old.
   if (monotonic(ports.clock) - (memory.readAt ?? 0) > minute) memory.hasAsked = false;
   memory.readAt = monotonic(ports.clock);
-  if (run?.step === 'report' && run.failure === undefined)
+  if (run?.step === 'report' && run.failure === undefined) {
     memory.kubelet = await readKubelet(kubelet, ports, signal);
+  }
   if (node === undefined || run !== undefined) return { node, kubelet: memory.kubelet };
   // A watch would send every status write of a pool to every node.
   if (
@@ -191,13 +192,14 @@ function problemWith(
   { unreadable }: PoolList,
 ): Problem | undefined {
   const name = selectedBy.find((each) => unreadable.has(each));
-  if (name !== undefined)
+  if (name !== undefined) {
     return {
       code: 'POOL_UNREADABLE',
       place: `InPlacePool ${name}`,
       detail: unreadable.get(name)!,
       help: 'correct the pool, or upgrade the agent',
     };
+  }
   const refused = selectedBy.filter((each) => !obeyed.some((pool) => pool.metadata?.name === each));
   if (refused.length === 0) return undefined;
   return {

@@ -84,8 +84,9 @@ async function carryOut(
         agent,
       );
       const report = reportOf(action.work, result, ports.clock.now());
-      if (report.state !== memory.answers.get(poolOf(action.work))?.report.state)
+      if (report.state !== memory.answers.get(poolOf(action.work))?.report.state) {
         ports.logger.info({ ...report }, 'asked the host');
+      }
       memory.answers = new Map(memory.answers).set(poolOf(action.work), {
         report,
         output: quoted(result),
@@ -116,8 +117,9 @@ async function carryOut(
       break;
     }
     case 'begin':
-      if (!(await ports.unlessInstalling(() => journal.save(action.journal))))
+      if (!(await ports.unlessInstalling(() => journal.save(action.journal)))) {
         return 5 * timeouts.poll;
+      }
       await afterSave(facts.journal, action.journal, memory, agent);
       break;
     case 'save':

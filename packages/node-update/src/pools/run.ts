@@ -74,12 +74,14 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
     (step !== 'report' || (node !== undefined && orderView(node, run.order).due === 'result'));
   // The next boot may fall back to the old system.
   if (isOpen && step === 'report' && run.bootID !== bootID) return goTo(facts, run, 'verify');
-  if (isOpen && facts.isGoingDown === true && run.bootID === bootID)
+  if (isOpen && facts.isGoingDown === true && run.bootID === bootID) {
     return awaitShutdown(facts, run);
-  if (step === 'record' || step === 'report')
+  }
+  if (step === 'record' || step === 'report') {
     return node === undefined
       ? wait(Infinity)
       : (step === 'record' ? record : deliver)(facts, run, node);
+  }
   // Deadlines start again with a boot. A boot is also the only way out of the step `reboot`, so no
   // run reboots twice.
   if (
@@ -87,8 +89,9 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
     step === 'apply' &&
     run.changedOn === run.bootID &&
     run.starts.apply > 0
-  )
+  ) {
     return afterCut(facts, run);
+  }
   if (run.bootID !== bootID) return goTo(facts, run, step === 'reboot' ? 'verify' : step);
   if (step === 'prepare' || step === 'apply') return start(facts, run, step);
   if (step !== 'reboot') return ask(facts, run);
@@ -121,8 +124,9 @@ function unlessDrained(
   failure: PoolFailure,
 ): PoolAction | undefined {
   const { node, unreadSince, since, timeouts } = facts;
-  if (unreadSince !== undefined)
+  if (unreadSince !== undefined) {
     return since - unreadSince < readPatience(timeouts) ? wait(timeouts.poll) : undefined;
+  }
   return isWithdrawn(node, run.order) ? fail(facts, run, failure) : undefined;
 }
 
@@ -145,8 +149,9 @@ function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
   if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
   // The controller has given up on the update without seeing the request. Ending the run says why,
   // and lets an installer replace the agent.
-  if (isUnanswered(facts) && readiness(node).result === 'failed')
+  if (isUnanswered(facts) && readiness(node).result === 'failed') {
     return fail(facts, run, unanswered);
+  }
   if (answer !== 'ask' && hasAsked === true) return wait(10_000);
   return {
     do: 'patch',
@@ -195,8 +200,9 @@ export const isFirstTryOnRequest = (
 function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const asksToReboot = saysToAsk(node);
   const { isRecorded, recordPatch } = orderView(node, run.order);
-  if (isRecorded)
+  if (isRecorded) {
     return goTo(facts, { ...run, asksToReboot }, run.failure === undefined ? 'ask' : 'report');
+  }
   if (isFirstTryOnRequest(node, run)) {
     const answer = facts.answers.get(poolOf(run.work));
     if (answer === undefined) return { do: 'ask', work: run.work };
@@ -252,8 +258,9 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
   if (
     name === 'prepare' &&
     (work.prepare === undefined || (staged?.revision === work.revision && staged.failures === 0))
-  )
+  ) {
     return goTo(facts, run, 'apply');
+  }
   if (work[name] === undefined) return goTo(facts, run, afterApply(facts, run));
   // A shutdown ends the command a little before it ends the agent, and after a boot the network
   // takes a moment.
@@ -261,12 +268,13 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
     (run.changedOn === facts.bootID ? polls.shutdown : polls.network) * facts.timeouts.poll;
   const pause = run.step === name && starts[name] > 0 ? run.since + delay - facts.since : 0;
   if (pause > 0) return wait(pause);
-  if (starts[name] >= mostStarts)
+  if (starts[name] >= mostStarts) {
     return fail(
       facts,
       run,
       `${prefixes[name]}_INTERRUPTED: a signal or a reboot ended ${name} ${mostStarts} times; check the host, then retry`,
     );
+  }
   const instead = name === 'apply' ? unlessDrained(facts, run, notApplied) : undefined;
   if (instead !== undefined) return instead;
   const started = {
@@ -294,8 +302,9 @@ export function followCommand(
   { name, work, bootID, since }: Command,
 ): PoolAction {
   const { command = 'lost', now } = facts;
-  if (command === 'running')
+  if (command === 'running') {
     return facts.since - since >= work.timeout ? { do: 'stop' } : wait(facts.timeouts.poll);
+  }
   const hasBooted = bootID !== facts.bootID;
   const end: CommandResult =
     command === 'lost' || (command.wasSignalled === true && hasBooted)
@@ -318,12 +327,13 @@ export function followCommand(
       ? { revision: work.revision, failures: 0, at: now }
       : before;
   const ended = { ...facts, journal: { ...facts.journal, command: undefined, staged } };
-  if (detail === undefined)
+  if (detail === undefined) {
     return goTo(
       ended,
       run,
       name === 'prepare' ? 'apply' : hasBooted ? 'verify' : afterApply(facts, run),
     );
+  }
   if (!wasKilled(end) && !hasBooted) return fail(ended, run, `${prefixes[name]}_FAILED: ${detail}`);
   return hasBooted && name === 'apply' ? afterCut(ended, run) : goTo(ended, run, name);
 }
@@ -376,8 +386,9 @@ function silenceOf(
   if (shownBoot === bootID) return undefined;
   if (latest !== undefined) return latest === first ? 'its Lease was not renewed' : undefined;
   // A kubelet that cannot run answers too, for a moment after each start.
-  if (health !== undefined)
+  if (health !== undefined) {
     return health.healthy && since - health.since >= 2 * timeouts.poll ? undefined : health.detail;
+  }
   return shownBoot ? 'the Node still shows an earlier boot' : undefined;
 }
 

@@ -104,8 +104,9 @@ export function requestOf(
 /** Only 0 and 1 are answers. A missing program must not look like a host that needs a reboot. */
 export function reportOf({ revision }: Work, result: CommandResult, now: number): HostReport {
   const at = new Date(now).toISOString();
-  if (result.exitCode === 0 || result.exitCode === 1)
+  if (result.exitCode === 0 || result.exitCode === 1) {
     return { revision, state: result.exitCode === 0 ? 'up-to-date' : 'outdated', at };
+  }
   return { revision, state: 'error', at, detail: describeEnd('upToDate', result) };
 }
 

@@ -184,10 +184,12 @@ export const isForbidden = (error: unknown): boolean => isKubeError(error) && er
 export function diskProblem(error: unknown): Problem | undefined {
   const code = fieldOf(error, 'code');
   const facts = { place: fieldOf(error, 'path') ?? 'disk', detail: messageOf(error) };
-  if (code === 'ENOSPC' || code === 'EDQUOT')
+  if (code === 'ENOSPC' || code === 'EDQUOT') {
     return { code: 'DISK_FULL', ...facts, help: 'free space or inodes on this file system' };
-  if (code === 'EROFS')
+  }
+  if (code === 'EROFS') {
     return { code: 'DISK_READ_ONLY', ...facts, help: 'check the disk, then remount it read-write' };
+  }
   return undefined;
 }
 

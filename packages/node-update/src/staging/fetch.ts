@@ -81,8 +81,9 @@ export async function stageOs(
     attempt: os.attempt,
   };
   const result = await ports.commands.run(request, signal);
-  if (result.exitCode === 0)
+  if (result.exitCode === 0) {
     return writeStaged(ports.files, { ...staged, os: { ...os, isDone: true } });
+  }
   throw new ProblemError({
     code: 'OS_STAGING_FAILED',
     place: command,

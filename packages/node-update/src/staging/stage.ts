@@ -151,8 +151,9 @@ async function missingFile(
   files: FileSystem,
   { fetched }: StagingMemory,
 ): Promise<FileInImage | undefined> {
-  for (const file of needs.files)
+  for (const file of needs.files) {
     if (!fetched?.has(stagedPath(file)) && !(await exists(files, stagedPath(file)))) return file;
+  }
   return undefined;
 }
 
@@ -226,13 +227,15 @@ function setbackOf(
   const retryAt = now + stagingBackoff(failures);
   // A drain frees space, and the update brings the new registries. Without it the node would wait
   // forever.
-  if (problemOf(error, 'staging')?.code === 'DISK_FULL' || /no space left on device/iu.test(said))
+  if (problemOf(error, 'staging')?.code === 'DISK_FULL' || /no space left on device/iu.test(said)) {
     return { state: 'skipped', detail: `the disk is full: ${detail}`, retryAt };
-  if (mayFail)
+  }
+  if (mayFail) {
     return {
       state: 'skipped',
       detail: `the image may need the config's new registries: ${detail}`,
       retryAt,
     };
+  }
   return { state: 'failed', detail, retryAt };
 }

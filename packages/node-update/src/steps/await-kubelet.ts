@@ -40,8 +40,9 @@ export async function untilHealthy({
     const { healthy, detail } = await ports.kubelet.check(signal);
     const running = healthy ? await kubeletProcess(ports.services) : undefined;
     const now = monotonic(ports.clock);
-    if (running === undefined) streak = undefined;
-    else {
+    if (running === undefined) {
+      streak = undefined;
+    } else {
       if (streak?.mainPID !== running.mainPID) streak = { mainPID: running.mainPID, since: now };
       needed = Math.min(running.restartMilliseconds, kubeletHealth);
       if (now - streak.since > needed) return done;

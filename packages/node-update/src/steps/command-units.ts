@@ -32,8 +32,9 @@ export const commandUnits: Step = {
       }));
     try {
       await runJobs(context, requests, async (due) => {
-        if (due.some(({ unit, command }) => unit === kubeletUnit && command === 'restart'))
+        if (due.some(({ unit, command }) => unit === kubeletUnit && command === 'restart')) {
           await prepareKubelet(context);
+        }
       });
     } finally {
       await forgetRestartedUnits(context);
@@ -83,7 +84,7 @@ export async function jobsOfBoot(
       osUpdate !== undefined || jobs.some(({ unit }) => unit === name)
         ? await stateOf(ports.services, name)
         : undefined;
-    if (state !== undefined && isBusy(state) && (await isOnDisk(definition, ports.files)))
+    if (state !== undefined && isBusy(state) && (await isOnDisk(definition, ports.files))) {
       started.push({
         unit: state.unit,
         command: 'restart',
@@ -91,6 +92,7 @@ export async function jobsOfBoot(
         bootID,
         phase: state.activeState === 'activating' ? 'running' : 'queued',
       });
+    }
   }
   return started;
 }

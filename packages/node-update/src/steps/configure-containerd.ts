@@ -35,12 +35,15 @@ export const configureContainerd: Step = {
     const settings = containerdSettingsOf(context.config);
     if (settings === undefined) return done;
     const { runtimes, imports, registries } = containerdPaths;
-    for (const folder of [runtimes, imports, registries])
+    for (const folder of [runtimes, imports, registries]) {
       await context.ports.files.makeDirectory?.(folder);
-    if (!context.settings.unmanagedFiles?.includes(containerdPaths.config))
+    }
+    if (!context.settings.unmanagedFiles?.includes(containerdPaths.config)) {
       await writeConfigToml(settings, context);
-    for (const registry of settings.registries ?? [])
+    }
+    for (const registry of settings.registries ?? []) {
       if (registry.readinessProbe !== true) await writeHosts(registry, context);
+    }
     return done;
   },
 };
@@ -55,8 +58,9 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
   const { changed, removed } = run().plan.files;
   const all = collectFiles(config, await ports.host.hostname());
   const own = all.find((file) => file.path === path);
-  if (own?.content.imageRef !== undefined)
+  if (own?.content.imageRef !== undefined) {
     throw invalidFile(path, "the pool's settings cannot be applied to a file from an image");
+  }
   const known = [...all.map((file) => file.path), ...removed];
   const written = all.filter((file) => changed.includes(file.path));
   const coming = filesAfter(
@@ -85,20 +89,22 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
     wanted === present &&
     (await findFault(filesAfter(ports, known), settings, release))?.error.message ===
       fault?.error.message
-  )
+  ) {
     return;
+  }
   // Recorded first: once the files are right, nothing else shows that containerd still has to read
   // them.
   await record({
     plan: withoutUnmanaged(withContainerdRestart(run().plan, config), config, context.settings),
   });
   // The file may hold registry passwords.
-  if (wanted !== present)
+  if (wanted !== present) {
     await ports.files.write(
       path,
       wanted,
       (await ports.files.modeOf?.(path)) ?? (own ? 0o600 : mode),
     );
+  }
   // containerd would still import these, because other files are removed only after its restart.
   const remove = await removerFor([config], ports);
   for (const old of removed) if (old.startsWith(`${containerdPaths.imports}/`)) await remove(old);
@@ -133,8 +139,9 @@ export const configureMirrors: Step = {
     const { config, run, record, signal } = context;
     await removeUnusedRegistries(context);
     const problems: unknown[] = [];
-    for (const registry of registriesOf(config))
+    for (const registry of registriesOf(config)) {
       await writeHosts(registry, context).catch((error: unknown) => problems.push(error));
+    }
     signal.throwIfAborted();
     const defersMirrors = problems.length > 0;
     if (defersMirrors !== (run().defersMirrors ?? false)) await record({ defersMirrors });
@@ -151,8 +158,9 @@ export const configureMirrors: Step = {
 async function removeUnusedRegistries({ ports, config, run }: StepContext): Promise<void> {
   const remove = await removerFor([config], ports);
   for (const upstream of run().plan.containerd?.registries ?? []) {
-    if (await remove(hostsPath(upstream)))
+    if (await remove(hostsPath(upstream))) {
       await ports.files.removeEmptyDirectory(registryFolder(upstream));
+    }
   }
 }
 
@@ -160,8 +168,9 @@ async function writeHosts(registry: RegistryConfig, context: StepContext): Promi
   const { files } = context.ports;
   const path = hostsPath(registry.upstream);
   const wanted = hostsToml(registry);
-  if (context.settings.unmanagedFiles?.includes(path) || (await readText(files, path)) === wanted)
+  if (context.settings.unmanagedFiles?.includes(path) || (await readText(files, path)) === wanted) {
     return;
+  }
   if (registry.readinessProbe === true) await probeHosts(registry, context);
   await files.write(path, wanted, mode);
 }
@@ -175,8 +184,9 @@ async function probeHosts(
     for (const name of caCerts ?? []) {
       const path = name.startsWith('/') ? name : `${registryFolder(upstream)}/${name}`;
       const authority = await ports.files.read(path);
-      if (authority === undefined)
+      if (authority === undefined) {
         throw unreachable(upstream, url, `its CA file ${path} does not exist`);
+      }
       authorities.push(authority);
     }
     const reason = await ports.registries?.probe(url, authorities, signal);

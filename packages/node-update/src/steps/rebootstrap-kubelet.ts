@@ -71,8 +71,9 @@ async function writeBootstrapKubeconfig(context: StepContext): Promise<StepOutco
       `the kubelet keeps its certificate, because the API server refuses requests made with it: ${trial.refusal}`,
     );
   }
-  if (trial.accepted !== present)
+  if (trial.accepted !== present) {
     await files.write(paths.kubeletBootstrapKubeconfig, trial.accepted, 0o600);
+  }
   return undefined;
 }
 

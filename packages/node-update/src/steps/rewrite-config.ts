@@ -75,8 +75,9 @@ export async function noteBoot(context: StepContext): Promise<void> {
   if (
     !plan.flags.operatingSystem &&
     !(await hasLostUnits(config, usable(await readApplied(ports.files)), ports.files, settings))
-  )
+  ) {
     return;
+  }
   await record({
     plan: await withLost(plan, config, ports, settings),
     writtenOn: bootID,

@@ -56,8 +56,9 @@ export async function recordStartedUnits(context: StepContext): Promise<readonly
     // This config may name files that the earlier one did not.
     after.push({ ...started, hashes: { ...(await hashFiles(unit, context)), ...started.hashes } });
   }
-  if (JSON.stringify(after) !== JSON.stringify(before))
+  if (JSON.stringify(after) !== JSON.stringify(before)) {
     await files.write(startedUnitsPath, JSON.stringify(after), 0o600);
+  }
   return after;
 }
 
@@ -70,8 +71,9 @@ export async function forgetRestartedUnits(context: StepContext): Promise<void> 
     .map(({ unit }) => unit);
   const before = await readStartedUnits(context, await ports.host.bootID());
   const after = before.filter(({ unit }) => !restarted.includes(unit));
-  if (after.length < before.length)
+  if (after.length < before.length) {
     await ports.files.write(startedUnitsPath, JSON.stringify(after), 0o600);
+  }
 }
 
 /**

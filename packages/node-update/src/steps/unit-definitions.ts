@@ -69,9 +69,11 @@ export async function isOnDisk({ unit, files }: Definition, disk: FileSystem): P
     name: `${unit.name}.d/${name}`,
     content,
   }));
-  for (const { name, content } of [unit, ...dropIns])
-    if (content !== undefined && (await readText(disk, `${paths.units}/${name}`)) !== content)
+  for (const { name, content } of [unit, ...dropIns]) {
+    if (content !== undefined && (await readText(disk, `${paths.units}/${name}`)) !== content) {
       return false;
+    }
+  }
   for (const { path } of files) if (!(await exists(disk, path))) return false;
   return true;
 }

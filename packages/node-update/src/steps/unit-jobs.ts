@@ -69,8 +69,9 @@ export async function runJobs(
     if (job === undefined) due.push(request);
     else await save(job);
     // A crash counts as a failure, although systemd's next attempt is followed.
-    if (job?.failure !== undefined && (job.phase === 'failed' || job.failure !== known?.failure))
+    if (job?.failure !== undefined && (job.phase === 'failed' || job.failure !== known?.failure)) {
       errors.push(unitProblem('UNIT_FAILED', job.unit, job.failure));
+    }
   }
 
   if (due.length > 0) await prepare?.(due);
@@ -94,8 +95,9 @@ export async function runJobs(
     }
     await save({ unit: job.unit, command: job.command, key: job.key, bootID, phase: 'done' });
   };
-  for (const result of await Promise.allSettled(sent.map(send)))
+  for (const result of await Promise.allSettled(sent.map(send))) {
     if (result.status === 'rejected') throw result.reason;
+  }
 
   const pending = requests.flatMap((request) => recorded(request) ?? []).filter(isPending);
   if (pending.length === 0) ports.problems?.clear('jobs');
@@ -111,14 +113,16 @@ async function currentJob(
   { ports }: StepContext,
 ): Promise<UnitJob | undefined> {
   if (job.phase === 'failed') return undefined;
-  if (job.phase === 'done' && job.command === 'stop')
+  if (job.phase === 'done' && job.command === 'stop') {
     return job.bootID === bootID ? job : undefined;
+  }
   // A slow job may be from an earlier run, and its unit may have failed since.
-  if (job.phase === 'done')
+  if (job.phase === 'done') {
     return job.isSlow === true &&
       (await stateOf(ports.services, job.unit))?.activeState === 'failed'
       ? undefined
       : job;
+  }
   const unknown = (why = ''): never => {
     const detail = `systemd does not say whether the ${job.command} of ${job.unit} has ended${why}`;
     throw new JobUnknown(unitProblem('UNIT_FAILED', job.unit, detail).problem);

@@ -83,11 +83,13 @@ async function lookAtCommand(
   const record = context.run().osUpdate;
   if (record?.state !== 'running') return { isCommandAlive: false };
   const isAlive = await commands.isRunning(attemptOf(context));
-  if (commands.traceOf === undefined || record.attempt === undefined)
+  if (commands.traceOf === undefined || record.attempt === undefined) {
     return { isCommandAlive: isAlive };
+  }
   const trace = await commands.traceOf(record.attempt);
-  if (trace?.result === undefined)
+  if (trace?.result === undefined) {
     return { isCommandAlive: isAlive, hasBegun: isAlive || trace !== undefined };
+  }
   // What it left running may be the reboot.
   await note(context, record.bootID, endOf(trace.result));
   return { isCommandAlive: false };
@@ -105,13 +107,15 @@ async function runCommand(
 ): Promise<StepOutcome | undefined> {
   const { ports, settings, signal, config } = context;
   const update = osUpdateOf(config).value;
-  if (update === undefined || update.command === '')
+  if (update === undefined || update.command === '') {
     return failed('OS_UPDATE_FAILED', 'the config names no OS update command');
-  if (await hasLostOrder(context))
+  }
+  if (await hasLostOrder(context)) {
     return failed(
       'OS_UPDATE_FAILED',
       `the OS update command was not started, because ${withdrawnCause}`,
     );
+  }
   const before = context.run().osUpdate;
   const knownRuns =
     (before?.knownRuns ?? 0) + Number(before?.state === 'retriable' || hasBegun === false);
@@ -221,8 +225,9 @@ async function adoptClock({ ports, run, record }: StepContext): Promise<void> {
   if (
     osUpdate === undefined ||
     (osUpdate.monotonic !== undefined && osUpdate.monotonic.since <= ticks)
-  )
+  ) {
     return;
+  }
   if (osUpdate.bootID !== (await ports.host.bootID())) return;
   await record({ osUpdate: { ...osUpdate, monotonic: { firstRun: ticks, since: ticks } } });
 }

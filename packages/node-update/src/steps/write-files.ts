@@ -37,11 +37,12 @@ function warnAboutModes({ ports, config, run }: StepContext): void {
   const { checksum } = run();
   if (warned.get(logger) === checksum) return;
   warned.set(logger, checksum);
-  for (const warning of checkNodeConfig(config).warnings)
+  for (const warning of checkNodeConfig(config).warnings) {
     logger[logger.warn ? 'warn' : 'info']?.(
       { checksum, ...warning },
       'a file mode was probably meant as octal',
     );
+  }
 }
 
 /**
@@ -95,8 +96,9 @@ async function makeRoom(path: string, { ports: { files }, run }: StepContext): P
     (other) => isBelow(path, other) || isBelow(other, path),
   )) {
     await files.remove(old);
-    for (let inner = old; isBelow(inner, path); inner = posix.dirname(inner))
+    for (let inner = old; isBelow(inner, path); inner = posix.dirname(inner)) {
       await files.removeEmptyDirectory(posix.dirname(inner));
+    }
   }
 }
 
@@ -129,20 +131,22 @@ async function contentOf(
   { path, content }: File,
   { ports }: StepContext,
 ): Promise<Uint8Array | string> {
-  if (content.inline !== undefined)
+  if (content.inline !== undefined) {
     return content.inline.encoding === 'b64'
       ? fromBase64(content.inline.data)
       : content.inline.data;
+  }
   if (content.secretRef === undefined) throw new Error(`${path} has no content`);
   const { name, dataKey } = content.secretRef;
   const value = (await ports.api.getSecret(name))?.data?.[dataKey];
-  if (value === undefined)
+  if (value === undefined) {
     throw new GoneError({
       code: 'SECRET_MISSING',
       place: `Secret ${name}`,
       detail: `${path} comes from key ${dataKey} of Secret ${name}, which is not there`,
       help: 'create the Secret with that key, or remove the file from the config',
     });
+  }
   return fromBase64(value);
 }
 
@@ -153,10 +157,11 @@ async function extractFile(
   if (content.imageRef === undefined) return;
   const file = { ...content.imageRef, destination: path, mode: permissions ?? defaultMode };
   if (await installStaged(ports.files, file)) return;
-  if (ports.images === undefined)
+  if (ports.images === undefined) {
     throw new Error(
       `${path} comes from image ${content.imageRef.image}, and no image extractor is set up`,
     );
+  }
   await ports.images.extract(file, signal);
 }
 

@@ -40,14 +40,17 @@ export const writeUnits: Step = {
     );
     const { units } = run().plan;
     const changed = new Set(units.changed.map(({ name }) => name));
-    for (const unit of mergeUnits(config).filter(({ name }) => changed.has(name)))
+    for (const unit of mergeUnits(config).filter(({ name }) => changed.has(name))) {
       await writeUnit(unit, ports, settings.ownUnit);
+    }
     const remove = await removerFor([config], ports);
-    for (const { unit, dropIn } of units.removedDropIns)
+    for (const { unit, dropIn } of units.removedDropIns) {
       await removeDropIn(unit, dropIn, remove, ports);
+    }
     const foreign = [];
-    for (const unit of units.removed)
+    for (const unit of units.removed) {
       if (await removeUnit(unit, remove, context)) foreign.push(unit.name);
+    }
     await ports.services.daemonReload();
     // Only now does a unit run without its removed drop-ins.
     await runJobs(
@@ -60,8 +63,9 @@ export const writeUnits: Step = {
 
 async function writeUnit(unit: Unit, { files, services }: Ports, ownUnit: string): Promise<void> {
   if (unit.content !== undefined) await files.write(unitPath(unit.name), unit.content, unitMode);
-  for (const { name, content } of unit.dropIns ?? [])
+  for (const { name, content } of unit.dropIns ?? []) {
     await files.write(`${dropInFolder(unit.name)}/${name}`, content, unitMode);
+  }
   await (unit.enable === false && unit.name !== ownUnit
     ? services.disable(unit.name)
     : services.enable(unit.name));

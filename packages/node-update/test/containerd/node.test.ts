@@ -123,7 +123,9 @@ describe('containerd', () => {
       if (cause === 'an update') {
         memory.setSecret(secretOf(withContainerd({ registries: [mirror] }, { os: '2.0.0' })));
         makeReady(memory);
-      } else await bootWithFreshEtc(memory, '1.0.0');
+      } else {
+        await bootWithFreshEtc(memory, '1.0.0');
+      }
       expect(await settle(memory)).toContain('containerd.service');
       expect(files()).toEqual(before);
     },

@@ -129,8 +129,9 @@ describe('a kubelet whose certificate is signed late', () => {
       },
     };
     const check = async () => {
-      if (started !== undefined && memory.now() - started >= milliseconds)
+      if (started !== undefined && memory.now() - started >= milliseconds) {
         await memory.ports.files.write(kubelet.certificate, 'new', 0o600);
+      }
       return { healthy: true, detail: 'ok' };
     };
     const sleep: Ports['clock']['sleep'] = async (...pause) => {
@@ -194,8 +195,9 @@ describe('a rotation that cannot succeed leaves what is there:', () => {
     await rotate(memory, ports);
     expect(resultOf(memory)).toBe(problem);
     expect(memory.jobs.slice(jobs)).not.toContain('restart kubelet.service');
-    for (const path of [kubelet.kubeconfig, kubelet.certificate])
+    for (const path of [kubelet.kubeconfig, kubelet.certificate]) {
       expect(memory.files.get(path)?.content).toBe(present[path]);
+    }
     const isKept = memory.files.get(agentKubeconfig)?.content === present[agentKubeconfig];
     expect(isKept).toBe(problem.includes('the new certificate'));
   });

@@ -81,8 +81,9 @@ export async function nodeWith(
 /** Runs the agent, as its supervisor does, until it has nothing to do. */
 export async function restarted(memory: MemoryNode, ports: Partial<Ports> = {}): Promise<number> {
   for (let restarts = 0; restarts < 5; restarts += 1) {
-    if ((await runUntilIdle({ ...memory, ports: { ...memory.ports, ...ports } })) === 'idle')
+    if ((await runUntilIdle({ ...memory, ports: { ...memory.ports, ...ports } })) === 'idle') {
       return restarts;
+    }
   }
   throw new Error('the agent restarts for ever');
 }

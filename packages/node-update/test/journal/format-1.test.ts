@@ -75,8 +75,9 @@ describe('a journal of format 1', () => {
       },
     });
     expect(journal.run?.checksum).toBe(checksumOf(after));
-    for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1)
+    for (let starts = 0; (await runUntilIdle(memory)) === 'restart'; starts += 1) {
       expect(starts).toBeLessThan(4);
+    }
     expect(labelsOf(memory)[marks.updateResult]).toBe(result);
     expect(memory.commands).toHaveLength(os === '1.0.0' && result === 'successful' ? 1 : 0);
   });

@@ -110,8 +110,9 @@ describe('a step of an update', () => {
   ])('reports %s while it is retried', async (code, expected) => {
     let failures = 2;
     const beforeEffect = (effect: string): void => {
-      if (effect === 'write /etc/x' && failures-- > 0)
+      if (effect === 'write /etc/x' && failures-- > 0) {
         throw Object.assign(new Error(code), { code });
+      }
     };
     const memory = await settledNode(config(), { beforeEffect });
     memory.setSecret(secretOf(config({ kubelet: '1.32.0', files: [textFile('/etc/x', 'x')] })));

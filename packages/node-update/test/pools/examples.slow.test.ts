@@ -40,8 +40,9 @@ function createHost(
     writeFileSync(join(root, path), below(text), { mode: 0o755 });
   };
   for (const [path, text] of Object.entries({ 'var/lib/.keep': '', ...files })) write(path, text);
-  for (const [name, script] of Object.entries({ uname: 'echo 6.1.0-9-amd64', ...programs }))
+  for (const [name, script] of Object.entries({ uname: 'echo 6.1.0-9-amd64', ...programs })) {
     write(`bin/${name}`, `#!/bin/sh\necho "${name} $*" >>${root}/calls\n${script}\n`);
+  }
   const read = (path: string): string =>
     existsSync(join(root, path)) ? readFileSync(join(root, path), 'utf8') : '';
   return {
@@ -125,10 +126,11 @@ it.each<[string, Record<string, string>, number, Record<string, string>?]>([
       version === undefined
         ? [{}]
         : [{ kubernetesVersion: version }, { kubernetesVersion: `v${version}` }];
-    for (const each of spellings)
+    for (const each of spellings) {
       expect(
         createHost({ ...pool, spec: { ...pool.spec, ...each } }, programs, files).run('upToDate'),
       ).toBe(status);
+    }
   }
 });
 

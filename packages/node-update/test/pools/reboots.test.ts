@@ -24,8 +24,9 @@ async function play(
   const began = host.memory.now();
   const left = Object.entries(script);
   await host.pass(60, () => {
-    if (left[0] !== undefined && host.memory.now() - began >= Number(left[0][0]) * 60_000)
+    if (left[0] !== undefined && host.memory.now() - began >= Number(left[0][0]) * 60_000) {
       left.shift()![1](host);
+    }
   });
 }
 

@@ -37,8 +37,9 @@ export async function runUntilNoted(memory: MemoryNode, text: string): Promise<v
   const { files } = memory.ports;
   const write: typeof files.write = async (path, content, mode) => {
     await files.write(path, content, mode);
-    if (path.endsWith('journal.json') && String(content).includes(text))
+    if (path.endsWith('journal.json') && String(content).includes(text)) {
       down.abort(new Error('the machine goes down'));
+    }
     down.signal.throwIfAborted();
   };
   await runUntilIdle(

@@ -38,8 +38,9 @@ async function createNode(units: readonly Unit[], files: ConfigParts['files'] = 
   async function reboot(version: string): Promise<void> {
     for (const path of faults.losesFiles) await memory.ports.files.remove(path);
     active.clear();
-    for (const path of memory.files.keys())
+    for (const path of memory.files.keys()) {
       if (path.startsWith(paths.units)) active.add(path.slice(paths.units.length + 1));
+    }
     boot(memory, version, `${await memory.ports.host.bootID()}+`);
   }
 

@@ -63,8 +63,9 @@ export async function wakeUp(
     bootID,
     ...(command && { command }),
   });
-  for (const [path, { content, mode }] of Object.entries(files))
+  for (const [path, { content, mode }] of Object.entries(files)) {
     await memory.ports.files.write(path, content, mode);
+  }
   await memory.ports.clock.sleep(now - memory.now(), new AbortController().signal);
   return memory;
 }

@@ -151,14 +151,18 @@ export async function superviseUntilIdle(memory: MemoryNode): Promise<void> {
     let pauses = 0;
     const sleep = async (milliseconds: number, signal: AbortSignal): Promise<void> => {
       pauses += 1;
-      if (pauses > 5000)
+      if (pauses > 5000) {
         throw new Error(`the agent comes to no end; it says: ${memory.log.at(-1)}`);
+      }
       if (milliseconds === defaultTimeouts.resync) stopping.abort();
       else await clock.sleep(milliseconds, signal);
     };
     const ports = { ...memory.ports, clock: { ...clock, sleep } };
-    if ((await runNodeAgent({ nodeName: 'node-1', ports, signal: stopping.signal })) === 'stopped')
+    if (
+      (await runNodeAgent({ nodeName: 'node-1', ports, signal: stopping.signal })) === 'stopped'
+    ) {
       return;
+    }
   }
   throw new Error('the agent restarts for ever');
 }

@@ -47,10 +47,11 @@ export function callerBlocker(
     typeof code !== 'string' ||
     typeof cause !== 'string' ||
     (help !== undefined && typeof help !== 'string')
-  )
+  ) {
     throw new TypeError(
       `A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`,
     );
+  }
   return blockerOf({
     code,
     cause,

@@ -198,8 +198,9 @@ function withKeptSlots(
   for (const name of context.setAside?.keys() ?? []) {
     const found = context.nodeNamed(name);
     const isOpen = found?.state !== 'done' || (tracks.get(name)?.state ?? 'back') !== 'back';
-    if (found !== undefined && isOpen && isLeftOut(context.setAside, name))
+    if (found !== undefined && isOpen && isLeftOut(context.setAside, name)) {
       changed.set(name, nodeInState(found.node, 'waiting', found.selection));
+    }
   }
   for (const [name, { isFailed }] of keptSlots) {
     const found = context.nodeNamed(name);

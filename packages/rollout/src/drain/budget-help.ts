@@ -18,8 +18,9 @@ export function openingHelp(pod: Pod, { spec = {}, status = {} }: PodDisruptionB
   const { expectedPods = 1 } = status;
   const outage = expectedPods === 1 ? ' and accept an outage' : '';
   // Percentages are rounded up, so only a maxUnavailable of zero closes a budget.
-  if (spec.maxUnavailable !== undefined)
+  if (spec.maxUnavailable !== undefined) {
     return `raise the PodDisruptionBudget's maxUnavailable to 1${outage}`;
+  }
   const lower = `lower the PodDisruptionBudget's minAvailable to ${expectedPods - 1}${outage}`;
   const replicas =
     controllerOf(pod) === undefined

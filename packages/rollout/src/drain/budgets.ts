@@ -92,8 +92,9 @@ const unreadyHelp =
 
 function refusalHelp(pod: Pod, budget: PodDisruptionBudget): string {
   const change = lastingRefusal(budget) === undefined ? undefined : changeHelp(pod, budget);
-  if (isUnready(pod))
+  if (isUnready(pod)) {
     return change === undefined ? unreadyHelp : `${unreadyHelp}; once it is ready, ${change}`;
+  }
   if (change === undefined) return 'get the other pods of the PodDisruptionBudget ready again';
   const { expectedPods = 0, currentHealthy = 0 } = budget.status ?? {};
   return currentHealthy < expectedPods ? `${change}; also get its other pods ready again` : change;
@@ -119,13 +120,16 @@ export const isUnready = ({ status }: Pod): boolean =>
  */
 export function lastingRefusal(budget: PodDisruptionBudget): string | undefined {
   const failure = syncFailure(budget.status);
-  if (failure !== undefined)
+  if (failure !== undefined) {
     return `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`;
-  if (expectsNoPods(budget))
+  }
+  if (expectsNoPods(budget)) {
     return 'because its limit needs a number of replicas, and no controller states one';
+  }
   const { expectedPods = 0, desiredHealthy = 0 } = budget.status ?? {};
-  if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods))
+  if (!isImpossible(budget) && (expectedPods === 0 || desiredHealthy < expectedPods)) {
     return undefined;
+  }
   return 'even with all pods healthy';
 }
 

@@ -75,8 +75,9 @@ export function checkDrain(
   requireOptions('checkDrain', objects, ['nodes', 'pods', 'budgets']);
   const { persistentVolumes, policy, requiredFeatures = () => [], onNote } = options;
   const given = readNodeObjects('checkDrain', objects);
-  if (options.requiredFeatures !== undefined)
+  if (options.requiredFeatures !== undefined) {
     for (const node of objects.nodes) warnOfDroppedFeatures(node);
+  }
   const cluster = {
     ...given,
     pods: withoutOversized(given.pods, onNote),
@@ -84,8 +85,9 @@ export function checkDrain(
   };
   const known = new Set(cluster.nodes.map(({ metadata }) => metadata?.name));
   const unknown = options.nodeNames.find((name) => !known.has(name));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
+  }
   const facts = drainFacts(cluster, options);
   const podsByNode = groupBy(cluster.pods, nodeOf);
   const names = new Set(options.nodeNames);

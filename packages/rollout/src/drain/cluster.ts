@@ -33,10 +33,11 @@ export function readNodeObjects(
   requireOptions(caller, objects, ['nodes']);
   const { nodes, pods = [], budgets = [], volumes = [] } = objects;
   for (const [name, list] of Object.entries({ nodes, pods, budgets, volumes })) {
-    if (!Array.isArray(list))
+    if (!Array.isArray(list)) {
       throw new TypeError(
         `${caller}: "${name}" must be an array. For a Kubernetes list, pass its items.`,
       );
+    }
   }
   const allPods = distinct(pods.map(readablePod));
   return {

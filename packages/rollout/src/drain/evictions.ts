@@ -94,8 +94,9 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
   );
   const coveredOn = memoized((name: string) => {
     const found = new Map<PodDisruptionBudget, Pod[]>();
-    for (const { pod, budgets: own } of leaving(name))
+    for (const { pod, budgets: own } of leaving(name)) {
       for (const budget of own) found.set(budget, [...(found.get(budget) ?? []), pod]);
+    }
     return found;
   });
   /** Healthy pods that are on none of the nodes show that the caller has left nodes out. */
@@ -223,8 +224,9 @@ export class Reservations {
 
   reserve(node: string): void {
     this.away.add(node);
-    for (const { budgets } of this.evictionsOn(node))
+    for (const { budgets } of this.evictionsOn(node)) {
       for (const budget of budgets) this.reserved.set(budget, (this.reserved.get(budget) ?? 0) + 1);
+    }
   }
 
   /**

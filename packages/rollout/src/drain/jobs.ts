@@ -56,14 +56,16 @@ export function jobOf(pod: Pod): JobOfPod | undefined {
     return { kind, name: keys.flatMap((key) => labels[key] || []).join('-') };
   }
   const annotated = annotations[groupAnnotation];
-  if (annotated && !annotated.startsWith('podgroup-'))
+  if (annotated && !annotated.startsWith('podgroup-')) {
     return { kind: 'pod group', name: annotated };
+  }
   const owner = controllerOf(pod);
   if (
     owner === undefined ||
     !((runsToCompletion(pod) && finiteKinds.test(owner.kind)) || owner.kind === 'RayCluster')
-  )
+  ) {
     return undefined;
+  }
   return { kind: owner.kind, name: owner.name };
 }
 
@@ -116,8 +118,9 @@ function devicesOf(pods: readonly Pod[]): readonly string[] {
     containers.flatMap((each) => Object.entries(each.resources!.limits!)),
   )) {
     const parsed = parseQuantity(amount);
-    if (parsed.ok && parsed.value.nano > 0n)
+    if (parsed.ok && parsed.value.nano > 0n) {
       sums.set(name, (sums.get(name) ?? 0) + Number(parsed.value.nano) / 1e9);
+    }
   }
   const claims = new Set(
     fields.flatMap(({ resourceClaims }) =>

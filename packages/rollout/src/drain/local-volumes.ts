@@ -76,8 +76,9 @@ export function indexTiedClaims(
     const claim = `${spec?.claimRef?.namespace}/${spec?.claimRef?.name}`;
     for (const host of spec?.claimRef === undefined
       ? []
-      : first.filter((value) => others.every((values) => values.includes(value))))
+      : first.filter((value) => others.every((values) => values.includes(value)))) {
       byHost.set(host, [...(byHost.get(host) ?? []), claim]);
+    }
   }
   return ({ metadata }) =>
     new Set(

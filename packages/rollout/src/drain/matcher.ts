@@ -31,9 +31,11 @@ function demandsOf({
     }
     // An unknown operator both requires the label and allows no value, so it selects nothing.
     demand.isRequired ||= operator !== 'DoesNotExist';
-    if (operator === 'In')
+    if (operator === 'In') {
       demand.allowed = new Set(values.filter((value) => demand.allowed?.has(value) ?? true));
-    else if (operator !== 'Exists') demand.allowed = new Set();
+    } else if (operator !== 'Exists') {
+      demand.allowed = new Set();
+    }
   }
   return demands;
 }

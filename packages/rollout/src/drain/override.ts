@@ -40,15 +40,17 @@ export function bindingBlocker(
 ): DrainBlocker | undefined {
   const blocker = lastingBlocker(eviction);
   if (blocker === undefined || !chosen) return blocker;
-  if (chosen !== true)
+  if (chosen !== true) {
     return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;
+  }
   // A budget that is too small for the pods of one node is not closed: it allows evictions until
   // that node's drain uses it up.
   if (
     (eviction.blocker?.code ?? 'BUDGET_USED_UP') === 'BUDGET_USED_UP' ||
     operators.isAlwaysOverridden(eviction.pod)
-  )
+  ) {
     return undefined;
+  }
   const closed = eviction.budgets.find((budget) => closedAt(budget) > rolloutStart);
   if (closed === undefined) return undefined;
   return {

@@ -67,8 +67,9 @@ export const selectionOf = (pod: Pod): unknown => [lastingSelector(pod), require
  */
 export function isSelectedBy(pod: Pod, node: Node): boolean {
   const matchLabels = lastingSelector(pod);
-  if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {}))
+  if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) {
     return false;
+  }
   return requiredAffinity(pod)?.nodeSelectorTerms?.some((term) => selects(term, node)) ?? true;
 }
 

@@ -199,12 +199,19 @@ function stepFor(
   const isGuarded =
     held?.get(podName(pod))?.isGuarded === true ||
     first.some((each) => held?.get(podName(each))?.isGuarded === true);
-  if (isOver && !isGuarded && (isTerminating(pod) ? hasHadItsTime(pod, now, time) : isMoving(pod)))
+  if (
+    isOver &&
+    !isGuarded &&
+    (isTerminating(pod) ? hasHadItsTime(pod, now, time) : isMoving(pod))
+  ) {
     return 'remove';
-  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isGuarded)))
+  }
+  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isGuarded))) {
     return { why: whyLeaving(pod)!, answer: undefined };
-  if (areOthersLeft && isCritical(pod) && !first.includes(pod))
+  }
+  if (areOthersLeft && isCritical(pod) && !first.includes(pod)) {
     return { why: leftForLast, answer: undefined };
+  }
 
   if (!isGuarded && (isOver || isTimeToEnd(pod, now, time))) {
     if (answer === undefined && isOwedEviction(pod, input)) return 'evict';
@@ -219,11 +226,13 @@ function stepFor(
       : answer !== undefined || isEndOverdue(pod, now, time);
     return isOver && isOverdue ? 'remove' : 'end';
   }
-  if (first.length > 0 && !first.includes(pod))
+  if (first.length > 0 && !first.includes(pod)) {
     return { why: `stays until pod ${podName(first[0]!)} may leave`, answer: undefined };
+  }
   if (answer === undefined) return 'evict';
-  if (Date.parse(now) < Date.parse(answer.retryAt))
+  if (Date.parse(now) < Date.parse(answer.retryAt)) {
     return { why: answer.detail, answer: answer.outcome };
+  }
   // Throttling and server errors are not refusals, so they never lead to a deletion here.
   const isAnswered = answer.outcome === 'blocked' || answer.outcome === 'accepted';
   // The count may include refusals from an earlier drain of the node.

@@ -27,8 +27,9 @@ export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | und
     pod.metadata?.ownerReferences?.some(
       ({ kind, controller }) => kind === 'DaemonSet' && controller === true,
     )
-  )
+  ) {
     return 'daemon-set';
+  }
   if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return 'finished';
   return cordonedSince !== undefined && hasReturned(pod, cordonedSince) ? 'returned' : undefined;
 }

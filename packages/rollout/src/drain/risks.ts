@@ -140,29 +140,32 @@ const budget: Check = (pod, facts) => {
   if (blocker === undefined) return undefined;
   const { code: kind, help } = blocker;
   const names = blocker.budgets.join(', ');
-  if (kind === 'SEVERAL_BUDGETS')
+  if (kind === 'SEVERAL_BUDGETS') {
     return {
       kind,
       effect: 'blocks',
       detail: `is covered by several disruption budgets (${names}), so every eviction fails`,
       help,
     };
+  }
   const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
   const [lasting] = budgets.map(lastingRefusal);
-  if (kind === 'IMPOSSIBLE_BUDGET' && end === '' && hasOperator(pod, facts))
+  if (kind === 'IMPOSSIBLE_BUDGET' && end === '' && hasOperator(pod, facts)) {
     return {
       kind,
       effect: 'delays',
       detail: `${refuses} until its operator lets the pod go`,
       help: `most operators do so during the drain; if this one does not, ${openingHelp(pod, budgets[0]!)}`,
     };
-  if (lasting !== undefined)
+  }
+  if (lasting !== undefined) {
     return {
       kind: 'IMPOSSIBLE_BUDGET',
       effect: 'blocks',
       detail: `${refuses} ${lasting}${end}`,
       help,
     };
+  }
   return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 

@@ -34,8 +34,9 @@ export function conductedSince(node: Node): string | undefined {
   if (
     spec?.unschedulable !== true ||
     !annotations?.[marks.cordonOwner]?.startsWith(conductorPrefix)
-  )
+  ) {
     return undefined;
+  }
   const { since, handedOver } = drainNoteOf(node);
   return labels?.[marks.candidate] !== undefined &&
     (handedOver ?? labels[marks.selected]) === undefined

@@ -79,8 +79,9 @@ function phaseByOthers(node: Node, found: NodeMarks): Phase | undefined {
  */
 function phaseByCondition({ reason, results, candidate }: NodeMarks): Phase | undefined {
   if (reason === 'SelectedForUpdate' || reason === 'DrainSuccessful') return 'Draining';
-  if (reason === 'UpdateSuccessful')
+  if (reason === 'UpdateSuccessful') {
     return candidate && results.includes('successful') ? 'Succeeded' : undefined;
+  }
   if (reason !== 'ReadyForUpdate' && reason !== 'UpdateFailed') return undefined;
   if (results.length > 0) return results.includes('failed') ? 'Failed' : 'Succeeded';
   return reason === 'ReadyForUpdate' ? 'Ready' : 'Failed';
@@ -103,8 +104,9 @@ function awayReason(
  * The GEP-0031 vocabulary has no condition; there, the annotations of our controller give the time.
  */
 function lastSuccess(found: NodeMarks): string | undefined {
-  if (found.reason !== undefined)
+  if (found.reason !== undefined) {
     return found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined;
+  }
   const times = lastUpdateTimes(found);
   return times !== undefined && times.ended > times.begun ? found.attempt?.ended : undefined;
 }

@@ -51,8 +51,9 @@ export function readObject<Kind extends keyof Kinds>(
   kind: Kind,
   found: ObjectInput<Kinds[Kind]>,
 ): CheckedObject<Kinds[Kind]> {
-  if (!Object.hasOwn(shapes, kind))
+  if (!Object.hasOwn(shapes, kind)) {
     throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
+  }
   const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], found);
   return {
     value,
@@ -81,8 +82,9 @@ export function readList<Kind extends keyof Kinds>(
   found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
   name: string = kind,
 ): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
-  if (!isList(found))
+  if (!isList(found)) {
     return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
+  }
   const objects: Kinds[Kind][] = [];
   const unreadable: Unreadable[] = [];
   for (let index = 0; index < found.length; index += 1) {

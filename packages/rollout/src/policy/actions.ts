@@ -95,33 +95,41 @@ export function* actionErrors(
       if (!isRecord(action)) continue;
       const at = `${key}[${index}]`;
       const { name, command, timeout, headers, body } = action;
-      if (actions.slice(0, index).some((other) => isRecord(other) && other['name'] === name))
+      if (actions.slice(0, index).some((other) => isRecord(other) && other['name'] === name)) {
         yield [`${at}.name`, 'is used twice'];
+      }
       if (!mayBeBare && !isCallable(action)) yield [at, 'needs a url or a command'];
       for (const field of ['url', 'query', 'headers', 'body', 'secret', 'secretDirectory']) {
         const value = action[field];
-        if (command !== undefined && value !== undefined)
+        if (command !== undefined && value !== undefined) {
           yield [`${at}.${field}`, 'is for requests; remove it or the command'];
-        if (fits(value) && withoutVariables(JSON.stringify(value)).includes('$('))
+        }
+        if (fits(value) && withoutVariables(JSON.stringify(value)).includes('$(')) {
           yield [`${at}.${field}`, unknownPlaceholder];
+        }
       }
       if (
         Array.isArray(command) &&
         command.some((word) => misspeltInCommand.test(withoutVariables(word)))
-      )
+      ) {
         yield [`${at}.command`, unknownPlaceholder];
+      }
       for (const header of Object.keys(isRecord(headers) ? headers : {}).slice(0, 20)) {
-        if (!/^[\w-]{1,100}$/.test(header))
+        if (!/^[\w-]{1,100}$/.test(header)) {
           yield [`${at}.headers`, 'must have names of letters, digits and dashes'];
-        if (ownHeader.test(header))
+        }
+        if (ownHeader.test(header)) {
           yield [`${at}.headers`, `must not set ${header}; credentials belong in a Secret`];
+        }
       }
       if (!fits(body)) yield [`${at}.body`, 'must have at most 20,000 characters and 20 levels'];
-      if (action['secret'] !== undefined && action['secretDirectory'] !== undefined)
+      if (action['secret'] !== undefined && action['secretDirectory'] !== undefined) {
         yield [`${at}.secretDirectory`, 'is given together with secret; remove one of the two'];
+      }
       const milliseconds = typeof timeout === 'string' ? readDuration(timeout) : undefined;
-      if (milliseconds === 0 || milliseconds! > readDuration(longestTimeouts[key])!)
+      if (milliseconds === 0 || milliseconds! > readDuration(longestTimeouts[key])!) {
         yield [`${at}.timeout`, `must be more than 0s, and at most ${longestTimeouts[key]}`];
+      }
     }
   }
 }

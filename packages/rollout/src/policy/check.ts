@@ -71,16 +71,18 @@ function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolic
     (field, detail) => misspelt.length < maximumErrors && misspelt.push(invalid(field, detail)),
   );
   const zone = isRecord(value) ? value['timeZone'] : undefined;
-  if (typeof zone === 'string' && zone.length <= 64 && !isZone(zone))
+  if (typeof zone === 'string' && zone.length <= 64 && !isZone(zone)) {
     misspelt.push(
       invalid(
         'timeZone',
         `must be ${policyKeys.timeZone.value.schema.title}, not ${JSON.stringify(zone)}; ${zoneAdvice(zone)}`,
       ),
     );
+  }
   // It has no keys, so it would pass for no limit.
-  if (isRecord(written) && written['maxUnavailablePer'] instanceof Map)
+  if (isRecord(written) && written['maxUnavailablePer'] instanceof Map) {
     misspelt.push(invalid('maxUnavailablePer', 'must be a plain object'));
+  }
   const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
   const structural = matchesSchema(value)
     ? []
@@ -109,18 +111,20 @@ export function requireValidPolicy(caller: string, policy: PoolPolicy): void {
     !twoSpellings.has(key as KeyName) &&
     !(key === 'order' && typeof value === 'function');
   const checked = checkPolicyInUse(Object.fromEntries(Object.entries(policy).filter(isChecked)));
-  if (!checked.ok)
+  if (!checked.ok) {
     throw new TypeError(
       `${caller}: ${checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; ')}`,
     );
+  }
 }
 
 /** For the planners of Gardener's pools. */
 export function refuseStayingPods({ drainPodSelector }: PoolPolicy): void {
-  if (drainPodSelector !== undefined)
+  if (drainPodSelector !== undefined) {
     throw new TypeError(
       "policy.drainPodSelector is not allowed for Gardener's pools: GEP-0031 updates only drained nodes. Remove it.",
     );
+  }
 }
 
 const isRecommended = (name: string): boolean =>
@@ -141,10 +145,12 @@ function describe({
     .replace(/\/(\d+)/g, '[$1]')
     .replaceAll('/', '.')
     .replaceAll('~1', '/');
-  if (missingProperty !== undefined)
+  if (missingProperty !== undefined) {
     return invalid(`${path}.${missingProperty}`.slice(1), 'is required');
-  if (additionalProperty === undefined)
+  }
+  if (additionalProperty === undefined) {
     return invalid(path.slice(1), `must be ${parentSchema.title}`);
+  }
   const written = additionalProperty.slice(0, 100);
   const known = Object.keys(parentSchema.properties ?? {});
   const meant = nearestName(written, known);
@@ -166,34 +172,40 @@ function* errorsOfMeaning(
   if (
     typeof drainPodSelector === 'string' &&
     (!parsePodSelector(drainPodSelector) || /^\s*(all|true)\s*$/i.test(drainPodSelector))
-  )
+  ) {
     yield invalid(
       'drainPodSelector',
       `must be ${policyKeys.drainPodSelector.value.schema.title}; to drain all pods, remove it`,
     );
+  }
   for (const label of Object.keys(isRecord(maxUnavailablePer) ? maxUnavailablePer : {}).slice(
     0,
     10,
-  ))
-    if (!/^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9][\w.-]{0,62}$/.test(label))
+  )) {
+    if (!/^([a-z0-9.-]{1,253}\/)?[A-Za-z0-9][\w.-]{0,62}$/.test(label)) {
       yield invalid(
         'maxUnavailablePer',
         `must have label keys such as example.com/rack, not ${JSON.stringify(label.slice(0, 100))}`,
       );
+    }
+  }
   for (const [index, days] of (Array.isArray(excludedDays)
     ? (excludedDays as unknown[])
     : []
   ).entries()) {
-    if (typeof days === 'string' && dayRange(days) === undefined)
+    if (typeof days === 'string' && dayRange(days) === undefined) {
       yield invalid(
         `excludedDays[${index}]`,
         'must be a date that exists, or two of them with the earlier one first',
       );
+    }
   }
-  if (canary === 0 && typeof soak === 'string' && readDuration(soak))
+  if (canary === 0 && typeof soak === 'string' && readDuration(soak)) {
     yield invalid('soak', 'needs a canary; raise canary or set soak to 0s');
+  }
   for (const [key, other] of twoSpellings) {
-    if (policy[key] !== undefined && policy[other] !== undefined)
+    if (policy[key] !== undefined && policy[other] !== undefined) {
       yield invalid(key, `is also given as ${other}; remove one of the two`);
+    }
   }
 }

@@ -18,10 +18,11 @@ export function parsePodSelector(text: string): LabelSelector | undefined {
   return {
     matchExpressions: terms.map(
       ([, absent, name = '', sign, value = '', operator = sign, values = value]) => {
-        if (operator === undefined)
+        if (operator === undefined) {
           return absent === undefined
             ? { key: name, operator: 'Exists' }
             : { key: absent, operator: 'DoesNotExist' };
+        }
         return {
           key: name,
           operator: operator === '!=' || operator === 'notin' ? 'NotIn' : 'In',

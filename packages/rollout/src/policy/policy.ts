@@ -31,8 +31,9 @@ export function millisecondsOf(
   name: KeyWithDefault<`${number}${string}`>,
 ): number {
   const milliseconds = readDuration(String(settingOf(policy, name)));
-  if (milliseconds === undefined)
+  if (milliseconds === undefined) {
     throw new TypeError(`policy.${name} must be ${policyKeys[name].value.schema.title}`);
+  }
   return milliseconds;
 }
 
@@ -69,8 +70,9 @@ export function withParsedWindow(policy: PoolPolicy): CanonicalPolicy {
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
   const resolved: Record<string, unknown> = Object.assign({}, defaults);
-  for (const [name, other] of twoSpellings)
+  for (const [name, other] of twoSpellings) {
     if (policy[name] !== undefined) resolved[other] = millisecondsOf(policy, name as Duration);
+  }
   resolved['isDrainTimeoutStated'] =
     policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
   // An option that is undefined keeps its default.
@@ -174,8 +176,9 @@ export function policyWarnings(
   readonly detail: string;
   readonly help: string;
 }[] {
-  if (!drivers.includes(driver))
+  if (!drivers.includes(driver)) {
     throw new TypeError(`policyWarnings: driver must be one of ${drivers.join(', ')}`);
+  }
   const unused = (keys: readonly IgnoredKey[]): ReturnType<typeof policyWarnings> =>
     keys.map(({ key, why }) => ({
       code: 'KEY_IGNORED',
@@ -185,8 +188,9 @@ export function policyWarnings(
   const ignored = ignoredKeys(policy, driver);
   if (driver === 'by-hand') return unused(ignored);
   const unmatched = podNamespaces === undefined ? [] : namespaceWarnings(policy, podNamespaces);
-  if (orchestrationType !== 'Manual')
+  if (orchestrationType !== 'Manual') {
     return [...deletionWarnings(policy), ...unused(ignored), ...unmatched];
+  }
   const inManualPool = [
     ...ignored.filter(({ key }) => key !== 'manualMaximumParallel'),
     ...ignoredKeys(policy, 'by-hand'),
@@ -200,8 +204,12 @@ export function policyWarnings(
  */
 export function statedEntries(policy: object): readonly [string, unknown][] {
   function isDerived(key: string): boolean {
-    if (key === 'drainTimeoutMilliseconds' && Reflect.get(policy, 'isDrainTimeoutStated') === false)
+    if (
+      key === 'drainTimeoutMilliseconds' &&
+      Reflect.get(policy, 'isDrainTimeoutStated') === false
+    ) {
       return true;
+    }
     return (
       key === 'isDrainTimeoutStated' ||
       (key.endsWith('Milliseconds') && Boolean(Reflect.get(policy, key.slice(0, -12))))

@@ -62,10 +62,11 @@ export function rulesOf(written: PoolPolicy): Rules {
     stated.length === 0
       ? undefined
       : checkPolicyInUse(Object.fromEntries(stated.map((key) => [key, written[key]])));
-  if (checked?.ok === false)
+  if (checked?.ok === false) {
     throw new TypeError(
       checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '),
     );
+  }
   const policy = canonicalPolicy(written) as CanonicalPolicy;
   const soak =
     policy.soak === undefined && policy.canary

@@ -57,8 +57,9 @@ const readDays: Reader = (value, field, refuse) => {
   const found = parts.flatMap((part) => {
     const names = /^([^-]+)-([^-]+)$/.exec(part)?.slice(1) ?? [part];
     const wrong = names.find((name) => dayNumber(name) < 0);
-    if (wrong !== undefined)
+    if (wrong !== undefined) {
       refuse(field, wrongPart(wrong, 'a day such as Sat or a range such as Mon-Fri'));
+    }
     const [first = 0, last = first] = wrong === undefined ? names.map(dayNumber) : [];
     return [...weekdays, ...weekdays].slice(first, last + (last < first ? 8 : 1));
   });
@@ -70,13 +71,14 @@ const readTime = (value: unknown): unknown =>
 
 /** An object, or a string such as `Mon-Fri 22:00-04:00`. */
 const readWindow: Reader = (value, field, refuse) => {
-  if (isRecord(value))
+  if (isRecord(value)) {
     return Object.fromEntries(
       Object.entries(value).map(([key, each]) => [
         key,
         key === 'days' ? readDays(each, `${field}.days`, refuse) : readTime(each),
       ]),
     );
+  }
   if (!isText(value) || value === 'shoot') return value;
   const at = value.search(/\d/);
   if (at < 0) {
@@ -88,14 +90,18 @@ const readWindow: Reader = (value, field, refuse) => {
   const times = value.slice(at).split(dash).map(readTime) as string[];
   const wrong = times.find((time) => !isTimeOfDay(time));
   const [, zone] = /:\d\d\s+([A-Z]{3}\S*|[A-Z]\w+\/\S+)\s*$/.exec(value) ?? [];
-  if (zone !== undefined)
+  if (zone !== undefined) {
     refuse(
       field,
       `has ${JSON.stringify(zone)} after the time; give a time zone with timeZone or --time-zone`,
     );
-  else if (wrong !== undefined) refuse(field, wrongPart(wrong, timeOfDay.schema.title));
-  else if (times.length === 2) return { ...opens, start: times[0], end: times[1] };
-  else refuse(field, wrongPart(value.slice(at), 'a start and an end such as 22:00-04:00'));
+  } else if (wrong !== undefined) {
+    refuse(field, wrongPart(wrong, timeOfDay.schema.title));
+  } else if (times.length === 2) {
+    return { ...opens, start: times[0], end: times[1] };
+  } else {
+    refuse(field, wrongPart(value.slice(at), 'a start and an end such as 22:00-04:00'));
+  }
   return value;
 };
 
@@ -130,8 +136,9 @@ export function canonicalPolicy<Policy>(policy: Policy, refuse: Refuse = () => {
   let canonical = policy;
   for (const [key, read] of readers) {
     const value = policy[key] === undefined ? undefined : read(policy[key], key, refuse);
-    if (value !== policy[key] && !sameContent(value, policy[key]))
+    if (value !== policy[key] && !sameContent(value, policy[key])) {
       canonical = { ...canonical, [key]: value };
+    }
   }
   return canonical;
 }

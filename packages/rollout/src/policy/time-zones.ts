@@ -77,8 +77,9 @@ const regions = [
 export function zoneAdvice(name: string): string {
   const [, sign, hours, minutes] = /^(?:UTC|GMT)? ?([+-])(\d\d?):?(\d\d)?$/i.exec(name) ?? [];
   const fixed = `Etc/GMT${sign === '+' ? '-' : '+'}${Number(hours)}`;
-  if (!Number(minutes) && isKnownZone(fixed))
+  if (!Number(minutes) && isKnownZone(fixed)) {
     return `name a city, or write ${fixed} (the sign is inverted) for an offset that ignores daylight saving time`;
+  }
   const city = name.replace(/.*\//, '').trim().replaceAll(' ', '_');
   const meant =
     own(meanings, name.toUpperCase()) ??
@@ -135,7 +136,8 @@ export const timestampAt = (time: number, offset: number): string =>
  */
 export function timeText(time: string | Date, timeZone = 'UTC'): string {
   const at = requireTime(time, 'timeText: time');
-  if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone))
+  if (timeZone === 'UTC' || isAmbiguousZone(timeZone) || !isKnownZone(timeZone)) {
     return shownTime(at);
+  }
   return `${timestampAt(at, offsetsIn(timeZone)(at))} (${timeZone})`;
 }

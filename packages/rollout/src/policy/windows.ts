@@ -53,10 +53,11 @@ export function windowIntervals(
   shootInfo?: ShootInfo,
 ): readonly Interval[] {
   const zone = settingOf(policy, 'timeZone');
-  if (isAmbiguousZone(zone))
+  if (isAmbiguousZone(zone)) {
     throw new TypeError(
       `windowIntervals: policy.timeZone ${zone} is ambiguous; ${zoneAdvice(zone)}`,
     );
+  }
   return openIntervals(rulesOf(policy), range, shootInfo);
 }
 
@@ -148,12 +149,13 @@ export function windowBlocker(
   } = calendar;
   if (isAlwaysOpen(policy)) return undefined;
   const zone = settingOf(policy, 'timeZone');
-  if (isAmbiguousZone(zone))
+  if (isAmbiguousZone(zone)) {
     return blocked('WINDOW_UNKNOWN', `the time zone ${zone} is ambiguous`, {
       help: `change the policy's timeZone: ${zoneAdvice(zone)}`,
     });
+  }
   const within = openSpans(policy, shootInfo);
-  if (within === undefined)
+  if (within === undefined) {
     return blocked(
       'WINDOW_UNKNOWN',
       'no maintenance window could be read from the ConfigMap kube-system/shoot-info',
@@ -161,6 +163,7 @@ export function windowBlocker(
         help: 'provide it, or write the window into the policy',
       },
     );
+  }
   const time = Date.parse(now);
   const shown = (at: number): string => windowTime(calendar, at);
   const estimate = `a node is expected to take ${durationText(needed)}`;
@@ -183,12 +186,13 @@ export function windowBlocker(
     { ...policy, excludedDays: [] },
     shootInfo,
   )?.([time, time + Math.min(needed + 15 * day, longestRange)]);
-  if (withoutExclusions?.some(([from, to]) => to - from > needed))
+  if (withoutExclusions?.some(([from, to]) => to - from > needed)) {
     return blocked(
       'WINDOW_TOO_SHORT',
       'excludedDays leaves no time for an update in the next two years',
       { help: 'exclude fewer days' },
     );
+  }
   return blocked(
     'WINDOW_TOO_SHORT',
     `${estimate}, and no window in the next two years is long enough`,
@@ -229,8 +233,9 @@ function occurrences({ days, start, end, zone }: Recurrence, [from, to]: Span): 
   // Two days back: one for a window that runs past midnight, one for the time zone.
   for (let midnight = (Math.floor(from / day) - 2) * day; midnight < to + day; midnight += day) {
     const weekday = weekdays.at(new Date(midnight).getUTCDay() - 1);
-    if (days === undefined || days.some((each) => each === weekday))
+    if (days === undefined || days.some((each) => each === weekday)) {
       spans.push([zone(midnight + start), zone(midnight + end + (end > start ? 0 : day))]);
+    }
   }
   return spans;
 }

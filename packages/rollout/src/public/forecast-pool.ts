@@ -96,8 +96,9 @@ export function forecastPool(
   const now = requireTimestamp(options.now, 'forecastPool: now');
   if ('review' in pool) return ofInPlacePool(pool, now, options);
   if ('target' in pool) return ofNodes(pool, now, options);
-  if (!('snapshot' in pool))
+  if (!('snapshot' in pool)) {
     return conducted(pool.name, { ...pool.cluster, otherNodes: [] }, options);
+  }
   const view = viewPool(pool.snapshot);
   const { pods } = readNodeObjects('forecastPool', {
     nodes: [],
@@ -201,8 +202,9 @@ function caveatsOf(
 ): PoolForecast['caveats'] {
   const raised =
     view.isAuto && isBudgetRaised(view, resolvePolicy(policy)) ? ['BUDGET_RAISED' as const] : [];
-  if (view.isAuto && view.snapshot.leader === 'machine-controller-manager')
+  if (view.isAuto && view.snapshot.leader === 'machine-controller-manager') {
     return ['POLICY_IGNORED', ...raised];
+  }
   return view.record?.progress?.expected !== undefined && options.policy === undefined
     ? ['POLICY_UNKNOWN', ...raised]
     : raised;

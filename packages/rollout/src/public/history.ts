@@ -201,8 +201,9 @@ function runningPhases(
     reasons.includes(reason ?? '') ? reasonSince : undefined;
   const start = claim?.since ?? update?.startedAt ?? since('SelectedForUpdate', 'DrainSuccessful');
   const ready = marks.readySince ?? since('ReadyForUpdate');
-  if (phase === 'Selected' || phase === 'Draining')
+  if (phase === 'Selected' || phase === 'Draining') {
     return phasesOf([['Draining', start ?? now]], now);
+  }
   const own = isAfter(attempt?.started, start ?? ready) ? attempt : undefined;
   const result =
     timedOutAt ??

@@ -122,8 +122,9 @@ export function describeNodesLease(
   if (
     stored.labels?.[marks.nodesPool] !== undefined &&
     gistOf(stored.annotations?.[marks.nodesPool]) === gistOf(text)
-  )
+  ) {
     return undefined;
+  }
   return { labels: { [marks.nodesPool]: 'true' }, annotations: { [marks.nodesPool]: text } };
 }
 
@@ -191,7 +192,7 @@ export function readNodesLease(
   const { name = '', annotations = {} } = readableMetadata(lease);
   const found = parseJson(annotations[marks.nodesPool] ?? '');
   const target = annotations[targetAnnotation] ?? (isRecord(found) && found['target']);
-  if (!isDescription(found) || !isTarget(target))
+  if (!isDescription(found) || !isTarget(target)) {
     return {
       ok: false,
       error: {
@@ -200,6 +201,7 @@ export function readNodesLease(
         detail: 'its description of the pool is damaged',
       },
     };
+  }
   const { labels, setAside, asked, outdated = [], refusals = [] } = found;
   const nodes = allNodes.map(readableNode).filter(({ metadata }) => {
     const has = metadata?.labels ?? {};

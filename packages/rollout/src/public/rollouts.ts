@@ -71,10 +71,12 @@ export function awaitedNamespaces(
     | Pick<NodesSnapshot, 'record'>
     | { readonly deployments: readonly ObjectInput<MachineDeployment>[] },
 ): readonly string[] {
-  if ('deployments' in pool)
+  if ('deployments' in pool) {
     return namespacesWithVerdicts(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
-  if ('lease' in pool)
+  }
+  if ('lease' in pool) {
     return namespacesWithVerdicts(conductorProgress(pool.lease)?.failedWorkloads);
+  }
   const { memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
   return namespacesWithVerdicts((progress ?? memory)?.failedWorkloads);
 }
@@ -266,10 +268,11 @@ export function setAsideWrite(
   const at = timestamp(
     Math.floor(Date.parse(requireTimestamp(options.now, 'setAsideWrite: now')) / 1000) * 1000,
   );
-  if (decision !== undefined && !Object.hasOwn(aside.setAsideKinds, decision.as))
+  if (decision !== undefined && !Object.hasOwn(aside.setAsideKinds, decision.as)) {
     throw new TypeError(
       `setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`,
     );
+  }
   const places =
     'review' in pool
       ? [placeOfInPlacePool(pool)]
@@ -295,18 +298,21 @@ function acceptAt(
   at: string,
 ): Result<Write | undefined> {
   const failed = place.progress?.failedWorkloads?.find((each) => each.name === name);
-  if (failed === undefined)
+  if (failed === undefined) {
     return refused(
       'NODE_UNKNOWN',
       name,
       'no such workload has failed on an updated node of the pool',
     );
-  if (decision !== undefined && decision.as !== 'accepted')
+  }
+  if (decision !== undefined && decision.as !== 'accepted') {
     return refused('NOT_A_NODE', name, 'a workload can only be accepted');
+  }
   const { entries } = place;
   const reason = decision?.reason?.slice(0, longestReason) || undefined;
-  if (entries.get(name)?.as === decision?.as && entries.get(name)?.reason === reason)
+  if (entries.get(name)?.as === decision?.as && entries.get(name)?.reason === reason) {
     return { ok: true, value: undefined };
+  }
   return writeWith(
     place,
     entries,
@@ -324,12 +330,13 @@ function writeWith(
   const entries = new Map(before);
   if (entry === undefined) entries.delete(name);
   else entries.set(name, entry);
-  if (entry !== undefined && entries.size > maximumSetAside)
+  if (entry !== undefined && entries.size > maximumSetAside) {
     return refused(
       'TOO_MANY_SET_ASIDE',
       name,
       `${maximumSetAside} nodes of the pool are set aside already`,
     );
+  }
   return {
     ok: true,
     value: write({ [aside.setAsideAnnotation]: JSON.stringify(Object.fromEntries(entries)) }),
@@ -346,29 +353,38 @@ function writeAt(
   const before = entries.get(name);
   const node = nodes.find((each) => nameOf(each) === name);
   const uid = aside.knownUid(name, node, progress) ?? before?.uid;
-  if (before === undefined && uid === undefined && !names.includes(name))
+  if (before === undefined && uid === undefined && !names.includes(name)) {
     return refused('NODE_UNKNOWN', name, 'the pool has no such node');
+  }
   const reason = decision?.reason?.slice(0, longestReason) || undefined;
-  if (before?.as === decision?.as && before?.reason === reason)
+  if (before?.as === decision?.as && before?.reason === reason) {
     return { ok: true, value: undefined };
+  }
   const found = node && poolNodeOf(node);
-  if (decision?.as === 'accepted' && (found?.phase !== 'Idle' || found.away !== undefined))
+  if (decision?.as === 'accepted' && (found?.phase !== 'Idle' || found.away !== undefined)) {
     return refused(
       'NOT_IN_SERVICE',
       name,
       'only a node that is in service and needs no update can be accepted as it is',
     );
+  }
   const track = progress?.tracked?.find((each) => each.name === name);
   const isAtWork =
     found !== undefined &&
     isReady(found.node) &&
     ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
-  if (decision !== undefined && isAtWork && track?.state === 'updating' && track.hasFailed !== true)
+  if (
+    decision !== undefined &&
+    isAtWork &&
+    track?.state === 'updating' &&
+    track.hasFailed !== true
+  ) {
     return refused(
       'UPDATE_RUNNING',
       name,
       'its update is still running, and would no longer count against maxUnavailable',
     );
+  }
   const updatedAt = decision?.as === 'accepted' ? found?.updatedAt : undefined;
   return writeWith(
     place,

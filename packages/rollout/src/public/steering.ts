@@ -100,8 +100,9 @@ export function selectWrite(
   if (phase === 'Failed') return refusal(node, 'FAILED', 'its update failed');
   const isLeftToGardenlet =
     (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, found);
-  if (phase === 'Idle' || isLeftToGardenlet)
+  if (phase === 'Idle' || isLeftToGardenlet) {
     return refusal(node, 'NO_CANDIDATE', 'the node is not a candidate');
+  }
   const { labels = {}, annotations = {}, resourceVersion } = node.metadata ?? {};
   const isRedirected =
     pool !== undefined && phase === 'Selected' && annotations[marks.selectedFor] !== pool;
@@ -111,13 +112,15 @@ export function selectWrite(
   if (!isRedirected && !isWaiting) return writeOf(node);
   // machine-controller-manager knows nothing of holds, and would drain the node.
   const hold = holdOf(node, now);
-  if (hold !== undefined)
+  if (hold !== undefined) {
     return refusal(node, 'HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`);
-  if (pool === undefined)
+  }
+  if (pool === undefined) {
     return writeOf(
       node,
       encodeEffects(node, found, ['add selected'], { vocabulary: 'shipped', now, owner: '' }),
     );
+  }
   const metadata = {
     resourceVersion,
     labels: { [marks.selected]: 'true' },
@@ -139,16 +142,18 @@ export function retryWrite(
   options: RetryOptions,
 ): Result<PatchWrite | undefined> {
   const { node, found, isAuto, phase, now } = readArguments('retryWrite', given, options);
-  if (options.target === '' || typeof (options.target ?? '') !== 'string')
+  if (options.target === '' || typeof (options.target ?? '') !== 'string') {
     throw new TypeError('retryWrite: "target" must be a non-empty string');
+  }
   const target =
     options.leader === 'machine-controller-manager'
       ? undefined
       : (options.target ?? found.claim?.target);
   const isManaged = target === undefined;
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
-  if (row === undefined)
+  if (row === undefined) {
     return refusal(node, 'NOT_FAILED', `its update did not fail: it is ${phase}`);
+  }
   // machine-controller-manager drains only a selected node, and the label may have been removed
   // since the failure.
   const patch = encodeEffects(

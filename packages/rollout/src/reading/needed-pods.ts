@@ -126,8 +126,9 @@ export async function readNeededPods(
   const isTrialDue = progress.some(
     (each) => each.failedWorkloads !== undefined || untriedCanaries(each).length > 0,
   );
-  if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared))
+  if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared)) {
     await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
+  }
   await readWorkloads(
     lists,
     podsOn(nodes.filter(({ name }) => judged.has(name)))
@@ -136,8 +137,9 @@ export async function readNeededPods(
   );
   for (const each of progress) await readEvicted(lists, each);
   // A rollout does not end while a pod that it has moved waits for the scheduler.
-  if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0))
+  if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0)) {
     await readUnplaced(lists);
+  }
   const awaited = namespacesWithVerdicts(
     progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads),
   );
@@ -145,13 +147,15 @@ export async function readNeededPods(
     awaited.map((namespace) => selected(namespace, {})),
     0,
   );
-  if (node !== undefined)
+  if (node !== undefined) {
     for (const pool of rolling) await readUntilOneIsFree(lists, pool, node, budgets, now);
+  }
   // A node that needs no update is warned about its next drain. Without machines, that is left out
   // during a rollout.
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
-  if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0))
+  if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0)) {
     await readUnevictable(lists, unseen.map(nodeOf), budgets);
+  }
   await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets);
   if (needsReplicas) await readReplicasOf(lists, podsOn(members));
   await readFailing(
@@ -223,7 +227,8 @@ async function readUntilOneIsFree(
     const some = ordered.slice(0, count);
     await lists.readNodes(namesOf(some));
     const on = indexPods(lists.pods);
-    if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists)))
+    if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists))) {
       return;
+    }
   }
 }

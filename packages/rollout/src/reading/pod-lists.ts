@@ -96,8 +96,9 @@ export class PodLists {
       if (
         some.length > fewNodes &&
         (await this.prefersAll((some.length * this.podsInShortLists) / this.nodes.size))
-      )
+      ) {
         return;
+      }
       for (const name of some) this.nodes.add(name);
       for (const count of await this.send(
         some.map((name) => ({ fieldSelector: `spec.nodeName=${name}`, ...version })),
@@ -153,8 +154,9 @@ export function selected(
       isLabelValue(value) ? `${key}=${value}` : [],
     ),
     ...matchExpressions.flatMap(({ key, operator, values = [] }) => {
-      if (operator === 'Exists' || operator === 'DoesNotExist')
+      if (operator === 'Exists' || operator === 'DoesNotExist') {
         return `${operator === 'Exists' ? '' : '!'}${key}`;
+      }
       return values.every(isLabelValue)
         ? `${key} ${operator.toLowerCase()} (${[...new Set(values)].join()})`
         : [];

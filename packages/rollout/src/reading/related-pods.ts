@@ -138,8 +138,9 @@ export async function readUnplaced(lists: PodLists): Promise<void> {
  * have not been read at all.
  */
 export async function readFailing(lists: PodLists, updated: readonly string[]): Promise<void> {
-  if (!updated.every((name) => lists.hasNode(name)))
+  if (!updated.every((name) => lists.hasNode(name))) {
     await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName!=' }]);
+  }
   const on = indexPods(lists.isComplete ? [] : lists.pods);
   await lists.readNodes(updated.filter((name) => nothingStarts(on(name), 1)));
 }
@@ -165,8 +166,9 @@ function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[
       (sum, { status }) => sum + (status?.expectedPods ?? usualReplicas),
       0,
     );
-    if (keys.length === 0 || some.length === 1 || expected < longList)
+    if (keys.length === 0 || some.length === 1 || expected < longList) {
       return some.map((budget) => podsOf(budget));
+    }
     const matchExpressions = keys.map((key) => ({
       key,
       operator: 'In' as const,

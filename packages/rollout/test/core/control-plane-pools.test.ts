@@ -53,8 +53,9 @@ function inLockstep() {
     for (let round = 0; round < 12; round += 1) {
       const plans = pools.map(plan);
       pools = pools.map((pool, index) => ({ ...pool, status: plans[index]!.status }));
-      for (const { writes } of plans.flatMap(({ decisions }) => decisions))
+      for (const { writes } of plans.flatMap(({ decisions }) => decisions)) {
         writes.every((write) => server.perform(write, now));
+      }
     }
     return [
       nodes().flatMap((node) => (node.spec?.unschedulable ? nameOf(node) : [])),

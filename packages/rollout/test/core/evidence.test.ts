@@ -158,7 +158,7 @@ describe.each(Object.entries(explainers))('%s', (name, explainer) => {
     status: { ...budget(1, 0).status, expectedPods: 4, desiredHealthy: 3 },
   };
 
-  if (name !== 'planConductor')
+  if (name !== 'planConductor') {
     it('says which pods a budget lacks', () => {
       const crashing = pod(
         'node-02',
@@ -172,16 +172,18 @@ describe.each(Object.entries(explainers))('%s', (name, explainer) => {
         'budget shop/web has 1 of 4 pods healthy, and lacks shop/web- (not scheduled), shop/web-node-02 (CrashLoopBackOff on node-02) and 1 pod that was not found',
       );
     });
+  }
 
-  if (name !== 'explain under machine-controller-manager')
+  if (name !== 'explain under machine-controller-manager') {
     it('says that an unready pod uses up its own budget', () => {
       const pool = poolWith({}, { pods: [pod('node-01', unready())], budgets: [usedUp] });
       expect(blockerOf(pool)?.help).toMatch(
         /^the pod itself is not ready.*unhealthyPodEvictionPolicy/,
       );
     });
+  }
 
-  if (name !== 'planConductor')
+  if (name !== 'planConductor') {
     it.each([
       ['an update', 'ReadyForUpdate', '2026-12-01T12:25:00Z'],
       ['a drain', 'SelectedForUpdate', '2026-12-01T12:55:00Z'],
@@ -191,6 +193,7 @@ describe.each(Object.entries(explainers))('%s', (name, explainer) => {
       expect(explainer(pool, policy, now)['node-01']?.until).toBe(until);
       expect(explainer(pool, policy, '2026-12-02T12:00:00Z')['node-01']?.until).toBeUndefined();
     });
+  }
 });
 
 describe('with Machines', () => {

@@ -75,7 +75,7 @@ describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
     expect(pool.said()).toContain('condition Ready of node-02 has been Unknown');
   });
 
-  if (!kind.endsWith('conductor'))
+  if (!kind.endsWith('conductor')) {
     it('gives a node that has reported success five minutes to become Ready', () => {
       const pool = kinds[kind]({}, 2);
       pool.after(0);
@@ -88,6 +88,7 @@ describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
         expect.not.stringMatching('QUEUED'),
       ]);
     });
+  }
 
   it.each<PoolPolicy>([{}, { canary: 1 }])(
     'gives a node five minutes to start before it is called worse, under %j',

@@ -184,8 +184,9 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
       pool.minute += 3;
       for (const name of pool
         .drained()
-        .filter((each) => pool.node(each).metadata?.labels?.[marks.selected]))
+        .filter((each) => pool.node(each).metadata?.labels?.[marks.selected])) {
         pool.succeed(name);
+      }
     }
     pool.after(0);
     expect([pool.report().isComplete, traces(pool)]).toEqual([true, []]);
@@ -264,13 +265,14 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
     ).toEqual(['2026-11-30T12:20:00Z', '2026-11-30T12:26:00Z']);
   });
 
-  if (!kind.startsWith('manual'))
+  if (!kind.startsWith('manual')) {
     it('allows for the delay in a window, although the measured node did not wait', () => {
       const pool = poolOf({ loadBalancerDelay: '20m', window: '11:00-12:35' }, 3);
       expect(pool.change(first, labelled('')).update(first)).toBe(1);
     });
+  }
 
-  if (!kind.startsWith('manual'))
+  if (!kind.startsWith('manual')) {
     it.each([
       ['3m', 1],
       ['6m', 0],
@@ -280,6 +282,7 @@ describe.each(matrix(draining))('loadBalancerDelay: %s', (kind, it) => {
         expect(poolOf({ loadBalancerDelay, window: '11:00-12:15' }).after(0)).toBe(starts);
       },
     );
+  }
 });
 
 describe('other ways back into the load balancers', () => {

@@ -17,8 +17,9 @@ const perRack = { maxUnavailable: 3, maxUnavailablePer: { rack: 1 } };
 /** The first two nodes are in rack a, and the others in rack b. */
 function racked(kind: Kind, policy: PoolPolicy = perRack): Rollout {
   const pool = kinds[kind](policy, 4);
-  for (const [index, name] of [first, second, third, fourth].entries())
+  for (const [index, name] of [first, second, third, fourth].entries()) {
     pool.change(name, { metadata: { labels: { rack: index < 2 ? 'a' : 'b' } } });
+  }
   return pool;
 }
 
@@ -73,21 +74,24 @@ describe.each(matrix(Object.keys(kinds) as readonly Kind[]))(
       ]);
     });
 
-    if (!kind.startsWith('manual'))
+    if (!kind.startsWith('manual')) {
       it('does not end the turn of a zone', () => {
         const pool = racked(kind, { ...perRack, order: 'zone-by-zone' });
-        for (const name of [third, fourth])
+        for (const name of [third, fourth]) {
           pool.change(name, { metadata: { labels: { 'topology.kubernetes.io/zone': 'z' } } });
+        }
         pool.after(0);
         expect(pool.fail(first).after(1)).toBe(1);
       });
+    }
 
-    if (!kind.startsWith('manual'))
+    if (!kind.startsWith('manual')) {
       it('counts a node that is down', () => {
         const pool = racked(kind).change(second, notReady);
         pool.after(0);
         expect(pool.started).toEqual([third]);
       });
+    }
   },
 );
 

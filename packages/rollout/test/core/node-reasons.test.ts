@@ -72,8 +72,11 @@ describe.each(Object.keys(kinds) as Kind[])('the status of %s', (kind) => {
 it('gives a reason to at most 100 nodes in an outage, and first to those that are being updated', () => {
   const pool = kinds.planNodes({}, 120);
   pool.after(0);
-  for (const { name } of pool.report().poolStatus.nodes.filter(({ state }) => state === 'waiting'))
+  for (const { name } of pool
+    .report()
+    .poolStatus.nodes.filter(({ state }) => state === 'waiting')) {
     pool.change(name, notReady);
+  }
   expect(reasonsOf(pool)).toHaveLength(100);
   expect(reasonsOf(pool).filter((line) => line.includes('updating'))).toHaveLength(1);
 });

@@ -63,8 +63,9 @@ interface Rolling {
 const secondOf = ({ world }: PoolDriver): Node => world.snapshot().nodes[1]!;
 
 function finish(pool: PoolDriver): void {
-  for (pool.settle(); pool.selected().length > 0; pool.settle())
+  for (pool.settle(); pool.selected().length > 0; pool.settle()) {
     pool.report(pool.selected()[0]!, 'successful');
+  }
 }
 
 const firstInLine = { metadata: { labels: candidate } };
@@ -232,8 +233,9 @@ describe('with Machines', () => {
     const pool = drive(labelledPool({ nodes: 2 }));
     while (
       !planPool(pool.world.snapshot(), {}, pool.now()).some(({ kind }) => kind === 'candidate')
-    )
+    ) {
       pool.writeOnly(100);
+    }
     const late = planPool(pool.world.snapshot(), {}, pool.now());
     pool.patchNode('node-02', withTaints(other));
     for (const { writes } of late) writes.every((write) => pool.world.perform(write, pool.now()));
@@ -278,11 +280,12 @@ describe('with Machines', () => {
     for (const { nodes } of [
       explain(snapshot, {}, now),
       explainNodePool(nodePools(objectsOf(snapshot))[0]!, { now }),
-    ])
+    ]) {
       expect(nodes.map(({ taintedBy }) => taintedBy)).toEqual([
         'gardener-inplace',
         'gardener-inplace',
       ]);
+    }
     const { writes } = planConductor(
       { ...objectsOf(snapshot), pool: 'gpu', lease: undefined },
       {},

@@ -93,9 +93,11 @@ it('needs a person after an hour although the status of the deployment cannot be
     blockers: { 'node-01': 'a backup runs' },
   });
   const at = (minute: number): string => new Date(time(minute)).toISOString();
-  for (const minute of [0, 0, 0, 0, 1, 2, 10])
-    for (const { kind, writes } of planPool(world.snapshot(), {}, at(minute)))
+  for (const minute of [0, 0, 0, 0, 1, 2, 10]) {
+    for (const { kind, writes } of planPool(world.snapshot(), {}, at(minute))) {
       if (kind !== 'status') writes.every((write) => world.perform(write, at(minute)));
+    }
+  }
   expect(
     [30, 70].map((minute) => statusOfPool(world.snapshot(), {}, at(minute)).needsPerson?.code),
   ).toEqual([undefined, 'BLOCKED']);

@@ -78,8 +78,9 @@ it.each(Object.entries(pods))('trimming a pod %s changes no plan of a rollout', 
         planPool({ ...snapshot, nodes, pods: list, budgets: [budget] }, policy, now);
       expect(plan(whole.map(trimPod))).toEqual(plan(whole));
     }
-    for (const [name, phase] of Object.entries(pool.phases()))
+    for (const [name, phase] of Object.entries(pool.phases())) {
       if (phase === 'Ready') pool.report(name, 'successful');
+    }
     pool.writeOnly(2);
   }
   expect(pool.classes()).toEqual(['metal-v2', 'metal-v2']);

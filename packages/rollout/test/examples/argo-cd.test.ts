@@ -17,8 +17,9 @@ const script = data[`resource.customizations.health.${group}_${kind}`]!;
 
 function luaOf(value: unknown): string {
   if (Array.isArray(value)) return `{${value.map(luaOf).join()}}`;
-  if (!isRecord(value))
+  if (!isRecord(value)) {
     return value === undefined || value === null ? 'nil' : JSON.stringify(value);
+  }
   const fields = Object.entries(value).map(([key, each]) => `[${luaOf(key)}] = ${luaOf(each)}`);
   return `{${fields.join()}}`;
 }
@@ -31,8 +32,9 @@ function healthOf(pool: InPlacePool): string {
   const state = lauxlib.luaL_newstate();
   lualib.luaL_openlibs(state);
   const program = `string, math, debug.getmetatable("").__index = nil\nobj = ${luaOf(pool)}\n${script}`;
-  if (lauxlib.luaL_dostring(state, bytesOf(program)))
+  if (lauxlib.luaL_dostring(state, bytesOf(program))) {
     throw new Error(lua.lua_tojsstring(state, -1));
+  }
   lua.lua_getfield(state, -1, bytesOf('status'));
   lua.lua_getfield(state, -2, bytesOf('message'));
   return `${lua.lua_tojsstring(state, -2)}: ${lua.lua_tojsstring(state, -1)}`;

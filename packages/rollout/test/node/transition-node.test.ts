@@ -16,8 +16,9 @@ describe('transitionNode beside a planner', () => {
     (vocabulary) => {
       const world = rehearse(poolBeforeUpdate({ nodes: 2 }));
       for (let round = 0; round < 40; round += 1) {
-        for (const { writes } of planPool(world.snapshot(), { vocabulary }, at(round)))
+        for (const { writes } of planPool(world.snapshot(), { vocabulary }, at(round))) {
           writes.every((each) => world.perform(each, at(round)));
+        }
         for (const node of world.snapshot().nodes) {
           const next = transitionNode(
             node,

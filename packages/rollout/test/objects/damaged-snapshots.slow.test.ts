@@ -166,8 +166,9 @@ describe.each(Object.entries(states))('a pool %s', (_, state) => {
           // Each question would begin with this.
           const checked = readSnapshot(damaged);
           for (const ask of Object.values(asked)) ask(checked);
-          if (sizesIn(checked).some((size) => !Number.isSafeInteger(size) || size < 0))
+          if (sizesIn(checked).some((size) => !Number.isSafeInteger(size) || size < 0)) {
             found.add(`${path.join('.')} makes a size that is none`);
+          }
         } catch (error) {
           found.add(`${path.join('.')}: ${(error as Error).message}`);
         }

@@ -63,12 +63,15 @@ function writtenOut(given: PoolPolicy, defaults: Readonly<Record<string, unknown
   const spec: Record<string, unknown> = {};
   for (const [path, value] of Object.entries(defaults)) {
     const [key = '', inner] = path.split(/(?:\[\])?\./);
-    if (!(key in policySchema.properties)) spec[key] = value;
-    else if (inner === undefined) policy[key] ??= value;
-    else if (key in policy)
+    if (!(key in policySchema.properties)) {
+      spec[key] = value;
+    } else if (inner === undefined) {
+      policy[key] ??= value;
+    } else if (key in policy) {
       policy[key] = [policy[key]]
         .flat()
         .map((entry) => mergePatch({ [inner]: value }, entry as object));
+    }
   }
   return { policy: policy as PoolPolicy, spec };
 }
@@ -186,8 +189,9 @@ describe.each(situations.map(([title, policy, happens]) => ({ title, policy, hap
         : [defaultsIn(general)]) {
         const written = writtenOut(policy, defaults);
         const pool = kinds[kind](written.policy, 2);
-        if (pool instanceof InPlace)
+        if (pool instanceof InPlace) {
           pool.patchPool({ spec: { ...written.spec, ...pool.snapshot().pool.spec } });
+        }
         expect(courseOf(pool, happens)).toEqual(expected);
       }
     });

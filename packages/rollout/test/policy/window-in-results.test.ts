@@ -64,7 +64,8 @@ it.each(['Weekends 22:00-04:00', 'Sat,Snu 22:00-04:00'])(
   (window) => {
     const policy = { window };
     expect(checkPolicy(runningPolicy(undefined, policy)).ok).toBe(false);
-    for (const pool of [machines, manual, { ...new Plain().snapshot(), policy }])
+    for (const pool of [machines, manual, { ...new Plain().snapshot(), policy }]) {
       expect(() => forecastPool(pool, { now, policy })).toThrow('which is not a day');
+    }
   },
 );

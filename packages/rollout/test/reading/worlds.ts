@@ -142,13 +142,15 @@ const minutesAgo = (steps: number, step: number): number => 10 * (steps - 1 - st
 
 function underController(start: Start, policy: PoolPolicy, steps: number, currentZones: number) {
   const driver = drive({ ...pool, ...start }, policy);
-  for (const name of ['pool-z1', 'pool-z2'].slice(0, currentZones))
+  for (const name of ['pool-z1', 'pool-z2'].slice(0, currentZones)) {
     driver.patchDeployment({ spec: { template: { spec: { class: { name: 'metal-v1' } } } } }, name);
+  }
   driver.pass(24 * 60 - 10 * steps);
   for (let step = 0; step < steps; step += 1) {
     driver.pass(10);
-    for (const [name, phase] of Object.entries(driver.phases()))
+    for (const [name, phase] of Object.entries(driver.phases())) {
       if (step % 2 === 1 && phase === 'Ready') driver.report(name, 'successful');
+    }
     for (let round = 0; round < (step === 0 ? 3 : 8); round += 1) driver.writeOnly(100);
   }
   const { deployments, machineSets, machines, nodes } = driver.world.snapshot();
@@ -162,16 +164,19 @@ function underConductor(start: Start, policy: PoolPolicy, steps: number) {
     (nodes = nodes.map((each) => (isChanged(each) ? (mergePatch(each, patch) as Node) : each)));
   for (let step = 0; step < steps; step += 1) {
     const time = new Date(Date.parse(now) - minutesAgo(steps, step) * 60_000).toISOString();
-    if (step % 2 === 1)
+    if (step % 2 === 1) {
       change(({ metadata }) => metadata?.labels?.[marks.selected] !== undefined, back(time));
+    }
     // The conductor has yet to see the end of the last wave.
     if (step % 2 === 1 && step === steps - 1) break;
     for (const write of planConductor({ ...start, pool: 'gpu', lease, nodes }, policy, time)
       .writes) {
-      if (write.purpose === 'select')
+      if (write.purpose === 'select') {
         change(({ metadata }) => metadata?.name === write.object.name, away('SelectedForUpdate'));
-      if (write.purpose === 'record' && 'body' in write)
+      }
+      if (write.purpose === 'record' && 'body' in write) {
         lease = mergePatch(lease ?? { metadata: { resourceVersion: '1' } }, write.body) as Node;
+      }
     }
   }
   return { deployments: [], machineSets: [], machines: [], nodes, leases: lease ? [lease] : [] };

@@ -56,8 +56,9 @@ describe('a pool with a key that needs agents of level 3', () => {
     'updates the other nodes, names the key, and waits until an agent of level %s is upgraded',
     (level) => {
       const cluster = new Cluster('abc', { policy }).report('abc', 'outdated');
-      for (const [name, each] of Object.entries({ a: level, b: 3, c: 4 }))
+      for (const [name, each] of Object.entries({ a: level, b: 3, c: 4 })) {
         withLevel(cluster, name, each);
+      }
       expect([cluster.finish(), cluster.away(), cluster.waitsFor('a')]).toEqual([
         ['b', 'c'],
         '',

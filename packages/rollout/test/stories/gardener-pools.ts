@@ -224,8 +224,9 @@ export class Conducted extends Rollout {
   }
 
   override newVersion(): this {
-    for (const node of this.nodes)
+    for (const node of this.nodes) {
       this.mark(nameOf(node), 'CandidateForUpdate', { [marks.candidate]: 'true' });
+    }
     return super.newVersion();
   }
 
@@ -251,21 +252,23 @@ export class Conducted extends Rollout {
     const selected = this.nodes.filter((node) => decodeNode(node).phase === 'Selected').map(nameOf);
     const hasPods = (name: string) =>
       this.pods.some((pod) => pod.spec?.nodeName === name && staysBecause(pod) === undefined);
-    for (const name of selected)
+    for (const name of selected) {
       this.mark(
         name,
         hasPods(name) ? 'SelectedForUpdate' : 'ReadyForUpdate',
         {},
         { unschedulable: true },
       );
+    }
     return hasWritten || selected.length > 0;
   }
 
   protected override store(write: Write): boolean | undefined {
     if (write.resource.kind !== 'Lease' || !('body' in write)) return undefined;
     const version = this.lease?.metadata?.resourceVersion;
-    if ((write.body as NonNullable<typeof this.lease>).metadata?.resourceVersion !== version)
+    if ((write.body as NonNullable<typeof this.lease>).metadata?.resourceVersion !== version) {
       return false;
+    }
     const metadata = { resourceVersion: String(Number(version ?? 0) + 1) };
     this.lease = mergePatch(mergePatch(this.lease, write.body), { metadata }) as typeof this.lease;
     return true;
@@ -280,8 +283,9 @@ export class Conducted extends Rollout {
   }
 
   protected override end(name: string, result: 'successful' | 'failed'): this {
-    if (result === 'failed')
+    if (result === 'failed') {
       return this.mark(name, 'UpdateFailed', { [marks.updateResult]: result });
+    }
     this.pods = this.pods.filter(
       (pod) => pod.spec?.nodeName !== name || staysBecause(pod) !== undefined,
     );

@@ -17,8 +17,9 @@ function byHand(pool: Rollout): Rollout {
     const candidates = pool.nodes
       .filter((node) => pool.isAttended && decodeNode(node).phase === 'Candidate')
       .map(nameOf);
-    for (const name of candidates)
+    for (const name of candidates) {
       pool.change(name, { metadata: { labels: { [marks.selected]: 'true' } } });
+    }
     return step(writes) || candidates.length > 0;
   };
   // A forecast knows only the selections that have been made.

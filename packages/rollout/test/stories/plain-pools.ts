@@ -209,8 +209,9 @@ export class InPlace extends WithoutGardener {
         (last?.revision === revision &&
           last.state === state &&
           last.at > this.time(this.minute - 360))
-      )
+      ) {
         continue;
+      }
       this.change(nameOf(node), {
         metadata: {
           annotations: {

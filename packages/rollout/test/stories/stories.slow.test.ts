@@ -14,10 +14,11 @@ const stories = [...starts, ...controlPlanes, ...trouble, ...stuck, ...newGates]
 const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {
-  for (const kind of everyKind.filter((each) => !isAffected(each, story.notFor)))
+  for (const kind of everyKind.filter((each) => !isAffected(each, story.notFor))) {
     it(kind, () => {
       expect(tell(story, kind)).toEqual(expectedOf(story, kind));
     });
+  }
 });
 
 it('every story ends with a complete pool, because stopping for nothing is a fault too', () => {

@@ -81,8 +81,9 @@ function endOf(pool: Rollout): string {
   const { state, needsPerson } = poolStatus;
   const outdated = pool.nodes.map(nameOf).filter((name) => !pool.updated.has(name));
   if (needsPerson !== undefined) return `${state} by ${needsPerson.code}`;
-  if (state === 'done')
+  if (state === 'done') {
     return outdated.length === 0 ? 'done' : `done without ${outdated.map(numberOf).join(' ')}`;
+  }
   const open = nodes.filter(({ waitsFor }) => !['DONE', 'IDLE', 'SET_ASIDE'].includes(waitsFor));
   const [next] = open.map(({ node, waitsFor }) => `${numberOf(node)} ${waitsFor}`).sort();
   return `${state}: ${next}`;

@@ -30,8 +30,9 @@ const damages = {
 
 function damaged(damage: (text: string) => string) {
   return (pool: Rollout) => {
-    if (damage(pool.record()) === pool.record())
+    if (damage(pool.record()) === pool.record()) {
       throw new Error(`the story could not damage ${pool.record()}`);
+    }
     pool.setRecord(damage(pool.record()));
   };
 }

@@ -170,8 +170,9 @@ export abstract class Rollout {
    */
   after(minutes: number): number {
     this.minute += minutes;
-    for (let round = 0; this.step() || this.onRest(); round += 1)
+    for (let round = 0; this.step() || this.onRest(); round += 1) {
       if (round > 100) throw new Error('the plans never come to rest');
+    }
     return this.started.length;
   }
 
@@ -310,7 +311,7 @@ export abstract class Rollout {
       budgets: this.budgets,
     });
     let hasWritten = false;
-    for (const writes of decisions)
+    for (const writes of decisions) {
       for (const write of writes) {
         const detail = write.verb === 'evict' ? this.refusal(write.object.name) : undefined;
         if (detail !== undefined) {
@@ -329,10 +330,12 @@ export abstract class Rollout {
           (this.writesLeft -= 1) < 0 ||
           !this.admits(write) ||
           !(this.store(write) ?? server.perform(write, this.time()))
-        )
+        ) {
           break;
+        }
         hasWritten ||= !write.verb.startsWith('check');
       }
+    }
     const { deployments, machineSets, machines, nodes, pods = [] } = server.snapshot();
     // Each rehearsal counts its versions from the start, and an API server never repeats one.
     const versioned = (node: Node): Node =>

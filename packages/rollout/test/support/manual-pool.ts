@@ -86,17 +86,19 @@ export class ManualPool {
     return writes.every(({ resource, object, body }) => {
       const { metadata } = body as { readonly metadata: ObjectMeta };
       const node = this.nodes.get(object.name);
-      if (metadata.resourceVersion !== (node?.version ?? this.lease?.metadata.resourceVersion))
+      if (metadata.resourceVersion !== (node?.version ?? this.lease?.metadata.resourceVersion)) {
         return false;
-      if (resource.kind === 'Lease')
+      }
+      if (resource.kind === 'Lease') {
         this.lease = { metadata: { ...metadata, resourceVersion: String(++this.version) } };
-      else if (metadata.labels === undefined)
+      } else if (metadata.labels === undefined) {
         this.set(object.name, {
           ...node,
           annotations: { ...node?.annotations, ...metadata.annotations },
         });
-      else
+      } else {
         this.set(object.name, { ...node, selected: metadata.labels?.[marks.selected] === 'true' });
+      }
       return true;
     });
   }

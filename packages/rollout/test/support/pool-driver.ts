@@ -68,8 +68,9 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
     isAtRest: () => planPool(world.snapshot(), policy, now()).length === 0,
     writeOnly: (count) => {
       let left = count;
-      for (const decision of planPool(world.snapshot(), policy, now()))
+      for (const decision of planPool(world.snapshot(), policy, now())) {
         decision.writes.every((write) => (left -= 1) >= 0 && perform(write));
+      }
     },
     report: (name, result, target) => {
       const told = readiness(node(name));

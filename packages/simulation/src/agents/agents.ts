@@ -98,12 +98,13 @@ export function startAgents(
         abort,
       );
     }
-    if (attempt.bootID !== bootID)
+    if (attempt.bootID !== bootID) {
       return patch(
         name,
         resultPatch(node, vocabulary, { result: 'successful', attempt: ended }),
         abort,
       );
+    }
     away.set(name, claim);
     const { later, ...facts } = wanted;
     void host

@@ -34,8 +34,9 @@ export function createStager(
   return (node, wanted) => {
     const name = node.metadata?.name ?? '';
     if (wanted?.checksum !== downloads.get(name)?.checksum) downloads.delete(name);
-    if (wanted === undefined)
+    if (wanted === undefined) {
       return { body: patchOf(node, undefined), againAfterMilliseconds: undefined };
+    }
     const { checksum, milliseconds, hasOs = false, failure } = wanted;
     const mayBegin =
       !hasOs || readMarks(node).selected || stagingOf(node).request?.checksum === checksum;

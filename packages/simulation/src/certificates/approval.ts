@@ -93,10 +93,12 @@ const isBootstrapper = ({ groups }: QuestionInput): boolean =>
 
 function judgeKubeletClient(question: QuestionInput): Approval | undefined {
   const { facts, usages, username } = question;
-  if (!isNodeSubject(facts) || hasNames(facts) || !areUsages(usages, 'client auth'))
+  if (!isNodeSubject(facts) || hasNames(facts) || !areUsages(usages, 'client auth')) {
     return undefined;
-  if (username === facts.commonName)
+  }
+  if (username === facts.commonName) {
     return approved('Auto approving self kubelet client certificate');
+  }
   return isBootstrapper(question)
     ? approved('Auto approving kubelet client certificate')
     : undefined;
@@ -104,36 +106,44 @@ function judgeKubeletClient(question: QuestionInput): Approval | undefined {
 
 function judgeKubeletServing({ facts, usages, username, node }: QuestionInput): Approval {
   if (!username.startsWith(nodePrefix)) return denied(`username ${username} is not that of a node`);
-  if (!areUsages(usages, 'server auth'))
+  if (!areUsages(usages, 'server auth')) {
     return denied('usages are not those of a serving certificate');
+  }
   if (!isNodeSubject(facts)) return denied('subject is not that of a node');
-  if (facts.commonName !== username)
+  if (facts.commonName !== username) {
     return denied(`common name ${facts.commonName} is not the requester ${username}`);
-  if (facts.otherNames.length > 0)
+  }
+  if (facts.otherNames.length > 0) {
     return denied('only DNS names and IP addresses are allowed as alternative names');
-  if (facts.dnsNames.length + facts.ipAddresses.length === 0)
+  }
+  if (facts.dnsNames.length + facts.ipAddresses.length === 0) {
     return denied('at least one DNS name or IP address is required');
+  }
   const standing = node(username.slice(nodePrefix.length));
   if (standing === undefined) return denied('node does not exist');
   const addressesOf = (...types: readonly string[]): readonly string[] =>
     (standing.status?.addresses ?? [])
       .filter(({ type }) => types.includes(type))
       .map(({ address }) => address);
-  if (!isSameSet(facts.dnsNames, addressesOf('Hostname', 'InternalDNS', 'ExternalDNS')))
+  if (!isSameSet(facts.dnsNames, addressesOf('Hostname', 'InternalDNS', 'ExternalDNS'))) {
     return denied('DNS names are not those of the node');
-  if (!isSameSet(facts.ipAddresses, addressesOf('InternalIP', 'ExternalIP')))
+  }
+  if (!isSameSet(facts.ipAddresses, addressesOf('InternalIP', 'ExternalIP'))) {
     return denied('IP addresses are not those of the node');
+  }
   return approved('Auto approving kubelet server certificate');
 }
 
 function judgeNodeAgent(question: QuestionInput): Approval | undefined {
   const { facts, usages, username } = question;
   if (!facts.commonName.startsWith(agentPrefix)) return undefined;
-  if (!isOnly(facts.organizations, 'gardener.cloud:node-agents'))
+  if (!isOnly(facts.organizations, 'gardener.cloud:node-agents')) {
     return denied('organization is not that of node agents');
+  }
   if (hasNames(facts)) return denied('alternative names are not allowed');
-  if (!areUsages(usages, 'client auth'))
+  if (!areUsages(usages, 'client auth')) {
     return denied('usages are not those of a client certificate');
+  }
   return username === facts.commonName || isBootstrapper(question)
     ? approved('Auto approving gardener-node-agent client certificate')
     : denied(`username ${username} may not ask for ${facts.commonName}`);

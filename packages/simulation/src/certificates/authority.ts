@@ -37,10 +37,12 @@ export async function createCertificateAuthority(
   name: string,
   now: number = Date.now(),
 ): Promise<CertificateAuthority> {
-  if (typeof name !== 'string' || name === '')
+  if (typeof name !== 'string' || name === '') {
     throw new TypeError('createCertificateAuthority needs a name');
-  if (!Number.isFinite(now) || Number.isNaN(new Date(now + tenYears).getTime()))
+  }
+  if (!Number.isFinite(now) || Number.isNaN(new Date(now + tenYears).getTime())) {
     throw new TypeError(`now is not a valid time: ${String(now)}`);
+  }
   const keys = await crypto.subtle.generateKey(algorithm, false, ['sign', 'verify']);
   const own = await x509.X509CertificateGenerator.createSelfSigned({
     name: [{ CN: [name] }],

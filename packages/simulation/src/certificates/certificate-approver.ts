@@ -108,8 +108,9 @@ export function startCertificateApprover(
       usages.length === 0 ||
       !Number.isFinite(expirationSeconds) ||
       (await factsOf(pem)) === undefined
-    )
+    ) {
       return;
+    }
     const lifetimeSeconds = Math.min(Math.max(expirationSeconds, shortestSeconds), longestSeconds);
     const certificate = Buffer.from(
       await authority.sign(pem, { usages, lifetimeSeconds, now: clock.now() }),

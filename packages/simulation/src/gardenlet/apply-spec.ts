@@ -55,8 +55,9 @@ export async function applySpec(
     return undefined;
   }
   const marked = await writeShootStatus(control, shoot, pending.value, signal);
-  for (const pool of marked.spec.provider.workers ?? [])
+  for (const pool of marked.spec.provider.workers ?? []) {
     await applyOperatingSystem(marked, pool, options, signal);
+  }
   const worker = await apply(control, resources.workers, built.value, signal);
   if (wantsHibernation(marked)) await markForForcedDeletion(options, signal);
   const machineDeployments = await applyMachines(marked, built.value, options, signal);
@@ -110,8 +111,9 @@ async function applyMachines(
         credentials: shoot.status?.credentials,
       }),
     );
-    for (const machineClass of machineClasses)
+    for (const machineClass of machineClasses) {
       await apply(control, resources.machineClasses, machineClass, signal);
+    }
     for (const { spec, ...deployment } of machineDeployments) {
       const wanted = { ...deployment, spec: { ...spec, ...overrides } };
       applied.push(await apply(control, resources.machineDeployments, wanted, signal));

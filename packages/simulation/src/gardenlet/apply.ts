@@ -50,16 +50,18 @@ export async function find<T extends KubeObject>(
 /** Whether everything wanted stands already; members that are only present are someone else's. */
 function covers(present: unknown, wanted: unknown): boolean {
   if (wanted === undefined) return true;
-  if (isRecord(wanted))
+  if (isRecord(wanted)) {
     return (
       isRecord(present) &&
       Object.entries(wanted).every(([key, value]) => covers(present[key], value))
     );
-  if (Array.isArray(wanted))
+  }
+  if (Array.isArray(wanted)) {
     return (
       Array.isArray(present) &&
       present.length === wanted.length &&
       wanted.every((value, index) => covers(present[index], value))
     );
+  }
   return present === wanted;
 }

@@ -108,8 +108,9 @@ const withOperation = (shoot: Shoot, state: State): Shoot => {
 
 const constrained = (shoot: Shoot, now: string): Shoot => {
   const found = manualConstraint(shoot);
-  if (found === undefined)
+  if (found === undefined) {
     return withConstraint(shoot, 'ManualInPlaceWorkersUpdated', undefined, now);
+  }
   const { pools: _, status, ...constraint } = found;
   // A constraint is a condition upstream, but for the value Progressing.
   return withConstraint(

@@ -47,13 +47,19 @@ export function startGardenlet(
 
   const reconcile = async (key: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const shoot = shoots.get(key);
-    if (shoot === undefined || shoot.metadata?.deletionTimestamp !== undefined || hasFailed(shoot))
+    if (
+      shoot === undefined ||
+      shoot.metadata?.deletionTimestamp !== undefined ||
+      hasFailed(shoot)
+    ) {
       return;
+    }
     const applied = await applySpec(shoot, options, abort);
     if (applied === undefined) return;
     // Sets and machines are not watched, and health is a matter of time too.
-    if (!(await closeOperation(applied, options, abort)))
+    if (!(await closeOperation(applied, options, abort))) {
       return { againAfterMilliseconds: requeueMilliseconds };
+    }
   };
 
   const actor = startActor(

@@ -10,8 +10,9 @@ export async function writeShootStatus(
   after: Shoot,
   signal: AbortSignal,
 ): Promise<Shoot> {
-  if (JSON.stringify(before.status ?? {}) === JSON.stringify(after.status ?? {}))
+  if (JSON.stringify(before.status ?? {}) === JSON.stringify(after.status ?? {})) {
     return { ...before, ...(after.status === undefined ? {} : { status: after.status }) };
+  }
   const { namespace, name = '', resourceVersion } = before.metadata ?? {};
   const status = {
     ...Object.fromEntries(Object.keys(before.status ?? {}).map((key) => [key, null])),

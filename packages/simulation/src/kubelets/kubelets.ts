@@ -170,11 +170,12 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
     });
     const isDropped =
       Boolean(status.declaredFeatures?.length) && stored.status?.declaredFeatures === undefined;
-    if (isDropped && !hasWarned)
+    if (isDropped && !hasWarned) {
       log.warn(
         { node: name },
         'The API server does not store declared features, so no node shows any',
       );
+    }
     hasWarned ||= isDropped;
     seat.dropped = isDropped ? status.declaredFeatures : undefined;
     return stored;
@@ -190,10 +191,11 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
       client.create<Node>(resources.nodes, registration(seat.manifest, facts), { signal: abort }),
     );
     const { name = '', uid } = node?.metadata ?? {};
-    if (node !== undefined && seats.get(name) !== seat)
+    if (node !== undefined && seats.get(name) !== seat) {
       await unlessGone(
         client.delete(resources.nodes, { name }, { signal: abort, preconditions: { uid } }),
       );
+    }
     return node;
   };
 

@@ -59,8 +59,9 @@ export function startNodeLifecycle(
     const { renewTime } = lease.spec ?? {};
     const known = seen.get(name);
     const readySince = readyTimeOf(nodes.get(name)) ?? known?.readySince;
-    if (known !== undefined && known.renewTime === renewTime && known.readySince === readySince)
+    if (known !== undefined && known.renewTime === renewTime && known.readySince === readySince) {
       return clock.monotonic() - known.at;
+    }
     seen.set(name, { renewTime, readySince, at: clock.monotonic() });
     return 0;
   };

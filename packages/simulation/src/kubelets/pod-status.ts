@@ -65,8 +65,9 @@ export function runningStatus(
   const isNew = pod.status?.phase !== 'Running';
   const turns = isNew || isReady(pod) !== wantsReady;
   const backsOff = last?.state?.waiting !== undefined;
-  if (!turns && due > 0 && backsOff === isLooping)
+  if (!turns && due > 0 && backsOff === isLooping) {
     return exits === undefined ? {} : { dueMilliseconds: due };
+  }
 
   const time = new Date(now).toISOString();
   const containerStatuses = pod.spec?.containers?.map(({ name, image }) => ({

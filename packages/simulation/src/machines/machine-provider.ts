@@ -105,8 +105,9 @@ export function startMachineProvider(
     if (nodeName === undefined) return provision(key, machine, abort);
     const phase = machine.status?.currentStatus?.phase ?? '';
     const node = nodes.get(nodeName);
-    if (isReady(node) && (phase === '' || phase === 'Pending' || phase === 'Unknown'))
+    if (isReady(node) && (phase === '' || phase === 'Pending' || phase === 'Unknown')) {
       await report(machine, 'Running', abort);
+    }
     if (!isReady(node) && phase === 'Running') await report(machine, 'Unknown', abort);
   };
 
@@ -131,11 +132,12 @@ export function startMachineProvider(
         { signal: abort },
       ),
     );
-    if (machineClass === undefined)
+    if (machineClass === undefined) {
       return wait(
         key,
         `MachineClass ${namespace}/${className} not found; create it, or correct spec.class.name in the machine template`,
       );
+    }
     const inUse = new Set(taken.values());
     const isFree = (candidate: ServerInput): boolean =>
       !inUse.has(candidate) && nodes.get(candidate.node.metadata?.name ?? '') === undefined;
@@ -211,8 +213,9 @@ const zoneOf = ({ nodeTemplate, providerSpec }: MachineClass): string =>
 
 function noServerFor({ metadata }: Machine, zone: string): string {
   const pool = metadata?.labels?.[marks.pool];
-  if (pool === undefined)
+  if (pool === undefined) {
     return `No free server for machine: it has no label ${marks.pool}; add it to spec.template.metadata.labels of the MachineDeployment`;
+  }
   const labels = `${marks.pool}=${pool}${zone === '' ? '' : ` and ${marks.zone}=${zone}`}`;
   return `No free server for machine; add one to the inventory whose node is labelled ${labels}`;
 }

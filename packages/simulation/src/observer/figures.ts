@@ -106,8 +106,9 @@ export function createFigures(world: World): FigureKeeper {
         write.resource.plural === 'machines' &&
         before !== undefined &&
         ownerOf(after) !== ownerOf(before)
-      )
+      ) {
         tally.moved.set(write.name, ownerOf(after) ?? '');
+      }
       if (write.resource.plural === 'pods' && isEvicted(after ?? before)) {
         const uid = uidOf(after ?? before);
         tally.originals ??= new Set([uid, ...world.all('pods').map(uidOf)]);

@@ -90,9 +90,11 @@ export function createObserver(
       const after = write.after as Observed | undefined;
       if (after === undefined) table.delete(key);
       else table.set(key, after);
-      if (plural === 'nodes' && !hasSoftTaint(after)) tainted.delete(write.name);
-      else if (plural === 'nodes' && !hasSoftTaint(before) && programs.isOurs(write.userAgent))
+      if (plural === 'nodes' && !hasSoftTaint(after)) {
+        tainted.delete(write.name);
+      } else if (plural === 'nodes' && !hasSoftTaint(before) && programs.isOurs(write.userAgent)) {
         tainted.add(write.name);
+      }
       const sight = { write, before, after, world, pools, programs };
       const repeated = isRepeated(sight);
       violations.push(
@@ -142,7 +144,9 @@ export function createObserver(
 
 function demandPools(pools: readonly PoolExpectation[]): void {
   if (!Array.isArray(pools)) throw new TypeError('createObserver needs a list of pools');
-  for (const pool of pools as readonly (PoolExpectation | undefined)[])
-    if (!pool?.name || !(pool.isManual || pool.budget >= 0))
+  for (const pool of pools as readonly (PoolExpectation | undefined)[]) {
+    if (!pool?.name || !(pool.isManual || pool.budget >= 0)) {
       throw new TypeError(`a pool needs a name and a budget: ${JSON.stringify(pool)}`);
+    }
+  }
 }

@@ -26,8 +26,9 @@ export function programsNamed({
   admission = 'gardener-inplace-admission',
 }: JudgedPrograms): Programs {
   for (const [program, name] of Object.entries({ controller, nodeAgent, admission })) {
-    if (typeof name === 'string' && name !== '' && programOf(name) === name && !isPerson(name))
+    if (typeof name === 'string' && name !== '' && programOf(name) === name && !isPerson(name)) {
       continue;
+    }
     throw new TypeError(
       `${program} ${JSON.stringify(name)} must be the program's own user agent, without the version`,
     );

@@ -53,8 +53,9 @@ export function startScheduler(
       pod.spec?.nodeName !== undefined ||
       pod.metadata?.deletionTimestamp !== undefined ||
       isOver(pod)
-    )
+    ) {
       return;
+    }
     const accepting = nodes.list().filter((node) => accepts(node, pod));
     const node = leastLoaded(preferred(feasibleNodes(pod, accepting, features), pod), load);
     if (node === undefined) {

@@ -82,14 +82,16 @@ export function createVirtualTime(options: VirtualTimeOptions = {}): VirtualTime
         const due = clock.nextDue;
         if (due === undefined) {
           idle += 1;
-          if (idle > maximumIdleStalls)
+          if (idle > maximumIdleStalls) {
             throw new Error('the condition is still false, and no timers or requests are pending');
+          }
           await realSleep(stallMilliseconds / 10);
           continue;
         }
         idle = 0;
-        if (due > end)
+        if (due > end) {
           throw new Error(`the condition did not become true within ${limitMilliseconds / 1000} s`);
+        }
         await clock.advance(Math.max(due - clock.monotonic(), stepMilliseconds));
       }
     },

@@ -109,8 +109,9 @@ export function startWorkloads(
     const [kind = '', ...rest] = key.split('|');
     const workload = (kind === 'Deployment' ? deployments : daemonSets).get(rest.join('|'));
     if (workload === undefined || workload.metadata?.deletionTimestamp !== undefined) return;
-    if (await unseen.hasAny(workload.metadata?.uid ?? '', abort))
+    if (await unseen.hasAny(workload.metadata?.uid ?? '', abort)) {
       return { againAfterMilliseconds: 20 };
+    }
     const wait = ownedBy(workload).reduce(
       (least, pod) => Math.min(least, backoff.remaining(pod) || Infinity),
       Infinity,

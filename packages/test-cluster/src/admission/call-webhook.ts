@@ -31,10 +31,11 @@ export async function callWebhook(
     throw new Error('expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview');
   }
   const response = objectAt(answer, 'response');
-  if (response['uid'] !== uid)
+  if (response['uid'] !== uid) {
     throw new Error(
       `expected response.uid=${JSON.stringify(uid)}, got ${JSON.stringify(response['uid'] ?? '')}`,
     );
+  }
   return response;
 }
 
@@ -44,10 +45,11 @@ function urlOf(clientConfig: JsonObject, services: WebhookServices): URL {
   const service = objectAt(clientConfig, 'service');
   const key = `${stringAt(service, 'namespace') ?? ''}/${stringAt(service, 'name') ?? ''}`;
   const base = services[key];
-  if (base === undefined)
+  if (base === undefined) {
     throw new Error(
       `service ${key} is not reachable: name its URL in startTestCluster({ webhookServices })`,
     );
+  }
   return new URL(stringAt(service, 'path') ?? '/', base);
 }
 

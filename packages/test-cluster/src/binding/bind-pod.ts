@@ -38,24 +38,27 @@ export function bindPod(context: ServerContext, request: ApiRequest): Answer {
   const status = objectAt(before, 'status');
   const boundTo = stringAt(spec, 'nodeName');
   demandSame(resource, before.metadata, objectAt(binding, 'metadata'));
-  if (before.metadata.deletionTimestamp)
+  if (before.metadata.deletionTimestamp) {
     throw conflict(
       { ...resource, plural: 'pods/binding' },
       name,
       `pod ${name} is being deleted, cannot be assigned to a host`,
     );
-  if (boundTo)
+  }
+  if (boundTo) {
     throw conflict(
       { ...resource, plural: 'pods/binding' },
       name,
       `pod ${name} is already assigned to node "${boundTo}"`,
     );
-  if (arrayAt(spec, 'schedulingGates').length > 0)
+  }
+  if (arrayAt(spec, 'schedulingGates').length > 0) {
     throw conflict(
       { ...resource, plural: 'pods/binding' },
       name,
       `pod ${name} has non-empty .spec.schedulingGates`,
     );
+  }
   const scheduled = {
     type: 'PodScheduled',
     status: 'True',

@@ -26,8 +26,9 @@ export function discover(served: ServedResources, path: string): object | undefi
       };
   }
   const [root, ...rest] = steps;
-  if (root === 'apis' && rest.length === 1)
+  if (root === 'apis' && rest.length === 1) {
     return groupsOf(served).includes(rest[0] ?? '') ? apiGroup(served, rest[0] ?? '') : undefined;
+  }
   const isList = (root === 'api' && rest.length === 1) || (root === 'apis' && rest.length === 2);
   if (!isList) return undefined;
   const groupVersion = rest.join('/');
@@ -92,15 +93,17 @@ function resourceEntries({
 }
 
 const subresourceKind = (kind: string, subresource: string): object => {
-  if (subresource === 'eviction')
+  if (subresource === 'eviction') {
     return { group: 'policy', version: 'v1', kind: 'Eviction', verbs: ['create'] };
+  }
   if (subresource === 'binding') return { kind: 'Binding', verbs: ['create'] };
-  if (subresource === 'scale')
+  if (subresource === 'scale') {
     return {
       group: 'autoscaling',
       version: 'v1',
       kind: 'Scale',
       verbs: ['get', 'patch', 'update'],
     };
+  }
   return { kind, verbs: ['get', 'patch', 'update'] };
 };

@@ -92,8 +92,9 @@ export function runDisruptionController(
     if (key === 'policy/poddisruptionbudgets') {
       if (change.type !== 'DELETED') mark(change.after.object);
     } else if (key === '/pods') {
-      for (const pod of [change.before?.object, change.after.object])
+      for (const pod of [change.before?.object, change.after.object]) {
         if (pod) budgetsOf(store, budgets, pod).forEach(mark);
+      }
     } else if (affecting.has(key)) {
       store
         .entries(budgets, change.after.object.metadata.namespace)

@@ -54,8 +54,9 @@ export async function evict(context: ServerContext, request: ApiRequest): Promis
   context.namespaces.demandStaying(namespace ?? '', { resource, name });
 
   const budget = isFree(before.object) ? undefined : budgetFor(context, before.object);
-  if (budget && !passesUnhealthy(budget, before.object))
+  if (budget && !passesUnhealthy(budget, before.object)) {
     takeDisruption(context, budget, name, isDry);
+  }
   // Too late for the budget, as in the real server: what was taken is given back only once the pod
   // is seen to have survived.
   checkPreconditions(resource, before, options);

@@ -25,8 +25,9 @@ export function checkFault({ match = {}, effect }: Fault): void {
     possible === undefined ||
     wanted === undefined ||
     wanted.some((verb) => possible.includes(verb))
-  )
+  ) {
     return;
+  }
   const what = 'afterWrite' in effect ? `${effect.type} with afterWrite` : effect.type;
   throw new TypeError(
     `a fault of type ${what} applies only to ${possible.join(', ')}; it can never match ${wanted.join(', ')}`,
@@ -40,10 +41,12 @@ function lackOf(effect: FaultEffect): string | undefined {
   ) {
     return `a code from 200 to 599, not ${effect.code}`;
   }
-  if (effect.type === 'lag' && !(effect.milliseconds >= 0))
+  if (effect.type === 'lag' && !(effect.milliseconds >= 0)) {
     return `milliseconds, not ${effect.milliseconds}`;
-  if (effect.type === 'drip' && !(effect.bytes >= 1))
+  }
+  if (effect.type === 'drip' && !(effect.bytes >= 1)) {
     return `at least 1 byte at a time, not ${effect.bytes}`;
+  }
   if (effect.type === 'stale' && !/^\d+$/.test(effect.resourceVersion)) {
     return `a whole number as resourceVersion, not ${effect.resourceVersion}`;
   }

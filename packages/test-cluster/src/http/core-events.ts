@@ -22,8 +22,9 @@ const swapped: ReadonlyMap<string, string> = new Map([
 
 /** The same read of events.k8s.io. Undefined unless the request reads Events of the core API. */
 export function storedEventsUrl(method: string | undefined, url: URL): URL | undefined {
-  if (method !== 'GET' || !/^\/api\/v1\/(namespaces\/[^/]+\/)?events(\/|$)/.test(url.pathname))
+  if (method !== 'GET' || !/^\/api\/v1\/(namespaces\/[^/]+\/)?events(\/|$)/.test(url.pathname)) {
     return undefined;
+  }
   const stored = new URL(url);
   stored.pathname = url.pathname.replace('/api/', '/apis/events.k8s.io/');
   const selector = url.searchParams.get('fieldSelector') ?? '';

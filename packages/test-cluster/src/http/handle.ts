@@ -87,9 +87,11 @@ async function answerTo(
     : { verb: 'discovery', userAgent };
   parts.onRequest(facts);
   const effects = parts.faults.take(facts);
-  for (const effect of effects)
-    if (effect.type === 'latency')
+  for (const effect of effects) {
+    if (effect.type === 'latency') {
       await delay(effect.milliseconds, undefined, { signal: parts.stopped });
+    }
+  }
   const fault = effects.find(({ type }) => type !== 'latency');
   const request = target && {
     ...target,
@@ -183,13 +185,16 @@ function discoveryAnswer(
   path: string,
   { headers }: IncomingMessage,
 ): Answer {
-  if (['/healthz', '/livez', '/readyz'].includes(path))
+  if (['/healthz', '/livez', '/readyz'].includes(path)) {
     return { code: 200, body: 'ok', headers: { 'Content-Type': 'text/plain' } };
-  if (headers['kubectl-command'] === 'kubectl explain' && hasNoSchemas(context, path))
+  }
+  if (headers['kubectl-command'] === 'kubectl explain' && hasNoSchemas(context, path)) {
     return noSchemas;
+  }
   const found = discover(context.served, path) ?? openApi(context, path);
-  if (!found && path.startsWith('/apis/') && !isServedVersion(context.served, path))
+  if (!found && path.startsWith('/apis/') && !isServedVersion(context.served, path)) {
     return pageNotFound;
+  }
   if (!found) throw noSuchPath();
   return answerObject(200, found);
 }

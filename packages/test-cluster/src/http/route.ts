@@ -28,8 +28,11 @@ export function targetOf(served: ServedResources, path: string): Target | undefi
   if (plural === undefined || tooMany.length > 0) return undefined;
   const resource = served.find(group, version, plural);
   if (!resource) return undefined;
-  if (resource.namespaced ? name !== undefined && namespace === undefined : namespace !== undefined)
+  if (
+    resource.namespaced ? name !== undefined && namespace === undefined : namespace !== undefined
+  ) {
     return undefined;
+  }
   if (subresource !== undefined && !resource.subresources.includes(subresource)) return undefined;
   return { resource, namespace, name, subresource };
 }
@@ -57,8 +60,9 @@ export function verbOf(
   query: URLSearchParams,
 ): Verb {
   const isCollection = name === undefined;
-  if (method !== 'POST' && ['eviction', 'binding'].includes(subresource ?? ''))
+  if (method !== 'POST' && ['eviction', 'binding'].includes(subresource ?? '')) {
     throw methodNotAllowed();
+  }
   if (method === 'DELETE' && subresource === 'scale') throw methodNotAllowed();
   switch (method) {
     case 'GET':

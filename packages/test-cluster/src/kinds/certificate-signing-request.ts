@@ -94,20 +94,22 @@ export const certificateSigningRequestRules: KindRules = {
       const [had, has] = [before, after].map((request) =>
         conditionsOf(request).some(({ type }) => type === verdict),
       );
-      if (had && !has)
+      if (had && !has) {
         return [
           forbiddenValue(
             'status.conditions',
             `updates may not remove a condition of type "${verdict}"`,
           ),
         ];
-      if (has && !had && subresource === 'status')
+      }
+      if (has && !had && subresource === 'status') {
         return [
           forbiddenValue(
             'status.conditions',
             `updates may not add a condition of type "${verdict}"`,
           ),
         ];
+      }
       return [];
     }),
 };

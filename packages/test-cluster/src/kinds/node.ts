@@ -58,10 +58,12 @@ export const nodeRules: KindRules = {
     const status = objectAt(node, 'status');
     demandTypes(spec, specTypes, 'spec.', cannot);
     demandTypes(status, statusTypes, 'status.', cannot);
-    for (const taint of arrayAt(spec, 'taints'))
+    for (const taint of arrayAt(spec, 'taints')) {
       demandTypes(taint as JsonObject, { timeAdded: isTime }, 'spec.taints.', cannot);
-    for (const condition of arrayAt(status, 'conditions'))
+    }
+    for (const condition of arrayAt(status, 'conditions')) {
       demandTypes(condition as JsonObject, conditionTypes, 'status.conditions.', cannot);
+    }
   },
   /** A new node takes no pods until its kubelet reported: admission taints it. */
   complete: (node) => {

@@ -57,11 +57,12 @@ export const podDisruptionBudgetRules: KindRules = {
 };
 
 function shareProblems(field: string, value: unknown): readonly FieldProblem[] {
-  if (typeof value === 'number')
+  if (typeof value === 'number') {
     return value < 0 ? [invalidValue(field, value, 'must be greater than or equal to 0')] : [];
+  }
   if (value === undefined) return [];
   const percent = /^(\d+)%$/.exec(textOf(value))?.[1];
-  if (percent === undefined)
+  if (percent === undefined) {
     return [
       invalidValue(
         field,
@@ -69,6 +70,7 @@ function shareProblems(field: string, value: unknown): readonly FieldProblem[] {
         "a valid percent string must be a numeric string followed by an ending '%'",
       ),
     ];
+  }
   return Number(percent) > 100 ? [invalidValue(field, value, 'must not be greater than 100%')] : [];
 }
 

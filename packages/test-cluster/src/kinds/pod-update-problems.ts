@@ -8,8 +8,9 @@ export function podUpdateProblems(before: KubeObject, after: KubeObject): readon
   const was = objectAt(before, 'spec');
   const is = objectAt(after, 'spec');
   for (const field of ['containers', 'initContainers']) {
-    if (arrayAt(was, field).length !== arrayAt(is, field).length)
+    if (arrayAt(was, field).length !== arrayAt(is, field).length) {
       return [forbiddenValue(`spec.${field}`, 'pod updates may not add or remove containers')];
+    }
   }
   return [
     ...deadlineProblems(was, is),
@@ -24,8 +25,9 @@ function deadlineProblems(was: JsonObject, is: JsonObject): readonly FieldProble
   const old = was['activeDeadlineSeconds'];
   const next = is['activeDeadlineSeconds'];
   const refuse = (why: string) => [invalidValue('spec.activeDeadlineSeconds', next ?? null, why)];
-  if (typeof next !== 'number')
+  if (typeof next !== 'number') {
     return old === undefined ? [] : refuse('must not update from a positive integer to nil value');
+  }
   if (next < 0) return refuse('must be between 0 and 2147483647, inclusive');
   return typeof old === 'number' && old < next
     ? refuse('must be less than or equal to previous value')

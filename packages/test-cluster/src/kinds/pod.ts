@@ -46,7 +46,7 @@ export const podRules: KindRules = {
     demandTypes(pod, types, '', cannot);
     demandTypes(objectAt(pod, 'spec'), specTypes, 'spec.', cannot);
     demandTypes(objectAt(pod, 'status'), statusTypes, 'status.', cannot);
-    for (const field of ['containers', 'initContainers'])
+    for (const field of ['containers', 'initContainers']) {
       for (const container of arrayAt(objectAt(pod, 'spec'), field).filter(isJsonObject)) {
         demandTypes(container, { resources: isObject }, `spec.${field}.`, cannot);
         demandTypes(
@@ -56,6 +56,7 @@ export const podRules: KindRules = {
           cannot,
         );
       }
+    }
   },
   complete: (pod, now) => ({
     ...pod,

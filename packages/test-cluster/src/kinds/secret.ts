@@ -60,10 +60,11 @@ const anyWillDo = 'kubernetes.io/basic-auth';
 function missing(secret: KubeObject): readonly FieldProblem[] {
   const type = textOf(secret['type']);
   const account = 'kubernetes.io/service-account.name';
-  if (type === 'kubernetes.io/service-account-token')
+  if (type === 'kubernetes.io/service-account-token') {
     return objectAt(secret.metadata, 'annotations')[account]
       ? []
       : [requiredValue(`metadata.annotations[${account}]`)];
+  }
   const absent = (needed[type] ?? []).filter(
     (key) => !Object.hasOwn(objectAt(secret, 'data'), key),
   );

@@ -64,9 +64,11 @@ export function runNamespaceController(
     }
     for (const { resource, object } of contents(name)) {
       const deletion = deletionOf(resource, object, noOptions, now());
-      if (deletion.type === 'gone' || namespace === undefined)
+      if (deletion.type === 'gone' || namespace === undefined) {
         store.erase(resource, referenceOf(object));
-      else if (deletion.type === 'marked') store.write(resource, deletion.object);
+      } else if (deletion.type === 'marked') {
+        store.write(resource, deletion.object);
+      }
     }
     if (contents(name).length > 0) return;
     ending.delete(name);
@@ -102,8 +104,9 @@ export function runNamespaceController(
   };
   const demandUsable: NamespaceController['demandUsable'] = (name, created) => {
     demandStaying(name, created);
-    if (options.policy === 'required' && !store.entry(namespaces, { name }))
+    if (options.policy === 'required' && !store.entry(namespaces, { name })) {
       throw notFound(namespaces, name);
+    }
   };
   return {
     demandStaying,

@@ -14,8 +14,9 @@ export function decodeMetadata(metadata: JsonObject, cannot: string): JsonObject
     !Object.values(metadata).some(isUnset) &&
     metadata['ownerReferences'] === undefined &&
     !hasNull(metadata)
-  )
+  ) {
     return metadata;
+  }
   return Object.fromEntries(
     Object.entries(metadata)
       .filter(([, value]) => !isUnset(value))
@@ -40,8 +41,9 @@ const hasNull = (metadata: JsonObject): boolean =>
   );
 
 function read(field: string, value: unknown): unknown {
-  if (field === 'ownerReferences')
+  if (field === 'ownerReferences') {
     return withoutRepeated(value as NonNullable<Metadata['ownerReferences']>);
+  }
   return textMaps.includes(field) && isJsonObject(value) ? withEmptyTexts(value) : value;
 }
 

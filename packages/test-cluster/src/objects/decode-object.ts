@@ -28,8 +28,9 @@ export function parseBody({
       `the object provided is unrecognized (must be of type JSON): ${(error as Error).message}`,
     );
   }
-  if (!isJsonObject(value))
+  if (!isJsonObject(value)) {
     throw badRequest('the object provided is unrecognized: json: cannot unmarshal into an object');
+  }
   return value;
 }
 
@@ -40,10 +41,12 @@ export function parseBody({
 export function decodeObject(resource: ResourceDefinition, value: JsonObject): JsonObject {
   const { apiVersion, kind, metadata } = value;
   const expected = apiVersionOf(resource);
-  if (!resource.isBuiltIn && !kind)
+  if (!resource.isBuiltIn && !kind) {
     throw badRequest(`Object 'Kind' is missing in '${JSON.stringify(value)}'`);
-  if (!resource.isBuiltIn && !apiVersion)
+  }
+  if (!resource.isBuiltIn && !apiVersion) {
     throw badRequest(`Object 'apiVersion' is missing in '${JSON.stringify(value)}'`);
+  }
   if (apiVersion && apiVersion !== expected) {
     throw badRequest(
       `the API version in the data (${textOf(apiVersion)}) does not match the expected API version (${expected})`,
@@ -61,8 +64,9 @@ export function decodeObject(resource: ResourceDefinition, value: JsonObject): J
     );
   }
   const cannot = `${resource.kind} in version "${resource.version}" cannot be handled as a ${resource.kind}`;
-  if (metadata !== undefined && metadata !== null && !isJsonObject(metadata))
+  if (metadata !== undefined && metadata !== null && !isJsonObject(metadata)) {
     throw badRequest(`${cannot}: metadata is not an object`);
+  }
   const decoded = isJsonObject(metadata) ? decodeMetadata(metadata, cannot) : {};
   const rules = rulesOf(resource);
   rules.decode?.(value, cannot);

@@ -15,14 +15,17 @@ export function demandAbout(
   { kind, apiVersions }: { readonly kind: string; readonly apiVersions: readonly string[] },
 ): void {
   const metadata = objectAt(body, 'metadata');
-  if (body['kind'] && body['kind'] !== kind)
+  if (body['kind'] && body['kind'] !== kind) {
     throw badRequest(`${textOf(body['kind'])} cannot be handled as a ${kind}`);
-  if (body['apiVersion'] && !apiVersions.includes(textOf(body['apiVersion'])))
+  }
+  if (body['apiVersion'] && !apiVersions.includes(textOf(body['apiVersion']))) {
     throw badRequest(
       `the API version in the data (${textOf(body['apiVersion'])}) does not match the expected API version (${apiVersions[0] ?? ''})`,
     );
+  }
   demandTypes(metadata, metadataTypes, 'metadata.', `${kind} cannot be handled as a ${kind}`);
   demandNamespace(metadata, request.namespace);
-  if (metadata['name'] !== nameOf(request))
+  if (metadata['name'] !== nameOf(request)) {
     throw badRequest(`name in URL does not match name in ${kind} object`);
+  }
 }

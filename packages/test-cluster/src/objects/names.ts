@@ -39,8 +39,9 @@ const partProblems = (text: string): readonly string[] => [
 export function qualifiedNameProblems(text: string): readonly string[] {
   const parts = text.split('/');
   const [first = '', second] = parts;
-  if (parts.length > 2)
+  if (parts.length > 2) {
     return ["a qualified name is an optional DNS subdomain prefix and '/', then a name"];
+  }
   const prefix =
     second === undefined
       ? []

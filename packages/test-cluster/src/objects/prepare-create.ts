@@ -24,10 +24,11 @@ export function prepareCreate(
   { namespace, now, requester = everyone }: Creation,
 ): KubeObject {
   const sent = decoded['metadata'] as JsonObject;
-  if (sent['resourceVersion'] && sent['resourceVersion'] !== '0')
+  if (sent['resourceVersion'] && sent['resourceVersion'] !== '0') {
     throw new ApiError(
       failure(500, undefined, 'resourceVersion should not be set on objects to be created'),
     );
+  }
   demandNamespace(sent, namespace);
   const metadata: Metadata = {
     ...without(
@@ -68,10 +69,11 @@ function nameFor(resource: ResourceDefinition, sent: JsonObject): string {
   const name = stringAt(sent, 'name');
   if (name) return name;
   const prefix = stringAt(sent, 'generateName');
-  if (!prefix)
+  if (!prefix) {
     throw invalid(resource, '', [
       requiredValue('metadata.name', 'name or generateName is required'),
     ]);
+  }
   return (
     prefix.slice(0, 58) +
     Array.from({ length: 5 }, () => alphabet[randomInt(alphabet.length)]).join('')

@@ -79,13 +79,15 @@ export function runGarbageCollector(
     const { uid = '', deletionTimestamp, finalizers = [] } = object?.metadata ?? {};
     if (!object || !deletionTimestamp) return;
     if (finalizers.includes('orphan')) {
-      for (const dependent of index.dependentsOf(uid))
+      for (const dependent of index.dependentsOf(uid)) {
         store.write(dependent.resource, withoutOwner(dependent.object, uid));
+      }
       finish(place, object, 'orphan');
     } else if (finalizers.includes('foregroundDeletion')) {
       for (const dependent of index.dependentsOf(uid)) {
-        if (!dependent.object.metadata.deletionTimestamp)
+        if (!dependent.object.metadata.deletionTimestamp) {
           remove(dependent, dependent.object, 'Foreground');
+        }
       }
       const isBlocked = index
         .dependentsOf(uid)
@@ -109,8 +111,9 @@ export function runGarbageCollector(
       gone.add(uid);
       waiting.delete(uid);
       later(() => collectDependents(uid));
-      for (const held of owners.flatMap((owner) => waiting.get(owner.uid) ?? []))
+      for (const held of owners.flatMap((owner) => waiting.get(owner.uid) ?? [])) {
         later(() => advance(held));
+      }
     } else if (
       deletionTimestamp &&
       finalizers.some((finalizer) => finalizer === 'foregroundDeletion' || finalizer === 'orphan')
@@ -120,8 +123,9 @@ export function runGarbageCollector(
       later(() => advance(place));
     } else if (type === 'ADDED') {
       // It may have been created for an owner that is gone already.
-      for (const owner of owners)
+      for (const owner of owners) {
         if (gone.has(owner.uid)) later(() => collectDependents(owner.uid));
+      }
     }
   };
 

@@ -53,8 +53,9 @@ export function createOwnerIndex(served: ServedResources, store: StoreEngine): O
       }),
     rebuild: () => {
       byOwner.clear();
-      for (const resource of served.all)
+      for (const resource of served.all) {
         for (const { key, object } of store.entries(resource)) add(resource, key, object);
+      }
     },
   };
 }

@@ -11,8 +11,9 @@ const mostCopiedBytes = 3 * 1024 * 1024;
  * unprocessable (422); one that copies too much as too large (413).
  */
 export function jsonPatch(target: JsonObject, operations: readonly unknown[]): JsonObject {
-  if (!operations.every(isJsonObject))
+  if (!operations.every(isJsonObject)) {
     throw badRequest('error decoding patch: each operation must be an object');
+  }
   if (!operations.every(isOperation)) throw unprocessable('an operation needs "op" and "path"');
   const copy = structuredClone(target) as JsonObject;
   let copied = 0;
@@ -21,12 +22,14 @@ export function jsonPatch(target: JsonObject, operations: readonly unknown[]): J
     for (const operation of operations as readonly unknown[] as readonly PatchOperation[]) {
       if (isOfNothing(copy, operation)) continue;
       demandPaths(copy, operation);
-      if (operation.op === 'copy')
+      if (operation.op === 'copy') {
         copied += Buffer.byteLength(JSON.stringify(found(copy, operation.from ?? '')?.value));
-      if (copied > mostCopiedBytes)
+      }
+      if (copied > mostCopiedBytes) {
         throw requestTooLarge(
           `the JSON patch copies ${copied} bytes; the limit is ${mostCopiedBytes}`,
         );
+      }
       // A field that replaces nothing is added.
       const op = operation.op === 'replace' && !found(copy, operation.path) ? 'add' : operation.op;
       failed ??= applyPatch(copy, [{ value: null, ...operation, op } as Operation])[0];
@@ -73,8 +76,9 @@ const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIn
 function found(document: unknown, pointer: string): { readonly value: unknown } | undefined {
   let value = document;
   for (const token of Pointer.fromJSON(pointer).tokens.slice(1)) {
-    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, token))
+    if (typeof value !== 'object' || value === null || !Object.hasOwn(value, token)) {
       return undefined;
+    }
     value = (value as JsonObject)[token];
   }
   return { value };

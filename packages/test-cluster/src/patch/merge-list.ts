@@ -19,8 +19,9 @@ export function mergeList({ live, changes, order, key, merge }: ListMerge): read
   const directives = changes.filter(
     (change): change is JsonObject => isJsonObject(change) && '$patch' in change,
   );
-  if (directives.some(({ $patch }) => $patch === 'replace'))
+  if (directives.some(({ $patch }) => $patch === 'replace')) {
     return changes.filter((change) => !directives.includes(change as JsonObject));
+  }
   const unknown = directives.find(({ $patch }) => $patch !== 'delete');
   if (unknown) throw badRequest(`unknown patch type: ${textOf(unknown['$patch'])}`);
 
@@ -31,8 +32,9 @@ export function mergeList({ live, changes, order, key, merge }: ListMerge): read
     .filter((change) => !deleted.includes(change))
     .reduce<readonly unknown[]>(
       (list, change) => {
-        if (!list.some(isSame(change)))
+        if (!list.some(isSame(change))) {
           return [...list, isJsonObject(change) ? merge({}, change) : change];
+        }
         return list.map((item) =>
           isSame(change)(item) && isJsonObject(item) && isJsonObject(change)
             ? merge(item, change)
@@ -45,13 +47,15 @@ export function mergeList({ live, changes, order, key, merge }: ListMerge): read
 }
 
 function identityIn(item: unknown, key: string): unknown {
-  if (!isJsonObject(item))
+  if (!isJsonObject(item)) {
     throw badRequest(`cannot merge a plain value into a list that is merged by ${key}`);
+  }
   const identity = item[key];
-  if (identity === undefined)
+  if (identity === undefined) {
     throw badRequest(
       `map: ${JSON.stringify(without(item, '$patch'))} does not contain declared merge key: ${key}`,
     );
+  }
   return identity;
 }
 

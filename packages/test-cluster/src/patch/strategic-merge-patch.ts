@@ -31,8 +31,9 @@ function mergeObject(
   const directive = patch['$patch'];
   if (directive === 'replace') return without(patch, '$patch');
   if (directive === 'delete') return {};
-  if (directive !== undefined && directive !== 'merge')
+  if (directive !== undefined && directive !== 'merge') {
     throw badRequest(`unknown patch type: ${textOf(directive)}`);
+  }
   const result: Record<string, unknown> = { ...retained(target, patch) };
   for (const field of fieldsOf(patch)) {
     const value = mergeField({ kind, parent, field, target: result, patch });
@@ -70,10 +71,11 @@ function mergeField({ kind, parent, field, target, patch }: FieldMerge): unknown
   const strategy = strategyOf(kind, parent, field);
   const changes = patch[field];
   if (changes === null) return undefined;
-  if (isJsonObject(changes))
+  if (isJsonObject(changes)) {
     return strategy?.type === 'replace'
       ? changes
       : mergeObject(kind, field, objectAt(target, field), changes);
+  }
   if (changes !== undefined && !Array.isArray(changes)) return changes;
   return mergeListField({ kind, parent, field, target, patch }, strategy);
 }

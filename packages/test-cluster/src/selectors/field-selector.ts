@@ -69,10 +69,11 @@ export function parseFieldSelector(text: string): FieldSelector {
 
 function parseTerm(text: string): Term {
   const [, path, operator, value] = /^(.*?)(!=|==|=)(.*)$/s.exec(text) ?? [];
-  if (path === undefined || value === undefined || !/^(?:[^\\,=]|\\[\\,=])*$/s.test(value))
+  if (path === undefined || value === undefined || !/^(?:[^\\,=]|\\[\\,=])*$/s.test(value)) {
     throw badRequest(
       `invalid selector: ${JSON.stringify(text)}; can't understand ${JSON.stringify(text)}`,
     );
+  }
   return {
     path,
     steps: path.split('.'),

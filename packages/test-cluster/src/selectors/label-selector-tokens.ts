@@ -23,7 +23,8 @@ export function tokensOf(text: string): readonly Token[] {
 
 function wordAt(text: string, from: number): string {
   let to = from;
-  while (to < text.length && !isBlank(text[to] ?? '') && !'=!(),><'.includes(text[to] ?? ''))
+  while (to < text.length && !isBlank(text[to] ?? '') && !'=!(),><'.includes(text[to] ?? '')) {
     to += 1;
+  }
   return text.slice(from, to);
 }

@@ -20,8 +20,9 @@ export function labelTermsOf(text: string): readonly LabelTerm[] {
     terms.push(checked(termFrom(reader)));
     if (reader.next().type === 'end') break;
     reader.demand(',');
-    if (reader.next().type !== 'word' && reader.next().text !== '!')
+    if (reader.next().type !== 'word' && reader.next().text !== '!') {
       throw unexpected(reader.next(), "identifier after ','");
+    }
   }
   return terms;
 }
@@ -106,9 +107,11 @@ export const int64 = /^[+-]?\d{1,19}$/;
 function checked(term: LabelTerm): LabelTerm {
   const { key, operator, values } = term;
   const problems = [...qualifiedNameProblems(key), ...values.flatMap(labelValueProblems)];
-  if ((operator === '>' || operator === '<') && !values.every((value) => int64.test(value)))
+  if ((operator === '>' || operator === '<') && !values.every((value) => int64.test(value))) {
     problems.push("for 'Gt', 'Lt' operators, the value must be an integer");
-  if (problems.length > 0)
+  }
+  if (problems.length > 0) {
     throw badRequest(`unable to parse requirement: ${key}: ${problems.join(', ')}`);
+  }
   return term;
 }

@@ -20,8 +20,9 @@ export function runCustomResourceDefinitions(
   store: StoreEngine,
 ): () => void {
   const definitions = served.definitionOf(customResourceDefinitions);
-  for (const resource of served.all)
+  for (const resource of served.all) {
     if (!resource.isBuiltIn) store.put(definitions, definitionFor(resource));
+  }
   return store.subscribe(({ resource, type, after }) => {
     const defined =
       resource === definitions && type !== 'DELETED' ? definedBy(after.object) : undefined;
@@ -49,10 +50,11 @@ export const definedVersionOf = (store: Store, resource: ResourceType): JsonObje
  * store freezes what it gets.
  */
 function describedAs(resource: ResourceType): JsonObject {
-  if (definitionName(resource) !== inPlacePoolDefinition.metadata.name)
+  if (definitionName(resource) !== inPlacePoolDefinition.metadata.name) {
     return {
       schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
     };
+  }
   const { schema, additionalPrinterColumns } = versionIn(inPlacePoolDefinition.spec, resource);
   return JSON.parse(JSON.stringify({ schema, additionalPrinterColumns })) as JsonObject;
 }

@@ -52,8 +52,9 @@ export function servedResources(extra: readonly CustomResource[] = []): ServedRe
   };
   const find = (group: string, version: string, plural: string) =>
     byPath.get(`${group}/${version}/${plural}`);
-  for (const resource of [...Object.values<CustomResource>(resources), ...alsoServed, ...extra])
+  for (const resource of [...Object.values<CustomResource>(resources), ...alsoServed, ...extra]) {
     add(resource);
+  }
   const isFree = ({ group, plural, kind }: CustomResource) =>
     ![...byPath.values()].some(
       (each) =>
@@ -67,10 +68,11 @@ export function servedResources(extra: readonly CustomResource[] = []): ServedRe
     findKind: (apiVersion, kind) => byKind.get(`${apiVersion} ${kind}`),
     definitionOf: ({ group, version, plural }) => {
       const definition = find(group, version, plural);
-      if (!definition)
+      if (!definition) {
         throw new Error(
           `${plural}.${version}.${group} is not served: pass it to startTestCluster({ resources })`,
         );
+      }
       return definition;
     },
     isFree,

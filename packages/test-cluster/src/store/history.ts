@@ -39,8 +39,9 @@ export function createHistory(limit: number, startRevision: number): History {
     add: (change) => {
       changes.push(change);
       const oldestKept = changes.length - limit;
-      if (oldestKept > 0)
+      if (oldestKept > 0) {
         forgotten = Math.max(forgotten, changes[oldestKept - 1]?.revision ?? forgotten);
+      }
       // Cutting only now and then keeps a write cheap.
       if (changes.length > 2 * limit + 16) changes = changes.slice(firstAfter(forgotten));
     },

@@ -28,8 +28,9 @@ export function saveStore(served: ServedResources, store: StoreEngine): string {
 export function loadStore(served: ServedResources, store: StoreEngine, yaml: string): void {
   // Aliases can make cycles; a saved state has none.
   const list: unknown = load(yaml, { maxAliases: 0, maxDepth: 1000 });
-  if (!isJsonObject(list) || !Array.isArray(list['items']))
+  if (!isJsonObject(list) || !Array.isArray(list['items'])) {
     throw new Error('a saved state must be a List with items');
+  }
   const items: readonly unknown[] = list['items'];
   const defined = definitionsIn(served, items);
   const findKind = (apiVersion: string, kind: string): ResourceType | undefined =>
@@ -65,19 +66,22 @@ function objectOf(
   const apiVersion = stringAt(object, 'apiVersion');
   const kind = stringAt(object, 'kind');
   const resource = apiVersion && kind ? findKind(apiVersion, kind) : undefined;
-  if (!resource)
+  if (!resource) {
     throw new Error(
       `${kind ?? 'an item without kind'} of ${apiVersion ?? 'no apiVersion'} is not served`,
     );
+  }
   const metadata = withoutNulls(objectAt(object, 'metadata'));
   const name = stringAt(metadata, 'name');
   if (!name) throw new Error(`${resource.kind} has no metadata.name`);
   const what = `${resource.kind} ${name}`;
   demandTypes(metadata, metadataTypes, 'metadata.', what);
-  if (resource.namespaced && !metadata['namespace'])
+  if (resource.namespaced && !metadata['namespace']) {
     throw new Error(`${what} needs metadata.namespace`);
-  if (!resource.namespaced && metadata['namespace'] !== undefined)
+  }
+  if (!resource.namespaced && metadata['namespace'] !== undefined) {
     throw new Error(`${what} must not have metadata.namespace`);
+  }
   versionOf(object, what);
   return [resource, { ...object, metadata } as KubeObject];
 }
@@ -85,8 +89,13 @@ function objectOf(
 function versionOf(object: JsonObject, what: string): number | undefined {
   const version = objectAt(object, 'metadata')['resourceVersion'];
   if (version === undefined || version === null) return undefined;
-  if (typeof version === 'string' && /^\d+$/.test(version) && Number.isSafeInteger(Number(version)))
+  if (
+    typeof version === 'string' &&
+    /^\d+$/.test(version) &&
+    Number.isSafeInteger(Number(version))
+  ) {
     return Number(version);
+  }
   throw new Error(
     `metadata.resourceVersion of ${what} is not a string of digits: ${JSON.stringify(version)}`,
   );

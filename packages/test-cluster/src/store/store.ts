@@ -174,8 +174,9 @@ function seeded(
 ): KubeObject {
   const metadata = object['metadata'] as Metadata | undefined;
   if (!metadata?.name) throw new Error(`a ${resource.kind} needs metadata.name`);
-  if (resource.namespaced && !metadata.namespace)
+  if (resource.namespaced && !metadata.namespace) {
     throw new Error(`a ${resource.kind} needs metadata.namespace`);
+  }
   const replaced = collection.get(metadata)?.object.metadata;
   const created =
     metadata.uid && replaced?.uid === metadata.uid ? replaced.creationTimestamp : undefined;

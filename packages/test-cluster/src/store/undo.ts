@@ -9,8 +9,9 @@ export function undo(
 ): readonly Stored[] {
   const past = new Map<string, Stored | undefined>();
   for (const { before, after } of [...changes].reverse()) {
-    if (namespace === undefined || after.object.metadata.namespace === namespace)
+    if (namespace === undefined || after.object.metadata.namespace === namespace) {
       past.set(after.key, before);
+    }
   }
   if (past.size === 0) return current;
   const kept = current.flatMap((entry) => {

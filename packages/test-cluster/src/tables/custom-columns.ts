@@ -70,10 +70,11 @@ function valuesAt(value: unknown, path: string): readonly unknown[] {
   if (path === '') return [value];
   for (const { pattern, follow } of steps) {
     const [step, ...captured] = pattern.exec(path) ?? [];
-    if (step !== undefined)
+    if (step !== undefined) {
       return follow(value, ...captured).flatMap((inner) =>
         valuesAt(inner, path.slice(step.length)),
       );
+    }
   }
   return [];
 }

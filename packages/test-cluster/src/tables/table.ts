@@ -44,10 +44,11 @@ export function tableViewOf(
   ]);
   const included = query.get('includeObject') || 'Metadata';
   const attach = attachments.get(included);
-  if (attach === undefined)
+  if (attach === undefined) {
     throw badRequest(
       `includeObject must be Metadata, Object or None, not ${JSON.stringify(included)}`,
     );
+  }
 
   // In a watch, only the first table names the columns.
   let columnDefinitions: readonly object[] | null = columns.map(columnDefinitionOf);

@@ -46,7 +46,8 @@ export async function admitted<P extends Plan>(
     });
     if (!asked) return commit(planned, []);
     const warnings = await asked;
-    if (context.store.entry(request.resource, { namespace: request.namespace, name }) === before)
+    if (context.store.entry(request.resource, { namespace: request.namespace, name }) === before) {
       return commit(planned, warnings);
+    }
   }
 }

@@ -66,6 +66,7 @@ const duration = /^(?:0|[+-]?(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|μs|ms|s|m|h
 /** How long the answer may take, of every request but a watch. */
 export function checkTimeout(query: URLSearchParams): void {
   const timeout = query.get('timeout');
-  if (timeout && !duration.test(timeout))
+  if (timeout && !duration.test(timeout)) {
     throw badRequest(`invalid timeout specified in the request URL - ${JSON.stringify(timeout)}`);
+  }
 }

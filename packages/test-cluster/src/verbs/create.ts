@@ -19,11 +19,12 @@ export async function createFrom(
 ): Promise<Answer> {
   const { resource, namespace } = request;
   const metadata = objectAt(decoded, 'metadata');
-  if (namespace !== undefined)
+  if (namespace !== undefined) {
     context.namespaces.demandUsable(namespace, {
       resource,
       name: stringAt(metadata, 'name') ?? '',
     });
+  }
   const plan = () => {
     const object = prepareCreate(resource, decoded, {
       namespace,

@@ -69,8 +69,9 @@ const propagationProblems = (policy: unknown, orphans: unknown): readonly FieldP
 /** The same as the body of a request, which says what it is. */
 export function readDeleteOptionsBody(sent: JsonObject): DeleteOptions {
   const { kind } = sent;
-  if (kind && kind !== 'DeleteOptions')
+  if (kind && kind !== 'DeleteOptions') {
     throw badRequest(`${textOf(kind)} cannot be converted to DeleteOptions`);
+  }
   return readDeleteOptions(sent);
 }
 

@@ -33,8 +33,9 @@ export function pageOf(
   const { query } = request;
   const token = query.get('continue');
   const version = query.get('resourceVersion');
-  if (token && version && version !== '0')
+  if (token && version && version !== '0') {
     throw badRequest('specifying resource version is not allowed when using continue');
+  }
   checkVersionReached(context, version);
   const position = token ? decodeContinue(token, context.store.revision) : undefined;
   const match = query.get('resourceVersionMatch');
@@ -105,8 +106,9 @@ function candidatesAt(
 /** A version from the future cannot be served: this server is behind, says the real one. */
 function checkVersionReached({ store }: ServerContext, version: string | null): void {
   if (!version) return;
-  if (!/^\d+$/.test(version))
+  if (!/^\d+$/.test(version)) {
     throw badRequest(`Invalid value: ${JSON.stringify(version)}: invalid resource version`);
+  }
   if (Number(version) > store.revision) throw tooLargeResourceVersion(version, store.revision);
 }
 
@@ -138,8 +140,9 @@ function decodeContinue(token: string, newest: number): Position {
       const { rv: revision, start: after } = value;
       const isRevision =
         typeof revision === 'number' && Number.isInteger(revision) && revision <= newest;
-      if (isRevision && (revision >= 0 || revision === latest) && typeof after === 'string')
+      if (isRevision && (revision >= 0 || revision === latest) && typeof after === 'string') {
         return { revision, after };
+      }
     }
   } catch {
     // Told below, as for every other token that is not ours.

@@ -100,15 +100,17 @@ function parsePatch(body: string): unknown {
 }
 
 function listOf(value: unknown): readonly unknown[] {
-  if (!Array.isArray(value))
+  if (!Array.isArray(value)) {
     throw badRequest(
       'error decoding patch: json: cannot unmarshal object into Go value of type jsonpatch.Patch',
     );
+  }
   return value;
 }
 
 function objectOf(value: unknown): JsonObject {
-  if (!isJsonObject(value))
+  if (!isJsonObject(value)) {
     throw badRequest('error decoding patch: a merge patch must be a JSON object');
+  }
   return value;
 }

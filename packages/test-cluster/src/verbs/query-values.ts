@@ -7,8 +7,9 @@ export function wholeNumberAt(query: URLSearchParams, name: string): number | un
   if (
     /^[+-]?\d+$/.test(text) &&
     BigInt.asIntN(64, BigInt(text.replace('+', ''))) === BigInt(text.replace('+', ''))
-  )
+  ) {
     return Number(text);
+  }
   throw badRequest(`${name}: Invalid value: ${JSON.stringify(text)}: must be a whole number`);
 }
 

@@ -40,10 +40,11 @@ function withScale(
     'metadata',
   );
   const replicas = objectAt(scale, 'spec')['replicas'] ?? 0;
-  if (typeof replicas !== 'number' || !Number.isInteger(replicas) || replicas < 0)
+  if (typeof replicas !== 'number' || !Number.isInteger(replicas) || replicas < 0) {
     throw invalid(resource, String(metadata['name']), [
       invalidValue('spec.replicas', replicas, 'must be greater than or equal to 0'),
     ]);
+  }
   return {
     ...workload,
     metadata: { ...metadata, name, namespace, uid, resourceVersion },

@@ -69,8 +69,9 @@ export function openWatch(
   });
 
   if (wantsInitialEvents) {
-    for (const entry of store.entries(resource, namespace))
+    for (const entry of store.entries(resource, namespace)) {
       if (selection.matches(entry.object)) stream.event(eventLine('ADDED', entry));
+    }
     if (wantsBookmarks) stream.bookmark(bookmarkLine(resource, store.revision, true));
   }
   for (const change of missed) {

@@ -208,7 +208,7 @@ describe('a validating webhook', () => {
     const server = await hooked({ rules: [{ ...everything, operations: ['UPDATE'] }] });
     await send(server, 'POST', configMaps, configMap('a', { count: '0' }));
     answer = () => {
-      if (asked.length === 1)
+      if (asked.length === 1) {
         server.store.put(
           { group: '', version: 'v1', plural: 'configmaps', kind: 'ConfigMap', namespaced: true },
           {
@@ -216,6 +216,7 @@ describe('a validating webhook', () => {
             data: { other: '1' },
           },
         );
+      }
       return { allowed: true };
     };
     const { body } = await patch(server, 'merge', `${configMaps}/a`, { data: { mine: '2' } });

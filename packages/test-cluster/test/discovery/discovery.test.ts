@@ -77,11 +77,12 @@ describe('discovery', () => {
         { group: 'inplace.gardener.cloud', version: 'v1alpha1', kind: 'InPlacePool' },
       ],
     });
-    for (const path of ['api/v1', 'apis/machine.sapcloud.io/v1alpha1'])
+    for (const path of ['api/v1', 'apis/machine.sapcloud.io/v1alpha1']) {
       expect(await explain(path)).toMatchObject({
         status: 406,
         body: expect.stringContaining('ask a real cluster'),
       });
+    }
   });
 
   it('serves the kinds that a test brings', async () => {

@@ -88,11 +88,12 @@ describe('eviction', () => {
         namespace: 'default',
         name: 'web',
       });
-      if (budget)
+      if (budget) {
         server.store.put(resources.podDisruptionBudgets, {
           ...budget,
           metadata: { ...budget.metadata, generation: 2 },
         });
+      }
     });
     const { status, headers, body } = await evict(server, 'p0');
     expect([status, headers.get('retry-after'), body.details]).toEqual([

@@ -10,8 +10,9 @@ describe('which requests a fault hits', () => {
     ...paths: readonly string[]
   ) => {
     const all: number[] = [];
-    for (const path of paths)
+    for (const path of paths) {
       all.push((await send(server, 'GET', path, undefined, { 'user-agent': 'agent/1.0' })).status);
+    }
     return all;
   };
 
@@ -235,8 +236,9 @@ describe('an answer that drips', () => {
     const pieces: string[] = [];
     for await (const piece of (response.body as ReadableStream<Uint8Array>).pipeThrough(
       new TextDecoderStream(),
-    ))
+    )) {
       pieces.push(piece);
+    }
     expect(JSON.parse(pieces.join(''))).toEqual(whole);
     expect(pieces.length).toBeGreaterThan(1);
   });

@@ -332,8 +332,9 @@ describe('CertificateSigningRequest', () => {
   ])('through %s: %s', async (way, _, before, after, why) => {
     const server = await cluster();
     await send(server, 'POST', path, request);
-    if (before)
+    if (before) {
       await patch(server, 'merge', `${path}/a/approval`, { status: { conditions: [before] } });
+    }
     const { status, body } = await patch(server, 'merge', `${path}/a/${way}`, {
       status: { conditions: after ? [after] : [] },
     });
@@ -348,8 +349,9 @@ describe('CertificateSigningRequest', () => {
       'content-type': 'application/json',
       'impersonate-user': 'system:node:worker-1',
     });
-    for (const group of ['system:nodes', 'system:authenticated'])
+    for (const group of ['system:nodes', 'system:authenticated']) {
       impersonation.append('impersonate-group', group);
+    }
     const server = await cluster();
     const { body } = await send(server, 'POST', path, request, Object.fromEntries(impersonation));
     expect([body.spec.username, body.spec.groups]).toEqual([

@@ -10,8 +10,9 @@ const labelled = {
 
 async function selected(query: string): Promise<unknown> {
   const server = await cluster();
-  for (const [name, labels] of Object.entries(labelled))
+  for (const [name, labels] of Object.entries(labelled)) {
     await send(server, 'POST', configMaps, { metadata: { name, labels } });
+  }
   const { status, body } = await send(server, 'GET', `${configMaps}?${query}`);
   return status === 200
     ? body.items.map((item: { metadata: { name: string } }) => item.metadata.name)

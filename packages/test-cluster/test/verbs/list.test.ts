@@ -196,10 +196,11 @@ describe('list', () => {
       ['', ['a', 'b', 'c', 'd']],
     ])('labels: %s', async (selector, expected) => {
       const server = await cluster();
-      for (const [name, labels] of Object.entries(labelled))
+      for (const [name, labels] of Object.entries(labelled)) {
         server.store.put(resources.configMaps, {
           metadata: { namespace: 'default', name, labels },
         });
+      }
       expect(
         names(
           await send(server, 'GET', `${configMaps}?labelSelector=${encodeURIComponent(selector)}`),

@@ -69,8 +69,9 @@ export function completeShoot(
   options: ValidationOptions = {},
 ): CompletedShoot {
   const settings = settingsOf(options);
-  if (!isMembers(memberAt(request.shoot, 'spec')))
+  if (!isMembers(memberAt(request.shoot, 'spec'))) {
     return { shoot: request.shoot, errors: [], unresolved: [] };
+  }
   const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
   const defaulted = withApiDefaults(withMaximum(request.shoot), old?.object);
   const shoot = old ? defaulted : withValueAt(defaulted, deletionPath, undefined);
@@ -134,8 +135,9 @@ function withoutOperations(
 function stepsIncluding(operation: string): readonly string[] {
   if (
     /^rotate-(etcd-encryption-key(-start)?|observability-credentials|ssh-keypair)$/.test(operation)
-  )
+  ) {
     return ['start', 'start-without-workers-rollout'];
+  }
   if (operation === 'rotate-etcd-encryption-key-complete') return ['complete'];
   return (
     /^rotate-(?:ca|serviceaccount-key)-(start|start-without-workers-rollout|complete)$/
@@ -160,12 +162,13 @@ const startsReconciliation = (shoot: unknown, old: unknown): boolean =>
 function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
   const last = memberAt(old, 'status', 'lastOperation');
   if (last === undefined) return shoot;
-  if (memberAt(last, 'state') === 'Failed')
+  if (memberAt(last, 'state') === 'Failed') {
     return withoutOperations(
       shoot,
       operationPath,
       (each, all) => each === 'retry' && all.size === 1,
     );
+  }
   const provider = memberAt(shoot, 'spec', 'provider');
   const hasSsh =
     entriesOf(memberAt(provider, 'workers')).length > 0 &&
@@ -200,10 +203,11 @@ function withProfileReference(shoot: unknown, old: unknown): unknown {
   const kind = memberAt(reference, 'kind') || 'CloudProfile';
   const referenced = withValueAt(shoot, ['spec', 'cloudProfile'], { ...reference, kind });
   const equivalentName = kind === 'CloudProfile' ? memberAt(reference, 'name') : undefined;
-  if (allowsName)
+  if (allowsName) {
     return name
       ? withValueAt(referenced, ['spec', 'cloudProfileName'], equivalentName)
       : referenced;
+  }
   const isLeftOver = name === equivalentName && name === memberAt(old, 'spec', 'cloudProfileName');
   return isLeftOver ? withValueAt(referenced, ['spec', 'cloudProfileName'], undefined) : referenced;
 }

@@ -125,8 +125,9 @@ export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot 
   let spec = memberAt(manifest, 'spec');
   for (const path of assigned) {
     const value = memberAt(stored, 'spec', ...path);
-    if (value !== undefined && memberAt(spec, ...path) === undefined)
+    if (value !== undefined && memberAt(spec, ...path) === undefined) {
       spec = withValueAt(spec, path, value);
+    }
   }
   const before = membersOf(memberAt(stored, 'metadata'));
   const after = membersOf(memberAt(manifest, 'metadata'));

@@ -54,10 +54,11 @@ export function completeVersion(
       offered: offers.map((offer) => offer.version),
     });
   const prefix = prefixOf(version);
-  if (prefix === 'complete')
+  if (prefix === 'complete') {
     return field.stored === ''
       ? { value: version, unresolved: [path.toString()] }
       : { value: version };
+  }
   if (prefix === 'not-a-number') return { value: version, errors: refusal(prefix) };
   if (offers.length === 0) return assumedVersion(field, prefix);
   const candidates = offers.filter((offer) => beginsWith(offer.version, prefix));
@@ -89,11 +90,12 @@ export function completeKubernetesVersions(
   const completePool = (pool: Pool): Completion => {
     const path = pool.path.child('kubernetes', 'version');
     // A pool that inherits its version is judged at this path too.
-    if (pool.pinnedVersion === undefined)
+    if (pool.pinnedVersion === undefined) {
       return {
         value: undefined,
         unresolved: old && isTooOpen(old.version) ? [path.toString()] : [],
       };
+    }
     const own = complete({
       path,
       version: pool.pinnedVersion,
@@ -103,8 +105,9 @@ export function completeKubernetesVersions(
     // Whether the pool is ahead of the control plane depends on the part that is still open.
     const isBehind =
       highestVersion([{ version: own.value }, { version: controlPlane.value }]) !== own.value;
-    if (typeof open !== 'string' && beginsWith(own.value, open) && !isBehind)
+    if (typeof open !== 'string' && beginsWith(own.value, open) && !isBehind) {
       return { ...own, unresolved: [path.toString()] };
+    }
     // The skew between two minors does not depend on the patch, and must not be excused by it.
     const isUnchanged = own.value !== pool.pinnedVersion && controlPlane.value === old?.version;
     const prefix = prefixOf(pool.pinnedVersion);

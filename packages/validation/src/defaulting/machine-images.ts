@@ -154,8 +154,9 @@ function offeredImage(
   { now }: Settings,
 ): Completion {
   const chosen = chooseImage(pool, type, images, now);
-  if (chosen.ok)
+  if (chosen.ok) {
     return { value: { ...membersOf(imageOf(pool)), name: chosen.name, version: chosen.version } };
+  }
   const { architecture, image: { version = '' } = {} } = pool;
   const wanted = version === '' ? `for ${architecture}` : `beginning with ${version}`;
   const offered = images.map(({ name }) => name);
@@ -252,8 +253,9 @@ export function defaultMachineImages(
   requireOptions('defaultMachineImages', request, [], ['shoot', 'cloudProfile']);
   const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
   const sent = readShoot(request.shoot, settings.vocabulary);
-  if (wrongKinds.length > 0 || sent.isInDeletion || sent.pools.length === 0)
+  if (wrongKinds.length > 0 || sent.isInDeletion || sent.pools.length === 0) {
     return { shoot: toPlain<Shoot>(request.shoot), errors: wrongKinds };
+  }
   const old = request.old ? readShoot(request.old, settings.vocabulary) : undefined;
   const { value, errors } = completeMachines(request.shoot, { sent, old, cloudProfile, settings });
   return { shoot: toPlain<Shoot>(value as Shoot), errors };

@@ -87,17 +87,18 @@ function amountsFor(machineType: unknown): Members | undefined {
  */
 export function reserveResources(shoot: unknown, { sent, old, cloudProfile }: Sources): Completion {
   if (sent.isInDeletion || sent.pools.length === 0) return { value: shoot };
-  if (!old || !showsFormula(old) || reservedIn(sent.spec) !== undefined)
+  if (!old || !showsFormula(old) || reservedIn(sent.spec) !== undefined) {
     return {
       value: withDefaults(shoot, {
         spec: { kubernetes: { kubelet: { kubeReserved: fixedAmounts } } },
       }),
     };
+  }
 
   const types = machineTypesIn(cloudProfile);
   const amounts = sent.pools.map((pool): Completion<Members> => {
     const type = pool.machineType;
-    if (types.areListed && !types.find(type))
+    if (types.areListed && !types.find(type)) {
       return {
         value: {},
         errors: completionErrors(machineSizeKnown, pool.path.child('machine', 'type'), type, {
@@ -105,6 +106,7 @@ export function reserveResources(shoot: unknown, { sent, old, cloudProfile }: So
           type,
         }),
       };
+    }
     const computed = hasAllAmounts(pool) ? {} : amountsFor(types.find(type)?.entry);
     if (computed) return { value: computed };
     const before = old.poolsByName.get(pool.name);

@@ -105,8 +105,9 @@ export function choicesOf<Offer extends { readonly version: string }, State>(
       !(allowed || before) ||
       classification === 'preview' ||
       classification === 'unavailable'
-    )
+    ) {
       continue;
+    }
     const cost =
       (before?.cost ?? 0) + weights.update + (classification === 'expired' ? weights.expired : 0);
     stops.push({ version, state, path: before ? path : [version], cost });

@@ -108,8 +108,9 @@ export function runnersOf<Context>(
         for (const { rule, byMinor, always } of block) {
           const known = always ?? byMinor?.get(minor);
           const found = known ?? run(rule, context);
-          if (!known && byMinor && !found.some(({ params }) => 'version' in params))
+          if (!known && byMinor && !found.some(({ params }) => 'version' in params)) {
             byMinor.set(minor, found);
+          }
           for (const reason of found) reasons.push(reason);
           if (rule.decisive && found.length > 0) break;
         }

@@ -15,8 +15,9 @@ export function unreadableShoot(
   { spec, defects: [defect] }: ShootView,
   name: string,
 ): Problem<'SHOOT_UNREADABLE'> | undefined {
-  if (spec === undefined)
+  if (spec === undefined) {
     return { code: 'SHOOT_UNREADABLE', detail: `${name} is missing or has no spec` };
+  }
   return (
     defect && {
       code: 'SHOOT_UNREADABLE',
@@ -33,10 +34,12 @@ export function problemOf(
 ): Problem<'SHOOT_UNREADABLE' | 'NO_POOL' | 'NO_PROFILE' | 'WRONG_PROFILE'> | undefined {
   const unreadable = unreadableShoot(shoot, 'the Shoot');
   if (unreadable) return unreadable;
-  if (pool !== undefined && !shoot.poolsByName.has(pool))
+  if (pool !== undefined && !shoot.poolsByName.has(pool)) {
     return { code: 'NO_POOL', detail: `the Shoot has no pool "${pool}"` };
-  if (!isMembers(memberAt(profile, 'spec')))
+  }
+  if (!isMembers(memberAt(profile, 'spec'))) {
     return { code: 'NO_PROFILE', detail: 'the CloudProfile is missing or has no spec' };
+  }
   const detail = otherProfile(shoot, profile);
   return detail === undefined ? undefined : { code: 'WRONG_PROFILE', detail };
 }

@@ -129,16 +129,22 @@ function operationCode(shoot: ShootView): Code {
   );
   if (shoot.isInDeletion || type === 'Delete') return 'DELETING';
   if (statusAt(shoot, 'lastOperation') === undefined) return 'NO_STATUS';
-  if (shoot.defects.length + shoot.conflicts.length > 0 || !pendingNames(shoot))
+  if (shoot.defects.length + shoot.conflicts.length > 0 || !pendingNames(shoot)) {
     return 'STATUS_UNREADABLE';
+  }
   const generation = memberAt(shoot.object, 'metadata', 'generation');
-  if (typeof generation !== 'number' || generation !== statusAt(shoot, 'observedGeneration'))
+  if (typeof generation !== 'number' || generation !== statusAt(shoot, 'observedGeneration')) {
     return 'STATUS_STALE';
+  }
   const isLeaving = type === 'Migrate' || type === 'LiveMigrate';
-  if (state === 'Processing' ? isLeaving || type === 'Restore' : state === 'Succeeded' && isLeaving)
+  if (
+    state === 'Processing' ? isLeaving || type === 'Restore' : state === 'Succeeded' && isLeaving
+  ) {
     return 'MIGRATING';
-  if (state !== 'Succeeded')
+  }
+  if (state !== 'Succeeded') {
     return (Object.hasOwn(unfinished, state) && unfinished[state]) || 'STATUS_UNREADABLE';
+  }
   if (type !== 'Create' && type !== 'Reconcile' && type !== 'Restore') return 'STATUS_UNREADABLE';
   const isAsleep = statusAt(shoot, 'hibernated') === true;
   if (isAsleep !== (memberAt(shoot.spec, 'hibernation', 'enabled') === true)) return 'STATUS_STALE';
@@ -159,11 +165,13 @@ function listedCode(shoot: ShootView, { name, isManual }: Pool): Code | undefine
       (entry) => memberAt(entry, 'name') === name,
     );
   const { auto = [], manual = [] } = shoot.pending ?? {};
-  if (auto.includes(name) || manual.includes(name))
+  if (auto.includes(name) || manual.includes(name)) {
     return isManual ? 'MANUAL_SELECTION' : 'IN_PLACE_UPDATE';
+  }
   if (isListedIn('manualWorkerPoolRollout')) return 'ROLLING_UPDATE';
-  if (nodeCredentials.some((credential) => isListedIn('credentials', 'rotation', credential)))
+  if (nodeCredentials.some((credential) => isListedIn('credentials', 'rotation', credential))) {
     return 'ROLLOUT_DEFERRED';
+  }
   const isConstrained = entriesOf(statusAt(shoot, 'constraints')).some(
     (each) =>
       memberAt(each, 'type') === 'ManualInPlaceWorkersUpdated' &&
@@ -228,13 +236,14 @@ function shootCode(
  */
 export function updateProgress(shoot: unknown): UpdateProgress {
   const problem = kindProblem(shoot, 'Shoot');
-  if (problem !== undefined)
+  if (problem !== undefined) {
     return {
       ...progressOf('STATUS_UNREADABLE'),
       detail: `The argument must be ${problem}.`,
       percent: undefined,
       pools: [],
     };
+  }
   const view = readShoot(shoot, 'shipped');
   const operation = operationCode(view);
   const isOutdated = hasOutdatedNodes(view);

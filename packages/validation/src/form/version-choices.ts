@@ -108,11 +108,12 @@ function updateJudges(
   const custom = untyped(options.rules ?? []);
   const accepted = new Map<ShootView, readonly FieldError[]>();
   // The runners would add what is wrong only in the draft.
-  if (draft !== stored)
+  if (draft !== stored) {
     accepted.set(
       stored,
       runBlocks(shootUpdateRules, updateOf(stored, stored, settings), settings.strict),
     );
+  }
 
   return (subject, versionIn) => {
     const runUpdate = updateRunnerOf(subject);
@@ -238,28 +239,33 @@ const lookalikes = {
 function checkRequest(request: Parameters<typeof versionChoices>[0], options: Options): void {
   requireOptions('versionChoices', request, [], ['shoot', 'cloudProfile']);
   const { operation, old, pool } = request;
-  if (typeof (pool ?? '') !== 'string')
+  if (typeof (pool ?? '') !== 'string') {
     throw new TypeError('versionChoices: "pool" must be the name of a pool');
+  }
   for (const [name, lookalike] of Object.entries(lookalikes)) {
     const slip =
       name in request ? undefined : Object.keys(request).find((key) => lookalike.test(key));
-    if (slip !== undefined)
+    if (slip !== undefined) {
       throw new TypeError(`versionChoices: unknown key "${slip}": did you mean "${name}"?`);
+    }
   }
-  if (operation === undefined && memberAt(options, 'operation') === 'CREATE')
+  if (operation === undefined && memberAt(options, 'operation') === 'CREATE') {
     throw new TypeError(
       'versionChoices: "operation" is not an option: pass it in the first argument, beside "shoot"',
     );
-  if (operation === 'CREATE' && old)
+  }
+  if (operation === 'CREATE' && old) {
     throw new TypeError(
       'versionChoices: a new Shoot has no "old": omit either "old" or "operation"',
     );
+  }
   if (
     typeof operation === 'string' &&
     operation !== 'CREATE' &&
     operation.toUpperCase() === 'CREATE'
-  )
+  ) {
     throw new TypeError(`versionChoices: unknown operation "${operation}": did you mean "CREATE"?`);
+  }
 }
 
 /**

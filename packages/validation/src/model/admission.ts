@@ -140,13 +140,16 @@ function admitPools(
       : undefined;
     const choosesImage = managesImages && !typeRefusal && !keepsImage(pool, before);
     let refused: AdmittedPool['refused'];
-    if (typeRefusal) refused = 'type';
-    else if (
+    if (typeRefusal) {
+      refused = 'type';
+    } else if (
       choosesImage &&
       (!offer || lacksSupport(choice) || unavailability(choice, settings.now))
-    )
+    ) {
       refused = 'image';
-    else if (offer && machineType?.canRun(offer) === false) refused = 'capabilities';
+    } else if (offer && machineType?.canRun(offer) === false) {
+      refused = 'capabilities';
+    }
     return { pool, before, offer, machineType, typeRefusal, choosesImage, refused };
   });
 }
@@ -242,10 +245,12 @@ function machineTypeRefusal(
   type: MachineType | undefined,
   zones: Zones,
 ): TypeRefusal | undefined {
-  if (before?.machineType === pool.machineType && before.architecture === pool.architecture)
+  if (before?.machineType === pool.machineType && before.architecture === pool.architecture) {
     return undefined;
-  if (type && type.architecture !== pool.architecture)
+  }
+  if (type && type.architecture !== pool.architecture) {
     return { problem: 'architecture', architecture: type.architecture };
+  }
   return typeRefusal(type?.entry, pool, zones, 'unavailableMachineTypes');
 }
 

@@ -152,8 +152,9 @@ export function isReachableFrom({ inPlace }: ImageVersion, current: string): boo
 /** What keeps an update in place from a version for which `isReachableFrom` is false. */
 export function whyUnreachable({ inPlace }: ImageVersion): string {
   if (!inPlace?.supported) return 'it does not support in-place updates';
-  if (inPlace.minimum === undefined)
+  if (inPlace.minimum === undefined) {
     return 'no in-place update reaches it, because the CloudProfile gives it no minVersionForUpdate';
+  }
   return `it needs ${inPlace.minimum} or later`;
 }
 

@@ -78,8 +78,9 @@ export function memberAt(value: unknown, ...names: readonly string[]): unknown {
       current === null ||
       Array.isArray(current) ||
       !Object.hasOwn(current, name)
-    )
+    ) {
       return undefined;
+    }
     current = (current as Members)[name];
   }
   return current ?? undefined;

@@ -36,11 +36,12 @@ export function offersIn(cloudProfile: unknown, region: string): Offers {
     zones: byName(memberAt(regions.get(region), 'zones')),
     findImage: (name, version) => {
       const versions = images.get(name) ?? new Map<string, ImageVersion | undefined>();
-      if (!versions.has(version))
+      if (!versions.has(version)) {
         images.set(
           name,
           versions.set(version, findImageVersion(flavored, name, version, read, capabilities)),
         );
+      }
       return versions.get(version);
     },
   };

@@ -43,8 +43,9 @@ export function withProviderFlavors(profile: unknown, parent: unknown = profile)
   const spec = membersOf(memberAt(profile, 'spec'));
   const provided = byName(memberAt(spec, 'providerConfig', 'machineImages'));
   const images = entriesOf(memberAt(spec, 'machineImages'));
-  if (provided.size === 0 || images.length === 0 || capabilitiesIn(parent).size === 0)
+  if (provided.size === 0 || images.length === 0 || capabilitiesIn(parent).size === 0) {
     return profile;
+  }
   const type = memberAt(parent, 'spec', 'type');
   // Gardener goes by the flavors that it has stored, whatever the extension did.
   const isStored = memberAt(profile, 'metadata', 'uid') !== undefined;

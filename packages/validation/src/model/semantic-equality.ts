@@ -114,8 +114,9 @@ const sameScalar = (pair: Pair): boolean => {
   const one = left ?? fallback;
   const other = right ?? fallback;
   if (Object.is(one, other)) return true;
-  if (quantityMaps.has(parent) || (name === 'containerLogMaxSize' && !maps.has(parent)))
+  if (quantityMaps.has(parent) || (name === 'containerLogMaxSize' && !maps.has(parent))) {
     return sameQuantity(one, other);
+  }
   return (durations.has(name) || durationMaps.has(parent)) && sameDuration(one, other);
 };
 
@@ -155,8 +156,9 @@ const most = 500;
 /** Whether two values are literally equal. Also false if they are too large to compare quickly. */
 const isSame = (left: unknown, right: unknown, looked: { count: number }): boolean => {
   if (Object.is(left, right)) return true;
-  if (!((isMembers(left) && isMembers(right)) || (Array.isArray(left) && Array.isArray(right))))
+  if (!((isMembers(left) && isMembers(right)) || (Array.isArray(left) && Array.isArray(right)))) {
     return false;
+  }
   if ((looked.count += 1) > most) return false;
   const names = Object.keys(left);
   return (

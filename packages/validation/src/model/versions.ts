@@ -78,8 +78,9 @@ export function highestVersion(
   let best: { readonly version: string; readonly parsed: Version } | undefined;
   for (const { version } of offers) {
     const parsed = parseVersion(version);
-    if (parsed.ok && (!best || isHigher(parsed.value, best.parsed)))
+    if (parsed.ok && (!best || isHigher(parsed.value, best.parsed))) {
       best = { version, parsed: parsed.value };
+    }
   }
   return best?.version;
 }
@@ -102,8 +103,9 @@ function isMet(version: string, operator: string, numbers: readonly number[]): b
   if (operator === '!=') return !holds('=');
   if (operator === '~') return holds('>=') && holds('=', 2);
   // A caret fixes everything up to the first number that is not zero.
-  if (operator === '^')
+  if (operator === '^') {
     return holds('>=') && holds('=', numbers.findIndex((number) => number !== 0) + 1 || 3);
+  }
   return holds(operator as VersionOperator);
 }
 

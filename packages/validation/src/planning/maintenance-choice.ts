@@ -37,8 +37,9 @@ function automatic(
   const active = higher.filter(({ stage }) => stage !== 'expired');
   const sameMajor = active.filter(({ major }) => major === current.major);
   const patches = sameMajor.filter(({ minor }) => minor === current.minor);
-  if (patches.length > 0 || strategy === 'patch' || strategy === 'kubernetes')
+  if (patches.length > 0 || strategy === 'patch' || strategy === 'kubernetes') {
     return highestAvoiding('deprecated', patches);
+  }
   return highestAvoiding('deprecated', strategy === 'minor' ? sameMajor : active);
 }
 
@@ -98,8 +99,9 @@ export function chooseVersion(
   const by = (way: typeof forced): string | undefined =>
     current.ok ? way(higher, current.value, strategy, listed) : undefined;
   const to = by(automatic);
-  if (isForced)
+  if (isForced) {
     return { reason: own === undefined ? 'notOffered' : 'expired', to: to ?? by(forced) };
+  }
   return to === undefined ? undefined : { reason: 'autoUpdate', to };
 }
 

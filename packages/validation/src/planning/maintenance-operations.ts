@@ -45,8 +45,9 @@ export function withMaintenanceOperations(
   );
   // The server removes `reconcile` before it validates, unless the new spec starts a reconciliation
   // anyway.
-  if (changesSpec && memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') !== true)
+  if (changesSpec && memberAt(shoot.spec, 'maintenance', 'confineSpecUpdateRollout') !== true) {
     names.add('reconcile');
+  }
   return withValueAt(
     withValueAt(changed, immediatePath, undefined),
     scheduledPath,

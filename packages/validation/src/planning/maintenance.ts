@@ -116,8 +116,9 @@ export function nextMaintenance(request: {
   readonly now: string | Date;
 }): readonly MaintainedVersion[] {
   const now = requireTime(request?.now, 'nextMaintenance: now');
-  if (request.shoot === undefined || request.cloudProfile === undefined)
+  if (request.shoot === undefined || request.cloudProfile === undefined) {
     throw new TypeError('nextMaintenance: shoot and cloudProfile are required.');
+  }
   const cloudProfile = toPlain<CloudProfile>(offeredProfile(request.cloudProfile) as CloudProfile);
   warnOfKind(request.shoot, 'Shoot');
   warnOfKind(cloudProfile, 'CloudProfile');
@@ -156,8 +157,9 @@ export function nextMaintenance(request: {
     for (const [index, choice] of choices.entries()) {
       const version = versions[index]!;
       const last = courses[index]!.at(-1);
-      if (choice === undefined || isTold(version, index) || (last && last.to === choice.to))
+      if (choice === undefined || isTold(version, index) || (last && last.to === choice.to)) {
         continue;
+      }
       const drains = hasNodes(stored, version) && isBeyondPatch(version, choice.to);
       courses[index]!.push({
         ...choice,

@@ -121,15 +121,19 @@ function poolsNamed({ pools }: ShootView, name: string | undefined): readonly [P
   const [first, ...others] = pools.filter((pool) =>
     name === undefined ? pool.isInPlace : pool.name === name,
   );
-  if (first === undefined)
+  if (first === undefined) {
     throw new TypeError(
       `planUpdatePath: the Shoot has no ${name === undefined ? 'in-place pool' : `pool "${name}"`}.`,
     );
+  }
   if (name !== undefined) return [first];
-  if (others.some((pool) => JSON.stringify(versionsIn(pool)) !== JSON.stringify(versionsIn(first))))
+  if (
+    others.some((pool) => JSON.stringify(versionsIn(pool)) !== JSON.stringify(versionsIn(first)))
+  ) {
     throw new TypeError(
       'planUpdatePath: the pools of the Shoot run different versions. Name one as "pool".',
     );
+  }
   return [first, ...others];
 }
 

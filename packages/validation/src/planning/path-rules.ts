@@ -185,10 +185,12 @@ const preview = (what: string): Broken => ({
 /** What is wrong with a step to a Kubernetes version, from whichever other. */
 export function kubernetesBroken(to: string, context: PathContext): readonly Broken[] {
   const stage = kubernetesStage(to, context);
-  if (stage === undefined)
+  if (stage === undefined) {
     return [{ rule: 'PATH-01', detail: `the CloudProfile does not offer Kubernetes ${to}` }];
-  if (stage === 'unavailable')
+  }
+  if (stage === 'unavailable') {
     return [{ rule: 'PATH-01', detail: `Kubernetes ${to} is not available yet` }];
+  }
   return stage === 'preview' && to !== context.target.kubernetes
     ? [preview(`Kubernetes ${to}`)]
     : [];
@@ -207,15 +209,17 @@ export function togetherBroken(
   const offer = catalog.find(image.name, image.version);
   const older = apiServers.find((server) => !holds(comparisonResult(kubernetes, '<=', server)));
   const broken: Broken[] = [];
-  if (offer && !runsKubelet(offer, kubernetes))
+  if (offer && !runsKubelet(offer, kubernetes)) {
     broken.push({
       rule: 'PATH-03',
       detail: `image version ${image.version} runs kubelets ${offer.kubeletVersionConstraint}, not ${kubernetes}`,
     });
-  if (older !== undefined)
+  }
+  if (older !== undefined) {
     broken.push({
       rule: 'PATH-04',
       detail: `kubelet ${kubernetes} would be newer than an API server at ${older}`,
     });
+  }
   return broken;
 }

@@ -220,8 +220,9 @@ function completedKubernetes(
     !isShort(version) ||
     version === current.kubernetes ||
     kubernetes.some((offer) => offer.version === version)
-  )
+  ) {
     return version;
+  }
   return completeVersion({ path: fieldPath('target'), version, stored: undefined }, kubernetes, now)
     .value;
 }
@@ -264,7 +265,7 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   const asked = versionsOf(given.target, 'target', catalog);
   if (Object.keys(asked).length === 0) throw missing('target.kubernetes or target.image');
   if (cloudProfile === undefined) throw missing('cloudProfile');
-  if (errors.length > 0)
+  if (errors.length > 0) {
     return {
       possible: false,
       steps: [],
@@ -274,6 +275,7 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
         detail: `${field} ${detail}`,
       })),
     };
+  }
 
   function readPools(): PathPools {
     if (given.shoot) {
@@ -286,8 +288,9 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
       return shootPools({ ...objects, pool: given.pool, now, current }, catalog);
     }
     const { kubernetes, image } = current;
-    if (kubernetes === undefined || image === undefined)
+    if (kubernetes === undefined || image === undefined) {
       throw missing(`current.${kubernetes === undefined ? 'kubernetes' : 'image.name'} (a string)`);
+    }
     return barePool({ kubernetes, image }, catalog, settings);
   }
   const pools = readPools();

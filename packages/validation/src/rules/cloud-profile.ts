@@ -174,8 +174,9 @@ function refusedExpiry(
   const expirationDate = expiryOf(version);
   const params = { ...about, version: version.version };
   const mayStayOpen = before !== undefined && 'image' in version;
-  if (!hasStages && expirationDate === undefined)
+  if (!hasStages && expirationDate === undefined) {
     return mayStayOpen ? [] : [invalid(field, null, { ...params, problem: 'missing' })];
+  }
   if (!isUpdate || whyInactive(version, settings.now) !== 'expired') return [];
   const isUnchanged =
     offered &&

@@ -65,8 +65,9 @@ const wrongTypes = (object: unknown): readonly Defect[] => {
       ['architecture'],
       ['machineImage', 'name'],
       ['machineImage', 'version'],
-    ])
+    ]) {
       read.text(pool, at, ...names);
+    }
   });
   return read.defects();
 };
@@ -205,8 +206,9 @@ const statusFindings = ({ current: { object } }: ExtensionState): readonly Findi
   const given = memberAt(object, 'status', 'inPlaceUpdates', 'osUpdate');
   if (given === undefined) return [];
   // GEP-0031 shows a list.
-  if (Array.isArray(given))
+  if (Array.isArray(given)) {
     return given.flatMap((each, index) => missing(each, updatePath.index(index), ['command']));
+  }
   return missing(given, updatePath, ['command']);
 };
 

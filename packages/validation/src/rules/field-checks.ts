@@ -30,8 +30,9 @@ export function inPools(
   const found: Finding[] = [];
   for (const pool of pools) {
     const value = pool.worker[field] === undefined ? undefined : memberAt(pool.worker, field);
-    if (value !== undefined)
+    if (value !== undefined) {
       for (const each of check(value, pool.path.child(field), pool)) found.push(each);
+    }
   }
   return found;
 }
@@ -110,15 +111,17 @@ export function isAmount(value: unknown): boolean {
   if (
     typeof value === 'string' &&
     /^(?=.)(?:\d{1,1000}|[+-]?\.?)(?:[numkMGTPE]|[KMGT]i)?$/.test(value)
-  )
+  ) {
     return true;
+  }
   const quantity = parseQuantity(value as string);
   return quantity.ok && quantity.value.nano >= 0n;
 }
 
 const problemOf = (value: unknown, limit: Limit): string | undefined => {
-  if (limit === 'quantity')
+  if (limit === 'quantity') {
     return isAmount(typeof value === 'string' ? value.trim() : value) ? undefined : 'quantity';
+  }
   const [min, max] = limit;
   if (typeof min === 'number') {
     if (typeof value !== 'number') return undefined;
@@ -130,8 +133,9 @@ const problemOf = (value: unknown, limit: Limit): string | undefined => {
     max === undefined &&
     typeof value === 'string' &&
     /^(?:\d{1,5}[hms]){1,3}$/.test(value)
-  )
+  ) {
     return undefined;
+  }
   const seconds = secondsOf(value);
   if (Number.isNaN(seconds)) return 'duration';
   return seconds < secondsOf(min)
@@ -187,8 +191,9 @@ const leadingNumber = /^[+-]?\d{1,15}$/;
  */
 export function isZero(given: unknown): boolean {
   const bound = boundOf(given);
-  if (bound.kind === 'unreadable')
+  if (bound.kind === 'unreadable') {
     return !(typeof given === 'string' && leadingNumber.test(given) && Number(given) !== 0);
+  }
   return bound.kind === 'absent' || bound.value === 0;
 }
 

@@ -114,8 +114,9 @@ function flavorFindings(
         architecture: [each],
       }))
     : given;
-  if (flavors.length === 0 && offered.length > 1)
+  if (flavors.length === 0 && offered.length > 1) {
     return [required(at, undefined, { problem: 'flavor' })];
+  }
   const ofFlavors = flavors.map((each) => textsOf(memberAt(each, 'architecture')));
   const covered =
     ofFlavors.flat().length === 0 && offered.length === 1 ? offered : ofFlavors.flat();

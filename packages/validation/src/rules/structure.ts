@@ -90,8 +90,9 @@ const spellings: Readonly<Record<string, string>> = {
 
 /** Advice for common YAML mistakes. */
 function typeHint(value: unknown, type: string): string | undefined {
-  if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean'))
+  if (type === 'string' && (typeof value === 'number' || typeof value === 'boolean')) {
     return 'put it in quotes';
+  }
   if (type === 'array' && value !== null) return 'start each item with "- "';
   const literal = { boolean: /^(true|false)$/i, integer: /^-?\d+$/, number: /^-?\d+(\.\d+)?$/ }[
     type

@@ -236,10 +236,11 @@ describe('an old Shoot that is a manifest', () => {
     [{ version: '1.33', ...withPool({ ...imageVersion('1'), ...pinned('1.33') }) }],
     [{ pools: [] }],
   ])('equals the same manifest (%#)', (part) => {
-    for (const given of [profile, undefined])
+    for (const given of [profile, undefined]) {
       expect(complete(part, shoot(part), given).shoot).toEqual(
         completeStoredShoot(shoot(part), given, options),
       );
+    }
   });
 
   it('leaves versions that it omits unresolved without a profile, for inheriting pools too', () => {

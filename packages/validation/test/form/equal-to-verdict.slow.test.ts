@@ -125,8 +125,9 @@ describe('the choices of a form', () => {
         for (const [{ version, current, reasons, path }, , edit] of fields) {
           const ours = reasons.map(({ code: _code, ...error }) => error);
           const { errors } = verdict(given, old, current ? shoot : edit(shoot, version));
-          if (JSON.stringify(ours) !== JSON.stringify(errors))
+          if (JSON.stringify(ours) !== JSON.stringify(errors)) {
             expect([version, ours]).toEqual([version, errors]);
+          }
           const shoots = [old, ...path.map((step) => edit(shoot, step))];
           expect(
             path.flatMap((_, step) => verdict(given, shoots[step], shoots[step + 1]).errors),
@@ -167,8 +168,9 @@ describe('the choices of a form', () => {
       expect(new Set(seen.map(({ shoot }) => JSON.stringify(shoot.object)))).toEqual(
         new Set(edited),
       );
-      for (const update of seen)
+      for (const update of seen) {
         deepStrictEqual(update, shootUpdate(update.old.object, update.shoot.object, given.options));
+      }
     });
     fc.assert(property, { numRuns: 50 });
   });
@@ -178,12 +180,14 @@ describe('the choices of a form', () => {
       const { shoot, refusedBy } = verdict(manifest, manifest.shoot, manifest.shoot, true);
       fc.pre(refusedBy !== 'defaults');
       const given = { ...manifest, shoot: shoot as Case['shoot'] };
-      for (const [{ version, current, allowed }, , edit] of fieldsIn(given))
-        if (!current)
+      for (const [{ version, current, allowed }, , edit] of fieldsIn(given)) {
+        if (!current) {
           expect([version, allowed]).toEqual([
             version,
             verdict(given, given.shoot, edit(given.shoot, version), true).allowed,
           ]);
+        }
+      }
     });
     fc.assert(property, { numRuns: 100 });
   });
@@ -211,8 +215,14 @@ describe('the choices of a form', () => {
       for (const [{ version, allowed, current, path, reasons }, others, edit] of fieldsIn(given)) {
         // A rolled pool could reach an expired image by going further back first. Paths take no
         // such detour.
-        if (allowed || current || path.length > 0 || reasons.some(({ code }) => code === 'EXPIRED'))
+        if (
+          allowed ||
+          current ||
+          path.length > 0 ||
+          reasons.some(({ code }) => code === 'EXPIRED')
+        ) {
           continue;
+        }
         const stops = others.filter(
           (other) => canBeStop(other) && (other.allowed || other.path.length > 0),
         );

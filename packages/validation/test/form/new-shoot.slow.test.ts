@@ -174,18 +174,21 @@ describe('the choices for a new Shoot', () => {
       expect(
         Math.min(choices.images.length, choices.kubernetes.length, choices.controlPlane.length),
       ).toBeGreaterThan(5);
-      for (const choice of choices.images)
+      for (const choice of choices.images) {
         expectVerdict(
           choice,
           inPool(draft, ['machine', 'image'], { name: choice.name, version: choice.version }),
         );
-      for (const choice of choices.kubernetes)
+      }
+      for (const choice of choices.kubernetes) {
         expectVerdict(
           choice,
           choice.current ? draft : inPool(draft, ['kubernetes', 'version'], choice.version),
         );
-      for (const choice of choices.controlPlane)
+      }
+      for (const choice of choices.controlPlane) {
         expectVerdict(choice, withVersion(draft, choice.version));
+      }
     });
     fc.assert(property, { numRuns: 300, seed: 1 });
     expect(allowedChoices).toBeGreaterThan(200);

@@ -62,11 +62,13 @@ const broken = (model: Model, a: Stop, b: Stop, target: Stop): number => {
   }
   const image = model.images.find(({ version }) => version === b.i);
   if (a.i !== b.i) {
-    if (!image) count += 1;
-    else {
+    if (!image) {
+      count += 1;
+    } else {
       if (is(b.i, '<', a.i)) count += 1;
-      if (!image.supported || image.minimum === undefined || !is(image.minimum, '<=', a.i))
+      if (!image.supported || image.minimum === undefined || !is(image.minimum, '<=', a.i)) {
         count += 1;
+      }
       if (image.preview && b.i !== target.i) count += 1;
     }
   }
@@ -204,8 +206,9 @@ describe('planUpdatePath against trying everything', () => {
           const expired = path.steps.flatMap((step) => step.expired ?? []).length;
           const actual = [path.reasons.length + expired * expiredWeight, path.steps.length];
           asked += 1;
-          if (Math.abs(actual[0]! - expected[0]) > expiredWeight / 2 || actual[1] !== expected[1])
+          if (Math.abs(actual[0]! - expected[0]) > expiredWeight / 2 || actual[1] !== expected[1]) {
             wrong.push({ model, start, target, expected, actual });
+          }
         }
       }
     }

@@ -12,11 +12,12 @@ const options = { now: new Date(), featureGates: { InPlaceNodeUpdates: true }, s
 
 const problemsOf = (object: { readonly kind?: unknown }): readonly FieldError[] => {
   if (object?.kind === 'Shoot') return judgeShoot({ shoot: object }, options).errors;
-  if (object?.kind === 'CloudProfile')
+  if (object?.kind === 'CloudProfile') {
     return [
       ...checkStructure('CloudProfile', object),
       ...validateCloudProfile(object as CloudProfile, options),
     ];
+  }
   return [];
 };
 
@@ -27,8 +28,9 @@ const problemsOf = (object: { readonly kind?: unknown }): readonly FieldError[] 
 export const checkManifests = (files: readonly string[]): readonly string[] =>
   files.flatMap((file) =>
     parseAllDocuments(readFileSync(file, 'utf8')).flatMap((document) => {
-      if (document.errors.length > 0)
+      if (document.errors.length > 0) {
         return document.errors.map(({ message }) => `${file}: ${message}`);
+      }
       return problemsOf(document.toJS()).map(
         ({ rule, field, detail }) => `${file}: ${field}: ${detail} (${rule})`,
       );

@@ -105,8 +105,9 @@ export function classify(
 ): Result<Classification> {
   const before = applied && inPlaceSpecOf(applied).value;
   const after = inPlaceSpecOf(desired).value;
-  if (isAbsent(applied) || isAbsent(before) || isAbsent(after))
+  if (isAbsent(applied) || isAbsent(before) || isAbsent(after)) {
     return ok({ flags: noFlags, osDrifted: false });
+  }
 
   const isWanted = (version: string) =>
     osMatchResult(version, after.operatingSystemVersion, { exact: facts.exactOsVersion });
@@ -155,12 +156,13 @@ function kubeletConfigOf(
 ): Result<KubeletConfiguration> {
   const inline = listOf(osc.spec?.files).find(({ path }) => path === kubeletConfigPath)?.content
     ?.inline;
-  if (typeof inline?.data !== 'string')
+  if (typeof inline?.data !== 'string') {
     return fail(
       'KUBELET_CONFIG_MISSING',
       kubeletConfigPath,
       `${kubeletConfigPath} is not among the inline files`,
     );
+  }
   const text = inline.encoding === 'b64' ? fromBase64(inline.data) : ok(inline.data);
   if (!text.ok) return text;
   try {

@@ -47,8 +47,9 @@ export function compareKubeletConfig(
 ): KubeletConfigChange {
   const cpuManagerPolicyChanged =
     (applied?.cpuManagerPolicy ?? '') !== (desired?.cpuManagerPolicy ?? '');
-  if (differ(applied?.evictionHard, desired?.evictionHard, evictionSignals))
+  if (differ(applied?.evictionHard, desired?.evictionHard, evictionSignals)) {
     return { configChanged: true, cpuManagerPolicyChanged };
+  }
   const error = firstBadQuantity(applied) ?? firstBadQuantity(desired);
   if (error !== undefined) return { configChanged: false, cpuManagerPolicyChanged, error };
   return {
@@ -70,8 +71,9 @@ function firstBadQuantity(config: KubeletConfiguration): ValueError | undefined 
   for (const resource of reservedResources) {
     const amount = kubeReserved?.[resource];
     const parsed = isAbsent(amount) ? undefined : parseQuantity(amount);
-    if (parsed && !parsed.ok)
+    if (parsed && !parsed.ok) {
       return { ...parsed.error, detail: `kubeReserved.${resource} ${parsed.error.detail}` };
+    }
   }
   return undefined;
 }

@@ -31,8 +31,9 @@ const longest = 1_000;
  * @source gardener-node-agent, `GetOSVersion`
  */
 export function detectOsVersion(osRelease: string | null | undefined): Result<string> {
-  if (typeof osRelease !== 'string')
+  if (typeof osRelease !== 'string') {
     return fail('OS_RELEASE_MISSING', osRelease, '/etc/os-release does not exist');
+  }
   const name = /^PRETTY_NAME=(.*)$/m.exec(osRelease)?.[1];
   const version =
     name === undefined || name.length > longest
@@ -89,12 +90,13 @@ export function osMatchResult(
   desired: string,
   options: CompareOsVersions = {},
 ): Result<boolean> {
-  if (typeof current !== 'string')
+  if (typeof current !== 'string') {
     return fail(
       'OS_VERSION_UNKNOWN',
       current,
       'the version of the running operating system is not known',
     );
+  }
   const answer = options?.exact
     ? isExactly(current, desired)
     : comparisonResult(current, '=', desired);

@@ -55,8 +55,9 @@ export function releaseManualPools(
     !isAbsent(shoot?.metadata?.deletionTimestamp) ||
     recorded === undefined ||
     isElsewhere(shoot, seedName)
-  )
+  ) {
     return ok(shoot);
+  }
   const pending = pendingWorkersOf(shoot).value ?? noPools;
   const hashOf = hashesOfPools(shoot);
   const listed = new Set([...pending.auto, ...pending.manual]);
@@ -166,7 +167,8 @@ function isPardoned({ status }: Shoot): boolean {
   if (
     (operation.type === 'Create' || operation.type === 'Delete') &&
     operation.state !== 'Succeeded'
-  )
+  ) {
     return true;
+  }
   return operation.state === 'Processing' && listOf(status?.lastErrors).length === 0;
 }

@@ -179,8 +179,9 @@ export function prunePendingPools(
   const shoot = plainShoot(shootInput);
   const status = shoot?.status ?? undefined;
   const pending = pendingWorkersOf(shoot).value;
-  if (status === undefined || (pending === undefined && !status.credentials?.rotation))
+  if (status === undefined || (pending === undefined && !status.credentials?.rotation)) {
     return shoot;
+  }
   const names = new Set(
     shoot.spec?.hibernation?.enabled ? [] : poolsOf(shoot).map(({ name }) => name),
   );

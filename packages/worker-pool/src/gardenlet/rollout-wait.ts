@@ -61,8 +61,9 @@ export interface RolloutAnswer {
  */
 export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]): RolloutAnswer {
   if (!Array.isArray(rolloutsInput)) warnOfKind(rolloutsInput, 'array');
-  for (const rollout of listOf(rolloutsInput))
+  for (const rollout of listOf(rolloutsInput)) {
     requireOptions('rolloutAnswer', rollout, [], ['machineDeployment']);
+  }
   const rollouts = toPlain<readonly DeploymentRollout[]>(rolloutsInput);
   const known = listOf(rollouts);
   const waitsFor = [...known.flatMap(waitsOf), ...waitsForNumbers(known)];

@@ -67,8 +67,9 @@ export function buildWorker(
   const options = toPlain<BuildWorker>(input);
   const shoot = options?.shoot;
   // A Worker of no Shoot would ask for no machines at all.
-  if (typeof shoot !== 'object' || shoot === null)
+  if (typeof shoot !== 'object' || shoot === null) {
     return fail('NO_SHOOT', shoot, 'a Shoot is required to build a Worker');
+  }
   const problem = kindProblem(input.shoot, 'Shoot');
   if (problem !== undefined) return fail('NO_SHOOT', undefined, `the shoot must be ${problem}`);
   const cloudProfile = offeredProfile(options.cloudProfile) as CloudProfile | undefined;

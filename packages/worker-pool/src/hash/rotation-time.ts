@@ -42,8 +42,9 @@ export function hashedTime(text: string): Result<string> {
   const [, year = '', month = '', day = ''] =
     (typeof text === 'string' && rfc3339.exec(text)) || [];
   const milliseconds = hasDay(year, month, day) ? Date.parse(text) : Number.NaN;
-  if (Number.isNaN(milliseconds))
+  if (Number.isNaN(milliseconds)) {
     return fail('TIME_UNPARSABLE', text, 'is not a time such as 2024-05-01T10:00:00Z (RFC 3339)');
+  }
   const [date, time = ''] = new Date(milliseconds).toISOString().split('T');
   return ok(`${date} ${time.slice(0, 8)} +0000 UTC`);
 }

@@ -17,7 +17,8 @@ export const sha256Hex = (text: string): string => bytesToHex(sha256(utf8ToBytes
  */
 export function combinedHash(items: readonly string[], length: number): Result<string> {
   const other = items.find((item) => typeof item !== 'string');
-  if (other !== undefined)
+  if (other !== undefined) {
     return fail('TEXT_EXPECTED', other, 'is not a string; put it in quotes in YAML');
+  }
   return ok(sha256Hex(items.map(sha256Hex).join('')).slice(0, length));
 }

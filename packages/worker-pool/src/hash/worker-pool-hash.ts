@@ -41,8 +41,9 @@ export function workerPoolHash(
 ): Result<string> {
   // The hash of a rolling pool needs the name of the Secret only, and its absence is an error about
   // the pool.
-  if (input?.nodeAgentSecretName === undefined)
+  if (input?.nodeAgentSecretName === undefined) {
     requireOptions('workerPoolHash', input, [], ['poolName']);
+  }
   const { poolName, nodeAgentSecretName, updateStrategy } = input;
   if (!nodeAgentSecretName || typeof nodeAgentSecretName !== 'string') {
     return fail(

@@ -81,19 +81,23 @@ function noteOf({ field, was, is }: Change, before: PlacedPool, after: PlacedPoo
   const path = `${after.path}.${field}`;
   const isNew = ({ key, value }: Taint) =>
     !evictingTaints(before).some((old) => old.key === key && (old.value ?? '') === (value ?? ''));
-  if (field === 'taints' && evictingTaints(after).some(isNew))
+  if (field === 'taints' && evictingTaints(after).some(isNew)) {
     return note(
       'evictsPods',
       path,
       'a new NoExecute taint evicts the pods that do not tolerate it, and ignores PodDisruptionBudgets',
     );
-  if (isWithin(field, ofNodes))
+  }
+  if (isWithin(field, ofNodes)) {
     return note('other', path, 'is applied to the nodes, and needs no drain');
-  if (isWithin(field, ofControllers))
+  }
+  if (isWithin(field, ofControllers)) {
     return note('other', path, 'changes how the pool is scaled, updated or repaired');
+  }
   const isMoved = isAbsent(was) || isAbsent(is);
-  if (isMoved && isWithin(field, inherited))
+  if (isMoved && isWithin(field, inherited)) {
     return note('other', path, 'the nodes already have this value');
+  }
   return note('unknown', path, notKnown);
 }
 

@@ -74,16 +74,19 @@ function effectOf(operation: string, key: string, shoot: Shoot) {
   ): readonly Trigger['item'][] {
     const isNamed = names.has(pool.name) || (verb === 'rollout-workers' && list === '*');
     if (verb === 'rotate-rollout-workers' && isNamed) return parkedIn(credentials, pool);
-    if (verb === 'rollout-workers' && isNamed)
+    if (verb === 'rollout-workers' && isNamed) {
       return isInPlace(pool.updateStrategy) ? [] : ['rollout'];
+    }
     return entryOf(startedRotations, operation) ?? [];
   }
 
   function noteOf(isTrigger: boolean): ImpactNote {
-    if (operation === 'force-in-place-update' && !isInWindow)
+    if (operation === 'force-in-place-update' && !isInWindow) {
       return note('other', path, `${title}: allows changes during an update`);
-    if (!knownOperations.some((pattern) => pattern.test(verb)))
+    }
+    if (!knownOperations.some((pattern) => pattern.test(verb))) {
       return note('unknown', path, `${title}: ${notKnown}`);
+    }
     return note('other', path, `${title}: starts ${isTrigger ? 'an' : 'no'} update`);
   }
 

@@ -73,7 +73,7 @@ const imageName = fits(
 const content: Check = (value, path) => {
   if (!isRecord(value)) return [invalid(path, 'must be an object')];
   const sources = ['inline', 'secretRef', 'imageRef'].filter((name) => !isAbsent(value[name]));
-  if (sources.length !== 1)
+  if (sources.length !== 1) {
     return [
       invalid(
         path,
@@ -81,6 +81,7 @@ const content: Check = (value, path) => {
         'give the file one source',
       ),
     ];
+  }
   return record({
     inline: optional(inline),
     secretRef: optional(record({ name: needed(text), dataKey: needed(text) })),

@@ -89,8 +89,9 @@ export function nodeAgentSecretOf(
   options: NodeAgentSecret = {},
 ): Secret {
   const { name, pool, namespace, text, vocabulary, onWarning }: NodeAgentSecret = options ?? {};
-  for (const warning of fileModeWarnings(toPlain<OperatingSystemConfig>(osc)))
+  for (const warning of fileModeWarnings(toPlain<OperatingSystemConfig>(osc))) {
     (onWarning ?? printWarning)(warning);
+  }
   const written = text ?? stableJson(reducedOperatingSystemConfig(osc, vocabulary));
   return {
     apiVersion: 'v1',
@@ -120,7 +121,8 @@ export function nodeAgentSecretOf(
  */
 export const secretChecksum = (text: string): string => {
   // Any checksum would tell a node that it has applied something.
-  if (typeof text !== 'string')
+  if (typeof text !== 'string') {
     throw new TypeError('secretChecksum: the content of osc.yaml must be a string');
+  }
   return sha256Hex(text);
 };

@@ -76,8 +76,9 @@ function ignoredParts(config: OperatingSystemConfig): readonly NodeConfigProblem
   const problems = conflicts.map(({ path: [field], detail }) =>
     invalid(field, detail, 'keep only one'),
   );
-  if ((config.spec.criConfig?.name ?? 'containerd') !== 'containerd')
+  if ((config.spec.criConfig?.name ?? 'containerd') !== 'containerd') {
     problems.push(invalid('spec.criConfig.name', 'must be containerd'));
+  }
   const seen = new Map<string, string>();
   for (const [field, { path, hostName }] of filesOf(config)) {
     // An OS extension may replace a file of the spec.
@@ -101,16 +102,18 @@ function laterRefusals(
   if (section === undefined) return [];
   const fields = versionFields(config);
   const problems: NodeConfigProblem[] = [];
-  if (section.kubelet !== '' && !parseVersion(section.kubelet).ok)
+  if (section.kubelet !== '' && !parseVersion(section.kubelet).ok) {
     problems.push(invalid(fields.kubelet, 'must be a version, such as 1.36.2'));
+  }
   const change = classify(config, config, {
     runningOsVersion: section.operatingSystemVersion,
     parse,
   });
   if (change.ok) return problems;
   const { code, detail } = change.error;
-  if (code.startsWith('OS_'))
+  if (code.startsWith('OS_')) {
     return [...problems, invalid(fields.os, 'must be a version, such as 1592.4.0')];
+  }
   const [field = 'spec.files'] =
     filesOf({ spec: config.spec }).find(([, { path }]) => path === kubeletConfigPath) ?? [];
   const help =

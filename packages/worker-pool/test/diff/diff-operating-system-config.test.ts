@@ -131,8 +131,9 @@ describe('what a node has to do for a new configuration', () => {
         }),
       ),
     );
-    if (before === undefined || after === undefined)
+    if (before === undefined || after === undefined) {
       throw new Error('two configurations were made');
+    }
     expect(valueOf(diff(before, after, {})).flags).toEqual(noFlags);
   });
 

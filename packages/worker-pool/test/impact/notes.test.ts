@@ -44,8 +44,9 @@ const valueAt = (schema: unknown, ...path: readonly string[]): unknown =>
  */
 function leavesOf(schema: unknown, path: string): readonly (readonly [string, unknown, unknown])[] {
   const reference = valueAt(schema, '$ref');
-  if (typeof reference === 'string')
+  if (typeof reference === 'string') {
     return leavesOf(valueAt(schemas.Shoot, ...reference.split('/').slice(1)), path);
+  }
   const properties = valueAt(schema, 'properties');
   if (isRecord(properties)) {
     return Object.entries({ ...properties, future: {} }).flatMap(([name, member]) =>

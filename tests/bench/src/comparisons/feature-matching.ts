@@ -50,8 +50,9 @@ export function* featureMatching(
     roundMs: 200,
   });
   const found = required.reduce((sum, each) => sum + index.feasible(each).size, 0);
-  if (theirs && theirs.feasible !== found)
+  if (theirs && theirs.feasible !== found) {
     throw new Error(`the library finds ${theirs.feasible} nodes, the index ${found}`);
+  }
 
   const input = `${count} nodes, ${signatures} different lists, ${required.length} requirements in turn`;
   const hasGoals = count === goalNodes && signatures === goalSignatures;
@@ -75,8 +76,9 @@ export function* featureMatching(
 
 const countMatching = (nodes: Fleet['nodes'], required: readonly string[]): number => {
   let matching = 0;
-  for (const { status } of nodes)
+  for (const { status } of nodes) {
     if (match(required, status?.declaredFeatures).isMatch) matching += 1;
+  }
   return matching;
 };
 

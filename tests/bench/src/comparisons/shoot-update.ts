@@ -88,8 +88,9 @@ export const shootUpdate = (isShort: boolean): Comparison => {
   const isShoot = compile(schemas.Shoot);
   const isCloudProfile = compile(schemas.CloudProfile);
   const { errors } = reviewShoot({ old, shoot, cloudProfile }, options);
-  if (errors.length > 0 || !isShoot(shoot) || !isCloudProfile(cloudProfile))
+  if (errors.length > 0 || !isShoot(shoot) || !isCloudProfile(cloudProfile)) {
     throw new Error('the update is meant to be allowed');
+  }
   return {
     name: 'verdict on a Shoot update',
     input:

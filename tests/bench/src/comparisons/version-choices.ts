@@ -26,8 +26,9 @@ export const versionChoicesOfPool = (): Comparison => {
   if (
     !floor().allowed ||
     ![images, controlPlane].every((list) => list.some(({ path }) => path.length > 3))
-  )
+  ) {
     throw new Error('the update is meant to be allowed, and other versions to be far away');
+  }
   return {
     name: 'choices of a form',
     input: `${images.length} image and ${controlPlane.length} Kubernetes versions for one of 3 pools, against one judgeShoot`,
@@ -68,10 +69,11 @@ export const kubernetesChoicesOfManyPools = (): Comparison => {
   const ours = () => versionChoices({ shoot: old, pool: 'pool-0', cloudProfile: profile }, options);
   const floor = () => judgeShoot({ old, shoot, cloudProfile: profile }, options);
   const { images, controlPlane } = ours();
-  if (!floor().allowed || !controlPlane.some(({ reasons }) => reasons.length > 40))
+  if (!floor().allowed || !controlPlane.some(({ reasons }) => reasons.length > 40)) {
     throw new Error(
       'the update is meant to be allowed, and other versions to be refused for every pool',
     );
+  }
   return {
     name: 'choices of a form, many pools',
     input: `${images.length} image and ${controlPlane.length} Kubernetes versions for one of 20 pools, against one judgeShoot`,

@@ -96,8 +96,10 @@ async function webhookSize(nodes: number): Promise<Row> {
 export async function* chartSizes(): AsyncGenerator<Row> {
   for (const nodes of [100, 1000, 5000]) {
     yield await webhookSize(nodes);
-    for await (const row of plainNodes(nodes, podsPerNode * nodes, mebibytes))
-      if (row.name === plainNodeRows.memory && row.input.includes('two rollouts'))
+    for await (const row of plainNodes(nodes, podsPerNode * nodes, mebibytes)) {
+      if (row.name === plainNodeRows.memory && row.input.includes('two rollouts')) {
         yield { ...row, name: `${chartRow} of the controller` };
+      }
+    }
   }
 }

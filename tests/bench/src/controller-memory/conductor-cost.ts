@@ -127,8 +127,9 @@ export async function conductorTime(): Promise<Row> {
 
 /** The changes come one by one, so that none shares its cost with another. */
 async function changeOtherPods(cluster: LargeCluster, changes: number): Promise<void> {
-  for (let count = 0; count < changes; count += 1)
+  for (let count = 0; count < changes; count += 1) {
     await Promise.all([cluster.changePod(count * 10 + 1), sleep(10)]);
+  }
 }
 
 const startProgram = (words: readonly string[]): LimitedProgram =>
@@ -155,8 +156,9 @@ async function startRollout(pods: number): Promise<Rollout> {
       ...node,
       metadata: { ...node.metadata, labels: { [marks.pool]: pool, ...labels } },
     });
-  for (const node of withLabel(marks.pool))
+  for (const node of withLabel(marks.pool)) {
     if (node.metadata?.labels?.[marks.pool] === pool) relabel(node, { [marks.candidate]: 'true' });
+  }
   const folder = mkdtempSync(join(tmpdir(), 'conductor-cost-'));
   const kubeconfig = join(folder, 'kubeconfig');
   writeFileSync(kubeconfig, cluster.kubeconfig);

@@ -67,8 +67,9 @@ export async function startLargeCluster(
   const cluster = await startTestCluster();
   const { store } = cluster;
   const { deployments, machineSets, machines } = poolOf(hasMachines ? nodes : 0);
-  for (const deployment of hasMachines ? deployments : [])
+  for (const deployment of hasMachines ? deployments : []) {
     store.put(resources.machineDeployments, deployment);
+  }
   for (const set of hasMachines ? machineSets : []) store.put(resources.machineSets, set);
   for (const machine of machines) store.put(resources.machines, machine);
   for (let index = 0; index < nodes; index += 1) store.put(resources.nodes, nodeAt(index));
@@ -128,7 +129,9 @@ export async function startLargeCluster(
     } else if (isTokenExpiring && from + limit >= pods) {
       isTokenExpiring = false;
       response.writeHead(410).end(JSON.stringify(expired));
-    } else response.end(JSON.stringify(page(from, limit)));
+    } else {
+      response.end(JSON.stringify(page(from, limit)));
+    }
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const url = `http://127.0.0.1:${(server.address() as AddressInfo).port}`;

@@ -41,8 +41,9 @@ export function startLimitedProgram(
       while (!isDone()) {
         const end = child.exitCode ?? child.signalCode;
         if (end !== null) throw new Error(`the program ended with ${end} during ${step}`);
-        if (Date.now() > deadline)
+        if (Date.now() > deadline) {
           throw new Error(`the program did not finish ${step} in ten minutes`);
+        }
         await sleep(1000);
       }
     },

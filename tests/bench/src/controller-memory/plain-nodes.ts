@@ -80,8 +80,9 @@ function startAgents({ store, onWrite }: LargeCluster) {
   function update(name: string): void {
     const node = store.get(resources.nodes, { name }) as Node;
     const { request, report } = stagingOf(node);
-    if (request !== undefined && report?.state === 'waiting')
+    if (request !== undefined && report?.state === 'waiting') {
       stage(stage(node, 'staging'), 'staged');
+    }
     const { ready, result, vocabulary, target = '' } = readiness(node);
     if (!ready || result !== undefined) return;
     const attempt = { target, bootID: 'boot', started: new Date().toISOString() };
@@ -123,11 +124,12 @@ export async function* plainNodes(
       complete?.status === 'True' && complete.observedGeneration === stored().metadata?.generation
     );
   };
-  for (const node of all())
+  for (const node of all()) {
     agents.report(
       mergePatch(node, { metadata: { labels: { [marks.pool]: null } } }) as Node,
       'up-to-date',
     );
+  }
   store.put(resources.inPlacePools, { ...pool, metadata: { ...pool.metadata, generation: 1 } });
 
   const folder = mkdtempSync(join(tmpdir(), 'plain-nodes-'));

@@ -97,10 +97,11 @@ export async function* realEvictions(): AsyncGenerator<Row> {
   const client = await createKubeClient({ kubeconfig: cluster.kubeconfig(), userAgent: 'bench' });
   let pools = 0;
   try {
-    for (const { schedulerName } of profiles)
+    for (const { schedulerName } of profiles) {
       yield await rowOf(`${evictionRows.real}, ${schedulerName}`, 5, (variant) =>
         evictionsPerPod(client, `pool-${(pools += 1)}`, variant, schedulerName),
       );
+    }
   } finally {
     await client.close();
     await cluster.stop();

@@ -55,10 +55,11 @@ async function update(client: KubeClient, node: Node, variant: Variant): Promise
     taints:
       node.spec?.taints?.filter(({ key }) => variant !== 'anchor' || key !== softTaint.key) ?? [],
   };
-  for (const { body } of next.ok ? next.patches : [])
+  for (const { body } of next.ok ? next.patches : []) {
     await client
       .patch(resources.nodes, { name: nameOf(node) }, { type: 'merge', body: { ...body, spec } })
       .catch(() => undefined);
+  }
 }
 
 /**
@@ -101,11 +102,12 @@ export async function evictionsPerPod(
     deploymentOf(pool, index, schedulerName),
   );
   try {
-    for (let index = 0; index < size.nodes; index += 1)
+    for (let index = 0; index < size.nodes; index += 1) {
       kubelets.join(
         nodeOf(pool, index, variant),
         memoryHost({ osImage: 'Garden Linux 1592.4.0', kubeletVersion: '1.36.2' }),
       );
+    }
     const isOpen = (node: Node): boolean =>
       isReady(node) && !node.spec?.taints?.some(({ effect }) => effect === 'NoSchedule');
     await waitOn(() => nodes.list().filter(isOpen).length === size.nodes);

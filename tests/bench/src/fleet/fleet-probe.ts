@@ -128,11 +128,12 @@ const secondsOf = async (work: () => Promise<void>): Promise<number> => {
   return (performance.now() - began) / 1000;
 };
 
-for (const name of ['metal-v1', 'metal-v2'])
+for (const name of ['metal-v1', 'metal-v2']) {
   await client.create<MachineClass>(machineClasses, {
     metadata: { name, namespace },
     nodeTemplate: {},
   });
+}
 const startSeconds = await secondsOf(async () => {
   for (const pool of poolNames) await client.create(machineDeployments, deploymentOf(pool));
   await time.runUntil(() =>
@@ -144,12 +145,13 @@ const startSeconds = await secondsOf(async () => {
 const began = time.clock.now();
 const stepSeconds = await secondsOf(async () => {
   const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };
-  for (const pool of poolNames)
+  for (const pool of poolNames) {
     await client.patch(
       machineDeployments,
       { namespace, name: `${pool}-z1` },
       { type: 'merge', body },
     );
+  }
   const updated = (): number =>
     list<Machine>(resources.machines).filter(({ spec }) => spec.class.name === 'metal-v2').length;
   const isOver = (): boolean => updated() >= pools * wavePerPool;

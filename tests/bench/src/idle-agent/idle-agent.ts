@@ -37,8 +37,9 @@ export async function* idleAgent(): AsyncGenerator<Row> {
   async function* after(step: string, isDone: () => boolean): AsyncGenerator<Row> {
     const deadline = Date.now() + 180_000;
     while (!isDone()) {
-      if ((agent.exitCode ?? agent.signalCode) !== null || Date.now() > deadline)
+      if ((agent.exitCode ?? agent.signalCode) !== null || Date.now() > deadline) {
         throw new Error(`the agent did not finish ${step}`);
+      }
       await sleep(200);
     }
     await sleep(settleSeconds * 1000);
@@ -102,7 +103,7 @@ async function* whileIdle(cluster: TestCluster, pid: number, input: string): Asy
     met: megabytes <= limitMegabytes,
   };
   const kinds = requests.map(({ verb, resource }) => `${verb} ${resource}`);
-  for (const kind of new Set(kinds.toSorted()))
+  for (const kind of new Set(kinds.toSorted())) {
     yield {
       name: `${idleAgentRow}: ${kind}`,
       input,
@@ -110,13 +111,15 @@ async function* whileIdle(cluster: TestCluster, pid: number, input: string): Asy
       ours: kinds.filter((other) => other === kind).length,
       informs: true,
     };
+  }
   // An agent that hangs sends no other requests either. Expected are 6 renewals and 2 watches.
   const renewals = requests.filter(({ resource }) => resource === 'leases').length;
   const watches = requests.filter(({ verb }) => verb === 'watch').length;
-  if (renewals < 1 || renewals > 12 || watches < 2 || watches > 6)
+  if (renewals < 1 || renewals > 12 || watches < 2 || watches > 6) {
     throw new Error(
       `the agent was not idle and healthy: ${renewals} Lease requests and ${watches} watches in ${idleSeconds} s`,
     );
+  }
   // No certificate or token is due for renewal in so short a time.
   const ours = requests.filter(
     ({ verb, resource }) => verb !== 'watch' && resource !== 'leases',

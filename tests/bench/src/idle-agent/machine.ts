@@ -86,8 +86,9 @@ export async function startMachine(): Promise<{
   });
   const kubelet = createServer((_, response) => response.end('ok')).listen(0, '127.0.0.1');
   await once(kubelet, 'listening');
-  for (const [name, script] of Object.entries(programs))
+  for (const [name, script] of Object.entries(programs)) {
     write(`opt/${name}`, `#!/bin/sh\n${script}\n`);
+  }
   write('etc/os-release', 'PRETTY_NAME="Linux 1.0.0"\n');
   write('run/boot-id', 'first\n');
   write('kubeconfig', cluster.kubeconfig());

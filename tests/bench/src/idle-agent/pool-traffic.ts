@@ -131,8 +131,9 @@ async function idleBytes(cluster: TestCluster): Promise<number> {
     // The first lists belong to the start.
     await until('the lists of the agent', () => receivedAtList.length > measuredLists + 3);
     const node = cluster.store.get(resources.nodes, { name: nodeName }) as Node;
-    if (hostReportOf(node)?.state !== 'up-to-date')
+    if (hostReportOf(node)?.state !== 'up-to-date') {
       throw new Error('the agent was not idle and healthy');
+    }
     return Math.round(
       ((receivedAtList.at(-1)! - receivedAtList.at(-1 - measuredLists)!) / measuredLists) *
         listsPerMinute,

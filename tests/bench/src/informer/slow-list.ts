@@ -77,8 +77,9 @@ async function requestsUntilCurrent(secondsPerPage: number): Promise<number> {
   const isCurrent = (): boolean => store.list(resources.pods).every(isCached);
   const deadline = setTimeout(() => stopping.abort(), 60_000);
   try {
-    if (!(await waitForSync([informer], { clock, signal: stopping.signal }).catch(() => false)))
+    if (!(await waitForSync([informer], { clock, signal: stopping.signal }).catch(() => false))) {
       return Infinity;
+    }
     await until('a current cache', () => isCurrent() || stopping.signal.aborted, {
       seconds: Infinity,
       pauseMilliseconds: 20,

@@ -40,8 +40,9 @@ function* dumpText(
   yield start;
   for (let index = 0; index < nodes; index += 1) yield item(printed(node(index, false))) + between;
   const template = item(printed(podTemplate));
-  for (let index = 0; index < nodes * podsPerNode; index += 1)
+  for (let index = 0; index < nodes * podsPerNode; index += 1) {
     yield podText(template, index, nodes) + between;
+  }
   yield budgets(nodes).map(item).join(between) + end;
 }
 
@@ -82,7 +83,8 @@ export async function* dumps(isSmoke: boolean): AsyncGenerator<Row> {
       2,
     );
     if (nodes < 5000) continue;
-    for (const { input, peakBytes } of [json, yaml])
+    for (const { input, peakBytes } of [json, yaml]) {
       yield rowOf(dumpRows.limit, `${input}, against 512 MiB`, 'MB', peakBytes, memoryLimit, 1);
+    }
   }
 }

@@ -21,8 +21,9 @@ export function installedSize(): Row {
   const { dependencies } = JSON.parse(readFileSync(join(plugin, 'package.json'), 'utf8')) as {
     readonly dependencies?: object;
   };
-  if (dependencies !== undefined)
+  if (dependencies !== undefined) {
     throw new Error('the plugin has dependencies, which this row does not count');
+  }
   const files = readdirSync(join(plugin, 'dist'), { recursive: true, withFileTypes: true }).filter(
     (entry) => entry.isFile(),
   );

@@ -51,8 +51,9 @@ export async function runPlugin(command: string, server?: string): Promise<Usage
     text(child.stdio[3] as Readable),
   ]);
   rmSync(folder, { recursive: true });
-  if (code !== (isWatch ? 130 : 0))
+  if (code !== (isWatch ? 130 : 0)) {
     throw new Error(`kubectl inplace ${command} exited with ${code}: ${errors.slice(-2000)}`);
+  }
   const { userCPUTime, systemCPUTime, maxRSS } = JSON.parse(report) as NodeJS.ResourceUsage;
   return { cpuSeconds: (userCPUTime + systemCPUTime) / 1e6, peakBytes: maxRSS * 1024 };
 }

@@ -84,12 +84,13 @@ export async function startServer(
 
   function itemsOf(plural: string, namespace: string | undefined, selectors: string) {
     const terms = selectors.match(/(?:[^,(]|\([^)]*\))+/g) ?? [];
-    if (plural === 'pods')
+    if (plural === 'pods') {
       return pods.filter(
         (pod) =>
           pod.namespace === (namespace ?? pod.namespace) &&
           terms.every((term) => holds(term, pod.fields)),
       );
+    }
     const objects =
       stored[plural] ?? (namespace === machineNamespace ? ofMachines[plural] : undefined);
     return objects?.map((object) => ({ text: () => JSON.stringify(object) }));
@@ -101,15 +102,17 @@ export async function startServer(
   ): { code: number; body: Buffer; isGzip?: boolean } {
     const [, namespace, plural = ''] =
       /^\/(?:api\/v1|apis\/[^/]+\/[^/]+)(?:\/namespaces\/([^/]+))?\/([^/]+)$/.exec(pathname) ?? [];
-    if (plural === 'selfsubjectaccessreviews')
+    if (plural === 'selfsubjectaccessreviews') {
       return { code: 201, body: Buffer.from('{"status":{"allowed":true}}') };
+    }
     const items = itemsOf(
       plural,
       namespace,
       [query.get('labelSelector'), query.get('fieldSelector')].join(),
     );
-    if (items === undefined)
+    if (items === undefined) {
       return { code: 404, body: Buffer.from('{"kind":"Status","code":404,"reason":"NotFound"}') };
+    }
     const from = Number(query.get('continue'));
     const to = from + Number(query.get('limit') ?? Infinity);
     const metadata = JSON.stringify({

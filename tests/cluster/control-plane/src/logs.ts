@@ -22,6 +22,7 @@ export const logFolder = (): string | undefined =>
 export async function withOwnLogs(name: string, run: () => Promise<boolean>): Promise<void> {
   const parent = logFolder();
   const folder = parent && join(parent, name);
-  if ((await part.run(folder, run)) && folder !== undefined)
+  if ((await part.run(folder, run)) && folder !== undefined) {
     rmSync(folder, { recursive: true, force: true });
+  }
 }

@@ -44,8 +44,9 @@ export async function until(
       if (!mayThrow) throw cause;
       failure = { cause };
     }
-    if (performance.now() > end)
+    if (performance.now() > end) {
       throw new TimedOut(`waited ${seconds} s in vain: ${what}`, failure);
+    }
     const pause = sleep(pauseMilliseconds, undefined, { signal });
     await (wakeUp ? Promise.race([pause, wakeUp()]) : pause);
   }

@@ -45,8 +45,9 @@ it.each<[string, Readonly<Record<string, string>>, object]>([
 ])('%s', (_, programs, expected) => {
   const env = { PATH: join(folder, 'bin'), XDG_CACHE_HOME: folder };
   mkdirSync(env.PATH);
-  for (const [name, script] of Object.entries(programs))
+  for (const [name, script] of Object.entries(programs)) {
     writeFileSync(join(env.PATH, name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
+  }
   const lines: string[] = [];
   const provided = provideGo((line) => lines.push(line), env);
   expect(lines.includes('micromamba failed: disk full')).toBe(

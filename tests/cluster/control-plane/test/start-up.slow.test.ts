@@ -25,12 +25,13 @@ describe('a control plane that does not start', () => {
   ])(
     'because %s ends with "%s" is tried %i times, and leaves its logs',
     async (broken, words, attempts) => {
-      for (const name of ['etcd', 'kube-apiserver'])
+      for (const name of ['etcd', 'kube-apiserver']) {
         writeFileSync(
           join(folder, name),
           `#!/bin/sh\n${name === broken ? `echo ${words}; exit 1` : 'exec sleep 600'}\n`,
           { mode: 0o755 },
         );
+      }
       await expect(startComponents(folder, {})).rejects.toThrow(
         `${broken}: ended (code 1): ${words}`,
       );

@@ -25,8 +25,9 @@ export function whyNoBadImage(
   nodes: readonly Node[],
   cloudProfile: CloudProfile,
 ): string | undefined {
-  if (nodes.length < 2 || !nodes.every((node) => gpusOf(node) > 0))
+  if (nodes.length < 2 || !nodes.every((node) => gpusOf(node) > 0)) {
     return `pool ${manual} needs two or more nodes, all with ${gpuResource} in status.allocatable`;
+  }
   const { allowed, pools } = reviewShoot(
     { old: shoot, shoot: withBadImage(shoot), cloudProfile },
     { now: new Date() },
@@ -40,8 +41,12 @@ export function whyNoBadImage(
 export function recordCordons(cluster: TestCluster): ReadonlySet<string> {
   const cordoned = new Set<string>();
   cluster.onWrite(({ resource, name, after }) => {
-    if (resource.kind === resources.nodes.kind && (after as Node | undefined)?.spec?.unschedulable)
+    if (
+      resource.kind === resources.nodes.kind &&
+      (after as Node | undefined)?.spec?.unschedulable
+    ) {
       cordoned.add(name);
+    }
   });
   return cordoned;
 }

@@ -47,12 +47,13 @@ export function checkExit(
   command: string,
   { directory }: Pick<Landscape, 'directory'>,
 ): void {
-  if (code !== 0)
+  if (code !== 0) {
     throw new ClusterProblem('PROCESS_FAILED', {
       where: command,
       detail: output,
       help: `see the logs in ${directory}`,
     });
+  }
 }
 
 /** The rule that the webhook names at the end of a cause. */

@@ -147,8 +147,9 @@ async function startAll({
   for (const machine of machinesOf(manifests, directory, {
     ...fixed,
     onFailure: (error) => log.error({ err: error }, 'Machine failed'),
-  }))
+  })) {
     machines.set(machine.node.metadata?.name ?? '', machine);
+  }
   const standIns: { readonly stopped: Promise<void> }[] = [kubelets];
   await undo.add(() => Promise.all([...machines.values()].map((machine) => machine.stop())));
   await undo.add(async () => {

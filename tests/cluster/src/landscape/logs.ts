@@ -7,8 +7,9 @@ import { basename, join } from 'node:path';
  */
 export function copyLogs(temporary: string, target: string | undefined): void {
   if (target === undefined) return;
-  for (const file of logsBelow(temporary))
+  for (const file of logsBelow(temporary)) {
     cpSync(join(temporary, file), join(target, basename(temporary), file.replaceAll('/', '-')));
+  }
 }
 
 /**

@@ -131,13 +131,15 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
       streams.forEach((stream) => stream?.pipe(output, { end: false }));
       // A log that cannot be written must not hold up who writes it.
       output.on('error', () => streams.forEach((stream) => stream?.unpipe(output).resume()));
-      for (const input of streams)
+      for (const input of streams) {
         if (input && onLine) createInterface({ input }).on('line', (line) => onLine(log, line));
+      }
       const printed = recordOutput(child);
       child.once('close', (code, signal) => {
         const end = code ?? signal ?? 0;
-        if (!child.killed && !plannedEnds.includes(end))
+        if (!child.killed && !plannedEnds.includes(end)) {
           firstCrash ??= { log, end, output: printed() };
+        }
       });
       const ended = program.ended.then(() => finished(output.end())).catch(() => undefined);
       return { ...program, ended };

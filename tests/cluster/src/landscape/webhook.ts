@@ -31,8 +31,9 @@ export async function startWebhook(
   const { setting, file } = settingOf(ground, join(directory, 'admission.kubeconfig'), () =>
     ground.kubeconfig(),
   );
-  if (file !== undefined)
+  if (file !== undefined) {
     await writeFile(join(directory, 'admission.kubeconfig'), file, { mode: 0o600 });
+  }
   const featureGates = { InPlaceNodeUpdates: true, NodeDeclaredFeatures: true };
   await writeFile(
     config,

@@ -136,8 +136,9 @@ describe('a bad manifest is told in three lines, and nothing is started', () => 
     ),
   ])('%s', async (_, file, change, code, detail, where) => {
     directory = mkdtempSync(join(tmpdir(), 'manifests-test-'));
-    for (const name of ['cloudprofile', 'shoot', 'nodes', 'workloads'])
+    for (const name of ['cloudprofile', 'shoot', 'nodes', 'workloads']) {
       cpSync(join(sampleManifests, `${name}.yaml`), join(directory, `${name}.yaml`));
+    }
     writeFileSync(join(directory, file), change(readFileSync(join(directory, file), 'utf8')));
     quickstart = startQuickstart('--manifests', directory);
     const { code: exitCode, output, errors } = await quickstart.ended;

@@ -21,8 +21,9 @@ it.each([
 ])('the quickstart names the node and the cause if %s', async (_, file, message) => {
   quickstart = startSmallQuickstart();
   await quickstart.said(`${nodeCount} nodes are ready`);
-  for (const machine of quickstart.machines())
+  for (const machine of quickstart.machines()) {
     writeFileSync(join(machine, file), 'nonsense: true\n');
+  }
   const { code, errors } = await quickstart.ended;
   expect([code, errors]).toEqual([1, expect.stringMatching(message)]);
 });

@@ -60,8 +60,9 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
       await until(`the words "${text}"`, () => hasEnded || output.includes(text), {
         pauseMilliseconds: 10,
       });
-      if (!output.includes(text))
+      if (!output.includes(text)) {
         throw new Error(`the quickstart ended without saying "${text}":\n${output}${errors}`);
+      }
     },
     machines: () => {
       const landscape =

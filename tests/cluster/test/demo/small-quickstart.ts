@@ -21,8 +21,9 @@ const smaller = (shoot: string): string =>
 export function startSmallQuickstart(): QuickstartProcess {
   if (isFullMatrix) return startQuickstart();
   const folder = mkdtempSync(join(tmpdir(), 'manifests-test-'));
-  for (const file of ['cloudprofile.yaml', 'nodes.yaml', 'workloads.yaml'])
+  for (const file of ['cloudprofile.yaml', 'nodes.yaml', 'workloads.yaml']) {
     cpSync(join(sampleManifests, file), join(folder, file));
+  }
   writeFileSync(
     join(folder, 'shoot.yaml'),
     smaller(readFileSync(join(sampleManifests, 'shoot.yaml'), 'utf8')),

@@ -17,8 +17,9 @@ afterAll(() => warn.mockRestore());
  */
 function throughClient<T>(value: T, dropped: string): T {
   if (typeof value !== 'object' || value === null) return value;
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return value.map((entry: unknown) => throughClient(entry, dropped)) as T;
+  }
   const kept = Object.entries(value).filter(([name]) => name !== dropped);
   const known = [...new Set([...kept.map(([name]) => name), ...newerFields])].filter(
     (name) => name !== dropped,

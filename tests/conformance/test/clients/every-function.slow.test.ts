@@ -16,8 +16,9 @@ const calls = [apiCalls, stateMachineCalls, featureCalls, workerPoolCalls, valid
 const stages = rollout();
 
 function frozen<T>(value: T): T {
-  if (typeof value === 'object' && value !== null)
+  if (typeof value === 'object' && value !== null) {
     Object.values(Object.freeze(value)).forEach(frozen);
+  }
   return value;
 }
 
@@ -81,12 +82,14 @@ const junk: readonly unknown[] = [
 function* damaged(value: unknown, path: string): Generator<readonly [unknown, string]> {
   for (const [index, other] of junk.entries()) yield [other, `${path} = junk[${index}]`];
   if (typeof value !== 'object' || value === null) return;
-  for (const [key, member] of Object.entries(value))
-    for (const [other, place] of damaged(member, `${path}.${key}`))
+  for (const [key, member] of Object.entries(value)) {
+    for (const [other, place] of damaged(member, `${path}.${key}`)) {
       yield [
         Array.isArray(value) ? value.with(Number(key), other) : { ...value, [key]: other },
         place,
       ];
+    }
+  }
 }
 
 /**
@@ -108,13 +111,14 @@ describe('whatever an object holds', () => {
   const draining = stages.find(({ node }) => decodeNode(node).phase === 'Draining')!;
 
   it('a time at the end of what a Date can hold is planned with, also inside an annotation', () => {
-    for (const text of new Set(stages.map((stage) => JSON.stringify(stage))))
+    for (const text of new Set(stages.map((stage) => JSON.stringify(stage)))) {
       for (const { index } of text.matchAll(new RegExp(now, 'g'))) {
         const objects = JSON.parse(
           text.slice(0, index) + lastDate.toISOString() + text.slice(index + now.length),
         ) as Objects;
         expect(() => stateMachineCalls.explain!({ ...objects, now })).not.toThrow();
       }
+    }
   });
 
   // These two only repeat the plan that `explain` makes.
@@ -122,7 +126,7 @@ describe('whatever an object holds', () => {
     '%s does not throw',
     (_, call) => {
       const thrown = new Map<string, string>();
-      for (const name of argumentsOf(call).filter((each) => each !== 'now'))
+      for (const name of argumentsOf(call).filter((each) => each !== 'now')) {
         for (const [object, place] of sampleOf(damaged(draining[name], name))) {
           // A missing object is the caller's mistake, and may be a TypeError.
           if (
@@ -130,14 +134,16 @@ describe('whatever an object holds', () => {
             object === null ||
             Array.isArray(object) ||
             object instanceof Date
-          )
+          ) {
             continue;
+          }
           try {
             call({ ...draining, [name]: object });
           } catch (error) {
             thrown.set(String((error as Error).stack?.split('\n', 4).join(' ')), place);
           }
         }
+      }
       expect([...thrown]).toEqual([]);
     },
   );

@@ -78,15 +78,17 @@ export function rollout(): readonly Objects[] {
     } = snapshot;
     const { ready, result, target = '' } = readiness(node);
     const attempt = { target, bootID: 'b', started: now, ended: now };
-    if (ready && result === undefined)
+    if (ready && result === undefined) {
       world.change(
         'nodes',
         'node-1',
         resultPatch(node, 'shipped', { result: 'successful', attempt }),
       );
-    else
-      for (const { writes } of planPool(snapshot, {}, now))
+    } else {
+      for (const { writes } of planPool(snapshot, {}, now)) {
         writes.every((write) => world.perform(write, now));
+      }
+    }
     return {
       ...plain,
       deployment: deployments[0],

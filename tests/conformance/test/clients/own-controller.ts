@@ -55,8 +55,9 @@ export async function conduct(
   const conditions = [
     { type: 'Ready', status: 'True', lastTransitionTime: '2026-01-01T00:00:00Z' },
   ];
-  for (const name of ['gpu-1', 'gpu-2'])
+  for (const name of ['gpu-1', 'gpu-2']) {
     store.put(resources.nodes, { metadata: { name, labels }, status: { conditions } });
+  }
   store.put(resources.pods, {
     metadata: { name: 'web', namespace: 'default' },
     spec: { nodeName: 'gpu-2', containers: [{ name: 'web' }] },
@@ -78,8 +79,9 @@ export async function conduct(
       new Date(),
     );
     const result = await sendWrites(plan.writes, config);
-    if (!result.applied || plan.state !== 'rolling')
+    if (!result.applied || plan.state !== 'rolling') {
       throw new Error(JSON.stringify([result, plan.blocker]));
+    }
   }
   const { nodes } = await readCluster(config);
   return nodes
@@ -129,11 +131,12 @@ export async function createMachine(
   try {
     for (;;) {
       const [machine] = machines.list();
-      if (machine !== undefined)
+      if (machine !== undefined) {
         return [
           machine.spec.class.name,
           typeof toPlain<Machine>(machine).metadata?.creationTimestamp,
         ];
+      }
       const snapshot = {
         deployments: deployments.list(),
         machineSets: machineSets.list(),

@@ -54,8 +54,9 @@ describe.each(judges.map((judge) => [judge[0], judge] as const))('%s', (_, judge
 
   it('gives no silent yes to the wrong kind of thing', async () => {
     const passed: string[] = [];
-    for (const [mistake, make] of Object.entries(mistakes))
+    for (const [mistake, make] of Object.entries(mistakes)) {
       if (await isSilentYes(judge, make(right))) passed.push(mistake);
+    }
     expect(passed).toEqual([]);
   });
 });

@@ -109,7 +109,7 @@ function requestOf({ body, resource, object, verb }: ConductorWrite, read: Lease
   const { resourceVersion, labels, annotations } = (body as { readonly metadata: ObjectMeta })
     .metadata;
   const { spec } = body as Node;
-  if (resource.kind === 'Node')
+  if (resource.kind === 'Node') {
     return {
       object: object.name,
       version: resourceVersion,
@@ -117,6 +117,7 @@ function requestOf({ body, resource, object, verb }: ConductorWrite, read: Lease
       selects: labels && labels[marks.selected] !== null,
       cordons: spec && spec.unschedulable === true,
     };
+  }
   // A creation succeeds only if the Lease is still missing, as it was when it was read.
   return {
     object: 'lease',

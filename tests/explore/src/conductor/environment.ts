@@ -186,11 +186,12 @@ function* lossSteps(world: World, subject: Subject): Iterable<Step> {
     if (stage !== 'gone' && (stage !== 'done' || successes > 0 || isDue)) continue;
     const as = stage === 'gone' ? 'gone' : 'accepted';
     const next = setAside(world, name, as, subject);
-    if (next !== undefined)
+    if (next !== undefined) {
       yield {
         words: `a person sets ${name} aside as ${as}`,
         next: withNode(next, index, { loss: undefined }),
       };
+    }
   }
 }
 
@@ -202,8 +203,9 @@ function* verdictSteps(world: World, subject: Subject): Iterable<Step> {
   if (world.nodes.some((node) => healthOf(node) !== null)) return;
   for (const { name, stands } of recordIn(world.lease).failedWorkloads ?? []) {
     const next = stands === true ? setAside(world, name, 'accepted', subject) : undefined;
-    if (next !== undefined)
+    if (next !== undefined) {
       yield { words: `a person accepts ${name}`, next: { ...next, isAccepted: true } };
+    }
   }
 }
 
@@ -219,8 +221,9 @@ export function* periodSteps(world: World): Iterable<Step> {
     !isSoaking &&
     !isRecovering &&
     !missedIn(world).some(({ since, hasFailed }) => since === now && hasFailed !== true)
-  )
+  ) {
     return;
+  }
   const nodes = world.nodes.map((node) =>
     isWellCanary(node) ? changed(node, { hasSoaked: true }) : node,
   );
@@ -228,12 +231,14 @@ export function* periodSteps(world: World): Iterable<Step> {
 }
 
 export function* windowSteps(world: World): Iterable<Step> {
-  if (world.window === 'open')
+  if (world.window === 'open') {
     yield {
       words: 'the window closes',
       next: { ...world, window: 'closed' },
       disturbance: 'window',
     };
-  if (world.window === 'closed')
+  }
+  if (world.window === 'closed') {
     yield { words: 'the window opens', next: { ...world, window: 'reopened' } };
+  }
 }

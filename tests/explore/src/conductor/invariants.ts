@@ -67,8 +67,9 @@ export function lossOf(
   { disturbances }: ConductorConfiguration,
 ): ModelNode['loss'] {
   if (isInUpdate(node) || node.seen === 'ill' || node.loss === 'lost') return 'lost';
-  if (node.role === 'canary' && disturbances.includes('gap'))
+  if (node.role === 'canary' && disturbances.includes('gap')) {
     return node.hasSoaked ? undefined : 'lost after a gap';
+  }
   return node.seen === 'well' ? 'excused' : undefined;
 }
 
@@ -144,18 +145,21 @@ export function judgeEvidence(
   );
   const taken = nodes.filter((node) => isAway(node) || lost.includes(node)).length + chosen.length;
   const isNewStart = nodes.some(({ name, loss }) => chosen.includes(name) && loss !== 'lost');
-  if (lost.length > 0 && isNewStart && taken > maxUnavailable)
+  if (lost.length > 0 && isNewStart && taken > maxUnavailable) {
     return `lost: ${chosen.join(', ')} takes the slot of ${lost[0]!.name}`;
+  }
   const excused = nodes.find(({ name, loss }) => loss === 'excused' && decided.away.includes(name));
-  if (excused !== undefined)
+  if (excused !== undefined) {
     return `excused: ${excused.name} was healthy when it was deleted, but keeps a slot`;
+  }
 
   const canary = nodes.find(({ role, name }) => role === 'canary' && !chosen.includes(name));
   const doubt =
     canary &&
     (healthOf(canary) === 'ill' ? 'is ill' : canary.hasSoaked ? undefined : 'has not soaked');
-  if (doubt !== undefined && chosen.length > 0)
+  if (doubt !== undefined && chosen.length > 0) {
     return `canary: ${chosen.join(', ')} is chosen although the canary ${doubt}`;
+  }
   if (!decided.isDone) return undefined;
   const open = nodes.find((node) => isInUpdate(node) || node.stage === 'candidate');
   if (open !== undefined) return `done: ${open.name} is not updated`;
@@ -180,8 +184,9 @@ export function judgeUnwritable(
   if (written !== undefined) return `unwritable: ${written.object} is written to`;
   const nodes = world.nodes.map((node, index) => ({ ...node, name: nodeName(index) }));
   const open = nodes.filter((node) => unwritable.includes(node.name) && !isClean(node));
-  if (decided.isDone && open.length > 0)
+  if (decided.isDone && open.length > 0) {
     return `done: ${open[0]!.name} is unwritable, and still needs a write`;
+  }
 
   const { canary, maxUnavailable } = configuration;
   const mayHaveToWait = canary > 0 || hasPeriods(configuration) || world.window === 'closed';
@@ -203,8 +208,9 @@ export function judgeSelection(
 ): string | undefined {
   const updating = nodes.filter(isInUpdate).length;
   if (nodes[index]?.isHeld) return 'consent: a held node is selected';
-  if (nodes[index]?.stage !== 'candidate')
+  if (nodes[index]?.stage !== 'candidate') {
     return 'consent: a node is selected that is not waiting for an update';
+  }
   if (updating > maxUnavailable) return `limit: ${updating} nodes are being updated`;
   const proven = nodes.filter(
     ({ stage, successes }) => successes > (stage === 'returning' ? 1 : 0),

@@ -84,12 +84,13 @@ function* conductorSteps(
         disturbance: 'crash',
       };
       // A refused request is one that never arrives.
-      if (configuration.unwritable && request.object !== 'lease')
+      if (configuration.unwritable && request.object !== 'lease') {
         yield {
           words: `${who} gets an error for its write to ${request.object}`,
           next,
           isOptional: true,
         };
+      }
     } else if (read === undefined && world.conductors.length > 1) {
       yield {
         words: `${who} reads the Lease`,
@@ -108,12 +109,13 @@ function* conductorSteps(
           ...decides(false),
           isOptional,
         };
-        if (mayHaveGap)
+        if (mayHaveGap) {
           yield {
             words: `${who} decides after an outage${naming}`,
             ...decides(true),
             disturbance: 'gap',
           };
+        }
       }
     }
   }
@@ -196,13 +198,15 @@ function arrive(
         : undefined;
     return { words: `${who} ${cordons ? 'cordons' : 'uncordons'} ${object}`, next, problem };
   }
-  if (selects === undefined)
+  if (selects === undefined) {
     return { words: `${who} annotates ${object}`, next: changeNode(world, index, marked) };
-  if (!selects)
+  }
+  if (!selects) {
     return {
       words: `${who} unselects ${object}`,
       next: changeNode(world, index, { isSelected: false }),
     };
+  }
   const next = changeNode(world, index, { ...marked, isSelected: true, role, loss: undefined });
   return {
     words: `${who} selects ${object}`,

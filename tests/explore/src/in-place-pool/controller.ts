@@ -22,13 +22,15 @@ function carryOut(model: Model, seen: World, start: World, { writes }: Decision)
       world = evict(model, world, name);
       continue;
     }
-    if (write.verb !== 'patch' || write.resource.kind !== 'Node')
+    if (write.verb !== 'patch' || write.resource.kind !== 'Node') {
       throw new Error(`the model cannot ${write.verb} ${name}`);
+    }
     if (
       preconditionOf(write) !== undefined &&
       hostNamed(world, name).node !== hostNamed(seen, name).node
-    )
+    ) {
       break;
+    }
     world = judgeWrite(
       model,
       world,

@@ -59,8 +59,9 @@ function judgeStart(model: Model, world: World, host: Host): World {
   const ill = world.hosts.find((each) => isIll(world, each));
   if (ill !== undefined) return broken(world, `stop: ${host.name} starts while ${ill.name} is ill`);
   if (doubt === undefined) return world;
-  if (doubt.first === undefined || doubt.first === host.name)
+  if (doubt.first === undefined || doubt.first === host.name) {
     return { ...world, doubt: { ...doubt, first: host.name } };
+  }
   const awaited = awaitedFrom(model, world, hostNamed(world, doubt.first));
   if (awaited === undefined) return { ...world, doubt: undefined };
   return broken(world, `${doubt.after}: ${host.name} starts before ${doubt.first} ${awaited}`);
@@ -78,8 +79,9 @@ export function judgeWrite(model: Model, before: World, world: World, name: stri
     .filter((each) => isCordoned(each) || each.isDown === true)
     .map((each) => each.name);
   const isTaken = isCordoned(host) && !isCordoned(former);
-  if (isTaken && away.length > maxUnavailable)
+  if (isTaken && away.length > maxUnavailable) {
     return broken(world, `limit: ${away.join(', ')} are away where ${maxUnavailable} may be`);
+  }
   return readyMark(host.node) && !readyMark(former.node) ? judgeStart(model, world, host) : world;
 }
 
@@ -87,8 +89,9 @@ export function judgeWrite(model: Model, before: World, world: World, name: stri
 export function judgeStatus(world: World): World {
   if (!isComplete(world)) return world;
   const unfinished = world.hosts.find((host) => host.needsReboot || isCordoned(host));
-  if (unfinished !== undefined)
+  if (unfinished !== undefined) {
     return broken(world, `complete: ${unfinished.name} has not finished`);
+  }
   return world;
 }
 

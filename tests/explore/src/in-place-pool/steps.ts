@@ -199,8 +199,9 @@ function summaryOf({ hosts, replicas, pool }: World): string {
 }
 
 export function stepsOf(model: Model, world: World): readonly Transition<World>[] {
-  if (world.round === rounds && isComplete(world))
+  if (world.round === rounds && isComplete(world)) {
     return [{ words: 'both rounds are over', next: world, isFinal: true }];
+  }
   function stepOf([words, moved]: Move, isOptional: boolean): Transition<World> {
     const next = reconcile(model, moved);
     return {
@@ -212,10 +213,11 @@ export function stepsOf(model: Model, world: World): readonly Transition<World>[
   }
   const usual = world.time < lastMinute ? usualMoves(model, world) : [];
   // Said here, so that a capped search finds it too.
-  if (usual.length === 0)
+  if (usual.length === 0) {
     return [
       { words: 'nothing helps', next: world, problem: `progress: round ${world.round} never ends` },
     ];
+  }
   const allowed = world.faultsLeft > 0 && world.round > 0 ? model.configuration.disturbances : [];
   const faults = allowed.flatMap((name) =>
     disturbances[name](model, { ...world, faultsLeft: world.faultsLeft - 1 }),

@@ -22,8 +22,9 @@ export const availability: Invariant = (before, step) => {
   if (
     deleted.length === 0 ||
     [...seen.control.contents.values()].some(({ object }) => isManual(object))
-  )
+  ) {
     return [];
+  }
   const slots = new Set([...slotsOf(seen), ...writes.flatMap(grantedBy)]);
   const working = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots));
   const left = working.filter(({ metadata }) => !deleted.includes(metadata.name ?? '')).length;

@@ -51,8 +51,9 @@ function forgotten(
   const isReported = (name: string): boolean =>
     nodes.some(({ node, waitsFor }) => node === name && waitsFor === 'NODE_LOST');
   return state.lost.flatMap((name) => {
-    if (isComplete || !isReported(name))
+    if (isComplete || !isReported(name)) {
       return [`10 lost: ${name} was deleted during its update, and is not reported as lost`];
+    }
     return configuration.deadlines === true && failed === 0
       ? [`10 lost: the time of ${name} is up, but it does not count as failed`]
       : [];

@@ -8,8 +8,9 @@ export const tieToTarget: Invariant = (before, step) => {
   return machinesOf(step.next).flatMap((machine) => {
     const was = before.control.contents.get(`Machine/${machine.metadata.name}`)?.object;
     const host = step.next.hosts.byNode[machine.metadata.labels?.['node'] ?? ''];
-    if (was === undefined || host === undefined || ownersOf(was)[0] === ownersOf(machine)[0])
+    if (was === undefined || host === undefined || ownersOf(was)[0] === ownersOf(machine)[0]) {
       return [];
+    }
     const reached = classNameOf(
       [...step.next.control.contents.values()].find(
         ({ object }) => object.metadata.uid === ownersOf(machine)[0],
@@ -38,21 +39,24 @@ export const conservation: Invariant = (before, step) => {
   );
   for (const machine of machinesOf(next)) {
     const owners = ownersOf(machine);
-    if (owners.length !== 1)
+    if (owners.length !== 1) {
       problems.push(`5 conservation: ${machine.metadata.name} has ${owners.length} owners`);
-    else if (!sets.has(owners[0]))
+    } else if (!sets.has(owners[0])) {
       problems.push(`5 conservation: the set that owns ${machine.metadata.name} is gone`);
+    }
   }
   if (!isOurs(step)) return problems;
   const count = machinesOf(next).filter(isLiving).length;
   const difference = count - machinesOf(before).filter(isLiving).length;
   const { least, most } = next.wanted;
-  if (difference > 0 && (step.kind !== 'create-machine' || count > most))
+  if (difference > 0 && (step.kind !== 'create-machine' || count > most)) {
     problems.push(`5 conservation: ${count} machines where at most ${most} were ever wanted`);
+  }
   if (
     difference < 0 &&
     ((step.kind !== 'delete-surplus' && step.kind !== 'replace') || count < least)
-  )
+  ) {
     problems.push(`5 conservation: ${count} machines where at least ${least} were always wanted`);
+  }
   return problems;
 };

@@ -16,17 +16,21 @@ export const order: Invariant = (before, { actor, begins, next }) => {
   if (actor !== 'agent' && before.target !== next.target) {
     for (const { name, isReadyMarked } of nodesOf(next)) {
       if (!isReadyMarked || nodeNamed(before, name)?.isReadyMarked === true) continue;
-      if (podsOn(next.target, name).some(mustLeave))
+      if (podsOn(next.target, name).some(mustLeave)) {
         problems.push(`2 order: ${name} is marked ready while pods are on it`);
+      }
     }
   }
   if (begins !== undefined) {
-    if (nodeNamed(before, begins)?.isReadyMarked !== true)
+    if (nodeNamed(before, begins)?.isReadyMarked !== true) {
       problems.push(`2 order: the update of ${begins} begins without a ready mark`);
-    if (podsOn(next.target, begins).some(mustLeave))
+    }
+    if (podsOn(next.target, begins).some(mustLeave)) {
       problems.push(`2 order: the update of ${begins} begins while pods are on it`);
-    if (before.hosts.byNode[begins]?.run !== undefined)
+    }
+    if (before.hosts.byNode[begins]?.run !== undefined) {
       problems.push(`2 order: a second run begins on ${begins}`);
+    }
   }
   return problems;
 };
@@ -95,38 +99,49 @@ export const foreignMarks: Invariant = (before, step) => {
   if (!isOurs(step) || step.write === undefined) return problems;
   for (const content of [...next.target.contents.values(), ...next.control.contents.values()]) {
     const { object, key } = content;
-    if (before.target.contents.get(key) === content || before.control.contents.get(key) === content)
+    if (
+      before.target.contents.get(key) === content ||
+      before.control.contents.get(key) === content
+    ) {
       continue;
+    }
     const { labels, annotations } = object.metadata;
     if (object.kind === 'Node') {
       const { taints = [] } = (object.spec ?? {}) as { taints?: readonly { key: string }[] };
       const { conditions = [] } = (object.status ?? {}) as {
         conditions?: readonly { type: string }[];
       };
-      if (!taints.some((taint) => taint.key === foreign.taint))
+      if (!taints.some((taint) => taint.key === foreign.taint)) {
         problems.push(`8 foreign marks: ${key} lost a taint`);
-      if (!conditions.some(({ type }) => type === foreign.condition))
+      }
+      if (!conditions.some(({ type }) => type === foreign.condition)) {
         problems.push(`8 foreign marks: ${key} lost a condition`);
-      if (labels?.[foreign.label] === undefined)
+      }
+      if (labels?.[foreign.label] === undefined) {
         problems.push(`8 foreign marks: ${key} lost a label`);
+      }
       const was = nodeNamed(before, object.metadata.name!);
       const is = nodeNamed(next, object.metadata.name!);
-      if (hasOwnSoftTaint(object.metadata.uid) && is?.isAvoided !== true)
+      if (hasOwnSoftTaint(object.metadata.uid) && is?.isAvoided !== true) {
         problems.push(`8 foreign marks: ${key} lost its own soft taint`);
-      if (was?.result !== 'successful' && is?.result === 'successful')
+      }
+      if (was?.result !== 'successful' && is?.result === 'successful') {
         problems.push(`8 actors: the orchestrator wrote a success on ${key}`);
+      }
     }
     if (
       (object.kind === 'Node' || object.kind === 'MachineDeployment') &&
       annotations?.[foreign.annotation] === undefined
-    )
+    ) {
       problems.push(`8 foreign marks: ${key} lost an annotation`);
+    }
     if (
       object.kind === 'Machine' &&
       /^m\d/.test(object.metadata.name!) &&
       labels?.[foreign.label] === undefined
-    )
+    ) {
       problems.push(`8 foreign marks: ${key} lost a label`);
+    }
   }
   return problems;
 };

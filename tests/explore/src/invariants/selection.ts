@@ -50,17 +50,19 @@ export const budget: Invariant = (before, step) => {
     kept > selected &&
     kept > pool.maxUnavailable + surge &&
     grants.some((name) => !next.lost.includes(name))
-  )
+  ) {
     problems.push(
       `10 lost: ${grants.join(', ')} got the slot that ${next.lost.join(', ')} must keep`,
     );
+  }
   if (seen === undefined) return problems;
   const slots = new Set([...slotsOf(seen), ...grants]);
   const left = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots)).length;
-  if (left < pool.replicas - pool.maxUnavailable)
+  if (left < pool.replicas - pool.maxUnavailable) {
     problems.push(
       `1 budget: the orchestrator saw ${left} nodes left, of ${pool.replicas} only ${pool.maxUnavailable} may be away`,
     );
+  }
   return problems;
 };
 
@@ -77,8 +79,9 @@ export const consent: Invariant = (before, step) => {
   const isHeld = (name: string): boolean =>
     step.kind === 'record' || nodeNamed(before, name)?.claim !== undefined;
   const grants = recorded.filter((name) => !had.has(name) && !isHeld(name));
-  if (grants.length > 0 && isHolderPaused)
+  if (grants.length > 0 && isHolderPaused) {
     return [`7 pause: ${grants.join(', ')} was selected in a paused pool`];
+  }
   // What a former orchestrator has in hand was examined as a choice of the leader when it was
   // decided.
   if (isAuto || step.actor === 'former orchestrator') return [];

@@ -17,10 +17,11 @@ export function agentDeeds(model: Model, state: State, faultsLeft: number): read
     const node = content.object.metadata.name!;
     const host = state.hosts.byNode[node];
     if (host === undefined) return [];
-    if (host.run === undefined)
+    if (host.run === undefined) {
       return model.configuration.agent === 'recording'
         ? begin(model, state, content, host)
         : beginUnseen(model, state, content, host);
+    }
     return host.run.result === undefined
       ? reboot(state, node, host, host.run, faultsLeft)
       : report(model, state, content, host, host.run);

@@ -33,7 +33,7 @@ export function cancellations(
         edited(state.target, `Node/${name}`, {
           metadata: { annotations: { [holdAnnotation]: text } },
         });
-      if (isCalledOff(state, name))
+      if (isCalledOff(state, name)) {
         return faultsLeft > 0
           ? {
               actor: 'person',
@@ -42,6 +42,7 @@ export function cancellations(
               change: { target: withHold(null) },
             }
           : [];
+      }
       const host = state.hosts.byNode[name];
       const hasBegun =
         isReadyMarked ||
@@ -54,8 +55,9 @@ export function cancellations(
         host.wasCalledOff === true ||
         !isCandidate ||
         hasBegun
-      )
+      ) {
         return [];
+      }
       const change = {
         target: withHold(cancellingHold),
         hosts: withHost(state.hosts, name, { ...host, wasCalledOff: true }),
@@ -74,8 +76,9 @@ export const calledOff: Invariant = (before, { begins, next }, { configuration }
     ({ name, isReadyMarked, claim }) => {
       const isOrdered = isReadyMarked && nodeNamed(before, name)?.isReadyMarked !== true;
       if (!isOrdered && begins !== name) return [];
-      if (isCalledOff(before, name))
+      if (isCalledOff(before, name)) {
         return `7 called off: ${name} gets its update although its drain was called off`;
+      }
       return claim === undefined
         ? `7 called off: ${name} gets its update although it was given back`
         : [];

@@ -83,8 +83,9 @@ function lateBindings(state: State): readonly Deed[] {
       !isCordoned ||
       isReadyMarked ||
       state.target.contents.has(`Pod/${late}`)
-    )
+    ) {
       return [];
+    }
     const target = added(state.target, late, () => pod(late, name));
     return [deed('scheduler', () => `binds a pod to ${name} late`, { target }, { faults: 1 })];
   });

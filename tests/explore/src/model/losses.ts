@@ -47,8 +47,9 @@ export function isAccountedFor(_: Model, state: State, name: string): boolean {
     node !== undefined &&
     node.claim === undefined &&
     classNameOf(machine) === wantedClass(state, name)
-  )
+  ) {
     return true;
+  }
   const isTrackedIn = (target: Version): boolean =>
     poolFacts(state).tracked.some(
       (each) => each.name === name && !missedNodes({ ...state, target }).includes(each),

@@ -90,8 +90,9 @@ function carryOn(
   const index = nextOrder(state, orders);
   const order = orders[index];
   const [write] = order?.writes ?? [];
-  if (order === undefined || write === undefined)
+  if (order === undefined || write === undefined) {
     return actor === 'orchestrator' && state.pending.length > 0 ? [allRefused] : [];
+  }
   const tail = rest(order);
   const left = [...(tail === undefined ? [] : [tail]), ...orders.slice(index + 1)];
   const inHand: Change =
@@ -121,8 +122,9 @@ function answersTo(model: Model, state: State, write: Write): readonly Answer[] 
   const stores = { control, target };
   const accepted: Answer = { stores, words: '' };
   const { evictions = 'accepted' } = model.configuration;
-  if (write.verb !== 'evict' || evictions === 'accepted' || target === state.target)
+  if (write.verb !== 'evict' || evictions === 'accepted' || target === state.target) {
     return [accepted];
+  }
   const refusals = refused(state.refusals, write.uid);
   const no: Answer = {
     stores: { control: state.control, target: state.target },
@@ -181,8 +183,9 @@ const wordsOf = ({ writes: [write] }: Order): string =>
 const changes = (body: unknown): readonly string[] =>
   Object.entries((body ?? {}) as object).flatMap(([key, value]: [string, unknown]) => {
     if (key === 'resourceVersion' || key === 'uid' || key === 'ownerReferences') return [];
-    if (Array.isArray(value))
+    if (Array.isArray(value)) {
       return value.map((row: { reason?: string }) => `condition ${row.reason ?? ''}`);
+    }
     if (typeof value === 'object' && value !== null) return changes(value);
     return [`${key.replace(/^.*\//, '')}: ${String(value)}`];
   });

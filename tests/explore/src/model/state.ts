@@ -104,8 +104,9 @@ function inOrder(state: State, isOver: boolean): State {
   add(target);
   add(staleControl);
   add(staleTarget);
-  for (const items of [pastControl, pastTarget, pending, ghost])
+  for (const items of [pastControl, pastTarget, pending, ghost]) {
     for (const item of items) add(item);
+  }
   const clock = isOver ? 0 : nextTick(ticks);
   if (!isOver && areInOrder(ticks)) return state.clock === clock ? state : { ...state, clock };
   const names = namesInOrder(ticks, isOver);

@@ -34,8 +34,9 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
       ? deploymentEdits(model, state)
       : []),
   ];
-  if (deeds.every(({ faults = 0 }) => faults > 0))
+  if (deeds.every(({ faults = 0 }) => faults > 0)) {
     deeds.push(...model.world.remedies(model, state));
+  }
   return deeds.flatMap((deed) => {
     const step = (each: Deed): Step => ({
       ...each,

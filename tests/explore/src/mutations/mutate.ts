@@ -28,10 +28,11 @@ const filesOf = (name: string): readonly string[] =>
  */
 export function mutated({ name, file, find, replace }: Mutation): string {
   const parts = sourceOf(file).split(find);
-  if (parts.length !== 2)
+  if (parts.length !== 2) {
     throw new Error(
       `the mutation "${name}" no longer applies: ${file} has ${parts.length - 1} places like ${find}`,
     );
+  }
   return parts.join(replace);
 }
 

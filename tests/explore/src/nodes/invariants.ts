@@ -38,10 +38,12 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
   const counts = (name: string): boolean => next.hosts.byNode[name]?.isExcused !== true;
   if (newlyClaimed(before, next).some(counts)) {
     const away = claimed(next).filter(counts);
-    if (away.length > maxUnavailable)
+    if (away.length > maxUnavailable) {
       return [`1 limit: ${away.join(', ')} are claimed where ${maxUnavailable} may be`];
-    if (away.length + next.lost.length > maxUnavailable)
+    }
+    if (away.length + next.lost.length > maxUnavailable) {
       return [`10 lost: another node got the slot that ${next.lost.join()} must keep`];
+    }
   }
   if (seen === undefined) return [];
   const granted = poolFacts(next).recorded.filter(

@@ -8,10 +8,13 @@ export function merge(target: unknown, patch: unknown, isStrategic: boolean): un
   if (!isRow(patch)) return patch;
   const merged: Record<string, unknown> = { ...(isRow(target) ? target : {}) };
   for (const [key, value] of Object.entries(patch)) {
-    if (value === null) delete merged[key];
-    else if (isStrategic && key === 'conditions')
+    if (value === null) {
+      delete merged[key];
+    } else if (isStrategic && key === 'conditions') {
       merged[key] = byType((merged[key] ?? []) as readonly Row[], value as readonly Row[]);
-    else merged[key] = merge(merged[key], value, isStrategic);
+    } else {
+      merged[key] = merge(merged[key], value, isStrategic);
+    }
   }
   return merged;
 }

@@ -105,8 +105,9 @@ function patched(
   store: (content: Content) => Stores,
 ): Stores | undefined {
   const body = write.body as Partial<Stored>;
-  if (body.metadata?.uid !== undefined && body.metadata.uid !== found.object.metadata.uid)
+  if (body.metadata?.uid !== undefined && body.metadata.uid !== found.object.metadata.uid) {
     return undefined;
+  }
   return store(resultOf(write)(found));
 }
 

@@ -32,8 +32,9 @@ export class Hosts {
     world.hasUpdateFailed = (node) =>
       this.has(node, 'the update fails') &&
       this.installedBy(this.updaterOf(node), node) === badVersion;
-    for (const name of applications.slice(0, story.pools.length))
+    for (const name of applications.slice(0, story.pools.length)) {
       runApplication(world, { name, kind: 'Deployment', replicas: story.nodes, home: 0, start: 1 });
+    }
     for (const node of world.names) {
       world.createPod({ app: 'network', kind: 'DaemonSet' }, node);
       reportKernel(world, node);
@@ -85,8 +86,9 @@ export class Hosts {
   }
 
   removeBadPackages(node: string): void {
-    for (const { name } of this.story.pools)
+    for (const { name } of this.story.pools) {
       if (this.installedBy(name, node) === badVersion) this.installed.delete(`${name}/${node}`);
+    }
   }
 
   private installedBy(pool: string, node: string): number {
@@ -95,8 +97,9 @@ export class Hosts {
 
   private has(node: string, fault: Fault): boolean {
     const { world, story } = this;
-    if (fault !== story.fault || world.minute < story.showsAt || world.isFaultRepaired)
+    if (fault !== story.fault || world.minute < story.showsAt || world.isFaultRepaired) {
       return false;
+    }
     if (story.cause === 'the kernel') return world.versionOf(node) === badVersion;
     return story.pools.some(({ name }) => this.installedBy(name, node) === badVersion);
   }
@@ -139,8 +142,9 @@ export class Hosts {
    */
   private troubleOf({ app }: ModelPod, node: string): Trouble | undefined {
     const { story } = this;
-    if (app === 'network')
+    if (app === 'network') {
       return this.has(node, 'the network agent crashes') ? 'crashes' : undefined;
+    }
     if (!this.has(node, 'applications crash')) return undefined;
     const index = applications.indexOf(app);
     const isHit =

@@ -104,12 +104,13 @@ class Performance {
     const unavailable = world.names.filter((node) => world.isCordoned(node) || world.isDown(node));
     for (const { name, limit } of this.story.pools) {
       const hasWork = world.names.some((node) => hosts.isOutdated(name, node));
-      if (hasWork)
+      if (hasWork) {
         this.hold(
           'the limit of each pool holds',
           unavailable.length <= limit,
           `${unavailable.join(', ')} in pool ${name}`,
         );
+      }
     }
   }
 
@@ -121,8 +122,9 @@ class Performance {
     const { world, hosts } = this;
     this.chronicle.log(`${name} gets its fix`);
     hosts.offerFix(name);
-    if (hasTarget)
+    if (hasTarget) {
       this.pools.patch(name, { metadata: { generation: 2 }, spec: { target: 'fixed' } });
+    }
     const isLastFix = name === this.story.pools.at(-1)!.name;
     if (isLastFix && this.story.fault === 'the node dies') world.isFaultRepaired = true;
     const failed = world.names.filter(
@@ -170,8 +172,9 @@ class Performance {
 
   private hold(promise: string, isKept: boolean, detail = ''): void {
     this.tested.add(promise);
-    if (!isKept && !this.breaches.has(promise))
+    if (!isKept && !this.breaches.has(promise)) {
       this.breaches.set(promise, `minute ${this.world.minute}: ${detail}`);
+    }
   }
 }
 

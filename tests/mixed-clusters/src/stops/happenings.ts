@@ -37,8 +37,9 @@ export const happenings = {
   },
 
   'the removal of the updated nodes'({ world, calendar, app }: Stage): void {
-    for (const name of world.names)
+    for (const name of world.names) {
       if (app.badVersions.has(world.versionOf(name))) scaleDown(world, calendar, name);
+    }
   },
 
   'the removal of an old node'({ world, calendar }: Stage): void {

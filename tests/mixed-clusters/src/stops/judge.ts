@@ -59,8 +59,9 @@ export class StopJudge {
 
   hold(promise: string, isKept: boolean, detail = ''): void {
     this.tested.add(promise);
-    if (!isKept && !this.breaches.has(promise))
+    if (!isKept && !this.breaches.has(promise)) {
       this.breaches.set(promise, `minute ${this.setting.world.minute}: ${detail}`);
+    }
   }
 
   private watchStop(verdict: Verdict, { state, needsPerson }: PoolStatus): void {
@@ -74,11 +75,13 @@ export class StopJudge {
     );
     if (verdict.hasLaterVersion) return;
     // Once a pool has gone on, its drains are no retrials.
-    if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsCalling))
+    if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsCalling)) {
       this.watchLastPods(verdict);
+    }
     this.hold('a stopped pool is not complete', state !== 'done');
-    if (world.minute >= verdict.at + callAfterVerdict)
+    if (world.minute >= verdict.at + callAfterVerdict) {
       this.hold(keepsCalling, needsPerson !== undefined);
+    }
   }
 
   private promiseOfStop(): string {
@@ -91,8 +94,9 @@ export class StopJudge {
   private watchLastPods(verdict: Verdict): void {
     const { world, app, ordered } = this.setting;
     const [first] = this.readyBefore;
-    if (first === undefined || verdict.isOnVersion(first) || ordered().includes(first.node!))
+    if (first === undefined || verdict.isOnVersion(first) || ordered().includes(first.node!)) {
       return;
+    }
     if (this.readyBefore.some(({ node }) => node !== first.node)) return;
     this.hold(
       'a retrial spares the last ready pods',

@@ -110,8 +110,9 @@ export class Verdict {
   follow(): boolean {
     const { world, app } = this.setting;
     const victims = watchedVictims(this.setting);
-    for (const pod of app.pods)
+    for (const pod of app.pods) {
       if (isFailing(pod) && this.isOnVersion(pod)) this.failedPods.add(pod);
+    }
     this.lastFailedVersion = Math.max(
       this.lastFailedVersion,
       ...victims.map(({ node }) => world.versionOf(node!)),

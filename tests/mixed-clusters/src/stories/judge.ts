@@ -58,8 +58,9 @@ export class Judge {
     this.hold('no pod is deleted', this.world.killed.length === 0, this.world.killed.join(', '));
     this.hold(noCircle, this.world.circles.found === undefined, this.world.circles.found);
     if (this.story.person === undefined) return this.watchGoodVersion(told);
-    for (const [name, version] of this.world.versions)
+    for (const [name, version] of this.world.versions) {
       if (version === firstTarget) this.hadBadVersion.add(name);
+    }
     this.hasVersionRun ||= this.world.names.some(this.world.isUpdated);
     if (!this.hasVersionRun) this.holdSilence(told);
     this.watchHarm();
@@ -77,8 +78,9 @@ export class Judge {
     if (story.person !== undefined) {
       if (this.isFaultHidden() && isFinished && deeds.endedAt === undefined) return;
       this.hold('a person hears of a bad version', deeds.reactedAt !== undefined);
-      if (deeds.endedAt !== undefined)
+      if (deeds.endedAt !== undefined) {
         this.hold(`the rollout finishes once a person ${story.person.ending}`, isFinished, call);
+      }
       return;
     }
     const isExplained = story.incident !== undefined && call?.includes('shop') === true;
@@ -101,10 +103,12 @@ export class Judge {
       this.isShopProven ||= hasShopRunLong(this.world);
       return this.holdSilence(told);
     }
-    if (call !== undefined)
+    if (call !== undefined) {
       this.hold('a call names the broken application', call.includes('apps/shop'), call);
-    if (this.isShopProven)
+    }
+    if (this.isShopProven) {
       this.hold('two good hours on the version end the blame', told.blamed !== 'apps/shop', call);
+    }
   }
 
   private holdSilence({ call }: Told): void {
@@ -155,8 +159,9 @@ export class Judge {
     this.verdict ??= this.newVerdict();
     if (this.verdict === undefined) return;
     const { at } = this.verdict;
-    if (world.minute >= at + callAfterVerdict)
+    if (world.minute >= at + callAfterVerdict) {
       this.hold('a person is called in time', this.hasCalled, `failed long enough at ${at}`);
+    }
     if (!isOneOf(applicationFaults, story.fault)) return;
     const late = this.updatesAfter(this.verdict).filter(({ node }) => node !== deeds.mended);
     this.hold(
@@ -226,8 +231,9 @@ export class Judge {
       story.person?.ending !== 'fixes' ||
       !isOneOf(applicationFaults, story.fault) ||
       this.hasRunOnFix
-    )
+    ) {
       return;
+    }
     const canaries = world.updates
       .map(({ node }) => node)
       .filter((node) => !this.hadBadVersion.has(node));
@@ -241,7 +247,8 @@ export class Judge {
 
   private hold(promise: string, isKept: boolean, detail = ''): void {
     this.tested.add(promise);
-    if (!isKept && !this.breaches.has(promise))
+    if (!isKept && !this.breaches.has(promise)) {
       this.breaches.set(promise, `minute ${this.world.minute}: ${detail}`);
+    }
   }
 }

@@ -27,8 +27,9 @@ function troubleByIncident(
   { app, revision, landedAt = -Infinity }: ModelPod,
 ): Trouble | undefined {
   if (app !== 'shop' || incident === undefined) return undefined;
-  if (fault === 'a release of shop crashes')
+  if (fault === 'a release of shop crashes') {
     return revision === revisions.next ? 'crashes' : undefined;
+  }
   if (minute < incident.from || minute >= incident.until) return undefined;
   if (fault === 'shop crashes everywhere') return 'crashes';
   return landedAt >= incident.from ? 'no-image' : undefined;
@@ -62,8 +63,9 @@ function afterExits(
     restarts: before.restarts + times,
     lastExit: { at: minute, isByReboot },
   });
-  if (trouble !== 'crashes')
+  if (trouble !== 'crashes') {
     return before.trouble === 'lost' && trouble !== 'lost' ? exited(1, true) : before;
+  }
   if (before.trouble !== 'crashes') return exited(2);
   return minute - before.lastExit!.at >= Math.min(5, before.restarts - 1) ? exited(1) : before;
 }
@@ -94,8 +96,9 @@ export function runPods(
 function killNodes(world: World): void {
   for (const name of world.names.filter((each) => isFaulty(world, each))) {
     const age = world.minute - world.bootsAt.get(name)!;
-    if (age === diesAfter + toleration && world.dead.has(name))
+    if (age === diesAfter + toleration && world.dead.has(name)) {
       for (const pod of world.podsToDrain(name)) world.stop(pod);
+    }
     if (age === diesAfter) world.takeDown(name);
   }
 }

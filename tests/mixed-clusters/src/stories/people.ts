@@ -67,8 +67,9 @@ export class OnCall {
     const offer = blocker?.action?.type === 'accept' ? blocker : undefined;
     const seen = needsPerson ?? (isWatching ? offer : undefined);
     if (reactedAt === undefined && seen !== undefined) this.react(reaction, seen, wayBack);
-    if (this.draining !== undefined)
+    if (this.draining !== undefined) {
       for (const pod of world.podsToDrain(this.draining)) world.evict(pod);
+    }
     const sinceReaction = world.minute - (reactedAt ?? Infinity);
     if (sinceReaction === undoesAfter) this.undo(wayBack);
     if (endedAt === undefined && sinceReaction >= thinksFor) this.end();
@@ -163,15 +164,18 @@ export class OnCall {
   private followAdvice(blocker: Blocker | undefined): void {
     const { world, story } = this.scene;
     const { type, node, workload } = blocker?.action ?? {};
-    if (type === 'give-up' && node !== undefined && !world.names.includes(node))
+    if (type === 'give-up' && node !== undefined && !world.names.includes(node)) {
       this.setAside(node, { as: 'gone' });
+    }
     // Kubernetes evicts no pod of a budget that is short of ready ones, so the failing pods have to
     // be deleted.
-    if (blocker?.detail.includes('unhealthyPodEvictionPolicy'))
+    if (blocker?.detail.includes('unhealthyPodEvictionPolicy')) {
       this.deleteUnready(livePods(world, 'shop'));
+    }
     if (type !== 'accept') return;
-    if (this.person.ending === 'accepts' && workload !== undefined)
+    if (this.person.ending === 'accepts' && workload !== undefined) {
       this.setAside(workload, { as: 'accepted' });
+    }
     const isConductor = story.kind === 'conductor';
     // A conductor sees no new target once the nodes that it has updated are gone.
     const isFixUnseen = isConductor && !world.names.some(world.wasUpdatedByPool);
@@ -181,16 +185,18 @@ export class OnCall {
     }
     // These pools make no retrial of their own.
     const needsHelp = isByHand(story) || (isConductor && this.person.neverAccepts === true);
-    if (needsHelp && blocker?.detail.includes('have a new pod of it start'))
+    if (needsHelp && blocker?.detail.includes('have a new pod of it start')) {
       this.restartOne(workload!.replace('apps/', ''));
+    }
     // A fix goes to the ill node first.
     if (
       this.person.ending === 'fixes' &&
       isByHand(story) &&
       node !== undefined &&
       world.names.includes(node)
-    )
+    ) {
       select(world, node);
+    }
   }
 
   /** Only once a node with the fix takes pods. */
@@ -203,15 +209,17 @@ export class OnCall {
       world.names.some(isFixed) &&
       pods.every(world.isHealthy) &&
       pods[0]
-    )
+    ) {
       world.stop(pods[0]);
+    }
   }
 
   private tidy(wayBack: PoolStatus['wayBack']): void {
     const { world, story, shop } = this.scene;
     shop.replicas = story.applications[0]!.replicas;
-    for (const name of this.inRepair)
+    for (const name of this.inRepair) {
       if (this.setAside(name, undefined)) this.inRepair.delete(name);
+    }
     const rescued = wayBack?.uncordon.filter((each) => this.cordoned.has(each)) ?? [];
     undoWayBack(world, rescued);
     for (const name of rescued) this.cordoned.delete(name);
@@ -223,8 +231,9 @@ export class OnCall {
       cordon(world, name, null);
       this.cordoned.delete(name);
     }
-    for (const name of world.names)
+    for (const name of world.names) {
       if (hasLabel(world, name, leftAlone)) label(world, name, { [leftAlone]: null });
+    }
   }
 
   private deleteUnready(pods: readonly ModelPod[]): void {

@@ -81,8 +81,9 @@ class Performance {
   play(): Outcome {
     const { story, stage, person } = this;
     const { world, calendar, judge } = stage;
-    if (story.earlyOutageAt !== undefined)
+    if (story.earlyOutageAt !== undefined) {
       calendar.add(story.earlyOutageAt, () => happenings['an outage'](stage, story.spell));
+    }
     if (story.isSecondPoolEarly) this.pool.askSecondPool?.();
     for (; ; this.advance()) {
       judge.prepare();
@@ -105,8 +106,9 @@ class Performance {
     const stride = this.person.deeds.endedAt !== undefined && quietFor > 2 * hour ? 6 * hour : 20;
     // Its kubelet has not seen such a pod yet, so it would seem to hang.
     const hasNewPod = world.pods.some(({ createdAt }) => createdAt === world.minute);
-    if (quietFor > longestDelay && !hasNewPod)
+    if (quietFor > longestDelay && !hasNewPod) {
       world.minute = calendar.nextStop(world.minute, stride) - 1;
+    }
     world.tick();
     calendar.run(world.minute);
   }
@@ -125,13 +127,15 @@ class Performance {
     const { world, judge } = stage;
     this.deadline = world.minute + longestRollout;
     if (this.person.deeds.takenAway.size > 0) judge.note('the loss of the canary');
-    if (pool.askSecondPool !== undefined)
+    if (pool.askSecondPool !== undefined) {
       this.schedule(20, 'hosts ask the second pool', () => {
         judge.note('the requests of a second pool');
         pool.askSecondPool?.();
       });
-    for (const [index, each] of story.happenings.entries())
+    }
+    for (const [index, each] of story.happenings.entries()) {
       this.schedule(startOfHappening(index), each, () => happen(stage, each, story.spell));
+    }
   }
 
   private afterFix(): void {
@@ -148,11 +152,13 @@ class Performance {
   private expectFinish(): void {
     const { world, judge } = this.stage;
     this.deadline = world.minute + longestRollout;
-    if (needsLapse(this.story))
+    if (needsLapse(this.story)) {
       this.promiseToFinish = 'a later version finishes once the verdict has lapsed';
-    else if (judge.verdict?.lacksHost === true)
+    } else if (judge.verdict?.lacksHost === true) {
       this.promiseToFinish = 'a fix finishes although no host with the bad version is left';
-    else return;
+    } else {
+      return;
+    }
     this.deadline += week + day;
   }
 
@@ -167,8 +173,9 @@ class Performance {
   private close({ state, needsPerson, blocker }: PoolStatus): Outcome {
     const { world, judge } = this.stage;
     const isFinished = state === 'done' && world.names.every(world.isUpdated);
-    if (this.person.deeds.endedAt !== undefined)
+    if (this.person.deeds.endedAt !== undefined) {
       judge.hold(this.promiseToFinish, isFinished, (needsPerson ?? blocker)?.detail);
+    }
     return outcomeOf(judge, this.chronicle);
   }
 }

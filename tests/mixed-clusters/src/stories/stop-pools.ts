@@ -30,11 +30,12 @@ const inPlacePools =
     let plans: readonly Plan[] = [];
     return {
       act() {
-        if (second !== undefined)
+        if (second !== undefined) {
           pools.patch(first, {
             metadata: { generation: world.target },
             spec: { target: `v${world.target}` },
           });
+        }
         plans = pools.act();
         return plans.every(({ isComplete }) => isComplete);
       },

@@ -13,8 +13,9 @@ function setCordon(world: World, name: string, owner: string | null): void {
 
 export function takeWayBack(world: World, wayBack: WayBack): void {
   for (const name of wayBack.cordon) setCordon(world, name, wayBack.cordonOwner);
-  for (const pod of world.pods)
+  for (const pod of world.pods) {
     if (wayBack.pods.some(({ name }) => name === pod.name)) world.stop(pod);
+  }
 }
 
 export function undoWayBack(world: World, nodes: readonly string[]): void {

@@ -34,8 +34,9 @@ export function deployment(world: World, application: Application, spec: Spec): 
     );
     world.replicas[ownerOf(template)] = count;
     for (const pod of pods.slice(count)) world.stop(pod);
-    for (let index = pods.length; index < count; index += 1)
+    for (let index = pods.length; index < count; index += 1) {
       world.createPod(template, homeOf(world, application, index));
+    }
   }
 
   return () => {
@@ -57,13 +58,15 @@ function statefulSet(world: World, application: Application, spec: Spec): () => 
     const names = Array.from({ length: spec.replicas }, (_, index) => `${app}-${index}`);
     world.replicas[app] = spec.replicas;
     for (const pod of livePods(world, app)) if (!names.includes(pod.name)) world.stop(pod);
-    for (const [index, name] of names.entries())
-      if (!world.pods.some((pod) => pod.name === name))
+    for (const [index, name] of names.entries()) {
+      if (!world.pods.some((pod) => pod.name === name)) {
         world.createPod(
           { app, start, kind: 'StatefulSet' },
           homeOf(world, application, index),
           name,
         );
+      }
+    }
   };
 }
 
@@ -82,8 +85,9 @@ export function runApplication(world: World, application: Application): Spec {
   });
   world.controllers.push(() => {
     if (world.minute === releasedAt) spec.revision = revisions.next;
-    if (scalesEvery !== undefined && world.minute > 0)
+    if (scalesEvery !== undefined && world.minute > 0) {
       spec.replicas = replicas + (Math.floor(world.minute / scalesEvery) % 2);
+    }
     reconcile();
   });
   return spec;
@@ -93,11 +97,12 @@ export function runApplication(world: World, application: Application): Spec {
 function cronJob(world: World, app: string): void {
   world.controllers.push(() => {
     for (const pod of livePods(world, app)) if (world.minute >= pod.createdAt + 4) world.stop(pod);
-    if (world.minute % 15 === 0)
+    if (world.minute % 15 === 0) {
       world.createPod(
         { app, kind: 'Job', revision: String(29_000_060 + world.minute) },
         world.names[0]!,
       );
+    }
   });
 }
 
@@ -106,10 +111,11 @@ export function runWorkloads(world: World, { applications, fault, incident }: St
   const [shop] = applications.map((each) => runApplication(world, each));
   for (const name of world.names) world.createPod({ app: 'network', kind: 'DaemonSet' }, name);
   cronJob(world, 'backup');
-  if (fault === 'a release of shop crashes')
+  if (fault === 'a release of shop crashes') {
     world.controllers.push(() => {
       if (world.minute === incident?.from) shop!.revision = revisions.next;
       if (world.minute === incident?.until) shop!.revision = revisions.first;
     });
+  }
   return shop!;
 }

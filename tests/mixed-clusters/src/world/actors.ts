@@ -44,8 +44,9 @@ export function runAgents(world: World): void {
 /** A person selects a candidate, but not twice for one version. */
 export function select(world: World, name: string): void {
   const chosen = `chosen-${world.target}`;
-  if (hasLabel(world, name, marks.candidate) && !hasLabel(world, name, chosen))
+  if (hasLabel(world, name, marks.candidate) && !hasLabel(world, name, chosen)) {
     label(world, name, { [marks.selected]: 'true', [chosen]: 'true' });
+  }
 }
 
 /** A person selects nodes in the loop's order, up to the limit. */
@@ -77,8 +78,9 @@ export function machineControllerOf(world: World): () => void {
   }
 
   return () => {
-    if (target !== world.target)
+    if (target !== world.target) {
       world.names.filter((name) => !hasLabel(world, name, marks.candidate)).forEach(markCandidate);
+    }
     target = world.target;
     for (const name of world.names.filter((each) => !hasLabel(world, each, marks.pool))) {
       if (world.isUpdated(name)) label(world, name, { [marks.pool]: 'pool' });

@@ -13,8 +13,9 @@ export function scaleDown(world: World, calendar: Calendar, name: string): void 
     world.node(name).metadata?.annotations?.[
       'cluster-autoscaler.kubernetes.io/scale-down-disabled'
     ] !== undefined;
-  if (isProtected || world.isCordoned(name))
+  if (isProtected || world.isCordoned(name)) {
     return calendar.add(world.minute + 6 * hour, () => scaleDown(world, calendar, name));
+  }
   cordon(world, name, true);
   world.store.patch('nodes', name, {
     spec: { taints: [{ key: 'ToBeDeletedByClusterAutoscaler', effect: 'NoSchedule' }] },

@@ -16,13 +16,14 @@ export function workload(
 ): void {
   const { app, kind } = template;
   world.replicas[app] = homes.length;
-  if (maxUnavailable !== undefined)
+  if (maxUnavailable !== undefined) {
     world.budgets.push({
       name: app,
       selector: { app },
       spec: { maxUnavailable },
       scale: homes.length,
     });
+  }
   homes.forEach((home, index) => {
     const create = (): ModelPod => world.createPod(template, home, kind && `${app}-${index}`);
     let pod = create();
@@ -53,18 +54,20 @@ export function opensOnCordon(world: World, template: PodTemplate, homes: Homes)
     selector: { app, role: 'primary' },
     spec: { minAvailable: 1 },
   });
-  if (homes.length > 2)
+  if (homes.length > 2) {
     world.budgets.push({
       name: app,
       selector: { app, role: 'replica' },
       spec: { minAvailable: homes.length - 2 },
     });
+  }
   let primary = world.healthy(app)[0]!;
   primary.role = 'primary';
   world.controllers.push(() => {
     const next = world.healthy(app).find(({ node }) => !world.isCordoned(node!));
-    if (!next || !world.isCordoned(primary.node!) || world.healthy(app).length < homes.length)
+    if (!next || !world.isCordoned(primary.node!) || world.healthy(app).length < homes.length) {
       return;
+    }
     primary.role = 'replica';
     next.role = 'primary';
     primary = next;

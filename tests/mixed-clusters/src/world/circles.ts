@@ -40,10 +40,11 @@ export class Circles {
       (minute) => minute > this.minutesPlayed - rememberedMinutes,
     );
     this.visits.set(key, [...recent, this.minutesPlayed]);
-    if (recent.length > mostReturns)
+    if (recent.length > mostReturns) {
       this.report(
         `${name} has returned to the same state ${recent.length} times, and no update has begun`,
       );
+    }
   }
 
   report(description: string): void {

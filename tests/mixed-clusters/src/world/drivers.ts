@@ -83,8 +83,9 @@ export function withStatus(
   pool: InPlacePool,
   status: NonNullable<InPlacePool['status']>,
 ): InPlacePool {
-  if (JSON.stringify(status) !== JSON.stringify(pool.status))
+  if (JSON.stringify(status) !== JSON.stringify(pool.status)) {
     world.circles.noteWrite(`inplacepools/${pool.metadata!.name!}`, status);
+  }
   return { ...pool, status };
 }
 
@@ -125,9 +126,11 @@ function addMachines({ store, names, versionOf, time }: World): void {
  * come and go.
  */
 function followWorld({ store, names, target }: World): void {
-  for (const { metadata } of store.list<Machine>('machines'))
-    if (!names.includes(metadata!.labels!['node']!))
+  for (const { metadata } of store.list<Machine>('machines')) {
+    if (!names.includes(metadata!.labels!['node']!)) {
       store.table('machines').delete(metadata!.name!);
+    }
+  }
   const { spec } = store.list<MachineDeployment>('machinedeployments')[0]!;
   const name = `metal-v${target}`;
   if (spec.replicas === names.length && spec.template.spec?.class?.name === name) return;
@@ -147,8 +150,9 @@ const machines =
       machinesets: pool.machineSets,
       machines: pool.machines,
     };
-    for (const [plural, list] of Object.entries(objects))
+    for (const [plural, list] of Object.entries(objects)) {
       for (const each of list) store.create(plural, each, world.time(-1440));
+    }
     store.patch('machinedeployments', 'pool', {
       spec: { strategy: { inPlaceUpdate: { maxUnavailable, orchestrationType } } },
     });
@@ -213,8 +217,9 @@ const conductor: Driver<Pool> = (world, maxUnavailable, policy) => {
     status: () => plan!.poolStatus,
     // A conductor has no pause, so a person holds every node.
     setPaused(isPaused) {
-      for (const name of world.names)
+      for (const name of world.names) {
         world.store.patch('nodes', name, holdPatch(isPaused ? {} : undefined));
+      }
     },
     setAside: (name, decision) =>
       decide(
@@ -320,8 +325,9 @@ const inPlacePool =
       act() {
         const hasChanged = target !== world.target;
         target = world.target;
-        if (hasChanged)
+        if (hasChanged) {
           patchPool({ metadata: { generation: target }, spec: { target: `v${target}` } });
+        }
         reportHosts(world, pool, hasChanged);
         settle(world, () => {
           runAgents(world);

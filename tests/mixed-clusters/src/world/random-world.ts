@@ -86,7 +86,8 @@ export function randomWorld(seed: number): {
   for (const build of new Set([
     menu[seed % menu.length]!,
     ...Array.from({ length: pick(0, 1, 1, 2) }, () => pick(...menu)),
-  ]))
+  ])) {
     build();
+  }
   return { world, recipe };
 }

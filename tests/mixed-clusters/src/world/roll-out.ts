@@ -31,10 +31,15 @@ export function rollOut(world: World, driver: Driver, limit: number, maxUnavaila
       if (world.minute > changedAt + 1 && world.minute % quietMinutes !== 0) continue;
     }
     const isComplete = act();
-    if (world.circles.found !== undefined)
+    if (world.circles.found !== undefined) {
       throw new Error(`minute ${world.minute}: ${world.circles.found}`);
-    if (isComplete && world.names.every((name) => world.isUpdated(name) && !world.isCordoned(name)))
+    }
+    if (
+      isComplete &&
+      world.names.every((name) => world.isUpdated(name) && !world.isCordoned(name))
+    ) {
       return world.minute;
+    }
   }
   return Infinity;
 }

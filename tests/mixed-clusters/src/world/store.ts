@@ -39,8 +39,9 @@ export class Store {
     if (
       old === undefined ||
       (metadata?.resourceVersion && metadata.resourceVersion !== old.metadata?.resourceVersion)
-    )
+    ) {
       return false;
+    }
     const conditions = new Map(
       [...(old.status?.conditions ?? []), ...(status?.conditions ?? [])].map((each) => [
         each.type,

@@ -198,21 +198,24 @@ export class World {
   /** Notes whether the budget is open, and returns the minute at which that last changed. */
   lastTransition(budget: ModelBudget): number {
     const isOpen = this.statusOf(budget).disruptionsAllowed > 0;
-    if (this.transitions.get(budget.name)?.isOpen !== isOpen)
+    if (this.transitions.get(budget.name)?.isOpen !== isOpen) {
       this.transitions.set(budget.name, { isOpen, at: this.minute });
+    }
     return this.transitions.get(budget.name)!.at;
   }
 
   evict(pod: ModelPod): EvictionOutcome {
     if (pod.goneAt !== undefined) return { outcome: 'accepted' };
     const code = this.webhooks.get(pod.app)?.(pod);
-    if (code !== undefined)
+    if (code !== undefined) {
       return refusal(code, `admission webhook "${pod.app}.example" denied the request: not now`);
+    }
     const budget = this.currentBudgets().find((each) => covers(each, pod));
     const isPending = pod.container?.trouble === 'stuck' || pod.container?.trouble === 'no-image';
     const status = budget && !isPending && this.statusOf(budget);
-    if (status && status.currentHealthy - Number(this.isHealthy(pod)) < status.desiredHealthy)
+    if (status && status.currentHealthy - Number(this.isHealthy(pod)) < status.desiredHealthy) {
       return refusal(429, "Cannot evict pod as it would violate the pod's disruption budget.");
+    }
     this.stop(pod);
     return { outcome: 'accepted' };
   }
@@ -256,14 +259,16 @@ export class World {
 
   tick(): void {
     this.minute += 1;
-    for (const [name, at] of this.bootsAt)
+    for (const [name, at] of this.bootsAt) {
       if (at === this.minute) this.setCondition(name, 'Ready', 'True', 'KubeletReady');
+    }
     this.pods = this.pods.filter(({ goneAt = Infinity }) => goneAt > this.minute);
     for (const reconcile of this.controllers) reconcile();
     for (const pod of this.pods) if (pod.node === undefined) this.schedule(pod);
     const budgets = this.currentBudgets();
-    for (const name of this.transitions.keys())
+    for (const name of this.transitions.keys()) {
       if (!budgets.some((each) => each.name === name)) this.transitions.delete(name);
+    }
     for (const budget of budgets) this.lastTransition(budget);
   }
 
@@ -292,11 +297,12 @@ export class World {
           !pod.isLarge || this.podsOn(name).filter(({ isLarge }) => isLarge).length < this.room,
       )
       .sort((a, b) => cost(a) - cost(b));
-    if (best !== undefined)
+    if (best !== undefined) {
       Object.assign(pod, {
         node: best,
         landedAt: this.minute,
         readyAt: this.minute + (pod.start ?? 1),
       });
+    }
   }
 }

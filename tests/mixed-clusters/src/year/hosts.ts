@@ -23,8 +23,9 @@ export class Hosts {
   }
 
   installKernel(name: string): void {
-    if (!this.world.isUpdated(name) && !this.waitingSince.has(name))
+    if (!this.world.isUpdated(name) && !this.waitingSince.has(name)) {
       this.waitingSince.set(name, this.world.minute);
+    }
   }
 
   /** Kubelets, agents and the controller act for one minute. */

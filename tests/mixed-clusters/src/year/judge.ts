@@ -51,11 +51,13 @@ export class YearJudge {
     this.followWaits();
     if (world.killed.length > 0) this.breach('no pod is deleted', world.killed.join());
     if (world.circles.found !== undefined) this.breach(noCircle, world.circles.found);
-    for (const { record = '' } of plans.map(({ status }) => status))
+    for (const { record = '' } of plans.map(({ status }) => status)) {
       if (record.length > longestAllowedRecord) this.breach('the record does not grow', record);
+    }
     for (const [app, blame] of this.blamed) this.followBlame(app, blame);
-    for (const { poolStatus } of plans)
+    for (const { poolStatus } of plans) {
       this.noteBlame(poolStatus.needsPerson?.action?.workload?.split('/')[1]);
+    }
     this.kernelsBefore = new Map(world.versions);
   }
 
@@ -79,8 +81,9 @@ export class YearJudge {
   private noteBlame(app: string | undefined): void {
     if (!app?.startsWith('preview') || this.blamed.has(app)) return;
     const node = livePods(this.world, app)[0]?.node;
-    if (node !== undefined)
+    if (node !== undefined) {
       this.blamed.set(app, { kernel: this.world.versionOf(node), lastPodAt: this.world.minute });
+    }
   }
 
   private followBlame(app: string, blame: Blame): void {
@@ -89,19 +92,23 @@ export class YearJudge {
       livePods(world, app).some(
         ({ node }) => node !== undefined && world.versionOf(node) >= blame.kernel,
       )
-    )
+    ) {
       blame.lastPodAt = world.minute;
+    }
     for (const { node, version, minute } of world.updates.slice(-world.names.length)) {
       if (minute !== world.minute || (this.kernelsBefore.get(node) ?? 1) >= blame.kernel) continue;
-      if (version === blame.kernel)
+      if (version === blame.kernel) {
         this.breach('the accused kernel stays stopped', `${node}, in spite of ${app}`);
-      if (minute < blame.lastPodAt + week)
+      }
+      if (minute < blame.lastPodAt + week) {
         this.breach('a verdict outlasts its workload by a week', `${node}, in spite of ${app}`);
+      }
     }
   }
 
   private breach(promise: string, detail: string): void {
-    if (!this.breaches.has(promise))
+    if (!this.breaches.has(promise)) {
       this.breaches.set(promise, `day ${Math.floor(this.world.minute / day)}: ${detail}`);
+    }
   }
 }

@@ -72,8 +72,9 @@ export class Life {
     this.planRelease(someTime());
     this.planExtraNode(someTime());
     this.calendar.add(someTime(), () => this.hosts.pools.restartController());
-    for (let index = 0; index < 3; index += 1)
+    for (let index = 0; index < 3; index += 1) {
       this.planPreview(`preview${start / week}x${index}`, start + this.pick(2, 9, 14, 20) * hour);
+    }
     if (isOneInFour()) this.planIncident(someTime());
     if (isOneInFour()) this.planOutage(someTime());
   }
@@ -84,8 +85,9 @@ export class Life {
     calendar.add(at, () => {
       world.target += 1;
     });
-    for (const name of this.lastingNodes)
+    for (const name of this.lastingNodes) {
       calendar.add(at + this.pick(0, 10, 30), () => hosts.installKernel(name));
+    }
     calendar.add(at + hour, () => world.names.forEach((name) => hosts.installKernel(name)));
   }
 

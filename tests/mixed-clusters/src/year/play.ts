@@ -53,8 +53,9 @@ function clusterOf(seed: number, weeks: number, policy: Policy) {
   const life = new Life(world, hosts, calendar, seed, weeks);
   if (stops !== undefined) {
     life.afflict(stops.app.name, (pod) => stops.app.troubleOf(pod));
-    for (let at = 5 * day; at < weeks * week; at += week)
+    for (let at = 5 * day; at < weeks * week; at += week) {
       calendar.add(at, () => life.replaceLostNodes());
+    }
   }
   return { world, calendar, hosts, stops };
 }
@@ -83,8 +84,9 @@ export function playYear(seed: number, weeks = 52): Year {
     const said = plans.every(({ isComplete }) => isComplete)
       ? 'complete'
       : status.needsPerson?.cause;
-    if (said !== undefined && !events.at(-1)?.endsWith(said))
+    if (said !== undefined && !events.at(-1)?.endsWith(said)) {
       events.push(`day ${(next / day).toFixed(2)}: ${said}`);
+    }
   }
   return {
     policy,

@@ -60,8 +60,9 @@ export class Stops {
       start: 1,
     });
     // The last bad kernel leaves time for the wait that it causes.
-    for (let index = 0; index < weeks - 2; index += weeksBetweenBadKernels)
+    for (let index = 0; index < weeks - 2; index += weeksBetweenBadKernels) {
       this.app.badVersions.add(firstBadKernel + index);
+    }
   }
 
   /** After each plan. The episode begins with the first call about a kernel. */

@@ -19,12 +19,14 @@ export const crashesUpstream = (
 ): string | undefined => {
   const before = oldPod.spec ?? {};
   const after = pod.spec ?? {};
-  if (release === '1.35')
+  if (release === '1.35') {
     return lengthOf(after.containers) < lengthOf(before.containers)
       ? 'a container is gone'
       : undefined;
-  if (lengthOf(after.initContainers) < lengthOf(before.initContainers))
+  }
+  if (lengthOf(after.initContainers) < lengthOf(before.initContainers)) {
     return 'an init container is gone';
+  }
   const becameMemory = (after.volumes ?? []).some(
     ({ emptyDir }, index) => emptyDir?.medium === 'Memory' && !before.volumes?.[index]?.emptyDir,
   );

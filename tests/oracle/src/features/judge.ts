@@ -90,10 +90,11 @@ const judgeEnding = ({ version, bound }: Question, { ending }: Answer): Verdict 
     },
   ]);
   const required = requiredForScheduling({}, version, registry);
-  if (ending.unreadable)
+  if (ending.unreadable) {
     return required.ok
       ? different('end', required.value, 'unreadable')
       : same('end', 'unreadable version');
+  }
   const ours = required.ok && {
     declared: discover({ featureGates: {}, kubeletVersion: version }, registry).length > 0,
     required: required.value.length > 0,

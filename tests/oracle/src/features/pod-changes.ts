@@ -31,14 +31,17 @@ const changeVolume: Change = (spec, random) => {
   if (all.length === 0) return;
   const index = random.below(all.length);
   const emptyDir = all[index]?.['emptyDir'];
-  if (emptyDir && random.chance(0.7))
+  if (emptyDir && random.chance(0.7)) {
     all[index] = { ...all[index], emptyDir: { ...emptyDir, sizeLimit: amount(random) } };
-  else all[index] = volume(random);
+  } else {
+    all[index] = volume(random);
+  }
 };
 
 const dropSizeLimit: Change = (spec) => {
-  for (const { emptyDir } of members(spec, 'volumes'))
+  for (const { emptyDir } of members(spec, 'volumes')) {
     if (emptyDir) Reflect.deleteProperty(emptyDir, 'sizeLimit');
+  }
 };
 
 const secureContainer: Change = (spec, random) => {

@@ -26,10 +26,11 @@ export function askGardener(
     shoot?: Shoot;
     status?: { code: number };
   }>;
-  if (answer === undefined)
+  if (answer === undefined) {
     return panic === undefined
       ? failure(400, 'BadRequest', unreadable)
       : failure(500, 'InternalError', panic);
+  }
   return answer.status
     ? [answer.status.code, { kind: 'Status', ...answer.status }]
     : [200, answer.shoot];
@@ -47,8 +48,9 @@ export async function withStandIn<T>(
   const reply = (method: string, url: string, body: string): Reply => {
     if (url.includes('/cloudprofiles/')) return [200, cloudProfile];
     if (method === 'GET') return old ? [200, old] : failure(404, 'NotFound');
-    if (method !== (old ? 'PUT' : 'POST') || !url.includes('dryRun=All'))
+    if (method !== (old ? 'PUT' : 'POST') || !url.includes('dryRun=All')) {
       return failure(405, 'MethodNotAllowed');
+    }
     return askGardener(program, { old, shoot: JSON.parse(body), cloudProfile });
   };
   const server = createServer((request, response) => {

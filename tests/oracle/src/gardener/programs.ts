@@ -44,8 +44,9 @@ function programFolder(env: NodeJS.ProcessEnv = process.env): string {
     const files = readdirSync(`${sources}${module}`, { recursive: true, encoding: 'utf8' }).filter(
       (file) => /\.(go|mod|sum)$/.test(file),
     );
-    for (const file of files.sort())
+    for (const file of files.sort()) {
       hash.update(file).update(readFileSync(join(sources, module, file)));
+    }
   }
   const caches = env['XDG_CACHE_HOME'] || join(homedir(), '.cache');
   return join(
@@ -90,8 +91,9 @@ export function buildGardenerProgram(
       encoding: 'utf8',
       env: { ...process.env, ...environment },
     });
-    if (built.status !== 0)
+    if (built.status !== 0) {
       return { ok: false, reason: `${name} can't be built: ${firstLine(built.stderr ?? '')}` };
+    }
     // Whoever looks meanwhile finds the whole program or none.
     renameSync(join(draft, name), file);
     return { ok: true, file };

@@ -54,8 +54,9 @@ export const buildGoProgram = ({ folder, name, moduleFile, tags }: GoSource): Go
     env,
     encoding: 'utf8',
   });
-  if (built.status !== 0)
+  if (built.status !== 0) {
     return { ok: false, reason: `${name} can't be built: ${firstLine(built.stderr)}` };
+  }
   return { ok: true, run: (input, args = []) => runProgram(target, input, args) };
 };
 

@@ -43,8 +43,9 @@ export const createCounter = (): Counter => {
       if (verdict.kind !== 'different') return;
       differences += 1;
       const shown = examples.filter((example) => example.about === about).length;
-      if (shown < examplesPerSubject)
+      if (shown < examplesPerSubject) {
         examples.push({ about, ours: verdict.ours, theirs: verdict.theirs, question });
+      }
     },
   };
 };

@@ -13,11 +13,12 @@ import { askNamespaced, askProfile, type Change } from './questions.js';
 
 function errorsOf({ profile, old, parent }: Change): readonly Complaint[] {
   const now = new Date();
-  if (parent === undefined)
+  if (parent === undefined) {
     return validateCloudProfile(profile as unknown as CloudProfile, {
       now,
       old: old as unknown as CloudProfile,
     });
+  }
   const request = { profile, parent, old } as unknown as {
     profile: NamespacedCloudProfile;
     parent: CloudProfile;
@@ -80,8 +81,9 @@ function judge(
     isSameVerdict && change.parent !== undefined ? ours : theirs,
     ({ length }) => (length === 0 ? 'allowed' : 'refused'),
   );
-  if (verdict.kind === 'same' && isSameVerdict)
+  if (verdict.kind === 'same' && isSameVerdict) {
     return [verdict, ...ours.map((each) => same('refused', kindOf(each)))];
+  }
   return [
     ours.length > 0 && isBeyondOurNumbers(change.profile)
       ? explained(about, 'a number beyond 2^53 is refused')

@@ -41,8 +41,14 @@ function spelled(value: unknown, path: string): string {
 }
 
 function leaves(value: unknown, path: string): readonly string[] {
-  if (value === undefined || value === null || value === '' || (!value && zeroIsAbsent.test(path)))
+  if (
+    value === undefined ||
+    value === null ||
+    value === '' ||
+    (!value && zeroIsAbsent.test(path))
+  ) {
     return [];
+  }
   if (typeof value !== 'object') return [`${path}=${spelled(value, path)}`];
   return Object.entries(value).flatMap(([name, member]) => leaves(member, `${path}/${name}`));
 }

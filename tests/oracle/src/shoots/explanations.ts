@@ -75,8 +75,9 @@ function explainValidation(difference: Difference): string | undefined {
   const { request, completed, ours, causes } = difference;
   let left = ours.step === 'validation' ? ours.errors : [];
   let right = written(causes.filter((each) => !isAboutEncryption(each))).filter(isInScope);
-  if (areEqual(left, right))
+  if (areEqual(left, right)) {
     return `refused ${right.length === 0 ? 'only' : 'also'} for a field that we do not check`;
+  }
   const asStatic = () =>
     explainDifference(left, right, { old: request.old ?? {}, current: completed, answer: causes });
   const known = asStatic();
@@ -129,8 +130,9 @@ export function explainRefusal(difference: Difference): string | undefined {
   const hasRedundant =
     valueAt(spec, 'addons') ||
     valueAt(spec, 'kubernetes', 'kubeAPIServer', 'enableAnonymousAuthentication') === false;
-  if (ours.step === 'admission' && difference.hasSameSpec && hasRedundant)
+  if (ours.step === 'admission' && difference.hasSameSpec && hasRedundant) {
     return 'upstream drops a redundant setting and sees no change';
+  }
   const errors =
     ours.step === undefined && theirs.step === 'admission' ? errorsIfChanged() : undefined;
   const isMigrating =
@@ -148,10 +150,12 @@ export function explainCrash({ request, completed, ours }: Difference): string |
   const profile = request.cloudProfile['spec'] as Json;
   if (ours.step !== 'validation' && profile['machineCapabilities']) {
     const types = listAt(profile, 'machineTypes').map(({ name }) => name);
-    if (pools.some((pool) => !types.includes(valueAt(pool, 'machine', 'type'))))
+    if (pools.some((pool) => !types.includes(valueAt(pool, 'machine', 'type')))) {
       return 'upstream crashes on capabilities of a withdrawn machine type';
-    if (pools.some((pool) => !valueAt(pool, 'machine', 'image')))
+    }
+    if (pools.some((pool) => !valueAt(pool, 'machine', 'image'))) {
       return 'upstream crashes on capabilities without an image';
+    }
   }
   if (ours.step === undefined) return undefined;
   if (request.old && pools.length === 0) return 'upstream crashes when the last pool is removed';

@@ -38,15 +38,17 @@ const steps = {
 /** Some refusals have a message but no causes. */
 function causesOf({ status }: ServerResponse): readonly Complaint[] {
   const { message = '', details } = status ?? {};
-  if (details?.causes)
+  if (details?.causes) {
     return details.causes.map(({ reason, field, message: detail }) => ({
       type: reason,
       field,
       detail,
     }));
+  }
   if (/during (Migrate|Restore)/.test(message)) return [{ type: 'Forbidden', field: 'spec' }];
-  if (message.startsWith('newly referenced'))
+  if (message.startsWith('newly referenced')) {
     return [{ type: 'Forbidden', field: 'spec.cloudProfile' }];
+  }
   return [...message.matchAll(/(spec\.\S+): Invalid value/g)].map(([, field = '']) => ({
     type: 'Invalid',
     field,
@@ -83,10 +85,12 @@ function errorsIfChanged(request: ShootRequest): readonly string[] {
 function canonicalSpec(given: object): Json {
   const spec = structuredClone(given) as Json;
   const apiServer = objectAt(spec, 'kubernetes', 'kubeAPIServer');
-  if (apiServer['enableAnonymousAuthentication'] === false)
+  if (apiServer['enableAnonymousAuthentication'] === false) {
     delete apiServer['enableAnonymousAuthentication'];
-  if (semanticallyEqual(spec['addons'], { kubernetesDashboard: { enabled: false } }))
+  }
+  if (semanticallyEqual(spec['addons'], { kubernetesDashboard: { enabled: false } })) {
     delete spec['addons'];
+  }
   return spec;
 }
 
@@ -110,8 +114,9 @@ export function judgeRequest(
 ): readonly Verdict[] {
   const about = request.old ? 'update' : 'creation';
   const judgement = ourAnswer(request);
-  if (judgement.allowed && answer?.shoot)
+  if (judgement.allowed && answer?.shoot) {
     return [compareShoots(about, judgement.shoot, answer.shoot)];
+  }
 
   const ours: Refusal = {
     step: judgement.refusedBy && steps[judgement.refusedBy],

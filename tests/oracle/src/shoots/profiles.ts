@@ -47,13 +47,15 @@ const boot = (random: Random): Json =>
   random.maybe(0.3, 'boot', () => random.pick([['bios'], ['uefi'], ['uefi', 'bios']]));
 
 function platforms(format: Format, random: Random): Json {
-  if (format === 'one architecture')
+  if (format === 'one architecture') {
     return random.maybe(0.5, 'capabilityFlavors', () => [boot(random)]);
+  }
   const architectures = random.chance(0.92)
     ? ['amd64', 'arm64']
     : [random.pick(['amd64', 'arm64'])];
-  if (format === 'plain' || random.chance(0.1))
+  if (format === 'plain' || random.chance(0.1)) {
     return random.maybe(0.9, 'architectures', () => architectures);
+  }
   return {
     capabilityFlavors: architectures.map((name) => ({ architecture: [name], ...boot(random) })),
   };

@@ -113,7 +113,7 @@ function leaveOut(shoot: Json, random: Random): void {
 
 function edited(base: Json, random: Random): Json {
   let shoot = structuredClone(base);
-  for (const edit of random.some(edits, 0.1))
+  for (const edit of random.some(edits, 0.1)) {
     edit(
       {
         shoot,
@@ -122,6 +122,7 @@ function edited(base: Json, random: Random): Json {
       },
       random,
     );
+  }
   if (random.chance(0.15)) shoot = changed(shoot, random);
   if (random.chance(0.15)) withSettings(shoot, random);
   leaveOut(shoot, random);
@@ -137,14 +138,16 @@ function chooseProfile(shoot: Json, old: Json | undefined, random: Random): bool
   const before = objectAt(old ?? {}, 'spec');
   put(spec, 'cloudProfileName', undefined);
   if (random.chance(0.15)) {
-    for (const each of random.chance(0.8) ? [spec, before] : [spec])
+    for (const each of random.chance(0.8) ? [spec, before] : [spec]) {
       each['cloudProfile'] = { kind: 'NamespacedCloudProfile', name: 'project' };
+    }
     return true;
   }
   spec['cloudProfile'] = { name: 'metal', ...random.maybe(0.7, 'kind', () => 'CloudProfile') };
   if (random.chance(0.04)) {
-    for (const each of random.chance(0.8) ? [spec, before] : [spec])
+    for (const each of random.chance(0.8) ? [spec, before] : [spec]) {
       each['cloudProfileName'] = 'metal';
+    }
     if (!old || random.chance(0.5)) put(spec, 'cloudProfile', undefined);
   }
   return false;

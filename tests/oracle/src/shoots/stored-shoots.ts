@@ -60,8 +60,9 @@ function makeSelfHosted(shoot: Json, random: Random): void {
   poolsOf(shoot).forEach((pool, index) => {
     Object.assign(pool, { zones: ['z1'] }, index === 0 && { controlPlane: {}, maximum: 1 });
     if (isUnmanaged) put(pool, 'updateStrategy', undefined);
-    if (isUnmanaged && random.chance(0.5))
+    if (isUnmanaged && random.chance(0.5)) {
       put(objectAt(pool, 'machine', 'image'), 'version', undefined);
+    }
   });
 }
 

@@ -52,10 +52,12 @@ export const crashesUpstream = (old: Json, current: Json): string | undefined =>
     [...versionsOf(old), ...versionsOf(current)].some(
       (version) => version !== undefined && !parseVersion(String(version)).ok,
     )
-  )
+  ) {
     return 'upstream crashes on an unparsable version';
-  if (losesBackedUpControlPlane(old, current))
+  }
+  if (losesBackedUpControlPlane(old, current)) {
     return 'upstream crashes when a controlPlane section with a backup is removed';
+  }
   return lacksSystemComponents(current)
     ? 'upstream crashes on an undefaulted pool outside the zones of the control plane'
     : undefined;
@@ -76,8 +78,9 @@ const withoutSecondSaying = (theirs: Complaints, current: Json): Complaints => {
   if (
     typeof annotation !== 'string' ||
     objectAt(structuredClone(current), 'spec', 'hibernation')['enabled'] !== true
-  )
+  ) {
     return theirs;
+  }
   const operations = annotation
     .split(';')
     .map((name) => name.trim().replace(/-without-workers-rollout$/, ''));
@@ -110,8 +113,9 @@ const knownMinor = /^v?1\.3[0-7](\.\d+)?([-+]|$)/;
 const isOfUnknownMinor = (complaint: string, ours: Complaints, { current }: Case): boolean => {
   // Upstream reports the missing gate NodeSwap at memorySwap.
   const isSwapGate = /^Forbidden .*\.memorySwap$/.test(complaint) && !ours.includes(complaint);
-  if (!isSwapGate && !/\.(featureGates|admissionPlugins|runtimeConfig)/.test(complaint))
+  if (!isSwapGate && !/\.(featureGates|admissionPlugins|runtimeConfig)/.test(complaint)) {
     return false;
+  }
   const [ofShoot, ...ofPools] = versionsOf(current);
   const version = ofPools[Number(/workers\[(\d+)\]/.exec(complaint)?.[1])] ?? ofShoot;
   return !knownMinor.test(String(version));

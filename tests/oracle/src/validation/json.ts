@@ -9,8 +9,9 @@ export const objectAt = (parent: Json, ...names: readonly string[]): Json => {
   let current = parent;
   for (const name of names) {
     const next = current[name];
-    if (isObject(next)) current = next;
-    else {
+    if (isObject(next)) {
+      current = next;
+    } else {
       const made: Json = {};
       current[name] = made;
       current = made;

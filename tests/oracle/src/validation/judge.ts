@@ -55,10 +55,11 @@ const judgeAnswer = (
 ): readonly Verdict[] => {
   // As for files, unknown feature names are refused.
   const ours = [...ofRules, ...written(runRules([knownFeatures], shootState(current, {})))].sort();
-  if (answer !== undefined)
+  if (answer !== undefined) {
     return judgeComplaints(about, ours, answer, (theirs) =>
       explainDifference(ours, theirs, { old: about === 'update' ? old : {}, current, answer }),
     );
+  }
   const mark = crashesUpstream(old, current);
   return [
     mark === undefined || ours.length === 0
@@ -110,7 +111,8 @@ export const judgeVersions = (
   const theirs = answer.incomparable ? undefined : answer.result;
   const verdict = compare('versions', ours.ok ? ours.value : undefined, theirs, words);
   if (verdict.kind !== 'different' || ours.ok) return [verdict];
-  if (isConstraintList(versions.right))
+  if (isConstraintList(versions.right)) {
     return [explained('versions', 'the right side is a list of constraints')];
+  }
   return [isBeyondOurNumbers(versions) ? explained('versions', beyond) : verdict];
 };

@@ -33,11 +33,12 @@ const bound = (random: Random): unknown => random.pick(bounds);
 
 /** Bounds that fit the strategy, nearly always. */
 export const boundsFor = (name: unknown, random: Random): Json => {
-  if (random.chance(0.06))
+  if (random.chance(0.06)) {
     return {
       ...random.maybe(0.7, 'maxSurge', () => bound(random)),
       ...random.maybe(0.7, 'maxUnavailable', () => bound(random)),
     };
+  }
   if (name === 'ManualInPlaceUpdate') return {};
   return random.pick<Json>([
     { maxSurge: 1, maxUnavailable: 0 },

@@ -29,8 +29,9 @@ const anyShoot = (random: Random, history?: FeatureHistory): Json =>
 /** An update of a Shoot; one in twenty is in deletion. */
 export const askShoot = (random: Random, history?: FeatureHistory): ShootQuestion => {
   const old = anyShoot(random, history);
-  if (random.chance(0.05))
+  if (random.chance(0.05)) {
     put(objectAt(old, 'metadata'), 'deletionTimestamp', '2026-01-01T00:00:00Z');
+  }
   const current = changed(old, random);
   if (random.chance(0.4)) withSettings(current, random, history?.tables);
   setDefaulted([old, current], random);

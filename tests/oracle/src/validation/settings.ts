@@ -34,8 +34,9 @@ const ofSpec: Setting = (spec, random) => setOne(spec, specValues, random);
 
 const ofKubelet: Setting = (spec, random) => {
   const kubelet = anyKubelet(spec, random);
-  for (const [path, choices] of random.some(Object.entries(random.pick(kubeletValues)), 0.6))
+  for (const [path, choices] of random.some(Object.entries(random.pick(kubeletValues)), 0.6)) {
     set(kubelet, path, random.pick(choices));
+  }
 };
 
 /**
@@ -51,10 +52,11 @@ const setFeature = (spec: Json, random: Random, tables: Tables): void => {
     'apis',
   ] as const);
   const name = random.chance(0.02) ? 'Unheard' : random.pick(tables[table]).name;
-  if (table === 'admissionPlugins')
+  if (table === 'admissionPlugins') {
     set(spec, 'kubernetes.kubeAPIServer.admissionPlugins', [{ name }]);
-  else if (table === 'apis') set(spec, 'kubernetes.kubeAPIServer.runtimeConfig', { [name]: true });
-  else {
+  } else if (table === 'apis') {
+    set(spec, 'kubernetes.kubeAPIServer.runtimeConfig', { [name]: true });
+  } else {
     const component = random.pick([
       'kubeAPIServer',
       'kubeControllerManager',
@@ -75,13 +77,16 @@ const setFeature = (spec: Json, random: Random, tables: Tables): void => {
  */
 export function withSettings(shoot: Json, random: Random, tables?: Tables): Json {
   const spec = objectAt(shoot, 'spec');
-  for (const setting of random.some([ofPool, ofPool, ofKubelet, ofSpec], 0.25))
+  for (const setting of random.some([ofPool, ofPool, ofKubelet, ofSpec], 0.25)) {
     setting(spec, random);
+  }
   if (tables && random.chance(0.25)) setFeature(spec, random, tables);
   if (random.chance(0.01)) set(anyPool(spec, random), 'controlPlane', random.pick(controlPlanes));
-  for (const pool of poolsOf(spec))
-    if (pool['controlPlane'] && random.chance(0.2))
+  for (const pool of poolsOf(spec)) {
+    if (pool['controlPlane'] && random.chance(0.2)) {
       set(pool, 'controlPlane', random.pick(controlPlanes));
+    }
+  }
   return shoot;
 }
 
@@ -91,8 +96,9 @@ export function withSettings(shoot: Json, random: Random, tables?: Tables): Json
 export function setDefaulted(shoots: readonly Json[], random: Random): void {
   for (const [path, choices] of random.some(Object.entries(defaultedValues), 0.15)) {
     const usual = random.pick(choices);
-    for (const shoot of shoots)
+    for (const shoot of shoots) {
       set(objectAt(shoot, 'spec'), path, random.chance(0.9) ? usual : random.pick(choices));
+    }
   }
 }
 
@@ -107,12 +113,14 @@ export function sometimesSelfHosted(shoot: Json, random: Random): Json {
   if (isUnmanaged) put(spec, 'credentialsBindingName', undefined);
   if (random.chance(0.9)) set(shoot, 'metadata.namespace', 'garden');
   if (random.chance(0.05)) spec['seedName'] = 'seed';
-  if (random.chance(0.1))
+  if (random.chance(0.1)) {
     set(spec, 'controlPlane.highAvailability.failureTolerance.type', random.pick(['node', 'zone']));
+  }
   for (const pool of poolsOf(spec)) {
     Object.assign(pool, { minimum: 1, systemComponents: { allow: random.chance(0.9) } });
-    if (isUnmanaged && random.chance(0.9))
+    if (isUnmanaged && random.chance(0.9)) {
       Object.assign(pool, { updateStrategy: 'AutoInPlaceUpdate', maxSurge: 0, maxUnavailable: 1 });
+    }
   }
   Object.assign(anyPool(spec, random), {
     controlPlane: random.pick(controlPlanes),

@@ -27,8 +27,9 @@ const onePool =
 /** A step from a version of three numbers to a near one. */
 const step = (version: unknown, random: Random): string => {
   const [major, minor, patch] = typeof version === 'string' ? version.split('.').map(Number) : [];
-  if (!Number.isInteger(major) || !Number.isInteger(minor) || !Number.isInteger(patch))
+  if (!Number.isInteger(major) || !Number.isInteger(minor) || !Number.isInteger(patch)) {
     return kubernetesVersion(random);
+  }
   const [up, micro] = random.pick([
     [0, 1],
     [1, 0],
@@ -209,7 +210,8 @@ const changes: readonly Change[] = [
 /** What a Shoot becomes: none, one or a few changes. */
 export const changed = (shoot: Json, random: Random): Json => {
   const copy = structuredClone(shoot);
-  for (let count = random.pick([0, 1, 1, 1, 2, 2, 3]); count > 0; count -= 1)
+  for (let count = random.pick([0, 1, 1, 1, 2, 2, 3]); count > 0; count -= 1) {
     random.pick(changes)(copy, random);
+  }
   return copy;
 };

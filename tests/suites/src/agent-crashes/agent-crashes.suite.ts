@@ -13,11 +13,13 @@ if (process.platform === 'linux') {
   console.log(
     `Playing ${cases.length} cases. To replay one: npm run check -- agent-crashes --trace NAME`,
   );
-  for (const { name, run } of cases)
+  for (const { name, run } of cases) {
     test.concurrent(
       name,
       async () => expect(await run(traced, reference)).toEqual([]),
       limitMilliseconds,
     );
-} else
+  }
+} else {
   test('every case', () => Promise.reject(new Unavailable('the node agent runs only on Linux')));
+}

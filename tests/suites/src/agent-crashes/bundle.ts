@@ -65,10 +65,12 @@ const sources = (mutation: Mutation | undefined): Plugin => ({
   setup(builder) {
     builder.onLoad({ filter: /node-(?:agent|update)\/src\/.*\.ts$/ }, ({ path }) => {
       const contents = readFileSync(path, 'utf8').replace(/^#!.*/, '');
-      if (mutation === undefined || path !== join(agentSources, mutation.file))
+      if (mutation === undefined || path !== join(agentSources, mutation.file)) {
         return { contents, loader: 'ts' };
-      if (!contents.includes(mutation.replace))
+      }
+      if (!contents.includes(mutation.replace)) {
         throw new Error(`${mutation.file} has no "${mutation.replace}": update seeded-bugs.ts`);
+      }
       return { contents: contents.replace(mutation.replace, mutation.by), loader: 'ts' };
     });
   },

@@ -27,8 +27,9 @@ export const command: Command = async (args) => {
     trace: values.trace,
     names: positionals,
   };
-  if (!values.list || process.platform !== 'linux')
+  if (!values.list || process.platform !== 'linux') {
     return { options, atOnce: values.trace ? 1 : Math.min(availableParallelism() + 1, 8) };
+  }
   for (const { name } of (await planCases(options)).cases) console.log(name);
   return 0;
 };

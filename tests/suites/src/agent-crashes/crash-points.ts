@@ -68,8 +68,9 @@ export class Recorder {
     // stands for its renewals.
     if (report.verb === 'PATCH' && point.includes('/leases/')) return;
     const isChange = report.when === 'after' && report.changesNothing !== true;
-    if (isChange && /^(POST|PUT|PATCH|DELETE|spawn|exit|command)$/.test(report.verb))
+    if (isChange && /^(POST|PUT|PATCH|DELETE|spawn|exit|command)$/.test(report.verb)) {
       this.#events += 1;
+    }
     if (isChange || this.#worlds === undefined) {
       const outside = [this.#events, host.jobs.length, [...host.mounts]];
       this.#worlds = {
@@ -94,7 +95,8 @@ export class Recorder {
  */
 export function distinct(crashes: readonly RecordedCrash[]): readonly RecordedCrash[] {
   const first = new Map<string, RecordedCrash>();
-  for (const crash of crashes)
+  for (const crash of crashes) {
     if (!first.has(crash.ending + crash.world)) first.set(crash.ending + crash.world, crash);
+  }
   return [...first.values()];
 }

@@ -57,8 +57,9 @@ async function prepare(folder: string): Promise<Setup> {
     { folder, probeFile, bundle, image: bareImage, setupJobs: [] },
     preparation,
   );
-  if (problems.length > 0)
+  if (problems.length > 0) {
     throw new Error(['the agent did not set up a bare machine:', ...problems].join('\n    '));
+  }
   return { folder, probeFile, bundle, image, setupJobs: jobs };
 }
 
@@ -87,10 +88,12 @@ async function selectCases(
       groups.push(shuffled(crashes.map((crash) => crashCase(scenario, crash)).filter(isWanted)));
     }
   }
-  if (recorded.length > 0 && everyPoint !== true)
+  if (recorded.length > 0 && everyPoint !== true) {
     console.log('Of crashes that leave the same world, only the first is a case.');
-  if (recorded.length > 0 && all !== true)
+  }
+  if (recorded.length > 0 && all !== true) {
     console.log(`This is a sample of ${groups.flat().length} such cases; --all plays them all.`);
+  }
   const chosen = groups.flatMap((group) => (all === true ? group : group.slice(0, sampleSize)));
   const cases = [
     ...new Map(
@@ -98,8 +101,9 @@ async function selectCases(
     ).values(),
   ];
   const unknown = prefixes.find((prefix) => !cases.some(({ name }) => name.startsWith(prefix)));
-  if (unknown !== undefined)
+  if (unknown !== undefined) {
     throw new Error(`no case starts with "${unknown}"; --all --list prints the names`);
+  }
   return cases;
 }
 

@@ -148,15 +148,17 @@ class Play {
   async #onOperation(report: OperationReport, agent: AgentProcess): Promise<Reply | 'killed'> {
     const { machine, rollout } = this;
     this.#operations += 1;
-    if (this.#operations > mostOperations)
+    if (this.#operations > mostOperations) {
       throw new Error(`the agent is still busy after ${mostOperations} operations`);
+    }
     const reply =
       report.when === 'after' && report.changesNothing !== true ? this.#apply(report, agent) : {};
     if (this.#isOver) return reply;
     const point = this.#nameOf(report);
     this.setup.trace?.(point);
-    if (this.crash === undefined && rollout.stage === 0)
+    if (this.crash === undefined && rollout.stage === 0) {
       this.#recorder.add(point, report, machine, this.#supervisor !== undefined);
+    }
     const crash = this.#dueCrash;
     if (crash?.point !== point) return reply;
     this.setup.trace?.(`--- ${crash.ending}`);
@@ -173,16 +175,18 @@ class Play {
 
   #apply(report: OperationReport, agent: AgentProcess): Reply {
     if (report.pid !== undefined) {
-      if (this.#supervisor !== undefined)
+      if (this.#supervisor !== undefined) {
         throw new Error('the OS update command was started while it was still running');
+      }
       this.#supervisor = { ...agent.supervisorChannel, pid: report.pid, parent: agent };
     }
     this.machine.disk.record(report.verb, report.args);
     this.rollout.observe(report, this.#now);
     if (report.verb !== 'run') return {};
     const reply = this.machine.host.run(report.args);
-    if (this.machine.host.jobs.length > this.#progressAtJobs.length)
+    if (this.machine.host.jobs.length > this.#progressAtJobs.length) {
       this.#progressAtJobs.push(this.#progress);
+    }
     this.#updateNodeStatus();
     return reply;
   }
@@ -211,8 +215,9 @@ class Play {
       agent.signal('SIGTERM');
     }
     if (state !== 'waiting') return {};
-    if (wakesAt > startTime + mostMinutes * 60_000)
+    if (wakesAt > startTime + mostMinutes * 60_000) {
       throw new Error(`the scenario is not over after ${mostMinutes} virtual minutes`);
+    }
     this.#now = wakesAt;
     machine.host.restartCrashedKubelet();
     this.#updateNodeStatus();

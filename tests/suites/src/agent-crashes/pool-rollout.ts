@@ -80,18 +80,21 @@ export class PoolRollout implements Driver {
       if (resource.plural !== 'nodes') return;
       const was = readiness(before as Node);
       const is = readiness(after as Node);
-      if (is.result !== was.result || is.attempt?.ended !== was.attempt?.ended)
+      if (is.result !== was.result || is.attempt?.ended !== was.attempt?.ended) {
         this.events.push(is.result ?? 'no result');
-      if (is.result !== undefined && marks.updateRequest in annotationsOf(after as Node))
+      }
+      if (is.result !== undefined && marks.updateRequest in annotationsOf(after as Node)) {
         this.problems.push('the request is still there');
+      }
     });
   }
 
   observe({ verb, args }: OperationReport, now: number): void {
     const { server } = this.machine;
     const operation = [verb, ...args].join(' ');
-    if (operation === 'run test-systemctl reboot')
+    if (operation === 'run test-systemctl reboot') {
       this.reboot ??= { system: this.#system, at: now + 3000 };
+    }
     if (operation === 'command begin prepare') this.events.push('prepare');
     if (operation === 'command install apply') this.#written = '1.1.0';
     if (operation === 'sync') this.#system = this.#written;

@@ -41,8 +41,9 @@ export class Rollout {
     if (scenario.isStaged === true) cluster.requestStaging();
     else if (scenario.isOrdered) cluster.order();
     host.onPull = (image) => {
-      if (scenario.isStaged === true && cluster.orders > 0)
+      if (scenario.isStaged === true && cluster.orders > 0) {
         this.problems.push(`${image} was pulled on the drained node`);
+      }
     };
     server.onWrite(({ resource, before, after }) => {
       if (resource.plural !== 'nodes') return;
@@ -50,13 +51,16 @@ export class Rollout {
       if (
         this.#change.rotatesKey === true &&
         marks.attempt in ((after as Node).metadata?.annotations ?? {})
-      )
+      ) {
         cluster.setToken('second token');
+      }
       if (resultOf(after) !== 'successful' || resultOf(before) === 'successful') return;
-      if (host.system !== this.#wantedSystem)
+      if (host.system !== this.#wantedSystem) {
         this.problems.push(`success was reported while system ${host.system} was running`);
-      if (host.kubeletVersion === undefined)
+      }
+      if (host.kubeletVersion === undefined) {
         this.problems.push('success was reported while the kubelet was down');
+      }
     });
   }
 
@@ -81,10 +85,12 @@ export class Rollout {
       return;
     }
     this.commandRuns += 1;
-    if (this.#hasCommandEnded)
+    if (this.#hasCommandEnded) {
       this.problems.push('the OS update command ran again although its end was known');
-    if (this.commandRuns > mostCommandRuns)
+    }
+    if (this.commandRuns > mostCommandRuns) {
       this.problems.push(`the OS update command ran ${this.commandRuns} times`);
+    }
   }
 
   /** Even an orderly reboot keeps only what was synced. */
@@ -127,15 +133,18 @@ export class Rollout {
     // be the usual one.
     if (this.#hasFallenBack && host.system !== this.#wantedSystem) {
       const reason = annotations[marks.updateFailedReason] ?? '';
-      if (result === 'failed' && !reason.includes('OS_ROLLED_BACK'))
+      if (result === 'failed' && !reason.includes('OS_ROLLED_BACK')) {
         this.problems.push(`a fall back was reported as ${reason}`);
+      }
       return this.#order();
     }
     if (result === 'failed') return 'over';
-    if (applied !== cluster.checksum && isOrdered && cluster.orders <= this.stage)
+    if (applied !== cluster.checksum && isOrdered && cluster.orders <= this.stage) {
       return this.#order();
-    if (applied !== cluster.checksum || annotations[marks.appliedChecksum] !== applied)
+    }
+    if (applied !== cluster.checksum || annotations[marks.appliedChecksum] !== applied) {
       return 'waiting';
+    }
     if (this.#nextChange()) return 'changed';
     this.#doneSince ??= now;
     // The agent takes back a report about a unit at its next health check.

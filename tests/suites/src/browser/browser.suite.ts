@@ -25,13 +25,14 @@ function chromium(): string {
   return found.executable;
 }
 
-for (const { name, lines, ceiling } of entries)
+for (const { name, lines, ceiling } of entries) {
   test(`bundle: ${name}`, async () => {
     const { gzipBytes, problems } = await bundle(lines);
     console.log(`${name}: ${gzipBytes} bytes gzip${ceiling === undefined ? '' : ` of ${ceiling}`}`);
     expect(problems).toEqual([]);
     expect(gzipBytes).toBeLessThanOrEqual(ceiling ?? Infinity);
   });
+}
 
 test('the pure packages answer in chromium, under a policy that lets no text become code', async () => {
   const executable = chromium();
@@ -49,12 +50,14 @@ test('the pure packages answer in chromium, under a policy that lets no text bec
   });
 });
 
-for (const timeline of timelines)
+for (const timeline of timelines) {
   test(`the timeline is readable in chromium: ${timeline.name}`, async () => {
     expect(await withPage(chromium(), (page) => timelineProblems(page, timeline))).toEqual([]);
   });
+}
 
-for (const size of dashboardWindows)
+for (const size of dashboardWindows) {
   test(`the dashboard example works in chromium at ${size.width} pixels`, async () => {
     expect(await withPage(chromium(), (page) => dashboardProblems(page, size))).toEqual([]);
   });
+}

@@ -21,15 +21,18 @@ const aptGet = (...args: readonly string[]): string =>
 export const findChromium = ({ install }: { readonly install: boolean }): Chromium => {
   const present = installed();
   if (present) return { executable: present };
-  if (!install)
+  if (!install) {
     return {
       missing:
         'no chromium is installed; --install gets it on Debian, CHROMIUM names one elsewhere',
     };
-  if (process.getuid?.() !== 0)
+  }
+  if (process.getuid?.() !== 0) {
     return { missing: 'no chromium is installed, and only root can install it' };
-  if (!existsSync('/usr/bin/apt-get'))
+  }
+  if (!existsSync('/usr/bin/apt-get')) {
     return { missing: 'no chromium is installed, and there is no apt-get to install it with' };
+  }
   aptGet('update', '-qq');
   const stderr = aptGet('install', '-y', '-qq', '--no-install-recommends', 'chromium');
   const executable = installed();

@@ -98,7 +98,8 @@ export async function samplePage(
     env: {},
     now: () => new Date('2027-03-01T21:45:00Z'),
   });
-  if (code !== 0)
+  if (code !== 0) {
     throw new Error(`kubectl inplace ${args.join(' ')} exited with ${code}: ${errors}`);
+  }
   return page;
 }

@@ -42,8 +42,9 @@ export async function timelineProblems(
       ...(await layout(page, count, width, colorScheme)),
       ...(await failureReason(page)),
     };
-    for (const [claim, holds] of Object.entries(results))
+    for (const [claim, holds] of Object.entries(results)) {
       if (!holds) problems.push(`at ${width} pixels it is not true that ${claim}`);
+    }
   }
   return problems;
 }

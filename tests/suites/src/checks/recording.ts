@@ -51,8 +51,9 @@ export async function startRecording(
     } catch (error) {
       if (!signal.aborted) throw error;
     }
-    if (!signal.aborted)
+    if (!signal.aborted) {
       throw new Error(`the watch of ${resource.plural} ended, so writes may be missing`);
+    }
   };
   const from = await Promise.all(
     kinds.map(

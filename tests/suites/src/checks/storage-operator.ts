@@ -90,17 +90,19 @@ export async function startStorageOperator(
       ;
       guarded.size > 0 && !stopping.signal.aborted;
       await sleep(systemClock, 250, stopping.signal)
-    )
+    ) {
       for (const node of guarded) {
         const { spec } = await client.get<Node>(resources.nodes, { name: node });
         if (
           spec?.unschedulable !== true ||
           (await podsOn(client, node)).some((pod) => pod !== storageOn(node))
-        )
+        ) {
           continue;
+        }
         await client.delete(resources.podDisruptionBudgets, { namespace, name: storageOn(node) });
         guarded.delete(node);
       }
+    }
   }
   const running = operate();
   // `undo` reports the failure.

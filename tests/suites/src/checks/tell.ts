@@ -56,11 +56,13 @@ export async function tell(name: string, story: Story): Promise<void> {
   running.delete(undo);
 
   // One assertion per check that held, which is what the closing line counts.
-  for (const { problems } of checks.filter((check) => check.problems.length === 0))
+  for (const { problems } of checks.filter((check) => check.problems.length === 0)) {
     expect(problems).toEqual([]);
+  }
   const failed = checks.filter(({ problems }) => problems.length > 0);
   if (failed.length > 0) errors.unshift(new Error(failed.flatMap(linesOf).join('\n')));
-  if (errors.length > 0)
+  if (errors.length > 0) {
     throw errors.length === 1 ? errors[0] : new AggregateError(errors, `${name} failed`);
+  }
   if (checks.length === 0) throw new Error(`${name} checked nothing`);
 }

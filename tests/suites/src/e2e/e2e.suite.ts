@@ -11,8 +11,9 @@ const found = findControlPlane();
 
 async function play(name: string, story: Story): Promise<void> {
   if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-  if (found.from === 'kubeconfig')
+  if (found.from === 'kubeconfig') {
     throw new Unavailable('KUBECONFIG is set, and the suites need clusters of their own');
+  }
   await tell(name, story);
 }
 
@@ -22,5 +23,6 @@ const neverSkip = (error: unknown): never => {
     : error;
 };
 
-for (const { name, story, minutes } of stories)
+for (const { name, story, minutes } of stories) {
   test(name, () => play(name, story).catch(neverSkip), minutes * 60_000);
+}

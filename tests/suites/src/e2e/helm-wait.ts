@@ -82,8 +82,9 @@ async function actAsAgent(client: KubeClient, host: Host): Promise<void> {
       (await sendWrites(next.patches, client)).applied &&
       phase === 'Ready' &&
       target !== 'broken'
-    )
+    ) {
       host.runs = target;
+    }
   }
 }
 

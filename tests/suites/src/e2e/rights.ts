@@ -49,8 +49,9 @@ export async function grantAgents(
   pools: readonly string[],
   secrets: readonly string[] = [],
 ): Promise<void> {
-  for (const role of agentManifests({ pools, secrets }))
+  for (const role of agentManifests({ pools, secrets })) {
     await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
+  }
 }
 
 /**
@@ -68,7 +69,8 @@ export async function grantController(
     pools,
   });
   const roles = control.filter(({ apiVersion }) => apiVersion === `${group}/v1`);
-  for (const role of roles)
+  for (const role of roles) {
     await client.create(resourceOf(role.kind ?? ''), role, { fieldValidation: 'Strict' });
+  }
   return `system:serviceaccount:${namespace}:gardener-inplace-controller`;
 }

@@ -47,8 +47,9 @@ async function* rollIn(
   const labels = { pool: vocabulary };
   const callsFile = join(folder, `${vocabulary}.calls`);
   await writeFile(callsFile, '');
-  for (const letter of letters)
+  for (const letter of letters) {
     await stage.addNode(nameOf(letter), labels, ['sh', '-c', update, callsFile, letter]);
+  }
 
   let target = 'v2';
   let strategy: 'AutoInPlaceUpdate' | 'ManualInPlaceUpdate' = 'ManualInPlaceUpdate';
@@ -169,8 +170,9 @@ async function raiseStage({ undo, report }: StoryContext) {
       PAUSE_SECONDS: '2',
     };
     const agent = spawn('sh', [agentExampleFile('agent.sh'), name, ...command], { env });
-    for (const stream of [agent.stdout, agent.stderr])
+    for (const stream of [agent.stdout, agent.stderr]) {
       stream.on('data', (text) => report(String(text).trim()));
+    }
     const closed = once(agent, 'close');
     await undo.add(() => {
       agent.kill();

@@ -27,14 +27,16 @@ export const command: Command = (args) => {
   if (values.help) return showUsage(usage);
   const unknown = positionals.filter((name) => !stories.some((story) => story.name === name));
   if (unknown.length > 0) throw new Error(`unknown story ${unknown.join(', ')}; --help names them`);
-  if (!/^\d{1,9}$/.test(values.seed))
+  if (!/^\d{1,9}$/.test(values.seed)) {
     throw new Error(`--seed takes a whole number, not ${values.seed}`);
+  }
   const asked = stories.filter(
     ({ name }) => positionals.length === 0 || positionals.includes(name),
   );
   const obstacle = obstacleToBuilding(asked.flatMap(({ programs }) => programs));
-  if (values.build && obstacle !== undefined)
+  if (values.build && obstacle !== undefined) {
     console.log(`skipped: ${obstacle}\n0 passed, 0 failed, ${asked.length} skipped`);
+  }
   if (values.build) return 0;
   const options: GardenOptions = { keep: values.keep === true, seed: Number(values.seed) };
   return { pattern: named(asked.map(({ name }) => name)), atOnce: 2, options, stories: 'scenes' };

@@ -41,11 +41,13 @@ export const command: Command = (args, pattern) => {
   if (unknown.length > 0) throw new Error(`unknown scene ${unknown.join(', ')}; --list names them`);
   if (values.help) return showUsage(usage);
   const atOnce = Number(values['at-once']);
-  if (!Number.isInteger(atOnce) || atOnce < 1)
+  if (!Number.isInteger(atOnce) || atOnce < 1) {
     throw new Error(`--at-once takes a number from 1 on, not ${values['at-once']}`);
+  }
   if (values.list) {
-    for (const { name, title, isDefault } of scenes)
+    for (const { name, title, isDefault } of scenes) {
       console.log(`${isDefault ? '*' : ' '} ${name.padEnd(35)} ${title}`);
+    }
     return 0;
   }
   const names = [...positionals, ...(values.figures ? [figures.name] : [])];
@@ -56,11 +58,13 @@ export const command: Command = (args, pattern) => {
     ({ name, isDefault }) =>
       (names.length > 0 ? names.includes(name) : isAll || isDefault) && wanted.test(name),
   );
-  if (asked.length === 0)
+  if (asked.length === 0) {
     throw new Error(`no scene that was asked for matches ${pattern}; --list names them`);
+  }
   const obstacle = obstacleToBuilding(asked.flatMap(programsOf));
-  if (values.build && obstacle !== undefined)
+  if (values.build && obstacle !== undefined) {
     console.log(`skipped: ${obstacle}\n0 passed, 0 failed, ${asked.length} skipped`);
+  }
   if (values.build) return 0;
   const options: InteropOptions = { keep: values.keep === true };
   return { pattern: named(asked.map(({ name }) => name)), atOnce, options, stories: 'scenes' };

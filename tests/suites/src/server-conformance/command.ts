@@ -23,10 +23,11 @@ export const command: Command = async (args) => {
   const titles = [...rows, ...afterForgetting, ...checks]
     .map(({ title }) => title)
     .filter((title) => new RegExp(pattern, 'i').test(title));
-  if (titles.length === 0)
+  if (titles.length === 0) {
     throw new Error(
       `no row or check has ${JSON.stringify(only)} in its title; --list prints the titles`,
     );
+  }
   if (!list) return { pattern };
   console.log(titles.join('\n'));
   return 0;

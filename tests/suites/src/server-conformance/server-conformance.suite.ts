@@ -48,8 +48,9 @@ async function start(): Promise<void> {
   };
   console.log(`test-cluster ${cluster.url} and control plane ${plane.url}`);
   const folder = upstreamFolder();
-  if (folder === undefined)
+  if (folder === undefined) {
     console.log("upstream's own CRDs are not there: those that packages/api ships stand in");
+  }
   await installDefinitions([mine, real], knownDefinitions(folder), undo);
   both = await connect([mine, real], plane.kubectl);
   await undo.add(() => both.close());
@@ -60,8 +61,9 @@ const asking =
   (ask: () => Promise<void>, { isHarmful = false } = {}) =>
   async (): Promise<void> => {
     if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-    if (isHarmful && !plane.isOurs)
+    if (isHarmful && !plane.isOurs) {
       throw new Unavailable('it would harm the cluster of KUBECONFIG');
+    }
     if (interrupted.aborted) throw new Unavailable('the run was interrupted');
     await ask();
   };
@@ -74,22 +76,25 @@ afterAll(() => interrupted.throwIfAborted());
 
 const { rows, afterForgetting, checks } = await everyQuestion();
 const limit = 10 * minutes;
-for (const row of rows)
+for (const row of rows) {
   test.concurrent(
     row.title,
     asking(() => both.compare(row)),
     limit,
   );
+}
 // These run one after the other, each on what the one before left of the server.
-for (const row of afterForgetting)
+for (const row of afterForgetting) {
   test(
     row.title,
     asking(() => both.compare(row), { isHarmful: true }),
     limit,
   );
-for (const { title, run } of checks)
+}
+for (const { title, run } of checks) {
   test(
     title,
     asking(() => run(plane), { isHarmful: true }),
     limit,
   );
+}

@@ -22,12 +22,13 @@ export function startSite(): { readonly url: Promise<string>; stop(): void } {
   ]);
   const url = new Promise<string>((resolve, reject) => {
     let printed = '';
-    for (const stream of [child.stdout, child.stderr])
+    for (const stream of [child.stdout, child.stderr]) {
       stream.setEncoding('utf8').on('data', (text: string) => {
         printed += text;
         const [, address] = /The manual is at (\S+)\n/.exec(printed) ?? [];
         if (address !== undefined) resolve(address);
       });
+    }
     child.on('close', () => reject(new Error(`the site was not built:\n${printed}`)));
   });
   return {

@@ -59,8 +59,9 @@ async function drawDiagrams({ page, open, screenshot }: Reader): Promise<void> {
   expect(paths).toEqual(expect.arrayContaining(['how-it-works.html', 'control/health.html']));
   for (const path of paths) {
     await open(path);
-    for (const figure of await page.locator('figure.diagram').all())
+    for (const figure of await page.locator('figure.diagram').all()) {
       await figure.locator('svg').first().waitFor();
+    }
     await screenshot(basename(path, '.html'));
   }
 }

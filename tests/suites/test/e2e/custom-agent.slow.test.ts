@@ -39,8 +39,9 @@ beforeEach(async () => {
     running: 'v1',
     calls: '',
     token: 'token',
-  }))
+  })) {
     writeFileSync(join(folder, name), text, { mode: 0o700 });
+  }
 });
 
 afterEach(async () => {

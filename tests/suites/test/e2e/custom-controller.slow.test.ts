@@ -30,10 +30,12 @@ describe('examples/custom-controller', () => {
       const stored = (): string => JSON.stringify(cluster.store.list(resources.configMaps));
       cluster.onRequest(({ verb, resource, subresource, name = '' }) => {
         if (verb === 'get' && resource === 'nodes') read.add(name);
-        if (subresource === 'eviction' && !stored().includes(name.replace('store-', '')))
+        if (subresource === 'eviction' && !stored().includes(name.replace('store-', ''))) {
           mistakes.push(`${name} had no slot`);
-        if (/disappeared|no nodes/.test(stored()))
+        }
+        if (/disappeared|no nodes/.test(stored())) {
           mistakes.push('planned before the nodes were listed');
+        }
       });
       const { problems } = await rollWithExample(
         cluster.kubeconfig(),

@@ -65,8 +65,9 @@ describe('without knowing who wrote, the verdicts find', () => {
       join(import.meta.dirname, '../../../../examples/quickstart'),
     );
     const failed: string[] = [];
-    for await (const { title, problems } of verdictChecks(manifests, recording, 0))
+    for await (const { title, problems } of verdictChecks(manifests, recording, 0)) {
       if (problems.length > 0) failed.push(title);
+    }
     expect(failed.filter((title) => title.startsWith('kept'))).toEqual([
       expect.stringContaining(`kept: ${invariant}`),
     ]);

@@ -31,13 +31,14 @@ async function outcomesOf(rows: readonly Row[]): Promise<readonly string[]> {
     'kubectl',
   );
   const outcomes: string[] = [];
-  for (const row of rows)
+  for (const row of rows) {
     outcomes.push(
       await both.compare(row).then(
         () => 'passed',
         ({ message }: Error) => message,
       ),
     );
+  }
   await Promise.all([both.close(), ...clusters.map((cluster) => cluster.stop())]);
   return outcomes;
 }

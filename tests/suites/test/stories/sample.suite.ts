@@ -24,9 +24,10 @@ for (const [name, steps] of Object.entries(stories)) {
   const play = () =>
     tell(name, async function* ({ undo }) {
       await undo.add(() => console.error(`${name} is undone`));
-      for (const step of steps)
+      for (const step of steps) {
         if (typeof step === 'function') await step();
         else yield step;
+      }
     });
   test.concurrent(name, play, name === 'hangs' ? 100 : 600_000);
 }
@@ -34,6 +35,7 @@ for (const [name, steps] of Object.entries(stories)) {
 describe('a server', () => {
   beforeAll(fail(new Error('no server')));
   afterAll(() => console.error('the start is undone'));
-  for (const name of ['unasked', 'cannot-start-1', 'cannot-start-2'])
+  for (const name of ['unasked', 'cannot-start-1', 'cannot-start-2']) {
     test.concurrent(name, async () => undefined);
+  }
 });

@@ -36,11 +36,12 @@ function typeOf({ type, title, enum: values, items }: FieldSchema): string {
   if (type === 'boolean') return type;
   // A title is written for an error message. Some examples would repeat in every row, and VitePress
   // reads bare braces as attributes.
-  if (title !== undefined)
+  if (title !== undefined) {
     return title
       .replace(/^an? /, '')
       .replace(/(?<=^duration|URL) such as .*/, '')
       .replace(/\{.*\}/, '`$&`');
+  }
   if (type === 'array') return typeof items?.type === 'string' ? `list of ${items.type}s` : 'list';
   return [type ?? 'object'].flat().join(' or ');
 }

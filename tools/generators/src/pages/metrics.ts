@@ -18,8 +18,9 @@ interface Metric {
 
 const metricsIn = ({ path, text }: Source): Metric[] =>
   [...text.matchAll(registration)].map(([, dot, type = '', name, , help, rest = '']) => {
-    if (help === undefined)
+    if (help === undefined) {
       throw new Error(`packages/${path}: write the help of ${name} as a string in the call`);
+    }
     const isPoolGauge = dot === '';
     const labels = [...(isPoolGauge ? ['pool'] : []), ...(rest.match(/\w+/g) ?? [])];
     return { cells: [`\`${name}\``, type, codeList(labels), help], isPoolGauge };

@@ -27,10 +27,11 @@ function readDefinitions(folder: string): ReadonlyMap<string, Definition> {
       documentedRule,
     )) {
       const other = definitions.get(id);
-      if (other)
+      if (other) {
         throw new Error(
           `Rule ${id} is defined in both ${other.file} and ${file}. Give one of them a new id.`,
         );
+      }
       definitions.set(id, {
         file: file.replaceAll(sep, '/'),
         reason: comment.replace(/\s*\n\s*\*? ?/g, ' ').trim(),
@@ -113,8 +114,9 @@ function entry(
   { id, sentence, condition, exceptions, source, since }: RuleDescription,
   definition: Definition | undefined,
 ): string {
-  if (!definition)
+  if (!definition) {
     throw new Error(`Rule ${id} has no reason. Write it as a doc comment directly above the rule.`);
+  }
   const own = Object.entries(messages).filter(([key]) => key.split('/')[0] === id);
   return [
     `### ${id}`,
@@ -140,15 +142,17 @@ export function rules(): Generated {
   const unused = [...definitions.keys()].filter(
     (id) => !ruleDescriptions.some((rule) => rule.id === id),
   );
-  if (unused.length > 0)
+  if (unused.length > 0) {
     throw new Error(
       `${unused.join(', ')} would never run. Add it to a list of rules: see docs/maintainers/rules.md.`,
     );
+  }
   const chapterOf = ({ id }: RuleDescription): Chapter | undefined =>
     chapters.find(({ prefix }) => id.startsWith(prefix));
   const homeless = ruleDescriptions.filter((rule) => !chapterOf(rule));
-  if (homeless.length > 0)
+  if (homeless.length > 0) {
     throw new Error(`no chapter for ${homeless.map(({ id }) => id).join(', ')}`);
+  }
   const lines = [
     '# Validation rules',
     '',

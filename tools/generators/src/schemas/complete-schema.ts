@@ -90,11 +90,13 @@ const gepSpellings = new Set([
 function withFields(ours: Schema | undefined, fields: Fields): Schema {
   if (fields === 'any') return ours ?? {};
   // Our types may know more about a string: its allowed values, or that it is a duration.
-  if (typeof fields === 'string')
+  if (typeof fields === 'string') {
     return fields === 'string' && ours?.type?.toString() === 'string' ? ours : scalars[fields];
+  }
   if (Array.isArray(fields)) return { type: ['array'], items: withFields(ours?.items, fields[0]) };
-  if (fields['*'])
+  if (fields['*']) {
     return { type: ['object'], additionalProperties: withFields(undefined, fields['*']) };
+  }
   const { properties = {} } = ours ?? {};
   return {
     type: ['object'],

@@ -26,8 +26,9 @@ const inlineAliases =
       schema.$ref === undefined ? undefined : definitions[schema.$ref.slice(reference.length)];
     if (!target || isClosedObject(target)) return changeInside(schema, inlineAliases(definitions));
     const { $ref: _resolved, quantities, ...beside } = schema;
-    if (quantities !== undefined)
+    if (quantities !== undefined) {
       return { type: 'object', additionalProperties: { type: ['string', 'number'] }, ...beside };
+    }
     return { ...applyInteger(changeInside(target, inlineAliases(definitions))), ...beside };
   };
 

@@ -67,10 +67,11 @@ export function readGoOpenApi(source: string): (name: string) => Schema {
 
   return (name) => {
     const start = source.indexOf(`\nfunc ${name}(`);
-    if (start < 0)
+    if (start < 0) {
       throw new Error(
         `openapi_generated.go does not define ${name}: adapt go-openapi.ts to this release`,
       );
+    }
     const body = source.slice(
       source.indexOf('SchemaProps:', start),
       source.indexOf('\n}\n', start),

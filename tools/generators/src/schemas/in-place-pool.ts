@@ -114,8 +114,9 @@ export function inPlacePoolStructure(structure: Schema, policySchema: Schema): S
     return change?.(changed) ?? changed;
   };
   const result = visit(structure, '');
-  if (pending.size > 0)
+  if (pending.size > 0) {
     throw new Error(`InPlacePool has no field ${[...pending.keys()].join(', ')}`);
+  }
   return result;
 }
 

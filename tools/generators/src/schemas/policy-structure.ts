@@ -83,12 +83,13 @@ function convert(schema: Schema): Schema {
   const types = [type].flat();
   // A duration may be a bare 0. As a bound, that would tell the author of `soak: 600` to write less
   // than 0.
-  if (rest['maximum'] === 0)
+  if (rest['maximum'] === 0) {
     return withRule(
       convert({ ...schema, minimum: undefined, maximum: undefined }),
       'type(self) == string || self == 0',
       'needs a unit, as in 600s or 10m',
     );
+  }
   return {
     ...(type === 'object' && properties === undefined && values === undefined && preserved),
     ...rest,

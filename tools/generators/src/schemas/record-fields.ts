@@ -35,14 +35,17 @@ const customDecoding: Readonly<Record<string, Fields>> = {
 
 function fieldsOf(schema: Schema, resolve: (name: string) => Schema): Fields {
   const { $ref, type, format, items, properties = {}, additionalProperties } = schema;
-  if ($ref !== undefined)
+  if ($ref !== undefined) {
     return customDecoding[$ref.replace(/.*_/, '')] ?? fieldsOf(resolve($ref), resolve);
+  }
   if (schema['x-kubernetes-preserve-unknown-fields'] === true && !schema.properties) return 'any';
-  if (schema['x-kubernetes-int-or-string'] === true)
+  if (schema['x-kubernetes-int-or-string'] === true) {
     return 'pattern' in schema ? 'quantity' : 'int-or-string';
+  }
   if (items) return [fieldsOf(items, resolve)];
-  if (typeof additionalProperties === 'object')
+  if (typeof additionalProperties === 'object') {
     return { '*': fieldsOf(additionalProperties, resolve) };
+  }
   if (type === 'object') return mapValues(properties, (property) => fieldsOf(property, resolve));
   if (type === 'integer') return format === 'int32' ? 'int32' : 'int64';
   if (type === 'string') return format === 'date-time' ? 'time' : 'string';

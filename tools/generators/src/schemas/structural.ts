@@ -41,18 +41,21 @@ const required = ({ required: names = [] }: Schema): object => {
 
 function convert(schema: Schema, definitions: Definitions): object {
   const described = schema.description === undefined ? {} : { description: schema.description };
-  if (schema.$ref !== undefined)
+  if (schema.$ref !== undefined) {
     return {
       ...convert(definitions[schema.$ref.replace('#/definitions/', '')] ?? {}, definitions),
       ...described,
     };
-  if (schema.anyOf !== undefined)
+  }
+  if (schema.anyOf !== undefined) {
     return { ...alternatives(schema.anyOf, definitions), ...described };
+  }
   const [base, ...more] = schema.allOf ?? [];
-  if (base !== undefined)
+  if (base !== undefined) {
     return more.length > 0
       ? { ...open, ...described }
       : { ...convert(base, definitions), ...described };
+  }
   const types = [schema.type ?? []].flat();
   const isNullable = types.includes('null');
   return {
@@ -78,12 +81,13 @@ function alternatives(ways: readonly Schema[], definitions: Definitions): object
 function typed(types: readonly string[], schema: Schema, definitions: Definitions): object {
   const [type, ...more] = types;
   const pattern = schema['pattern'] === undefined ? {} : { pattern: schema['pattern'] };
-  if (more.length > 0)
+  if (more.length > 0) {
     return {
       anyOf: [{ type: 'integer' }, { type: 'string' }],
       'x-kubernetes-int-or-string': true,
       ...pattern,
     };
+  }
   if (type === 'object') return objectOf(schema, definitions);
   if (type === 'array') return { type, items: convert(schema.items ?? {}, definitions) };
   const values = (schema.const === undefined ? schema.enum : [schema.const])?.filter(
@@ -96,8 +100,9 @@ function typed(types: readonly string[], schema: Schema, definitions: Definition
 
 function objectOf(schema: Schema, definitions: Definitions): object {
   const { properties, additionalProperties } = schema;
-  if (properties === undefined && typeof additionalProperties === 'object')
+  if (properties === undefined && typeof additionalProperties === 'object') {
     return { type: 'object', additionalProperties: convert(additionalProperties, definitions) };
+  }
   return {
     type: 'object',
     ...(properties === undefined ? {} : { properties: mapped(properties, definitions) }),

@@ -23,8 +23,12 @@ export function undocumentedIn(content: string): readonly string[] {
   };
   for (const node of ts.createSourceFile('types.ts', content, ts.ScriptTarget.ES2022, true)
     .statements) {
-    if (!(ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) || !isExported(node))
+    if (
+      !(ts.isInterfaceDeclaration(node) || ts.isTypeAliasDeclaration(node)) ||
+      !isExported(node)
+    ) {
       continue;
+    }
     if (!isDocumented(node)) found.push(node.name.text);
     visit(node, node.name.text);
   }

@@ -23,14 +23,16 @@ export async function checkConfigurations(
   for (const file of readdirSync(directory)) {
     const name = basename(file, '.yaml');
     const read = readers[name];
-    if (read === undefined)
+    if (read === undefined) {
       throw new Error(
         `${file} is named after no program; programs are ${Object.keys(readers).join(', ')}`,
       );
+    }
     for (const text of readFileSync(join(directory, file), 'utf8').split(/^---\n/m)) {
       const complaint = await read(text, file);
-      if (complaint !== undefined)
+      if (complaint !== undefined) {
         found.push({ place: `configuration of ${name}`, what: `is no longer taken: ${complaint}` });
+      }
     }
   }
   return found;

@@ -15,11 +15,13 @@ export function changedNames(before: Declarations, after: Declarations): Readonl
   const [old, now] = [before, after].map((tree) => [...tree.values()].flatMap(statementsOf));
   const texts = new Set(now?.map(({ text }) => text));
   const users = new Map<string, Statement[]>();
-  for (const statement of old ?? [])
+  for (const statement of old ?? []) {
     for (const word of statement.words) users.set(word, [...(users.get(word) ?? []), statement]);
+  }
   const changed = new Set((old ?? []).flatMap(({ names, text }) => (texts.has(text) ? [] : names)));
-  for (const name of changed)
+  for (const name of changed) {
     for (const user of users.get(name) ?? []) user.names.forEach((each) => changed.add(each));
+  }
   return changed;
 }
 

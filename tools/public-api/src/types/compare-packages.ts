@@ -55,12 +55,13 @@ export function comparePackages(
           const [was, is] = checker.getTypeOfSymbol([old, current]);
           if (was !== undefined && is !== undefined) compare(was, is, 'gives', place);
         }
-        if ((old.flags & type) !== 0)
+        if ((old.flags & type) !== 0) {
           types.push([
             place,
             checker.getDeclaredTypeOfSymbol(old),
             checker.getDeclaredTypeOfSymbol(current),
           ]);
+        }
       }
     }
     // Functions showed which way most types travel; what none of them speaks of may travel both

@@ -59,12 +59,14 @@ function compareSignature(
     else if (arguments_ === 'gives' && !isNeeded && wasNeeded) tell(inner, 'may be missing now');
     else if (was !== undefined && is !== undefined) compare(was, is, arguments_, inner);
   });
-  if (arguments_ === 'takes')
+  if (arguments_ === 'takes') {
     now.slice(old.length).forEach((parameter, index) => {
       const isRest = after.hasRestParameter && old.length + index === now.length - 1;
-      if (!canBeLeftOut(trees, parameter, isRest))
+      if (!canBeLeftOut(trees, parameter, isRest)) {
         tell(`${place}(${parameter.name})`, 'is new and must be given');
+      }
     });
+  }
   const was = checker.getReturnTypeOfSignature(before);
   const is = checker.getReturnTypeOfSignature(after);
   if (was !== undefined && is !== undefined) compare(was, is, role, `${place}()`);

@@ -76,8 +76,9 @@ export function createComparison(trees: Trees): Comparison {
       if (
         isDeferred(part) &&
         targets.some((each) => textOf(checker, each) === textOf(checker, part))
-      )
+      ) {
         continue;
+      }
       if (role === 'gives' && isCode(part) && targets.some(isCode)) continue;
       if (!isObject(part)) {
         if (!checker.isTypeAssignableTo(part, target)) tell(place, lost(part, target, role));
@@ -87,8 +88,11 @@ export function createComparison(trees: Trees): Comparison {
       const counterpart = chooseCounterpart(trees, part, targets.filter(isObject));
       if (counterpart === undefined) {
         if (!checker.isTypeAssignableTo(part, target)) tell(place, lost(part, target, role));
-      } else if (role === 'gives') compareObjects(counterpart, part, role, place);
-      else compareObjects(part, counterpart, role, place);
+      } else if (role === 'gives') {
+        compareObjects(counterpart, part, role, place);
+      } else {
+        compareObjects(part, counterpart, role, place);
+      }
     }
   };
 
@@ -104,7 +108,7 @@ export function createComparison(trees: Trees): Comparison {
     const kind = kindOf(checker, before, packageOf);
     if (kind === 'list' || kind === 'foreign') return compareArguments(before, after, role, place);
     const calls = [callsOf, constructorsOf] as const;
-    for (const signaturesOf of calls)
+    for (const signaturesOf of calls) {
       compareSignatures(
         comparison,
         signaturesOf(checker, before),
@@ -112,6 +116,7 @@ export function createComparison(trees: Trees): Comparison {
         role,
         place,
       );
+    }
     compareProperties(before, after, role, place);
     compareIndexes(before, after, role, place);
   };
@@ -146,28 +151,35 @@ export function createComparison(trees: Trees): Comparison {
       const is = types[2 * index + 1];
       const inner = `${place}.${property.name}`;
       const [source, target] = role === 'gives' ? [counterpart, property] : [property, counterpart];
-      if (isOptional(source) && !isOptional(target))
+      if (isOptional(source) && !isOptional(target)) {
         tell(inner, role === 'gives' ? 'may be missing now' : 'must be given now');
-      else if (was !== undefined && is !== undefined) compare(was, is, role, inner);
+      } else if (was !== undefined && is !== undefined) {
+        compare(was, is, role, inner);
+      }
     });
-    if (role === 'takes')
-      for (const property of now.values())
+    if (role === 'takes') {
+      for (const property of now.values()) {
         if (!isOptional(property)) tell(`${place}.${property.name}`, 'is new and must be given');
+      }
+    }
   };
 
   const compareIndexes = (before: Type, after: Type, role: Role, place: string): void => {
     const now = checker.getIndexInfosOfType(after);
     for (const { keyType, valueType } of checker.getIndexInfosOfType(before)) {
       const counterpart = now.find((info) => info.keyType.id === keyType.id);
-      if (counterpart === undefined)
+      if (counterpart === undefined) {
         tell(place, `no longer has any ${textOf(checker, keyType)} as a key`);
-      else compare(valueType, counterpart.valueType, role, `${place}[${textOf(checker, keyType)}]`);
+      } else {
+        compare(valueType, counterpart.valueType, role, `${place}[${textOf(checker, keyType)}]`);
+      }
     }
   };
 
   const tell: Comparison['tell'] = (place, what) => {
-    if (!differences.some((each) => each.place === place && each.what === what))
+    if (!differences.some((each) => each.place === place && each.what === what)) {
       differences.push({ place, what });
+    }
   };
 
   const comparison: Comparison = {

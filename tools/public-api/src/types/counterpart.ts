@@ -12,8 +12,9 @@ export function kindOf(
 ): Kind {
   if (isList(checker, type)) return 'list';
   const symbol = type.getSymbol();
-  if (symbol !== undefined && !symbol.name.startsWith('__') && packageOf(symbol) === undefined)
+  if (symbol !== undefined && !symbol.name.startsWith('__') && packageOf(symbol) === undefined) {
     return 'foreign';
+  }
   return callsOf(checker, type).length > 0 ? 'function' : 'record';
 }
 

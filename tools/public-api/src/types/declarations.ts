@@ -41,8 +41,9 @@ export function readDeclarations(checkout: string, prepare = bare): Declarations
   const packages = join(checkout, 'packages');
   const allEntries = readdirSync(packages).flatMap((name) => furtherEntries(packages, name));
   const entries = allEntries.filter(([entry]) => !isUnsupported(entry));
-  if (entries.length > 0)
+  if (entries.length > 0) {
     found.set(entriesFile, `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`);
+  }
   const paths = new Map(allEntries);
   const waiting = [
     ...readdirSync(packages).map((name) => `${name}/index.d.ts`),

@@ -10,8 +10,9 @@ const question = new RegExp(`^(?:${questionWords.split(/\s+/).join('|')})(?:[A-Z
 
 /** A wrapped yes or no misleads under any name that does not mention the wrapper. */
 function misleads(name: string, returned: string): boolean {
-  if (question.test(name))
+  if (question.test(name)) {
     return !/^(?:boolean(?: \| undefined)?|Promise<boolean>)$/.test(returned);
+  }
   const wrapper = /^(Result|Reading)<boolean>$/.exec(returned)?.[1];
   return wrapper !== undefined && !name.endsWith(wrapper);
 }
@@ -38,8 +39,9 @@ export function misleadingNames(declarations: Declarations): readonly string[] {
         const symbol = resolve(exported);
         const [type] = checker.getTypeOfSymbol([symbol]);
         const returned = type && resultsOf(checker, type).find((each) => misleads(name, each));
-        if (returned === undefined || isDeprecated(declarations, packageOf(symbol), name))
+        if (returned === undefined || isDeprecated(declarations, packageOf(symbol), name)) {
           return [];
+        }
         return `${entry}: ${name} reads like a yes or a no, but returns ${returned}; name it after what it returns`;
       }),
     );

@@ -82,8 +82,9 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
       const snapshot = snapshotWith(policy);
       const { status, decisions, blocker } = planInPlacePool(snapshot, now);
       warnAhead(call, snapshot, absence);
-      if (blocker?.code === 'POOL_INVALID')
+      if (blocker?.code === 'POOL_INVALID') {
         writeLine(call.stderr, `warning: pool ${name}: ${shorten(blocker.detail)}`);
+      }
       return { decisions: [...recording(stored, status), ...decisions] };
     },
     pause: () => ({ store: 'target', resource: resources.inPlacePools, objects: [stored] }),
@@ -141,8 +142,9 @@ function errorsInStatus(
 function doubtAbout({ metadata, status }: InPlacePool): Doubt | undefined {
   const seen = status?.observedGeneration;
   // Only a manifest that has not been applied has no generation.
-  if (metadata?.generation === undefined || (seen !== undefined && seen >= metadata.generation))
+  if (metadata?.generation === undefined || (seen !== undefined && seen >= metadata.generation)) {
     return undefined;
+  }
   const detail = `no controller has seen ${seen === undefined ? '' : 'the last change of '}this pool`;
   return {
     detail,
@@ -159,8 +161,9 @@ function absenceOf(
   // A controller without leader election may have followed the one that left the Lease behind.
   const isAfterLease = (time = ''): boolean =>
     Date.parse(time) > Date.parse(lease.since) + lastWritesMilliseconds;
-  if (status?.conditions?.some(({ lastTransitionTime }) => isAfterLease(lastTransitionTime)))
+  if (status?.conditions?.some(({ lastTransitionTime }) => isAfterLease(lastTransitionTime))) {
     return undefined;
+  }
   const summary = 'no controller is active';
   const detail = `${summary}: the Lease ${lease.namespace}/${lease.name} was last renewed at ${lease.since}`;
   return { summary, detail, help: 'find out why', namespace: lease.namespace };
@@ -244,8 +247,9 @@ function warnAhead(call: Call, snapshot: Snapshot, absence: Doubt | undefined): 
     ...refused,
     ...review.warnings,
     ...lostFeatures(snapshot, commandsFor(call, '')),
-  ])
+  ]) {
     writeLine(stderr, `warning: pool ${nameOf(pool)}: ${warning}`);
+  }
 }
 
 /**
@@ -260,8 +264,9 @@ function forecastInOrder(
   const ends = new Map<string, number>();
   function endOf(name: string): number {
     const pool = objects.inPlacePools?.find((each) => nameOf(each) === name);
-    if (pool !== undefined && !ends.has(name))
+    if (pool !== undefined && !ends.has(name)) {
       forecast(pool, isForAll ? given : { ...given, policy: undefined, changes: undefined });
+    }
     return ends.get(name) ?? Infinity;
   }
   function forecast(pool: InPlacePool, options: ForecastPoolOptions): PoolForecast {
@@ -274,8 +279,9 @@ function forecastInOrder(
       ...options,
       afterEndsAt,
     });
-    if (result.rollout.isComplete)
+    if (result.rollout.isComplete) {
       ends.set(nameOf(pool), Date.parse(result.rollout.endsAt ?? result.rollout.now));
+    }
     return result;
   }
   return forecast(last, given);

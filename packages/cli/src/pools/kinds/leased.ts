@@ -121,8 +121,9 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
         : { store: 'target', resource: resources.leases, objects: [lease] },
     setAside(node, decision, { now }) {
       const result = setAsideWrite(source, node, decision, { lease, now });
-      if (setAside !== undefined && Object.hasOwn(setAside, node))
+      if (setAside !== undefined && Object.hasOwn(setAside, node)) {
         refuse(`sets ${node} aside itself`, 'change its option setAside');
+      }
       return steering === undefined && result.ok ? refuse() : result;
     },
   };
@@ -150,11 +151,12 @@ function withHelpForLabels(plan: NodesPlan, { labels }: LeasedPool): NodesPlan {
 }
 
 function doubtAbout({ doubt, labels }: LeasedPool, nodes: readonly Node[]): Doubt | undefined {
-  if (doubt !== undefined)
+  if (doubt !== undefined) {
     return {
       detail: doubt,
       help: 'check that its program is running, and upgrade it and kubectl inplace',
     };
+  }
   const isGardeners = ({ metadata: { labels: has = {} } = {} }: Node): boolean =>
     marks.pool in has && Object.entries(labels).every(([key, value]) => has[key] === value);
   const left = nodes.filter(isGardeners).map(nameOf);

@@ -176,8 +176,9 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
       blocker = node.blocker,
       phase,
     } = byName.get(node.missingNode ?? node.node) ?? {};
-    if (node.phase === 'Candidate' && phase === 'Draining')
+    if (node.phase === 'Candidate' && phase === 'Draining') {
       return { ...node, phase, waitsFor, blocker };
+    }
     const isKnownBetter =
       node.waitsFor === 'MANUAL' ? waitsFor !== 'SELECTION' : recordedReasons.includes(waitsFor);
     return isKnownBetter ? { ...node, waitsFor, blocker } : node;

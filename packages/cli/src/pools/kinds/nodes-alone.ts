@@ -52,8 +52,9 @@ export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
   const aboutHolds = (call: Call): string | undefined =>
     mayGardenerSelect && showsHeldNode(call, source) ? holdsMayBeIgnored : undefined;
   function withoutMachines({ command, flags }: Call): string | undefined {
-    if (source.isRolling && facts.lease === undefined && command in assumptions)
+    if (source.isRolling && facts.lease === undefined && command in assumptions) {
       return `no machines are visible, so ${assumptions[command]}`;
+    }
     const isWide = command === 'status' && flags.output === 'wide';
     return isWide
       ? "no machines are visible, and nodes do not show a pool's strategy, maxUnavailable or timeouts"
@@ -128,8 +129,11 @@ function isSelectedOnlyByRoll({ name, members }: NodePool, objects: ClusterObjec
   const stored = readConductorRecord(conductorFacts(objects, name).lease);
   const record = stored.ok ? stored.value : undefined;
   if (record === undefined || record.endedAt !== undefined) return false;
-  if ([...record.slots, ...record.finished].some(({ foreignRound }) => foreignRound !== undefined))
+  if (
+    [...record.slots, ...record.finished].some(({ foreignRound }) => foreignRound !== undefined)
+  ) {
     return false;
+  }
   // The record misses what was selected after roll was interrupted.
   const recorded = new Set(record.slots.map(({ node }) => node));
   return members.every((member) => !member.marks.selected || recorded.has(member.name));

@@ -42,8 +42,9 @@ it.each(cases)(
 
     const texts = [status, reason, ...(found === undefined ? [] : [found])];
     const mayAddReplicas = ways.flat().includes('addReplicas');
-    if (!mayAddReplicas)
+    if (!mayAddReplicas) {
       expect(texts.filter((text) => /(add|at least \d+) replicas/.test(text))).toEqual([]);
+    }
     for (const name of way) {
       const { words, act }: Remedy = remedies[name];
       for (const text of texts) expect(text).toMatch(words);

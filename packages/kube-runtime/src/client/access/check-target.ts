@@ -98,11 +98,12 @@ export const checkTarget = ({
     : ['as-uid', 'as-groups', 'as-user-extra'].filter(
         (field) => Object.keys(given[field] ?? {}).length > 0,
       );
-  if (stray !== undefined)
+  if (stray !== undefined) {
     throw new KubeError({
       code: 0,
       reason: 'ClientConfiguration',
       message: `${stray} of the kubeconfig's user needs the field "as"`,
     });
+  }
   check('exec', (user as { readonly exec?: object | null }).exec ?? {}, pluginFields);
 };

@@ -106,8 +106,9 @@ export const createExecCredentialSource = (
         current !== undefined &&
         !rejected &&
         clock.now() < current.expires - expiryMarginMilliseconds
-      )
+      ) {
         return Promise.resolve(current.credential);
+      }
       const mine = renew().finally(() => {
         if (running === mine) running = undefined;
       });
@@ -143,8 +144,9 @@ const read = (
   const token = text(status?.token);
   const certificate = text(status?.clientCertificateData);
   const key = text(status?.clientKeyData);
-  if (token === undefined && (certificate === undefined || key === undefined))
+  if (token === undefined && (certificate === undefined || key === undefined)) {
     throw failed(`the credential plugin ${command} returned no credential`);
+  }
   const expires = Date.parse(text(status?.expirationTimestamp) ?? '');
   return {
     credential: {
@@ -172,16 +174,18 @@ const run = (
       interactiveMode,
       installHint,
     } = plugin;
-    if (command === undefined || command === '')
+    if (command === undefined || command === '') {
       return reject(failed('the kubeconfig has no command for its credential plugin'));
+    }
     if (signal.aborted) return reject(failed(`the credential plugin ${command} was stopped`));
     const interactive = interactiveMode !== 'Never' && process.stdin.isTTY === true;
-    if (interactiveMode === 'Always' && !interactive)
+    if (interactiveMode === 'Always' && !interactive) {
       return reject(
         failed(
           `the credential plugin ${command} is interactive: run the command in a terminal without redirecting its input`,
         ),
       );
+    }
     const spec = { interactive, ...(cluster !== undefined && { cluster }) };
     const child = spawn(command, [...(args ?? [])], {
       env: {

@@ -20,8 +20,9 @@ export const createFileCache = (clock: Clock = systemClock): FileCache => {
   return {
     read: (path) => {
       const known = cached.get(path);
-      if (known !== undefined && clock.monotonic() - known.at < freshMilliseconds)
+      if (known !== undefined && clock.monotonic() - known.at < freshMilliseconds) {
         return known.content;
+      }
       const content = readFile(path, 'utf8').catch((failure: { readonly code?: string }) => {
         throw new KubeError({
           code: 0,

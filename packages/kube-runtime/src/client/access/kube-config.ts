@@ -58,12 +58,13 @@ export const isKubeConfigShape = (value: unknown): value is KubeConfigShape =>
  */
 export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environment): Access => {
   const cluster = config.getCurrentCluster();
-  if (cluster === null)
+  if (cluster === null) {
     throw new KubeError({
       code: 0,
       reason: 'ClientConfiguration',
       message: 'the KubeConfig has no current cluster',
     });
+  }
   const plugin = (config.getCurrentUser()?.exec ?? undefined) as ExecPlugin | undefined;
   const exec =
     plugin && createExecCredentialSource(plugin, () => clusterInfoOf(keptOf(cluster)), env);

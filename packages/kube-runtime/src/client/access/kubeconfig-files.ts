@@ -62,8 +62,9 @@ export const accessThroughFiles = async (
       next === undefined ||
       next.cluster.server !== target.cluster.server ||
       JSON.stringify(next) === JSON.stringify(target)
-    )
+    ) {
       return;
+    }
     current = await open(next);
     target = next;
   };

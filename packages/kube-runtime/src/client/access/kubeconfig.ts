@@ -68,8 +68,9 @@ const isByte = (value: unknown): value is number =>
  * Data may be a list of bytes.
  */
 const asInGo = (value: unknown, field: string): unknown => {
-  if (field.endsWith('-data') && Array.isArray(value) && value.length > 0 && value.every(isByte))
+  if (field.endsWith('-data') && Array.isArray(value) && value.length > 0 && value.every(isByte)) {
     return Buffer.from(value).toString('base64');
+  }
   if (field === 'extensions' && Array.isArray(value)) return value.filter((item) => item !== null);
   if (field === 'args' && Array.isArray(value)) return value.map((item: unknown) => item ?? '');
   return ['exec', 'as-user-extra'].includes(field) && isRecord(value) ? withoutEmpty(value) : value;
@@ -91,8 +92,9 @@ const named = <T>(list: unknown, key: string): ReadonlyMap<string, T> => {
   const entries = new Map<string, T>();
   for (const entry of Array.isArray(list) ? list.filter(isRecord) : []) {
     const name = entry['name'] ?? '';
-    if (typeof name === 'string' && !entries.has(name))
+    if (typeof name === 'string' && !entries.has(name)) {
       entries.set(name, withoutEmpty(isRecord(entry[key]) ? entry[key] : {}) as T);
+    }
   }
   return entries;
 };
@@ -211,22 +213,26 @@ export const targetOf = (
   name = config['current-context'],
 ): KubeconfigTarget => {
   // Without a context, kubectl takes the cluster and the user that have no name.
-  if (name === undefined && !config.clusters.has(''))
+  if (name === undefined && !config.clusters.has('')) {
     throw unusable('the kubeconfig has no current context');
+  }
   const context = name === undefined ? {} : config.contexts.get(name);
-  if (context === undefined)
+  if (context === undefined) {
     throw unusable(`the kubeconfig has no context ${JSON.stringify(name)}`);
+  }
   const cluster = config.clusters.get(context.cluster ?? '');
-  if (cluster === undefined)
+  if (cluster === undefined) {
     throw unusable(
       `context ${JSON.stringify(name)} refers to the unknown cluster ${JSON.stringify(context.cluster ?? '')}`,
     );
+  }
   const needsNoUser = context.user === undefined || /^http:/i.test(String(cluster.server));
   const user = config.users.get(context.user ?? '') ?? (needsNoUser ? {} : undefined);
-  if (user === undefined)
+  if (user === undefined) {
     throw unusable(
       `context ${JSON.stringify(name)} refers to the unknown user ${JSON.stringify(context.user ?? '')}`,
     );
+  }
   checkTarget({ context, cluster, user });
   return { context, cluster, user };
 };

@@ -50,10 +50,12 @@ export const openAccess = async (
     return accessThroughKubeConfig(kubeconfig, env);
   }
   if (kubeconfig === undefined) return accessFromSurroundings(context, env, accountFolder);
-  if (typeof kubeconfig !== 'string')
+  if (typeof kubeconfig !== 'string') {
     throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
-  if (isText(kubeconfig))
+  }
+  if (isText(kubeconfig)) {
     return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context), env);
+  }
   const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) =>
     accessToTarget(target, env),
   );
@@ -183,8 +185,9 @@ const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =
 const addressOf = ({ cluster, user }: KubeconfigTarget): string => {
   const { server = '' } = cluster;
   if (server === '' || /^[a-z][a-z0-9+.-]*:\/\//i.test(server)) return server;
-  if (/\/./.test(server))
+  if (/\/./.test(server)) {
     throw unusable(`the server address ${quotedAddress(server)} is neither a URL nor host:port`);
+  }
   const hasCertificate =
     hasAuthority({ cluster }) ||
     Boolean(user['client-certificate'] ?? user['client-certificate-data']);

@@ -78,8 +78,9 @@ export const quotedAddress = (text: string): string =>
 export const serverUrl = (text: string, insecure: boolean): URL => {
   if (!URL.canParse(text)) throw unusable(`the server address ${quotedAddress(text)} is not a URL`);
   const url = new URL(text);
-  if (url.protocol !== 'https:' && url.protocol !== 'http:')
+  if (url.protocol !== 'https:' && url.protocol !== 'http:') {
     throw unusable(`the server address ${url.origin} is neither https nor http`);
+  }
   if (url.protocol === 'http:' && !insecure && !isLoopback(url.hostname)) {
     throw unusable(`plain http to ${url.host} would send credentials unencrypted; use https`);
   }

@@ -36,8 +36,9 @@ export const readRoots = async (
   env: NodeJS.ProcessEnv,
   listed: ListRoots | undefined,
 ): Promise<string | undefined> => {
-  if (listed !== undefined)
+  if (listed !== undefined) {
     return [...new Set([...listed('default'), ...listed('system')])].join('\n');
+  }
   const ofSystem = [
     ...(await firstOf(env['SSL_CERT_FILE'] ? [env['SSL_CERT_FILE']] : bundles)),
     ...(await allIn(env['SSL_CERT_DIR'])),

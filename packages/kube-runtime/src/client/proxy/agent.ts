@@ -66,8 +66,9 @@ export const agentFor = (
   if (!isSecure && proxy.address.protocol.startsWith('http')) {
     agent.addRequest = (request, target) => {
       request.path = `${server.origin}${request.path}`;
-      for (const [name, value] of Object.entries(loginHeaders(proxy)))
+      for (const [name, value] of Object.entries(loginHeaders(proxy))) {
         request.setHeader(name, value);
+      }
       add(request, target);
     };
   }

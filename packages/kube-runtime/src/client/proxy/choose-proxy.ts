@@ -47,8 +47,9 @@ export const proxyFor = (server: URL, env: Environment, proxyUrl?: string): Prox
   if (
     server.hostname === 'localhost' ||
     exceptions.some((exception) => matches(server, exception.trim()))
-  )
+  ) {
     return undefined;
+  }
   return readProxy(text.includes('://') ? text : `http://${text}`, name);
 };
 

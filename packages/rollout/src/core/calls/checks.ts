@@ -46,7 +46,7 @@ export function probesOf(
       answer !== undefined &&
       age > -answerLifetime &&
       age <= answerLifetime + timeoutOfAction(action)
-    )
+    ) {
       return {
         ...probe,
         isFresh: true,
@@ -54,6 +54,7 @@ export function probesOf(
           ? { state: 'passed' }
           : { state: 'failed', detail: detailOf(answer) }),
       };
+    }
     const stored = progress?.checks?.find(
       (each) => each.name === action.name && each.when === when && each.node === node,
     );

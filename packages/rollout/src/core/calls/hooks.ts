@@ -78,8 +78,9 @@ function eventOf(
   if (
     keptSlot === undefined &&
     (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))
-  )
+  ) {
     return 'before';
+  }
   if (told === undefined || isFinal(told)) return told;
   return found?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true
     ? 'updated'
@@ -139,8 +140,12 @@ export function hookCall(
   entries: readonly HookedNode[],
 ): Call | undefined {
   const entry = nextHooked(entries);
-  if (entry === undefined || !given.progress?.hooks?.some((stored) => idOf(stored) === idOf(entry)))
+  if (
+    entry === undefined ||
+    !given.progress?.hooks?.some((stored) => idOf(stored) === idOf(entry))
+  ) {
     return undefined;
+  }
   const { node, target, event, due } = entry;
   const action = given.policy.hooks!.find(({ name }) => name === due[0])!;
   // A node that only its checks hold back is not away. They may be waiting for this very hook.

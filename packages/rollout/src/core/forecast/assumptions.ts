@@ -39,8 +39,9 @@ export function assume(
 ): Assumed {
   const begun = requireTime(assumptions?.now, `${caller}: now`);
   const { minutesPerNode, maximumRounds = 10_000 + 4 * known.size } = assumptions;
-  if (minutesPerNode !== undefined && !(minutesPerNode >= 0 && minutesPerNode < 1e9))
+  if (minutesPerNode !== undefined && !(minutesPerNode >= 0 && minutesPerNode < 1e9)) {
     throw new TypeError(`${caller}: minutesPerNode must be a number of minutes, such as 10.`);
+  }
   const { expected, loadBalancerDelay } = known.rules;
   const median = known.durations.toSorted((a, b) => a - b)[Math.floor(known.durations.length / 2)];
   const perNode = Math.round(

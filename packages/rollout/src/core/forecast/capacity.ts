@@ -68,9 +68,11 @@ export class Capacity {
     const put = (set: Set<SimulatedNode>) => (change > 0 ? set.add(each) : set.delete(each));
     const hasSlot = each.state === 'updating' || each.state === 'failed';
     const isDown = each.isDown === true || (each.state === 'waiting' && !each.isWorking);
-    if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown))
+    if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown)) {
       tally.available += change;
-    else put(hasSlot ? tally.selected : tally.down);
+    } else {
+      put(hasSlot ? tally.selected : tally.down);
+    }
     if (each.hasTarget) tally.updated += change;
     else put(tally.outdated);
   }
@@ -150,8 +152,9 @@ export class Capacity {
         (tally) =>
           tally.group.surge > 0 && tally.isRolling && tally.joining + lacking(tally).length > 0,
       )
-    )
+    ) {
       return undefined;
+    }
     const down = this.all.flatMap(lacking).map(withOutage);
     return down.length === 0
       ? blocked('WAITING_FOR_SURGE', 'surge nodes come first and have not joined yet')

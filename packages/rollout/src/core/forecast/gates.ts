@@ -61,8 +61,9 @@ function firstOpening(
   for (let extensions = 0; extensions < mostExtensions; extensions += 1) {
     const found = ask(now);
     if (found === undefined) return { opensAt: now };
-    if (found.until === undefined || endOfWait(found, Date.parse(now)) === Infinity)
+    if (found.until === undefined || endOfWait(found, Date.parse(now)) === Infinity) {
       return { lasting: found };
+    }
     now = found.until;
   }
   return { lasting: ask(from) };
@@ -172,9 +173,11 @@ export class NodeWaits {
   /** The first end after `time` that is waited for. */
   nextEnd(time: number, withHolds: boolean): number {
     let next = Infinity;
-    for (const { blocker, end, extensions } of this.timed.values())
-      if (end > time && extensions < mostExtensions && isWaitedFor(blocker, withHolds))
+    for (const { blocker, end, extensions } of this.timed.values()) {
+      if (end > time && extensions < mostExtensions && isWaitedFor(blocker, withHolds)) {
         next = Math.min(next, end);
+      }
+    }
     return next;
   }
 }

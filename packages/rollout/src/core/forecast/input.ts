@@ -161,15 +161,17 @@ const isRetried = (each: RolloutNode): boolean =>
 function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
   const { marks: found, phase, isUpdated } = each;
   const since = found.claim?.since ?? found.reasonSince;
-  if (!holdsSlot(phase))
+  if (!holdsSlot(phase)) {
     return isUpdated
       ? { stage: 'over' }
       : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
+  }
   // A drain is called off if the pool has returned to the node's version.
-  if (phase === 'Draining')
+  if (phase === 'Draining') {
     return isUpdated && found.claim?.target !== each.target
       ? { stage: 'over' }
       : { stage: 'draining', since };
+  }
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
   if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };

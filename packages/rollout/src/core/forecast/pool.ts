@@ -68,8 +68,9 @@ export class SimulatedPool {
     }
     for (const each of this.nodes.values()) this.capacity.count(each, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
-    for (const each of waiting)
+    for (const each of waiting) {
       if (isByPerson(each) && each.isBlocked !== true) this.chosen.add(each);
+    }
     const behind = new Set(
       context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name),
     );
@@ -252,8 +253,9 @@ export class SimulatedPool {
     this.put(name, again === undefined ? back : this.asWaiting({ ...back, ...again }));
     this.ends.delete(name);
     if (again !== undefined && isAutomatic(each)) this.queues.add(this.nodes.get(name)!);
-    if (again === undefined && minReadySeconds > 0 && !isDown && !this.notBack.has(name))
+    if (again === undefined && minReadySeconds > 0 && !isDown && !this.notBack.has(name)) {
       this.notBack.set(name, end + minReadySeconds * 1000);
+    }
   }
 
   private decide(surplus: readonly SimulatedNode[], unproven: readonly string[]): Starts {
@@ -313,8 +315,9 @@ export class SimulatedPool {
           room.free < cost ||
           reserved.shortage(nameOf(node)) !== undefined ||
           !mayGo(node)
-        )
+        ) {
           continue;
+        }
         left.set(each.group, { ...room, free: room.free - cost, remaining: room.remaining - 1 });
         reserved.reserve(nameOf(node));
         yield node;
@@ -372,8 +375,9 @@ export class SimulatedPool {
         isReady(node) &&
         group.surge > 0 &&
         (blocker !== undefined || skipped.has(nameOf(node)));
-      if (!isKept && (state === 'failed' || isDown === true || this.capacity.hasSpare))
+      if (!isKept && (state === 'failed' || isDown === true || this.capacity.hasSpare)) {
         this.put(nameOf(node), undefined);
+      }
     }
     return this.nodes.size < size;
   }

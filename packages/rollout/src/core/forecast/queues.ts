@@ -74,15 +74,17 @@ class Queue {
         short === undefined
           ? found.push(each) >= count
           : this.users.get(short.budget) === this.nodes.size
-      )
+      ) {
         break;
+      }
     }
     return found;
   }
 
   private countUser({ node }: SimulatedNode, change: number): void {
-    for (const budget of this.budgets.of(nameOf(node)))
+    for (const budget of this.budgets.of(nameOf(node))) {
       this.users.set(budget, (this.users.get(budget) ?? 0) + change);
+    }
   }
 }
 

@@ -99,13 +99,15 @@ export class ForecastRecorder {
       reason: sentenceOf(blocker),
       blocker,
     });
-    if (failures.has(name) || state === 'failed')
+    if (failures.has(name) || state === 'failed') {
       return stays('failed', failures.get(name) ?? failureReason(name, 'its update failed'));
-    if (state !== 'done')
+    }
+    if (state !== 'done') {
       return stays(
         'left',
         whyLeft(name) ?? blocked('SLOT', 'the simulation ended before its turn'),
       );
+    }
     const update = this.updates.get(name);
     if (update === undefined) return { ...facts, outcome: 'done' };
     const [from, to] = update.span;

@@ -57,14 +57,16 @@ export function simulate(
     const name = nameOf(node);
     if (state !== 'updating' || obstacle !== undefined) continue;
     const begins = restarts.get(name) ?? assumed.begun;
-    if (stage === 'over' || isApplied === true) pool.start(name, begins);
-    else
+    if (stage === 'over' || isApplied === true) {
+      pool.start(name, begins);
+    } else {
       pool.start(
         name,
         stage === 'granted'
           ? recorder.start(name, begins)
           : recorder.resume(name, since ?? started.get(name)),
       );
+    }
   }
 
   for (
@@ -73,11 +75,12 @@ export function simulate(
   ) {
     const decided = pool.advance(time);
     recorder.note(decided);
-    for (const name of decided.start)
+    for (const name of decided.start) {
       pool.start(
         name,
         pool.nodes.get(name)!.isApplied === true ? time : recorder.start(name, time),
       );
+    }
     // After a change the gates are asked again at once, as they are in a cluster.
     if (decided.hasChanged) continue;
     time = nextTime(pool, decided);

@@ -48,8 +48,9 @@ function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blo
     const binding =
       canGiveBack && deadlock === undefined ? undefined : disruptions.binding(eviction);
     if (binding !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(binding), binding);
-    if (needsRoom && blocker?.code === 'BUDGET_USED_UP')
+    if (needsRoom && blocker?.code === 'BUDGET_USED_UP') {
       return blocked('BUDGET_IN_USE', causeOf(blocker), outlastsUpdates(eviction) ? blocker : {});
+    }
   }
   return undefined;
 }
@@ -102,8 +103,9 @@ function usedByUpdates(
  * themselves behind the cordon.
  */
 function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
-  if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name))
+  if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) {
     return undefined;
+  }
   const found = rollout.disruptions
     .on(name)
     .find(
@@ -238,8 +240,9 @@ export function* fitting(
   let isFirst = true;
   for (const { each, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
     // The first has been checked already, and may be forced.
-    if ((!isFirst && (resists || reservations.shortage(each.name) !== undefined)) || !take(each))
+    if ((!isFirst && (resists || reservations.shortage(each.name) !== undefined)) || !take(each)) {
       continue;
+    }
     reservations.reserve(each.name);
     isFirst = false;
     yield each.node;

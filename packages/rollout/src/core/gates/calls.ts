@@ -31,8 +31,9 @@ export function decideCalls(
   seen: Observation,
   next: readonly string[],
 ): CallGate {
-  if (!given.rules.hasCalls)
+  if (!given.rules.hasCalls) {
     return { start: next, calls: [], stored: { checks: undefined, hooks: undefined } };
+  }
   const { context, keptSlots, tracks, progress } = seen;
   const facts = { given, context, keptSlots };
   const announced = next.filter((name) => isAnnounced(given, name));

@@ -234,8 +234,9 @@ function* admit(
   };
   // A closed node that cannot start now still uses the limit of its group.
   const idle = closed.filter((name) => !ordered.some((node) => nameOf(node) === name));
-  for (const each of idle.length > 0 ? rollout.nodes : [])
+  for (const each of idle.length > 0 ? rollout.nodes : []) {
     if (idle.includes(each.name) && each.isWorking) takeRoom(each, () => true);
+  }
   yield* fitting(
     rollout,
     [...nodes.filter((each) => !isLast(each)), ...nodes.filter(isLast)],

@@ -36,8 +36,13 @@ export function turnsOf(
 ): Turns {
   const { nodes, freeSlots, isStopped, restartsOpenNodes, rules, time, now } = context;
   const { closed = [] } = progress;
-  if (closed.length === 0 || isStopped === true || (blocker !== undefined && needsPerson(blocker)))
+  if (
+    closed.length === 0 ||
+    isStopped === true ||
+    (blocker !== undefined && needsPerson(blocker))
+  ) {
     return new Map();
+  }
   if (freeSlots <= 0 && nodes.some(({ state }) => state === 'failed')) return new Map();
   const byName = new Map(wanted.map((each) => [nameOf(each.node), each]));
   return new Map(
@@ -47,8 +52,9 @@ export function turnsOf(
       if (
         each === undefined ||
         (context.isBlocked?.(each.node) && each.node.spec?.unschedulable === true)
-      )
+      ) {
         return [];
+      }
       if (!isDueToClose(turn, time) && isScheduled(blocker)) return [[name, turn]];
       // A job that ends needs no grace period, so the node's own window counts only once its jobs
       // have had their time.
@@ -150,8 +156,9 @@ export function closeForJobs(
 ): Closing {
   const { nodeNamed, time, now } = context;
   const withJobs = candidates.filter(({ node }) => waitsForJobs(context, turns, node));
-  if (turns.size + withJobs.length === 0)
+  if (turns.size + withJobs.length === 0) {
     return { picked: chosen, closed: undefined, skipped: new Map(), blocker: undefined };
+  }
   // The jobs of a node that is removed instead of updated are waited for in the same way, but the
   // pool can spare it without a slot.
   const mayGo = blocker === undefined && context.freeSlots >= 0;
@@ -165,8 +172,9 @@ export function closeForJobs(
   const isMoving = isScheduled(blocker) || context.nodes.some(({ state }) => state === 'updating');
   const kept = [...turns.values()].flatMap((turn): ClosedNode | [] => {
     const { name, since, stuckSince = now } = turn;
-    if (isMoving || isScheduled(late.get(name)) || (offered.includes(name) && time < endOf(turn)))
+    if (isMoving || isScheduled(late.get(name)) || (offered.includes(name) && time < endOf(turn))) {
       return { name, since };
+    }
     return time < Date.parse(stuckSince) + patience ? { name, since, stuckSince } : [];
   });
   const idle = kept.filter(({ name }) => !offered.includes(name) && nodeNamed(name)!.isWorking);
@@ -190,8 +198,9 @@ export function closeForJobs(
   const skipped = withJobs.flatMap(({ node }): [string, BlockerOfPolicy][] => {
     const name = nameOf(node);
     const turn = waits.get(nameOf(node));
-    if (turn !== undefined)
+    if (turn !== undefined) {
       return [[name, jobBlocker(context, node, turn, timestamp(endOf(turn)))]];
+    }
     const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';
     const isOver = turns.has(name) ? time >= endOf(turns.get(name)!) : isNext(name);
     return isOver ? [] : [[name, blocked('HELD_BY_POD', markCause(context, node), { help })]];
@@ -216,11 +225,12 @@ function jobBlocker(
   until: string,
 ): BlockerOfPolicy {
   const cause = markCause(context, node);
-  if (!isDueToClose(turn, context.time))
+  if (!isDueToClose(turn, context.time)) {
     return blocked('HELD_BY_POD', cause, {
       help: `the node takes pods until ${shownTime(turn.since)}, and is then tainted NoSchedule again`,
       until,
     });
+  }
   const state = closedBy(node) === undefined ? 'is next' : 'is tainted NoSchedule';
   return blocked('HELD_BY_POD', cause, {
     help: `the node ${state}, and waits for its do-not-disturb pods until ${shownTime(until)} at most`,

@@ -77,19 +77,21 @@ export function troubleOfMember(
   pods: readonly Pod[],
   expected: Signs,
 ): ControlPlaneNode['trouble'] {
-  if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True')
+  if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True') {
     return {
       cause: `does not have the condition ${voter}=True`,
       help: 'if this lasts, check its etcd member',
     };
+  }
   const [unready] = pods
     .flatMap((pod) => (isReady(pod) && !isTerminating(pod) ? [] : podName(pod)))
     .sort();
-  if (unready !== undefined)
+  if (unready !== undefined) {
     return {
       cause: `has the pod ${unready}, which is not ready`,
       help: 'if this lasts, check that pod',
     };
+  }
   const missing = components.find(
     (each) => expected.includes(each) && !pods.some((pod) => componentOf(pod) === each),
   );

@@ -144,7 +144,9 @@ function troubleOfTracks(
     if (state === 'back' || state === 'waiting') continue;
     if (!exists(name)) {
       if (isControlPlane === true) found.set(name, lost);
-    } else if (state !== 'unhealthy') found.set(name, state === 'updating' ? updating : unproven);
+    } else if (state !== 'unhealthy') {
+      found.set(name, state === 'updating' ? updating : unproven);
+    }
   }
   return found;
 }
@@ -229,9 +231,11 @@ export function quorumBlocker(
   isUp = isReady(node),
 ): BlockerOfPolicy | undefined {
   if (!isControlPlaneNode(node) || !isUp) return undefined;
-  for (const [other, { trouble, isDraining }] of controlPlane() ?? [])
-    if (other !== name && trouble !== undefined && !(isDraining === true && other > name))
+  for (const [other, { trouble, isDraining }] of controlPlane() ?? []) {
+    if (other !== name && trouble !== undefined && !(isDraining === true && other > name)) {
       return waitingFor(other, trouble);
+    }
+  }
   return twoMembersBlocker(controlPlane(), name);
 }
 

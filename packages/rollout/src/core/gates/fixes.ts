@@ -85,8 +85,9 @@ function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
   if (
     !awaitsLaterVersion(seen) ||
     !verdicts.every((verdict) => mayHaveAccusedKernel(verdict, each))
-  )
+  ) {
     return false;
+  }
   return (
     exposedIn(progress)(each.name) &&
     !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating')

@@ -178,10 +178,11 @@ export function podMarkGate(
 ): BlockerOfPolicy | undefined {
   if (markedPod(context, node) === undefined) return undefined;
   const cause = markCause(context, node);
-  if (podHoldSince === undefined)
+  if (podHoldSince === undefined) {
     return blocked('HELD_BY_POD', `${cause}, so other nodes go first`, {
       help: 'remove the annotation to change that',
     });
+  }
   const end = Math.min(Date.parse(podHoldSince) + context.rules.podHold, markEnd(context, node));
   if (context.time >= end) return undefined;
   const until = timestamp(end);

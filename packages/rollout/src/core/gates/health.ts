@@ -63,8 +63,9 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
  */
 export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
   const found = objections(seen.progress, seen).find(({ stage }) => stage === 'failed');
-  if (found !== undefined)
+  if (found !== undefined) {
     return blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
+  }
   // A failed trial lasts until its drain is canceled, also if the updated nodes have been set aside
   // or are with another pool by now.
   const hasTrialFailed = runningTrial(seen.progress)?.hasFailed === true;

@@ -112,8 +112,9 @@ export function noFreeSlot(
   candidates: readonly RolloutNode[],
 ): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
-  if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0))
+  if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) {
     return undefined;
+  }
   if (candidates.some((each) => isCounted(rollout, each))) return undefined;
   const holders = rollout.nodes.filter(
     (each) => hasSlot(rollout, each) && !isExempt(rollout, each),
@@ -158,20 +159,22 @@ export function limitUsedUp(
   holders: readonly SlotHolder[],
   down: readonly string[],
 ): Blocker<'NO_FREE_SLOT'> {
-  if (holders.length + down.length === 0 && limit.maxUnavailable + limit.surge === 0)
+  if (holders.length + down.length === 0 && limit.maxUnavailable + limit.surge === 0) {
     return reasons.noLimit;
+  }
   const updating = holders.map(
     ({ name, needsRetry, detail }) =>
       `${name} (${detail ?? (needsRetry ? 'failed' : 'being updated')})`,
   );
   const cause = `${limitText(limit)} is used up by ${listed([...updating, ...down])}`;
   const failed = holders.filter(({ needsRetry }) => needsRetry);
-  if (failed.length > 0)
+  if (failed.length > 0) {
     return blocked(
       'NO_FREE_SLOT',
       cause,
       retryAdvice(failed.length === 1 ? failed[0]!.name : undefined),
     );
+  }
   const help =
     'repair or uncordon the nodes that are down, set them aside, replace them, or raise maxUnavailable';
   const isOrdinary = down.length === 0 && holders.every(({ isDown }) => isDown !== true);
@@ -227,10 +230,12 @@ export function silenceIn({
     const others = new Map(
       Object.entries(heartbeats ?? {}).map(([name, each]) => [name, each.isSilent]),
     );
-    for (const { name, node } of others.size > 0 ? nodes : [])
+    for (const { name, node } of others.size > 0 ? nodes : []) {
       if (isUnreachable(node)) others.set(name, true);
-    for (const { name, phase } of nodes)
+    }
+    for (const { name, phase } of nodes) {
       if ((holdsSlot(phase) && phase !== 'Draining') || setAside.has(name)) others.delete(name);
+    }
     const silent = countOf([...others.values()], Boolean);
     const cause = `${silent} of ${others.size} kubelets have not renewed their Leases`;
     return silent > Math.max(1, others.size / 2) ? blocked('KUBELET_SILENT', cause) : undefined;

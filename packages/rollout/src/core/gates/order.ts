@@ -41,9 +41,11 @@ export function orderCandidates(
 ): readonly Node[] {
   const order = settingOf(context.policy, 'order');
   const inFlight = new Map<string, number>();
-  for (const { node, state } of context.nodes)
-    if (state === 'updating' || state === 'failed')
+  for (const { node, state } of context.nodes) {
+    if (state === 'updating' || state === 'failed') {
       inFlight.set(zoneOf(node), (inFlight.get(zoneOf(node)) ?? 0) + 1);
+    }
+  }
   const earliest = candidates.reduce(
     (least, node) => Math.min(least, waitingSince(node) ?? Infinity),
     Infinity,
@@ -125,14 +127,16 @@ export function workersFirst(
       until,
     }) as unknown as BlockerOfPolicy;
   const workers = context.nodes.filter((each) => each.name !== name);
-  if (workers.some(({ state }) => state === 'updating') || canStart())
+  if (workers.some(({ state }) => state === 'updating') || canStart()) {
     return wait('it starts when no worker can');
+  }
   const hasWorkerPassed = [...seen.updated.map((each) => each.name), ...progress.lastWave].some(
     (each) => each !== name,
   );
   if (hasWorkerPassed) return undefined;
-  if (workers.some(({ state }) => state === 'failed'))
+  if (workers.some(({ state }) => state === 'failed')) {
     return wait('retry the worker that has failed, or set it aside');
+  }
   // The agents of a standing pool answer one by one, so a worker's request may be on its way.
   const end = (waitingSince(node) ?? 0) + together;
   const isEarly = context.time < end && end <= context.time + together;

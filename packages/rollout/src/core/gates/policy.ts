@@ -118,10 +118,11 @@ export function podsNotReady({
 }: Observation): BlockerOfPolicy | undefined {
   if (recovery === undefined) return undefined;
   const code = 'PODS_NOT_READY';
-  if (recovery.missing !== 'unseen' || unseenSince === undefined)
+  if (recovery.missing !== 'unseen' || unseenSince === undefined) {
     return blocked(code, recovery.cause, {
       help: 'the rollout goes on once the workload has recovered',
     });
+  }
   const until = timestamp(Date.parse(unseenSince) + unseenWait);
   const cause = `${recovery.cause}, and cannot be read to see if it was scaled down`;
   return context.time < Date.parse(until)
@@ -134,8 +135,13 @@ export function pauseBetweenWaves({
   context: { rules, time },
   progress: { lastEndedAt },
 }: Observation): BlockerOfPolicy | undefined {
-  if (!rules.hasWaves || lastEndedAt === undefined || time >= Date.parse(lastEndedAt) + rules.pause)
+  if (
+    !rules.hasWaves ||
+    lastEndedAt === undefined ||
+    time >= Date.parse(lastEndedAt) + rules.pause
+  ) {
     return undefined;
+  }
   const until = timestamp(Date.parse(lastEndedAt) + rules.pause);
   return blocked(
     'PAUSE_BETWEEN_WAVES',

@@ -132,18 +132,21 @@ function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: stri
 /** Whether the drain of a node would end as that of the setback did. */
 function isBehind(rollout: RolloutContext, node: string, setback: Setback): boolean {
   const { name, obstacle } = setback;
-  if (obstacle === undefined)
+  if (obstacle === undefined) {
     return node === name && tightBudgetOn(rollout, node, undefined) !== undefined;
+  }
   const { pod, budget, workload, isSelfMade } = obstacle;
-  if (budget === undefined)
+  if (budget === undefined) {
     return rollout
       .podsOn(node)
       .some(
         (each) =>
           podName(each) === pod || (workload !== undefined && controllerOf(each)?.uid === workload),
       );
-  if (rollout.disruptions.on(node).some(({ blocker }) => blocker?.budgets.includes(budget)))
+  }
+  if (rollout.disruptions.on(node).some(({ blocker }) => blocker?.budgets.includes(budget))) {
     return true;
+  }
   const { coveredOn } = rollout.disruptions;
   const reopened = [...coveredOn(name).keys()].find((each) => budgetName(each) === budget);
   if (isSelfMade !== true || reopened === undefined) return false;
@@ -189,8 +192,9 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
     rollout.policy.onDrainTimeout === 'force' ||
     rollout.policy.onDrainTimeout === 'wait' ||
     isFailing(each.node)
-  )
+  ) {
     return undefined;
+  }
   const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
   // The first node is nearly empty already, so it takes the next turns too. After those, the budget
   // may open for another node.
@@ -212,10 +216,12 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
       ? `${reason}; the drain was canceled at ${shownTime(at)}`
       : `its drain would be canceled for the same reason as that of ${name} (${reason})`;
   const atOnce = `to try again now, remove the annotation ${marks.drainRefused} from ${name}`;
-  if (obstacle?.room !== undefined)
+  if (obstacle?.room !== undefined) {
     return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
-  if (!rests(found))
+  }
+  if (!rests(found)) {
     return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
+  }
   const until = isoTime(restsUntil(found));
   const eviction = rollout.disruptions
     .on(each.name)

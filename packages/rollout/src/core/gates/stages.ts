@@ -92,8 +92,9 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
     ...given,
     gates: away.size > (given.away?.size ?? 0) || queue.isByPerson ? given.gates : [],
   };
-  if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length))
+  if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)) {
     return {};
+  }
   return sift(queue, (node) => neighbourBlocker(asked, node, away) as BlockerOfPolicy | undefined);
 }
 
@@ -152,8 +153,14 @@ function retrial({ nodes, free, room }: Queue, seen: Observation) {
 
 /** A node that an earlier update has harmed does not wait for a better canary. */
 function canary(queue: Queue, seen: Observation, { notYetCanary, nodeNamed }: StartContext) {
-  if (notYetCanary === undefined || queue.room <= 0 || queue.only.length > 0 || !isCanaryNext(seen))
+  if (
+    notYetCanary === undefined ||
+    queue.room <= 0 ||
+    queue.only.length > 0 ||
+    !isCanaryNext(seen)
+  ) {
     return {};
+  }
   const gate = (name: string) =>
     seen.tracks.has(name) ? undefined : notYetCanary(nodeNamed(name)!);
   return sift(queue, (node) => gate(nameOf(node)) as BlockerOfPolicy | undefined);
@@ -290,8 +297,9 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
     if (
       !hasRoom(track) &&
       (picked.length > 0 || context.nodes.some(({ state }) => state === 'updating'))
-    )
+    ) {
       break;
+    }
     if (picked.push(track) >= queue.room) break;
   }
   return { picked };

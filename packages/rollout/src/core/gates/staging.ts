@@ -35,8 +35,9 @@ export function stagingFailure(
   if (
     asked === undefined ||
     Date.parse(now) < asked + resolvePolicy(policy).updateTimeoutMilliseconds
-  )
+  ) {
     return undefined;
+  }
   return blocked('STAGING_FAILED', 'staging has not ended within the update timeout', {
     help: `check the node agent, or remove the annotation ${marks.staging} if another agent runs there now`,
   });
@@ -164,8 +165,9 @@ export function stageFirst(context: StartContext, turn: Turn) {
     else waits.set(track.name, wait);
     if (wait !== undefined && !isAsked(node)) ask.push(node);
   }
-  if (left > 0 && freeSlots >= 0 && (blocker === undefined || hasTrait(blocker, 'harmless')))
+  if (left > 0 && freeSlots >= 0 && (blocker === undefined || hasTrait(blocker, 'harmless'))) {
     ask.push(...nextToStage(context, turn).slice(0, left));
+  }
   return { picked: ready, waits, ask };
 }
 

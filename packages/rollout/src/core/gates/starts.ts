@@ -89,8 +89,9 @@ function betweenRollouts(seen: Observation): Starts {
  * the caller's.
  */
 export function decideStarts(given: StartContext): Starts {
-  if (given.progress === undefined && given.nodes.every(isDone))
+  if (given.progress === undefined && given.nodes.every(isDone)) {
     return given.isStanding ? betweenRollouts(observe(given)) : nothing;
+  }
   const seen = observe(given);
   const { context, progress: observed, keptSlots } = seen;
   const reliesOn = judgedNodes(given, seen);
@@ -109,8 +110,9 @@ export function decideStarts(given: StartContext): Starts {
     unfinished,
     blocker: byCheck,
   } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
-  if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone))
+  if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)) {
     return { ...nothing, reliesOn, memory: lastingMemory(seen, observed.failedWorkloads) };
+  }
 
   const { alarm, calls: notifications, failedWorkloads } = alarmOf(seen);
   const started = picked.filter(({ name }) => start.includes(name));

@@ -79,13 +79,14 @@ function remediesFor(
   workload: FailedWorkload,
   failing: readonly Pod[],
 ): readonly string[] {
-  if (cannotNoticeFix(seen, workload))
+  if (cannotNoticeFix(seen, workload)) {
     return [
       'roll learns of a fixed version only from a node that it has updated, and none is left',
       `first repair the application if ${workload.name} is at fault, or else give the Shoot a fixed version and wait until it is reconciled`,
       `only then accept the failure, and undo that as soon as one node is updated, or ${workload.name} cannot stop another bad version`,
       'to accept it,',
     ];
+  }
   return [
     ...whyFixWaits(seen),
     ...nextSteps(seen, workload, failing),
@@ -154,10 +155,11 @@ function nextSteps(
   if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)} (${seeExplain})`];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
-  if (wellSince !== undefined)
+  if (wellSince !== undefined) {
     return [
       `${wait} for a minute, and ten minutes since its last crash, so no action is needed if it keeps running`,
     ];
+  }
   if (unattendedSince === undefined || isStarting) return [wait];
 
   const downgrade =
@@ -167,8 +169,9 @@ function nextSteps(
   if (failing.length > 0) return [repair, ...wayBackAdvice(seen, workload)];
   // During an outage, a pod may fail on an updated node without being held against it.
   const isDown = (pod: Pod): boolean => isActive(pod) && !isReady(pod) && isPodOf(workload, pod);
-  if (updated.length === 0 || updated.some((each) => context.podsOn(each.name).some(isDown)))
+  if (updated.length === 0 || updated.some((each) => context.podsOn(each.name).some(isDown))) {
     return [repair];
+  }
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
   const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
   const doubted = updated.filter((each) => hasRecoveredThere(seen.harms ?? [], workload, each));
@@ -253,8 +256,9 @@ export function alarmOf(seen: Observation) {
   const { context, progress } = seen;
   const overdue = overdueStops(seen);
   const [first] = overdue;
-  if (first === undefined)
+  if (first === undefined) {
     return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
+  }
   const alarm = clearestBlocker(seen, overdue)!;
   const node = alarm.action?.node ?? '';
   const told = new Set(overdue.flatMap(({ notified = [] }) => notified));

@@ -50,8 +50,9 @@ function obstaclesIn(
   );
   return (pod) => {
     if (belongsToNode(pod)) return 'its pods belong to their nodes';
-    if (controllerOf(pod) === undefined)
+    if (controllerOf(pod) === undefined) {
       return 'it has no controller, so deleting it would lose it';
+    }
     if (old.length === 0) return 'the pool has no old node left';
     if (toleratesCordon(pod)) return 'its pods tolerate a cordon';
     return hostsOf(pod).length === 0
@@ -77,8 +78,9 @@ function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly 
 export function wayBackAdvice(seen: Observation, workload: FailedWorkload): readonly string[] {
   const move = moveOf(seen, workload, suspectNodes(seen));
   if (move === undefined) return [];
-  if (move.obstacle !== undefined)
+  if (move.obstacle !== undefined) {
     return [`it cannot go back to old nodes, because ${move.obstacle}`];
+  }
   return [
     `to get it back onto old nodes, cordon all updated nodes and delete its failing pods (${seeExplain})`,
   ];

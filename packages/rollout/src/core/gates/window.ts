@@ -100,8 +100,9 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
         found === 'never' &&
         at !== undefined &&
         (context.time < at + openingMilliseconds || isDue(at))
-      )
+      ) {
         return undefined;
+      }
       const until = found === 'never' ? next() : found.until;
       const needs = `${graceText(grace.pod)}, so node ${nameOf(each.node)} may take ${durationText(estimate() + grace.time)}`;
       const cause = `${needs}, ${found === 'never' ? 'which fits no window' : 'and no window is open for that long'}`;

@@ -57,8 +57,9 @@ export function draDevices(
           each.pool?.name === name &&
           (each.pool?.generation ?? 0) > generation,
       )
-    )
+    ) {
       continue;
+    }
     const blocking = devices.map(({ taints = [] }) =>
       taints.filter(({ key = '', effect }) => blocksAllocation(effect) && !mayChange(key)),
     );

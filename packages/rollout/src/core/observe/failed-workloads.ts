@@ -82,8 +82,9 @@ export function storedWorkloads(
 ): readonly FailedWorkload[] {
   const { failedWorkloads = [], unproven, canaries } = progress;
   const pod = unproven && pods.find((each) => witnessKey(each) === unproven.witness);
-  if (pod === undefined || failedWorkloads.some((each) => isPodOf(each, pod)))
+  if (pod === undefined || failedWorkloads.some((each) => isPodOf(each, pod))) {
     return failedWorkloads;
+  }
   return [
     ...failedWorkloads,
     {
@@ -219,8 +220,9 @@ function runsOnTarget(
     stands === true ? facts.isExposed(each.name) : facts.witnesses.isNew(each);
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
-    if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each))
+    if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) {
       return false;
+    }
     // A person who has taken the way back decides when the workload is tried again.
     if (hasWayBackCordon(each)) return false;
     return isStanding !== true || isReplaced || hasVersion(each);
@@ -295,8 +297,9 @@ function followFailure(
     hasNewTarget: hasNewTarget || undefined,
   };
   if (!stands && failing.length === 0) return { ...common, failedFor };
-  if (!stands)
+  if (!stands) {
     return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
+  }
 
   const culprits = failing.map(({ node }) => node);
   const accused = followAccused(context, { ...before, hasNewTarget }, culprits, facts.isExposed);

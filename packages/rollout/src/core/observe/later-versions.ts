@@ -75,8 +75,9 @@ function accuse(
       : culprits.filter(({ state }) => state !== 'waiting').map((each) => targetOf(context, each));
   const targets = including(accused?.targets ?? [], asked);
   const kernels = including(accused?.kernels ?? [], culprits.map(kernelOf));
-  if (accused !== undefined && latestClaimOf(culprits) <= accused.until)
+  if (accused !== undefined && latestClaimOf(culprits) <= accused.until) {
     return { ...accused, targets, kernels };
+  }
   return { targets, kernels, until: latestClaimOf(context.nodes) };
 }
 
@@ -103,10 +104,11 @@ export function followAccused(
   const lastAccused = latestUpdateOf(updated.filter((each) => !hasOtherKernel(accused, each)));
   // Each host has its own version waiting, so an accused one can come back. That update stays open,
   // since its kubelet may report late.
-  if (accused.isLeft === true)
+  if (accused.isLeft === true) {
     return lastAccused > accused.until
       ? { ...accused, until: lastAccused - 1, isLeft: undefined }
       : accused;
+  }
 
   // A node that gets the version only now has not been updated again.
   const until = Math.max(

@@ -76,12 +76,13 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
   if (each.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
   // A node that has registered again does not inherit the slot of its namesake.
-  if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? ''))
+  if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? '')) {
     return {
       state: 'updating',
       isUntouched: isUntouched(each),
       isReturning: phase === 'Succeeded' && !isFitForRelease(pool, each),
     };
+  }
   if (!each.isUpdated) return { state: each.isLeaving ? 'leaving' : 'waiting' };
   // It was given back, and has the version by other means. The record must see it wait, or it would
   // count as a canary or as a success.
@@ -92,8 +93,9 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
     );
   if (isGivenBack === true) return { state: 'waiting' };
   const isRunning = pool.record?.progress?.running.some((entry) => entry.name === name) === true;
-  if (isRunning && startingTaint(node) !== undefined)
+  if (isRunning && startingTaint(node) !== undefined) {
     return { state: 'updating', isReturning: true };
+  }
   const times = isRunning ? lastUpdateTimes(found) : undefined;
   const isEndKnown =
     times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);

@@ -105,8 +105,9 @@ export const lacksImage = (pod: Pod): boolean =>
 
 /** Why a container does not run, unless it is merely starting. */
 function errorOf({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {
-  if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason))
+  if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason)) {
     return waiting.reason.slice(0, 60);
+  }
   return terminated?.exitCode && !wasEndedByReboot(terminated)
     ? `exit code ${terminated.exitCode}`
     : undefined;
@@ -122,8 +123,9 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
   if (isReady(pod) || !isActive(pod)) return undefined;
   const ready = findCondition(pod, 'Ready');
   const cannotRun = isCrashLooping(pod) || pod.status?.phase === 'Pending';
-  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod)))
+  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod))) {
     return undefined;
+  }
   const error = containersOf(pod).map(errorOf).find(Boolean);
   const hasError = error !== undefined || isCrashLooping(pod);
   // The API server dates the creation. The other times are the host's, whose clock may be ahead.
@@ -217,8 +219,9 @@ export function rejectionProblem(
     isActive(pod) &&
     isReady(pod) &&
     (timeOf(pod.metadata?.creationTimestamp) ?? 0) > arrivalOf(last);
-  if (rejected.length >= lastingRejections && !pods.some(isAdmittedSince))
+  if (rejected.length >= lastingRejections && !pods.some(isAdmittedSince)) {
     return `${rejectionOf(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
+  }
   return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
 }
 

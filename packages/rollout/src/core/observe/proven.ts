@@ -46,9 +46,11 @@ function recentUpdates(context: StartContext): readonly Update[] {
     return endedAt !== undefined && isRecent(context, node) ? { node, endedAt } : [];
   });
   const lastByKernel = new Map<string | undefined, number>();
-  for (const { node, endedAt } of found)
-    if (node.isOfThisRollout === true)
+  for (const { node, endedAt } of found) {
+    if (node.isOfThisRollout === true) {
       lastByKernel.set(kernelOf(node), Math.max(endedAt, lastByKernel.get(kernelOf(node)) ?? 0));
+    }
+  }
   return found.map(({ node, endedAt }) => ({
     node,
     endedAt,
@@ -59,8 +61,9 @@ function recentUpdates(context: StartContext): readonly Update[] {
 /** The last time at which the pod is known to have been well. */
 function lastWell(pod: Pod, time: number): number | undefined {
   if (isReady(pod)) return crashedWithin(pod, longestBackoff, time) ? undefined : time;
-  if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop))
+  if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop)) {
     return undefined;
+  }
   const unreadyAt = timeOf(findCondition(pod, 'Ready')?.lastTransitionTime);
   return unreadyAt === undefined ? undefined : Math.min(time, unreadyAt);
 }
@@ -89,8 +92,9 @@ export function provenWorkloads(
   // added again below.
   for (const pod of unanswered(harms).flatMap(({ node }) =>
     node === undefined ? [] : podsOn(node),
-  ))
+  )) {
     found.delete(witnessKey(pod));
+  }
 
   const failing = new Set(
     failedWorkloads
@@ -117,16 +121,18 @@ export function provenWorkloads(
         (found.get(key) ?? 0) >= covers ||
         failing.has(key) ||
         harmed.includes(namedWorkloadOf(pod).name)
-      )
+      ) {
         continue;
+      }
       const wellUntil = lastWell(pod, time);
       const landed = landedAt(pod);
       if (
         wellUntil !== undefined &&
         landed !== undefined &&
         wellUntil - Math.max(landed, endedAt) >= needed
-      )
+      ) {
         found.set(key, covers);
+      }
     }
   }
   const kept = [...found].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);

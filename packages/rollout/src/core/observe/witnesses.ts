@@ -216,8 +216,9 @@ export function witnessesOf(
       covered === undefined ||
       each === undefined ||
       (belongsToNode(pod) && isUntested(each.name))
-    )
+    ) {
       return false;
+    }
     return (
       covered >= (versions.mayBeNew(each) ? lastUpdate() : (successTime(each.marks) ?? Infinity))
     );
@@ -268,8 +269,9 @@ export function witnessesOf(
 
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
     if (!mayTestify(pod) && !speaksOfNode(pod)) return true;
-    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted')
+    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') {
       return true;
+    }
     return (
       failedBefore(pod, kind, track) ||
       factsOf(peersOf(pod)).troubles.includes(kind) ||
@@ -306,15 +308,18 @@ export function witnessesOf(
       controllerOf(pod)?.kind === 'Job' ||
       isExcused(pod, kind, track) ||
       (kind === 'unready' && !hasFewerReady(pod))
-    )
+    ) {
       return undefined;
+    }
     const { ready, well } = factsOf(peersOf(pod));
     const before = own(wasReady, witnessKey(pod));
     const workload = titleOf(namedWorkloadOf(pod));
-    if (well.length > 0 && well[0] !== pod)
+    if (well.length > 0 && well[0] !== pod) {
       return `${workload} is healthy on nodes without the update`;
-    if (before !== undefined)
+    }
+    if (before !== undefined) {
       return `${workload} had ${before} ready pods before the update, and has ${ready}`;
+    }
     return belongsToNode(pod)
       ? `${workload} does not fail on any node without the update`
       : undefined;
@@ -389,9 +394,11 @@ export function witnessesOf(
       );
       if (isWitness) counts.delete(key);
       if (isWitness) counts.set(key, count);
-      for (const kind of kinds)
-        if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails')))
+      for (const kind of kinds) {
+        if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails'))) {
           entries.delete(workloadEntry(pod!, kind));
+        }
+      }
       // What an earlier version has broken excuses nothing.
       const old = here.filter((each) => isOld(nodeOf(each)));
       for (const each of old) {
@@ -403,16 +410,19 @@ export function witnessesOf(
         if (has(each, 'restarts')) entries.set(workloadEntry(each, 'restarts'), 0);
       }
       // This drain lowers the number of ready pods, which must not make a standby testify.
-      for (const peer of isWitness && old.length > 0 ? peers : [])
-        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed')
+      for (const peer of isWitness && old.length > 0 ? peers : []) {
+        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') {
           entries.set(`${podName(peer)} unready`, 0);
+        }
+      }
     }
     const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
     for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
       if (hasWrongTag(pod)) entries.set(podEntry(pod), 0);
       const { troubles, well } = factsOf(peersOf(pod));
-      for (const kind of troubles)
+      for (const kind of troubles) {
         entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : well.length);
+      }
     }
     const newest = bounded([...entries].map(joinEntry).reverse(), maximumCharacters).toReversed();
     return {

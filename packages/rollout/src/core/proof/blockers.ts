@@ -32,8 +32,9 @@ export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined 
   );
   if (starting !== undefined) return illnessBlocker(starting, true);
   if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
-  if (soakingSince === undefined)
+  if (soakingSince === undefined) {
     return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
+  }
   const until = timestamp(end);
   const unanswered =
     context.time < Date.parse(until)

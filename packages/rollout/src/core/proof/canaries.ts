@@ -49,8 +49,9 @@ export function followProof(
     (name) => wasUnwell(context, name) || wasNeededForTrial(context, seen, name),
   );
   const progress = isVoid ? beginAgain(tried, kept, tried.restartedBy) : tried;
-  if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0))
+  if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) {
     return { ...progress, canaries: kept };
+  }
   // A failure that the policy has tolerated must not come back as a failed canary.
   const isOldFailure = (name: string): boolean =>
     progress.harms !== undefined && nodeNamed(name)?.state === 'failed';
@@ -116,8 +117,9 @@ function followSuccessor(
   if (progress.successor === undefined) return progress;
   const each = nodeNamed(progress.successor);
   const isGivenBack = each?.state === 'waiting' && each.isPending !== true;
-  if (each === undefined || isGivenBack || !needsSuccessor(health))
+  if (each === undefined || isGivenBack || !needsSuccessor(health)) {
     return { ...progress, successor: undefined };
+  }
   const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
   const areOnlyPeopleLeft = isByPerson(each) && !automatic(nodes).some(awaitsVersion);
   if (rules.canary === 0 || areOnlyPeopleLeft) return each.state === 'done' ? after : progress;
@@ -157,8 +159,9 @@ function withCanaries(
   started: readonly string[],
 ): RolloutProgress {
   if (missingCanaries(context, progress) === undefined) return progress;
-  if (!hasSoaked(progress, context.rules))
+  if (!hasSoaked(progress, context.rules)) {
     return { ...progress, canaries: [...progress.canaries, ...started] };
+  }
   const workers = started.filter((name) => isWorker(context, name));
   return workers.length > 0 ? beginAgain(progress, workers) : progress;
 }

@@ -84,13 +84,14 @@ function followChecks(
 ) {
   if (probes.length === 0) return { checkedAt: undefined };
   const gap = time - Math.max(Date.parse(checkedAt), Date.parse(soakingSince));
-  if (gap > longestGap)
+  if (gap > longestGap) {
     return {
       soakingSince: now,
       soakedAt: undefined,
       checkedAt: now,
       restartedBy: 'its checks were not made for 5 minutes',
     };
+  }
   return gap >= minute && firstUnpassed(probes) === undefined ? { checkedAt: now } : {};
 }
 
@@ -178,12 +179,13 @@ export function unhealthyCanary(
     const found = context.nodeNamed(name);
     const track = tracks.get(name);
     const keptSlot = keptSlots.get(name);
-    if (keptSlot !== undefined)
+    if (keptSlot !== undefined) {
       return blocked(
         'CANARY_UNHEALTHY',
         `canary ${name} ${keptSlot.cause}`,
         keptSlot.isStarting === true ? { shownAs: 'STARTING' } : { help },
       );
+    }
     if (found === undefined || !isBack(found) || track === undefined) continue;
     const illness = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
     if (illness !== undefined) return illnessBlocker(illness, true);
@@ -192,8 +194,9 @@ export function unhealthyCanary(
       found.node.spec?.unschedulable === true
         ? 'the node is cordoned'
         : failed && `it fails ${failureText(failed)}`;
-    if (problem !== undefined)
+    if (problem !== undefined) {
       return blocked('CANARY_UNHEALTHY', `canary ${name} is unhealthy: ${problem}`, { help });
+    }
   }
   return undefined;
 }

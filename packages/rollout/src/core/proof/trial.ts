@@ -117,8 +117,9 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
     context.rules.canary === 0 ||
     isOver ||
     health.updated.every(({ isOnRequest }) => isOnRequest)
-  )
+  ) {
     return undefined;
+  }
   const tried = lazy(() => triedWorkloads(context, progress, health));
   const untriedOn = (name: string): readonly Pod[] =>
     witnessesOn(context, name).filter((pod) => !tried().has(witnessKey(pod)));
@@ -224,8 +225,9 @@ function crashingReleases(
     progress.soakingSince === undefined ||
     hasSoaked(progress, rules) ||
     progress.hasTriedRelease === true
-  )
+  ) {
     return [];
+  }
   const pods = progress.canaries.flatMap(podsOn);
   const crashing = pods
     .filter((pod) => isCrashLooping(pod) && !witnesses.isExcused(pod, 'fails'))
@@ -299,8 +301,9 @@ function observeTrial(
   if (each === undefined || each.state === 'failed') return undefined;
   const { node, givesBack, drainedAt = now, calmSince = now } = trial;
   if (each.state !== 'done') {
-    if (givesBack === true && arePodsToStay(context, health))
+    if (givesBack === true && arePodsToStay(context, health)) {
       return { node, givesBack, outcome: 'idle' };
+    }
     if (trial.hasFailed === true && mayBeCalledOff(each)) return trial;
     const isDrained =
       each.state !== 'waiting' &&
@@ -316,8 +319,9 @@ function observeTrial(
       ? time >= Date.parse(calmSince) + calmMilliseconds
       : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, givesBack, drainedAt, calmSince: isCalm ? calmSince : undefined };
-    if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each))
+    if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each)) {
       return { node, hasFailed: true };
+    }
   }
   const hasRun = [...triedWorkloads(context, progress, health)].some(
     (key) => own(wasReady, key) !== undefined,

@@ -61,8 +61,9 @@ const storedProgress = (value: unknown): unknown =>
 /** Undefined if the value is not a record. A damaged slot or progress is left out. */
 export function recordOf(value: unknown): PoolRecord | undefined {
   const { templateHash, selected, stall: clock } = isRecord(value) ? value : {};
-  if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null)
+  if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) {
     return undefined;
+  }
   const slots = Object.entries(selected).filter((entry): entry is [string, Slot] =>
     isSlot(entry[1]),
   );

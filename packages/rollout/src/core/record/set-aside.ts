@@ -106,18 +106,20 @@ export function setAsideNodes(
   isOfPool: (node: Node) => boolean = () => true,
 ): ReadonlyMap<string, StoredSetAside> {
   const applies = ([name, { as, uid, updatedAt }]: readonly [string, StoredSetAside]): boolean => {
-    if (isWorkloadName(name))
+    if (isWorkloadName(name)) {
       return (
         as === 'accepted' &&
         progress?.failedWorkloads?.some(
           (each) => each.name === name && each.seenAt === updatedAt,
         ) === true
       );
+    }
     if (as === 'repair') return true;
     const node = nodes.find(({ metadata }) => metadata?.name === name);
     const isStranger = node !== undefined && isNamesake(progress, node) && !isOfPool(node);
-    if (as === 'gone')
+    if (as === 'gone') {
       return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
+    }
     if (node === undefined || node.metadata?.uid !== uid) return false;
     const found = poolNodeOf(node);
     return found.phase === 'Idle' && found.updatedAt === updatedAt;

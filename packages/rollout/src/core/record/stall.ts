@@ -93,11 +93,12 @@ export function followStall(
   const stall = isEmpty
     ? undefined
     : { at: now, waited, isPlanned: isPlanned || undefined, pods, unwritable };
-  if (stored === undefined)
+  if (stored === undefined) {
     return {
       stall,
       isDue: unwritable !== undefined || (wait === 'unplanned' && !activity.isBeginning),
     };
+  }
   // Two replicas may disagree, and must not overwrite each other without a pause.
   const hasChanged =
     (wasPlanned && !isPlanned) || JSON.stringify(unwritable) !== JSON.stringify(stored.unwritable);

@@ -93,11 +93,12 @@ export function evidenceOf({
     const budget = usedUp.find((each) => lackingIn(each).some(schedulingFailure)) ?? usedUp[0];
     if (budget === undefined) return undefined;
     const lacking = lackingIn(budget);
-    if (!states.has(budget))
+    if (!states.has(budget)) {
       states.set(budget, {
         facts: unhealthyPods(budget, lacking),
         lacksFailingPod: lacking.some(hasError),
       });
+    }
     return states.get(budget);
   }
 
@@ -150,8 +151,9 @@ function badConditions(
     .filter(({ type, status }) => !isSilent || type === 'Ready' || status !== 'Unknown')
     .slice(0, 3)
     .map(({ type, status, reason, message, lastTransitionTime: since }) => {
-      if (type === 'Ready' && mayBeRebooting)
+      if (type === 'Ready' && mayBeRebooting) {
         return `${nameOf(node)} has been offline since ${quoted(shownTime(since ?? ''))}, as during a reboot`;
+      }
       const why = quoted([reason, message].filter(Boolean).join(': '));
       const state = since ? `has been ${status} since ${shownTime(since)}` : `is ${status}`;
       return `condition ${quoted(type)} of ${nameOf(node)} ${quoted(state)}${why && ` (${why})`}`;

@@ -43,20 +43,24 @@ export function selectionStop(
 ): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {
   const stop = rollout.halt();
   const found = stop && { code: stop.code, blocker: stop };
-  if (stop !== undefined && stop.code !== 'NO_FREE_SLOT' && stop.code !== 'NOTHING_TO_SELECT')
+  if (stop !== undefined && stop.code !== 'NO_FREE_SLOT' && stop.code !== 'NOTHING_TO_SELECT') {
     return found;
+  }
   const { blocker, start, skipped } = rollout.starts();
   // A node that is still coming up counts as away anyway.
   if (
     stop?.code === 'NO_FREE_SLOT' &&
     blocker?.code === 'NODE_WORSE' &&
     blocker.until !== undefined
-  )
+  ) {
     return found;
-  if (stop === undefined && (blocker as Blocker | undefined)?.code === 'PODS_NOT_STARTING')
+  }
+  if (stop === undefined && (blocker as Blocker | undefined)?.code === 'PODS_NOT_STARTING') {
     return { code: blocker!.code, blocker: blocker! };
-  if (blocker !== undefined && (stop?.code !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker)))
+  }
+  if (blocker !== undefined && (stop?.code !== 'NOTHING_TO_SELECT' || isAboutHealth(blocker))) {
     return { code: 'POLICY', blocker };
+  }
   return (
     found ??
     (start.length === 0 && skipped.size > 0
@@ -85,8 +89,9 @@ export function recordedReason(
     keptSlot !== undefined &&
     (keptSlot.isFailed || !holdsSlot(each?.phase ?? 'Idle')) &&
     !starts?.start.includes(name)
-  )
+  ) {
     return keptSlotBlocker(name, keptSlot);
+  }
   const isJudged =
     each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
   // While nodes wait, their lines give the reason.
@@ -114,12 +119,14 @@ export function phaseReason(
   const wait = minReadyWait(rollout, each);
   if (wait !== undefined) return wait;
   if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);
-  if (phase === 'Draining')
+  if (phase === 'Draining') {
     return isDrainedElsewhere(rollout, each)
       ? untilDrained(rollout, each, reasons.machineController)
       : drainReason(rollout, each);
-  if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed')
+  }
+  if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed') {
     return updateReasonIn(rollout, each);
+  }
   return phase === 'Succeeded'
     ? releaseReason(rollout, each)
     : waitingReason(rollout, each, stop && waitReason(stop));
@@ -138,14 +145,16 @@ function waitingReason(
     nodeBlocker(rollout, each) ??
     rollout.starts().skipped.get(each.name) ??
     (isPassedOver ? goesLast(rollout, each) : undefined);
-  if (each.phase === 'Idle' && skipped === undefined)
+  if (each.phase === 'Idle' && skipped === undefined) {
     return blocked('START', 'becomes a candidate next');
-  if (each.phase === 'Idle' && skipped !== undefined)
+  }
+  if (each.phase === 'Idle' && skipped !== undefined) {
     return blocked('START', `becomes a candidate next, but will then wait: ${skipped.cause}`, {
       help: skipped.help,
       until: skipped.until,
       action: skipped.action,
     });
+  }
   return (
     skipped ??
     (isByPerson(each) ? manualReason(rollout, each) : slotReason(rollout, each, stop)) ??
@@ -165,14 +174,16 @@ const slotReason = (
 
 function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const halt = poolBlocker(rollout, undefined);
-  if (each.phase === 'Candidate')
+  if (each.phase === 'Candidate') {
     return halt !== undefined && needsPerson(halt) ? halt : reasons.manual;
+  }
   const { start, keptSlots, blocker } = rollout.starts();
   if (halt !== undefined || start.includes(each.name)) return halt;
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
   const holders = [...new Set([...slotHolders(rollout), ...keptSlots.keys(), ...start])].sort();
-  if (holders.length < most)
+  if (holders.length < most) {
     return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
+  }
   const isMoving =
     keptSlots.size === 0 &&
     holders.length > 0 &&
@@ -182,20 +193,23 @@ function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | und
 }
 
 function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
-  if (rollout.driver.judgeSuccess(each).is !== 'confirmed')
+  if (rollout.driver.judgeSuccess(each).is !== 'confirmed') {
     return rollout.driver.whyUnconfirmed(each);
+  }
   if (!each.isReady) return notReadyReason(each, rollout.now);
   const shownAs = isJustBack(each, Date.parse(rollout.now)) ? 'STARTING' : undefined;
-  if (!hasShownLife(rollout.cluster.heartbeats, each.node, each.marks))
+  if (!hasShownLife(rollout.cluster.heartbeats, each.node, each.marks)) {
     return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since', {
       shownAs,
     });
-  if (!isFitForRelease(rollout, each))
+  }
+  if (!isFitForRelease(rollout, each)) {
     return blocked(
       'NODE_NOT_READY',
       'updated and Ready, but another condition is unhealthy, so it counts as unavailable',
       advice({ type: 'inspect', node: each.name }),
     );
+  }
   const taint = awaitedTaint(rollout, each);
   return taint === undefined
     ? reasons.move

@@ -35,10 +35,12 @@ export function nodeReasons(
   ];
 
   const reasons = new Map<string, NodeReason>();
-  for (const line of lines.filter(isIll))
+  for (const line of lines.filter(isIll)) {
     reasons.set(line.name, { reason: whyIll(rollout, starts, line), isIll: true });
-  for (const line of unavailable.slice(0, mostUnavailable))
+  }
+  for (const line of unavailable.slice(0, mostUnavailable)) {
     reasons.set(line.name, { reason: whyUnavailable(rollout, line) });
+  }
   return reasons;
 }
 
@@ -61,8 +63,9 @@ function whyUnavailable(
   { name, state, member, isStarting, reason }: Line,
 ): Blocker['code'] {
   if (isStarting === true) return 'SLOT';
-  if (state === 'updating' || member === undefined || isLeftOut(setAside, name))
+  if (state === 'updating' || member === undefined || isLeftOut(setAside, name)) {
     return shownCode(reason());
+  }
   if (!member.isReady) return 'NOT_READY';
   return member.marks.cordonOwner === undefined || hasWayBackCordon(member)
     ? 'FOREIGN_CORDON'

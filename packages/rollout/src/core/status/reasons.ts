@@ -141,7 +141,7 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
   const { plan, deadline, loadBalancers } = drain;
   if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
   if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;
-  if (plan.isUnreachable)
+  if (plan.isUnreachable) {
     return blocked(
       'NODE_UNREACHABLE',
       'the node is unreachable, and its pods may still be running',
@@ -149,13 +149,16 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
         help: 'repair it, or power it off and add the taint node.kubernetes.io/out-of-service',
       },
     );
+  }
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
-  if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over')
+  if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over') {
     return each.isPaused
       ? reasons.paused
       : blocked('START', 'drained, and about to get the new target');
-  if (plan.isDrained)
+  }
+  if (plan.isDrained) {
     return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
+  }
   const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
 }
@@ -216,11 +219,12 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
     .map(podName);
   const isOnlyCritical = last.length === plan.waiting.length;
   const then = last.length === 0 ? '' : `; critical pods leave last: ${listed(last, 3)}`;
-  if (leaving !== undefined && !(isOnlyCritical && plan.volumes.length > 0))
+  if (leaving !== undefined && !(isOnlyCritical && plan.volumes.length > 0)) {
     return blocked(
       'PODS_LEAVING',
       `pod ${leaving.pod}: ${leaving.why}${isOnlyCritical ? '' : then}`,
     );
+  }
   const [volume = ''] = plan.volumes;
   return blocked(
     'VOLUMES',

@@ -168,8 +168,9 @@ function withStates(
   return lines.map((line) => {
     const keptSlot = starts?.keptSlots.get(line.name);
     if (granted.has(line.name)) return { ...line, state: 'updating', isStarting: true };
-    if (line.state !== 'done' && isLeftOut(setAside, line.name))
+    if (line.state !== 'done' && isLeftOut(setAside, line.name)) {
       return { ...line, state: 'waiting' };
+    }
     return keptSlot === undefined
       ? line
       : { ...line, state: keptSlot.isFailed ? 'failed' : 'updating' };

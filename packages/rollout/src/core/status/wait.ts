@@ -101,8 +101,9 @@ export function waitOf(
   proof: Blocker | undefined,
 ): Wait | undefined {
   const { stop, starts } = input;
-  if (open.length === 0 && proof === undefined)
+  if (open.length === 0 && proof === undefined) {
     return input.chore && { is: 'unplanned', cause: input.chore };
+  }
   const isPlanned = (blocker: Blocker | undefined): boolean => {
     if (blocker?.code === 'AGENT') return blocker.until !== undefined;
     if (blocker?.code === 'BUDGET_IN_USE') return blocker.shownAs === 'ASKING';
@@ -132,10 +133,12 @@ export function waitOf(
   // A delay is no progress, or each new try of a drain would start the clock again.
   if (away.length > 0) return { is: away.every(isDelayed) ? 'planned' : 'updating' };
   const waiting = open.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
-  if (rollout.isPaused || (waiting.length === 0 && proof === undefined))
+  if (rollout.isPaused || (waiting.length === 0 && proof === undefined)) {
     return { is: 'planned', isHeld: true };
-  if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop))
+  }
+  if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop)) {
     return { is: 'planned' };
+  }
   const ofNodes = input.isPlanned
     ? undefined
     : isAboutNodes(stop) || stop === undefined
@@ -174,12 +177,15 @@ export function activityOf(
   for (const { name, state, isUntouched: isDraining, marks: found } of nodes) {
     // The fewest so far, so that a drain which starts again is no progress.
     const fewest = own(record?.stall?.pods, name) ?? Infinity;
-    if (isDraining === true || starting.includes(name))
+    if (isDraining === true || starting.includes(name)) {
       pods.push([name, Math.min(fewest, podsToDrain(podsOn(name), found.claim?.since).length)]);
-    else if (state === 'waiting' && fewest < Infinity) pods.push([name, fewest]);
-    else if (state !== 'waiting')
-      for (const each of milestonesOf(found))
+    } else if (state === 'waiting' && fewest < Infinity) {
+      pods.push([name, fewest]);
+    } else if (state !== 'waiting') {
+      for (const each of milestonesOf(found)) {
         if (each > progressAt && each <= time + clockSkew) progressAt = Math.min(each, time);
+      }
+    }
   }
   const unwritable = Object.entries(cluster.unwritable ?? {}).filter(([name]) =>
     nodes.some((each) => each.name === name),

@@ -44,7 +44,7 @@ export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocke
   const { trial } = rollout.starts().drains;
   const triesCanary =
     runningTrial(rollout.record?.progress)?.node === each.name && rollout.rules().canary > 0;
-  if (triesCanary || isRetrial(rollout, each))
+  if (triesCanary || isRetrial(rollout, each)) {
     return (
       trial ??
       blocked(
@@ -52,6 +52,7 @@ export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocke
         'its pods have been tried on the updated nodes, which is recorded next',
       )
     );
+  }
   return awaitedVerdict(rollout, each);
 }
 

@@ -19,23 +19,26 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, marks: found, phase, target } = each;
     if (target === undefined) return undefined;
-    if (!each.isUpdated)
+    if (!each.isUpdated) {
       return phase === 'Idle' && !each.isPaused && !each.isLeaving
         ? markCandidate(rollout, each)
         : undefined;
+    }
     // machine-controller-manager protects updated nodes from the autoscaler too. What it left
     // behind goes with the rollout.
-    if (phase === 'Idle' && !staysProtected(rollout, each))
+    if (phase === 'Idle' && !staysProtected(rollout, each)) {
       return decide(
         'release',
         `Node/${name}`,
         'the node is no longer being updated',
         markNode(rollout, each, ['release autoscaler']),
       );
+    }
     const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
     // A drain that a machine controller has begun cannot be called off.
-    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each))
+    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each)) {
       return undefined;
+    }
     if (!isTakenUpElsewhere(found)) return letGo(rollout, each);
     const why = 'the machine controller would otherwise keep draining the node';
     return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));

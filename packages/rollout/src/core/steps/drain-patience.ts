@@ -72,8 +72,9 @@ function isLeftToOperator(
   { refusal }: DrainNote,
 ): boolean {
   const kind = controllerOf(pod)?.kind;
-  if (kind === undefined || kind === 'ReplicaSet' || !isReplaced(pod) || isTerminating(pod))
+  if (kind === undefined || kind === 'ReplicaSet' || !isReplaced(pod) || isTerminating(pod)) {
     return false;
+  }
   const answer =
     own(cluster.evictions, pod.metadata?.uid ?? '') ??
     (refusal?.pod === podName(pod) ? refusal : undefined);

@@ -38,8 +38,9 @@ export function loadBalancerWait(
   const time = Date.parse(rollout.now);
   const delay = rollout.rules().loadBalancerDelay;
   const end = endOfDelay(each.node);
-  if (delay > 0 && needsLabel(rollout, each, since))
+  if (delay > 0 && needsLabel(rollout, each, since)) {
     return { until: undefined, writes: [waitUntil(each, time + delay, exclusionMarks)] };
+  }
   if (end === undefined || end <= time) return undefined;
   const isShortened = end > time + delay + clockSkew;
   return { until: timestamp(end), writes: isShortened ? [waitUntil(each, time + delay)] : [] };

@@ -133,8 +133,9 @@ function pendingGrant<N extends RolloutNode>(
   const { name, node, marks: found, phase } = each;
   // A success without a claim no longer needs one.
   if (phase === 'Idle' || phase === 'Succeeded' || found.claim !== undefined) return undefined;
-  if (each.isUpdated || each.target === undefined || each.isGoing || isUpdatedByGardenlet(node))
+  if (each.isUpdated || each.target === undefined || each.isGoing || isUpdatedByGardenlet(node)) {
     return undefined;
+  }
   const slot = own(rollout.record?.selected, name);
   const isRecorded =
     slot !== undefined &&
@@ -175,10 +176,12 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   if (
     (requestGate(node, { setAside, now }) ??
       neighbourBlocker({ policy, gates: driver.gates, podsOn, now }, node, others)) !== undefined
-  )
+  ) {
     return true;
-  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined)
+  }
+  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined) {
     return true;
+  }
   const { progress, blocker, drains } = starts();
   const isSpared = drains.fixes.includes(name) || drains.retrial === name;
   if ((progress?.ill ?? drains.harm) !== undefined && !isSpared) return true;
@@ -187,10 +190,12 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
     waitsForSuccessor(progress, name) &&
     !isSpared &&
     each.isOnRequest !== true
-  )
+  ) {
     return true;
-  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime)
+  }
+  if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) {
     return true;
+  }
   if (isByPerson(each)) return false;
   const context = {
     rules: rules(),
@@ -200,8 +205,9 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
     time: Date.parse(now),
   };
   if (closedBy(node) === undefined && hasOnlyJobs(context, node)) return true;
-  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED')
+  if (blocker?.code === 'CANARY_UNHEALTHY' || blocker?.code === 'CANARY_FAILED') {
     return !isSpared && !progress?.canaries.includes(name);
+  }
   if (progress === undefined) return false;
   return (
     outsideWindow(context, progress) !== undefined ||
@@ -239,7 +245,7 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
       (claim?.target ?? slot.target) !== slot.target ||
       (!isInUse && poolNamedIn(slot.target) !== poolNamedIn(rollout.id));
     if (rollout.driver.isStanding === true && isOthers && node !== undefined) continue;
-    if (node === undefined)
+    if (node === undefined) {
       closing.set(name, {
         store: 'target',
         resource: resources.nodes,
@@ -247,11 +253,15 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
         verb: 'check-gone',
         uid: slot.uid,
       });
-    else if (member !== undefined && withdrawn.has(member))
+    } else if (member !== undefined && withdrawn.has(member)) {
       closing.set(name, closeSlot(node, slot));
-    else if (node.metadata?.uid !== slot.uid) continue;
-    else if (isInUse || isUpdatedByGardenlet(node)) kept.set(name, slot);
-    else closing.set(name, closeSlot(node, slot));
+    } else if (node.metadata?.uid !== slot.uid) {
+      continue;
+    } else if (isInUse || isUpdatedByGardenlet(node)) {
+      kept.set(name, slot);
+    } else {
+      closing.set(name, closeSlot(node, slot));
+    }
   }
   return { kept, closing };
 }

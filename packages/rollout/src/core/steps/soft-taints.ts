@@ -40,14 +40,16 @@ export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
     const change = (why: string, effect: TaintEffect) =>
       decide('configure', `Node/${name}`, why, markNode(rollout, each, [effect]));
     const owner = taintOwnerOf(node);
-    if (phase === 'Idle')
+    if (phase === 'Idle') {
       return owner === undefined
         ? undefined
         : change('the node no longer waits for an update', 'remove soft taint');
-    if (!needsTaint(rollout, each))
+    }
+    if (!needsTaint(rollout, each)) {
       return hasTaintOfRollout(node, each.marks)
         ? change('the rollout goes on without the node', 'suspend soft taint')
         : undefined;
+    }
     const isDue = phase === 'Candidate' && owner === '' && !hasSoftTaint(node);
     return isDue
       ? change('new pods should avoid a node that waits for its update', 'add soft taint')

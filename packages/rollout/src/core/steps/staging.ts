@@ -21,16 +21,18 @@ export function planStaging(rollout: UpdateContext): readonly Decision[] {
           [rollout.driver.requestKeyOf?.(each) ?? marks.stagingRequest]: value,
         }),
       ])!;
-    if (report === undefined || (each.isUpdated && phase === 'Idle'))
+    if (report === undefined || (each.isUpdated && phase === 'Idle')) {
       return request?.owner === policy.owner
         ? write('the node has nothing to stage', null)
         : undefined;
+    }
     // A standing pool asks another node instead, so agents that return must not all stage at once.
-    if (rollout.driver.isStanding === true && isAsked(node) && isUnanswered(node, now))
+    if (rollout.driver.isStanding === true && isAsked(node) && isUnanswered(node, now)) {
       return write(
         'the agent has not answered the request to stage',
         requestText(node, policy.owner, now, withdrawn),
       );
+    }
     if (!needsSlot(rollout, each) || isAsked(node)) return undefined;
     const starts = rollout.starts();
     if (!starts.toStage?.includes(name)) return undefined;

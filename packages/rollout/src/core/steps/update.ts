@@ -18,10 +18,12 @@ import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } 
 export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.isGoing) return undefined;
-    if (each.phase === 'Draining')
+    if (each.phase === 'Draining') {
       return whyStopped(rollout, each) === undefined ? drain(rollout, each) : undefined;
-    if (each.phase === 'Updating' && rebootRequest(each) !== undefined)
+    }
+    if (each.phase === 'Updating' && rebootRequest(each) !== undefined) {
       return answerReboot(rollout, each);
+    }
     if (each.phase === 'Ready' || each.phase === 'Updating') return watchDeadline(rollout, each);
     if (each.phase === 'Failed') return acceptFailure(rollout, each) ?? answerReboot(rollout, each);
     return each.phase === 'Succeeded' ? acceptSuccess(rollout, each) : undefined;
@@ -62,8 +64,9 @@ export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
  */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
-    if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each))
+    if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) {
       return undefined;
+    }
     const cause = whyStopped(rollout, each);
     if (cause !== undefined) return callOff(rollout, each, cause);
     const { plan, setback } = drainOf(rollout, each) ?? {};
@@ -88,21 +91,23 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   if (claim === undefined) return undefined;
   // If the pool has returned to the node's version, `planCandidates` calls the drain off.
   if (isOutdatedClaim(each)) return each.isUpdated ? undefined : retarget(rollout, each);
-  if (isRunOver(found))
+  if (isRunOver(found)) {
     return transition(rollout, each, ['select', 'run-over'], {
       claim: { target: claim.target, since: claimTime(found, rollout.now) },
     });
+  }
   if (isDrainedElsewhere(rollout, each)) return undefined;
   if (rollout.driver.appliedConfiguration?.(each) === 'wanted') return finishAtOnce(rollout, each);
   if (!found.cordoned) return undefined;
   const { plan, before, after, loadBalancers } = drainOf(rollout, each)!;
-  if (loadBalancers !== undefined)
+  if (loadBalancers !== undefined) {
     return decide(
       'drain',
       `Node/${name}`,
       'the node leaves its load balancers before its pods go',
       before,
     );
+  }
   if (!plan.isDrained) {
     const { why, writes } = drainWrites(plan, rollout.now);
     return decide('drain', `Node/${name}`, why, [...before, ...writes, ...after]);
@@ -130,8 +135,9 @@ function answerReboot(rollout: UpdateContext, each: RolloutNode): Decision | und
   const answer = (why: string, notes: Record<string, string>) =>
     decide('configure', `Node/${each.name}`, why, [annotateNode(each.node, notes)])!;
   if (request === undefined || !isAtWork(each)) return undefined;
-  if (!isMoment(request) || Date.parse(request) > Date.parse(now) + minute)
+  if (!isMoment(request) || Date.parse(request) > Date.parse(now) + minute) {
     return answer('its agent asks to reboot', { [marks.reboot]: `seen ${now}` });
+  }
   if (rebootBlocker(rollout, each) !== undefined) return undefined;
   const notes = {
     [marks.reboot]: 'agreed',

@@ -37,8 +37,9 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
   const ports = space.ports.concat(...pods.map((each) => each.ports));
   if (space.free === undefined) return { free: undefined, ports };
   const free = new Map(space.free);
-  for (const { requests } of pods)
+  for (const { requests } of pods) {
     for (const [name, amount] of requests) free.set(name, (free.get(name) ?? 0) - amount);
+  }
   free.set('pods', (free.get('pods') ?? Infinity) - pods.length * onePod);
   return { free, ports };
 }
@@ -50,9 +51,11 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
 function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Space {
   const needs = pods.map((pod) => needsOf(pod) ?? noNeeds);
   const free = allocatable && new Map(allocatable);
-  for (const { requests } of needs)
-    for (const [name, amount] of requests)
+  for (const { requests } of needs) {
+    for (const [name, amount] of requests) {
       if (amount > 0 && !free?.has(name)) free?.set(name, Infinity);
+    }
+  }
   return spaceAfter({ free, ports: [] }, needs);
 }
 
@@ -84,8 +87,9 @@ export function shortageOf({ free, ports }: Space, needs: Needs): string | undef
   const taken = needs.ports.find((port) => ports.some((other) => collide(port, other)));
   if (taken !== undefined) return `host port ${taken.hostPort} in use`;
   if (free === undefined) return undefined;
-  for (const [name, amount] of needs.requests)
+  for (const [name, amount] of needs.requests) {
     if (amount > 0 && amount > (free.get(name) ?? 0)) return `too little ${name}`;
+  }
   return (free.get('pods') ?? Infinity) < onePod ? 'too many pods' : undefined;
 }
 
@@ -147,14 +151,16 @@ export function indexSearches({
       if (isDown) return 'not Ready';
       if (!toleratesAll(pod, taints)) return 'a cordon or taint';
       if (!isSelectedBy(pod, node)) return 'no match for its node selector';
-      if (!features.every((name) => node.status?.declaredFeatures?.includes(name)))
+      if (!features.every((name) => node.status?.declaredFeatures?.includes(name))) {
         return 'a missing feature';
+      }
       if (
         !mounts.every(({ nodeSelectorTerms = [] }) =>
           nodeSelectorTerms.some((term) => selects(term, node)),
         )
-      )
+      ) {
         return 'no access to its volume';
+      }
       return shortageOf(space(), needs);
     }
     const key = JSON.stringify([

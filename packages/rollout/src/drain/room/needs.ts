@@ -138,8 +138,9 @@ function add(
     sum.set(name, (sum.get(name) ?? 0) + amountOf(quantity));
   for (const name of Object.keys(requests)) addOne(name, requests[name]!);
   // The API server fills in a missing request from the limit.
-  for (const name of Object.keys(limits))
+  for (const name of Object.keys(limits)) {
     if (requests[name] === undefined) addOne(name, limits[name]!);
+  }
   return sum;
 }
 
@@ -150,15 +151,19 @@ function requestsOf(spec: Spec): Amounts {
   const running = new Map<string, number>();
   const starting: (readonly [name: string, peak: number])[] = [];
   for (const container of spec.initContainers ?? []) {
-    if (isSidecar(container)) add(running, container.resources);
-    else
-      for (const [name, amount] of add(new Map(), container.resources))
+    if (isSidecar(container)) {
+      add(running, container.resources);
+    } else {
+      for (const [name, amount] of add(new Map(), container.resources)) {
         starting.push([name, amount + (running.get(name) ?? 0)]);
+      }
+    }
   }
   for (const container of spec.containers) add(running, container.resources);
   for (const [name, peak] of starting) running.set(name, Math.max(peak, running.get(name) ?? 0));
-  for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {}))
+  for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {})) {
     running.set(name, amountOf(quantity));
+  }
   return spec.overhead === undefined ? running : add(running, { requests: spec.overhead });
 }
 
@@ -172,12 +177,13 @@ function portsOf(spec: Spec): readonly HostPort[] {
   ]) {
     for (const port of ports) {
       const hostPort = spec.hostNetwork ? port.containerPort : port.hostPort;
-      if (hostPort)
+      if (hostPort) {
         found.push({
           hostPort,
           protocol: port.protocol || 'TCP',
           hostIP: port.hostIP || anyAddress,
         });
+      }
     }
   }
   return found;

@@ -86,31 +86,35 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   // The other drains end anyway. One example shows that their pods may still lack room.
   for (const { name, departure } of byDanger.get(false) ?? []) {
     if (pending !== undefined) break;
-    if (cluster.effort.steps <= maximumSteps)
+    if (cluster.effort.steps <= maximumSteps) {
       pending = rehearse(
         departure,
         schedulerOf(cluster.hostNamed(name)!, maximumSteps),
       ).unplaced.find(isUntold);
+    }
     if (cluster.effort.steps > maximumSteps) skipped.push(name);
   }
-  if (doubtful.length > 0)
+  if (doubtful.length > 0) {
     onNote(
       `the drain of ${listed(doubtful)} depends on where the scheduler puts the first pods; add a node to be sure`,
     );
+  }
   if (pending !== undefined) {
     const { pod, refusals } = pending;
     onNote(
       `some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${textOf(refusals)})`,
     );
   }
-  if (skipped.length > 0)
+  if (skipped.length > 0) {
     onNote(
       `room for the pods of ${listed(skipped)} was not checked, to save time; check fewer nodes at once`,
     );
-  if (abandoned.length > 0)
+  }
+  if (abandoned.length > 0) {
     onNote(
       `not checked: room for the pods of ${listed(abandoned)}, whose rules take too long to follow`,
     );
+  }
   const moves = drains.flatMap(({ departure }) => departure.moves);
   for (const gap of gapsOf(cluster, moves)) onNote(`not considered: ${gap}`);
   onNote(neverConsidered);

@@ -104,8 +104,9 @@ export function withdrawalWrites(
   const record = stored.ok ? stored.value : undefined;
   const progress = parseProgress(record?.progress);
   // Writing the record would drop a policy that this version cannot read.
-  if (record === undefined || record.policyError !== undefined || progress?.closed === undefined)
+  if (record === undefined || record.policyError !== undefined || progress?.closed === undefined) {
     return writes;
+  }
   return [
     ...writes,
     recordWrite(pool, readableMetadata(lease), {

@@ -98,24 +98,28 @@ export function drainStep(
     found.cordonOwner === undefined &&
     !each.isCandidate &&
     node.metadata?.annotations?.[marks.drainRefused] !== undefined
-  )
+  ) {
     return [
       nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } }),
     ];
-  if (hasLostExclusion(node))
+  }
+  if (hasLostExclusion(node)) {
     return [nodeWrite('note', each, { annotations: { [marks.excludedByUs]: null } })];
+  }
   const isHandedOver =
     each.step !== undefined && since === undefined && found.cordonOwner === view.owner;
-  if (isHandedOver && cluster.evictions !== undefined)
+  if (isHandedOver && cluster.evictions !== undefined) {
     return having('note', exclusionWrites(rollout, each));
+  }
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new
   // canary.
   const isUnwanted =
     since === undefined ||
     requestGate(node, rollout) !== undefined ||
     view.started.get(name)?.isSuperseded === true;
-  if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined)
+  if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined) {
     return releaseWrites(each, view.owner);
+  }
 
   const { plan, setback, stuck, refusal, isGuarded, deadline, before, after } = drainOf(
     rollout,

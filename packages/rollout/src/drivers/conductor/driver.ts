@@ -151,8 +151,9 @@ export function rolloutOfConductor(
       if (
         hasLeft &&
         before?.slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot))
-      )
+      ) {
         return 'intended';
+      }
       if (seen === undefined) return absence;
       return isRemovedOnPurpose(seen, uid) ? 'intended' : undefined;
     },
@@ -214,8 +215,9 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
     if (failureOf(slot, seen) !== undefined) return { state: 'failed', isReturning };
     // It may end on the previous version, so it must not pass for a canary.
     if (slot?.isSuperseded === true) return { state: 'waiting', isPending: true };
-    if (step !== undefined || view.stalled.has(name))
+    if (step !== undefined || view.stalled.has(name)) {
       return { state: 'updating', isUntouched: step !== 'updating' };
+    }
     if (slot !== undefined) return { state: 'updating', isReturning };
     if (seen.isCandidate) return { state: 'waiting', isPending: view.pending.has(name) };
     const isOfThisRollout = ends.has(name) && !seen.isBeingRemoved;

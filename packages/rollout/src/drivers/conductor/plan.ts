@@ -88,10 +88,11 @@ export function planConductor(
   if (
     abilities.drains &&
     (!factShapes.evictions.fits(snapshot.evictions) || Symbol.iterator in snapshot.evictions!)
-  )
+  ) {
     throw new TypeError(
       'planConductor: "evictions" must be a plain object of eviction answers by pod UID.',
     );
+  }
   const { plan, view } = decideConductor(
     snapshot,
     policy,

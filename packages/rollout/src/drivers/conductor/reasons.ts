@@ -126,32 +126,36 @@ export const isOutdated = ({ node }: PoolNode): boolean =>
 
 function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext): Blocker {
   const { name, node, away, updatedAt } = member;
-  if (member.hasStraySelection)
+  if (member.hasStraySelection) {
     return blocked(
       'SELECTED_WITHOUT_CANDIDATE',
       'selected with no update pending, so the next rollout drains it at once',
       advice({ type: 'deselect', node: name }),
     );
+  }
   if (away === 'not-ready') return blocked('NOT_READY', 'not Ready, so it counts as unavailable');
-  if (away === 'cordoned')
+  if (away === 'cordoned') {
     return blocked('FOREIGN_CORDON', 'cordoned, so it counts as unavailable', {
       help: 'uncordon it when it can take pods',
     });
-  if (away === 'starting')
+  }
+  if (away === 'starting') {
     return blocked('NODE_TAINTED', `the taint ${startingTaint(node)} keeps pods off`, {
       shownAs: isJustBack(member, Date.parse(now)) ? 'STARTING' : undefined,
       help: "if it stays, check the node's DaemonSet pods",
     });
+  }
   const hold = holdBlocker(node, now);
   if (hold !== undefined) return hold;
   const risk = isRolling
     ? undefined
     : risksOf(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
   if (risk !== undefined) return riskReason(risk, 'the next update may stall because ');
-  if (isOutdated(member))
+  if (isOutdated(member)) {
     return blocked('START', 'outdated', {
       help: 'it becomes a candidate next, or is replaced if the pool uses rolling updates',
     });
+  }
   return updatedAt === undefined
     ? blocked('IDLE', 'no in-place update is pending')
     : blocked('DONE', 'updated');
@@ -201,10 +205,11 @@ function leavingReason(
     );
   }
   const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks[0];
-  if (risk !== undefined)
+  if (risk !== undefined) {
     return isReady && risks.every(isOrdinary)
       ? blockerOf({ ...riskReason(risk), ...inTurn })
       : riskReason(risk);
+  }
   const [first] = leaving;
   if (first === undefined) return blocked('DRAIN', 'being drained');
   const others = leaving.length > 1 ? ` and ${leaving.length - 1} more` : '';

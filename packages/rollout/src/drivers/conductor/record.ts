@@ -172,11 +172,12 @@ export function readConductorRecord(
     const { morePolicy, moreProgress, ...record } = value as ConductorRecord &
       Readonly<Record<'morePolicy' | 'moreProgress', unknown>>;
     const progress = joinProgress(record.progress, moreProgress);
-    if (progress !== undefined)
+    if (progress !== undefined) {
       return {
         ok: true,
         value: { ...record, ...joinPolicy(record.policy, morePolicy), ...progress },
       };
+    }
   }
   const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
   return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };

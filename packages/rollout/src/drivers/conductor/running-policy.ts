@@ -24,10 +24,11 @@ export function runningPolicy(
 ): CanonicalPolicy {
   const stored = readConductorRecord(lease);
   const running = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
-  if (running?.policyError !== undefined)
+  if (running?.policyError !== undefined) {
     throw new TypeError(
       `runningPolicy: the stored policy cannot be read: ${running.policyError}. Upgrade, or pass a whole policy.`,
     );
+  }
   const { canary, ...recorded } = running?.policy ?? {};
   // A new soak implies a canary even if there was none so far, and turning canaries off ends the
   // soak.

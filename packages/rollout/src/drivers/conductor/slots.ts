@@ -44,8 +44,9 @@ export function syncRecord(
       seen === undefined ||
       seen.node.metadata?.uid !== slot.uid ||
       isLeftOut(settings.setAside, slot.node)
-    )
+    ) {
       continue;
+    }
     if (isPending(slot, seen)) slots.push(slot);
     else if (isWaiting(seen)) continue;
     else if (isAway(seen)) slots.push(withFailure(slot, seen, settings));
@@ -143,8 +144,9 @@ function withFailure(
   seen: ObservedNode,
   { now, deadlineMilliseconds }: Settings,
 ): ConductorSlot {
-  if (conductedSince(seen.node) !== undefined)
+  if (conductedSince(seen.node) !== undefined) {
     return { ...given, isDraining: true, foreignRound: undefined };
+  }
   const slot =
     given.isDraining === true ? { ...given, isDraining: undefined, drainedAt: now } : given;
   if (seen.failure !== undefined) {
@@ -155,8 +157,9 @@ function withFailure(
       retriedAt: undefined,
     };
   }
-  if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined)
+  if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined) {
     return { ...slot, retriedAt: now };
+  }
   const deadline = deadlineOf(slot, deadlineMilliseconds);
   if (Date.parse(now) < deadline) {
     const wasRaised = slot.failure === overdue && deadline > storedDeadline(slot);

@@ -47,15 +47,17 @@ export function nodeStatuses(
       blocker: keptSlotBlocker(name, gate.keptSlots.get(name)!),
     });
   }
-  for (const name of closedNames(gate.progress, now))
+  for (const name of closedNames(gate.progress, now)) {
     nodes.set(name, { ...nodes.get(name)!, isAway: true });
-  for (const name of gate.start)
+  }
+  for (const name of gate.start) {
     nodes.set(name, {
       name,
       zone: nodes.get(name)?.zone,
       state: rollout.disruptions.facts.canGiveBack ? 'draining' : 'selected',
       isAway: true,
     });
+  }
   return [...nodes.values()].sort(byName);
 }
 
@@ -113,8 +115,9 @@ function nodeStatus(
   const failure = failureOf(slot, seen);
   if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
   if (step !== undefined) return { ...base, state: step };
-  if (slot !== undefined)
+  if (slot !== undefined) {
     return { ...base, state: isCandidate ? 'selected' : 'returning', detail: outOfService };
+  }
   return isCandidate
     ? { ...base, state: 'waiting', detail: outOfService, blocker }
     : { ...base, state: 'done', detail: outOfService };
@@ -136,16 +139,18 @@ export function courseOf(
   )
     ? undefined
     : (found as BlockerOfConductor | undefined);
-  if (halt !== undefined && needsPerson(halt))
+  if (halt !== undefined && needsPerson(halt)) {
     return { state: 'stopped', blocker: halt, isHalted: true } as const;
+  }
   const { blocker } = rollout.starts();
   const byPolicy = blocker !== undefined && needsPerson(blocker) ? blocker : (halt ?? blocker);
-  if (isStoppedByWorkload(rollout, nodes))
+  if (isStoppedByWorkload(rollout, nodes)) {
     return {
       state: 'stopped',
       blocker: byPolicy ?? (rollout.starts().alarm as BlockerOfConductor),
       isHalted: false,
     } as const;
+  }
   return { ...sumUp(nodes, maxUnavailable, byPolicy), isHalted: false };
 }
 
@@ -176,8 +181,9 @@ function sumUp(
   byPolicy: BlockerOfConductor | undefined,
 ): Pick<ConductorPlan, 'state' | 'blocker'> {
   const open = nodes.filter(({ state }) => state !== 'done');
-  if (open.length === 0)
+  if (open.length === 0) {
     return { state: byPolicy === undefined ? 'done' : 'waiting', blocker: byPolicy };
+  }
   const waiting = open.filter(({ state }) => state === 'waiting');
   const failed = open.filter(({ state }) => state === 'failed');
   const blocker =
@@ -189,10 +195,11 @@ function sumUp(
   const areAllHeld = waiting.every(
     (node) => node.blocker?.code === 'HELD' || node.blocker?.code === 'SET_ASIDE',
   );
-  if (areAllHeld && failed.length === 0)
+  if (areAllHeld && failed.length === 0) {
     return isAboutHealth(byPolicy)
       ? { state: 'waiting', blocker }
       : { state: 'held', blocker: skipped(waiting) };
+  }
   if (blocker !== undefined && needsPerson(blocker)) return { state: 'stopped', blocker };
   if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
   const judged = failed.every((node) => node.blocker !== undefined)

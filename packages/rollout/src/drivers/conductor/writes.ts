@@ -35,13 +35,14 @@ export function leaseWrite(
     resource: resources.leases,
     object,
   } as const;
-  if (lease !== undefined)
+  if (lease !== undefined) {
     return {
       ...address,
       verb: 'patch',
       type: 'merge',
       body: { metadata: { ...precondition(lease), annotations } },
     };
+  }
   return {
     ...address,
     verb: 'create',
@@ -102,8 +103,9 @@ export function stagingWrites(
     if (
       !(isLeftOver || toStage.includes(seen.name)) ||
       earlier.some(({ object }) => object.name === seen.name)
-    )
+    ) {
       return [];
+    }
     return nodeWrite('stage', seen, {
       annotations: {
         [marks.stagingRequest]: isLeftOver ? null : requestText(seen.node, owner, now),

@@ -44,11 +44,13 @@ const lastContexts = new WeakMap<
 
 /** The rollout of a pool of MachineDeployments. */
 export function contextOf(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
-  if (!(snapshot instanceof CheckedSnapshot) || !data.fits(stated))
+  if (!(snapshot instanceof CheckedSnapshot) || !data.fits(stated)) {
     return createContext(snapshot, stated, now);
+  }
   const question = now + JSON.stringify(stated);
-  if (lastContexts.get(snapshot)?.[0] !== question)
+  if (lastContexts.get(snapshot)?.[0] !== question) {
     lastContexts.set(snapshot, [question, createContext(snapshot, stated, now)]);
+  }
   return lastContexts.get(snapshot)![1];
 }
 
@@ -99,11 +101,12 @@ function driverOf(
     unreadable: view.isUnclear ? malformedDeployment : unreadableRecord(view),
     prerequisite: () => surgeBlocker(view),
     objection({ member }) {
-      if (member.isScaledDown)
+      if (member.isScaledDown) {
         return {
           code: 'SCALED_DOWN',
           cause: 'the cluster autoscaler chose its machine for deletion',
         };
+      }
       return member.deployment.isAuto && isFailedAndKept(facts, member)
         ? whyPreserved(member)
         : undefined;
@@ -242,8 +245,9 @@ function removalsOf(view: PoolView): Driver['removalOf'] {
     }
     const { node, state, phase, deployment } = member;
     const isLeavingPool = member.isGoing || member.isScaledDown || isLeaving(deployment);
-    if (node === undefined || state === undefined)
+    if (node === undefined || state === undefined) {
       return isLeavingPool && missingNodes(view) === 0 ? undefined : 'unexplained';
+    }
     return isLeavingPool || whyBeingRemoved(node) !== undefined
       ? removalOfLeaving(node, { ...state, phase }, uid)
       : undefined;

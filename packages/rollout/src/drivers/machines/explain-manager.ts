@@ -37,8 +37,9 @@ function numberManagerSelects({
   isAuto,
 }: DeploymentView): number {
   const limits = limitsOf(deployment);
-  if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true)
+  if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true) {
     return 0;
+  }
   const old = oldSets.reduce((sum, { spec }) => sum + (spec.replicas ?? 0), 0);
   const updated = newSet.spec.replicas ?? 0;
   const least = replicas - Math.min(atLeastOne(limits), replicas);
@@ -53,8 +54,9 @@ function numberManagerSelects({
     updated === replicas ||
     selected + updated >= replicas ||
     old + updated - least - down - selected <= 0
-  )
+  ) {
     return 0;
+  }
   const spare = countOf(members, isRunning) - selected - least;
   const waiting = countOf(inOldSets, (member) => member.phase === 'Candidate');
   return Math.max(0, Math.min(spare, replicas - updated, waiting));
@@ -88,13 +90,14 @@ export function managerReason(member: Member, context: StepContext): Blocker {
   if (each.isGoing) return reasons.deleted;
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
   const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
-  if (hold !== undefined)
+  if (hold !== undefined) {
     return isAuto
       ? blocked(
           'HOLD_IGNORED',
           'held, but machine-controller-manager ignores holds in automatic pools',
         )
       : hold;
+  }
   const stall = isWaiting || phase === 'Draining' ? budgetReason(context, name) : undefined;
   if (stall !== undefined) return stall;
   switch (phase) {
@@ -123,8 +126,9 @@ export function managerReason(member: Member, context: StepContext): Blocker {
 
 function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext): Blocker {
   const away = members.filter((member) => isSelected(member) || !isRunning(member));
-  if (away.length === 0)
+  if (away.length === 0) {
     return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
+  }
   const named = away.map(
     (member) =>
       `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`,

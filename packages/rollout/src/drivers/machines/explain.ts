@@ -185,12 +185,13 @@ function memberReport(
     isUpdated: member.isUpdated && !keepsSlot,
     blocker,
   };
-  if (each === undefined)
+  if (each === undefined) {
     return {
       ...absentNodeReport('', blocker),
       ...facts,
       ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }),
     };
+  }
   const {
     name,
     node,

@@ -48,14 +48,16 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   const isOver =
     phase === 'InPlaceUpdateFailed' ||
     ((phase === 'Unknown' || phase === 'InPlaceUpdateSuccessful') && !isHealthy(machine, node));
-  if (!isOver || machine.spec.disableHealthTimeout === true || lastUpdateTime === undefined)
+  if (!isOver || machine.spec.disableHealthTimeout === true || lastUpdateTime === undefined) {
     return undefined;
+  }
   if (
     phase === 'InPlaceUpdateFailed' &&
     node !== undefined &&
     decodeNode(node).phase === 'Succeeded'
-  )
+  ) {
     return undefined;
+  }
   const timeout = timeoutOf(machine.spec.healthTimeout, healthTimeoutMilliseconds);
   // A malformed time never counts as expired.
   if (!(Date.parse(now) - Date.parse(lastUpdateTime) > timeout)) return undefined;
@@ -68,8 +70,9 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   if (isMeltdown) return { phase, operation, blocked: 'too many nodes are down at once' };
   if (missing > 0) return { phase, operation, blocked: 'missing machines are created first' };
   const replaced = machines.find((other) => other !== machine && isBeingReplaced(other, now));
-  if (replaced !== undefined)
+  if (replaced !== undefined) {
     return { phase, operation, blocked: `machine ${replaced.metadata?.name} is being replaced` };
+  }
   return { phase: 'Failed', operation };
 }
 

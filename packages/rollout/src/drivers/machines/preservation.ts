@@ -39,20 +39,23 @@ export function preservationOf(view: PoolView, now: string): Preservation {
     .sort(newestFirst);
   const starting: Member[] = [];
   const ending: Member[] = [];
-  for (const { object, sets } of view.deployments)
+  for (const { object, sets } of view.deployments) {
     for (const set of sets) {
       const ofSet = (members: readonly Member[]): readonly Member[] =>
         members.filter((member) => member.set === set);
       const marked = new Map(ofSet(automatic).map((member) => [member.machine, member]));
       const room = Math.max(0, object.spec.autoPreserveFailedMachineMax ?? 0) - marked.size;
-      if (room >= 0) starting.push(...ofSet(failed).slice(0, room));
-      else
+      if (room >= 0) {
+        starting.push(...ofSet(failed).slice(0, room));
+      } else {
         ending.push(
           ...deletionOrder([...marked.keys()], now)
             .slice(0, -room)
             .map((machine) => marked.get(machine)!),
         );
+      }
     }
+  }
   return { kept: new Set([...kept, ...starting]), starting, ending };
 }
 

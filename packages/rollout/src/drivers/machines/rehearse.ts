@@ -100,12 +100,14 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
       return true;
     }
     if (found === undefined) return false;
-    if (write.verb === 'check-unchanged')
+    if (write.verb === 'check-unchanged') {
       return found.metadata?.resourceVersion === write.resourceVersion;
+    }
     if (write.verb === 'delete' || write.verb === 'evict') {
       if (found.metadata?.uid !== write.uid) return false;
-      if (write.verb === 'evict' && drainBlockers([found as Pod], start.budgets ?? []).length > 0)
+      if (write.verb === 'evict' && drainBlockers([found as Pod], start.budgets ?? []).length > 0) {
         return false;
+      }
       return rows.delete(keyOf(plural, found.metadata ?? {}));
     }
     const expected = (write.body as Stored).metadata?.resourceVersion;
@@ -113,8 +115,9 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
     const patched = (
       write.type === 'strategic' ? strategicPatch(found, write.body) : mergePatch(found, write.body)
     ) as Stored;
-    if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0)
+    if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) {
       return rows.delete(keyOf(plural, found.metadata ?? {}));
+    }
     store(plural, patched);
     return true;
   };

@@ -179,8 +179,9 @@ export type SnapshotInput = SnapshotObjects | CheckedSnapshot;
 export function requireLists(objects: Partial<SnapshotObjects>): void {
   warnOfKind(objects, 'snapshot');
   const isWrapped = (objects as Partial<CheckedSnapshot> | undefined)?.unreadable !== undefined;
-  if (isWrapped || requiredLists.some((name) => objects?.[name] !== undefined))
+  if (isWrapped || requiredLists.some((name) => objects?.[name] !== undefined)) {
     requireOptions('The objects of a pool', objects, [], requiredLists);
+  }
 }
 
 /**

@@ -24,24 +24,28 @@ export function judgeSuccess(member: Member, snapshot: PoolSnapshot, now: string
     attempt?.ended !== undefined &&
     attempt.target === claim?.target &&
     (claim !== undefined || isMatching !== false)
-  )
+  ) {
     return { is: 'confirmed', target: claimed };
+  }
   const isLeftBehind = claim === undefined || isOfEarlierClaim(state.marks);
   // Our agent ends its attempt in the write that reports the result. Otherwise another agent has
   // replaced it, and the checksum decides.
   const isOfAnotherAgent =
     isApplied !== undefined && (attempt?.ended === undefined || isOfEarlierClaim(state.marks));
-  if (attempt?.target !== undefined && !isOfAnotherAgent && !(isApplied === true && isLeftBehind))
+  if (attempt?.target !== undefined && !isOfAnotherAgent && !(isApplied === true && isLeftBehind)) {
     return { is: 'for another target' };
+  }
   if (
     isMatching === true &&
     (claimed === deployment.hash || appliedConfiguration(member, snapshot, now) === 'wanted')
-  )
+  ) {
     return { is: 'confirmed', target: deployment.hash };
+  }
   // Our agent under another orchestrator: the attempt has an end but no target, and nothing
   // contradicts it.
-  if (isMatching === undefined && attempt?.ended !== undefined && !isLeftBehind)
+  if (isMatching === undefined && attempt?.ended !== undefined && !isLeftBehind) {
     return { is: 'confirmed', target: claimed };
+  }
   const isOutdated =
     claimed === deployment.hash
       ? isMatching === false && wasReportedLongAgo(state.marks, now)

@@ -113,8 +113,9 @@ function canonical(value: unknown): string {
     let members = '';
     for (const key of Object.keys(value).sort()) {
       const text = canonical((value as Readonly<Record<string, unknown>>)[key]);
-      if (text !== 'null' && text !== '{}' && text !== '[]')
+      if (text !== 'null' && text !== '{}' && text !== '[]') {
         members += `${members && ','}${JSON.stringify(key)}:${text}`;
+      }
     }
     return `{${members}}`;
   }
@@ -126,7 +127,8 @@ const safeLetters = 'bcdfghjklmnpqrstvwxz2456789';
 /** Encodes a number for names and labels. The alphabet has no vowels, so it spells no words. */
 function safeName(value: number): string {
   let text = '';
-  for (let rest = value; text === '' || rest > 0; rest = Math.floor(rest / safeLetters.length))
+  for (let rest = value; text === '' || rest > 0; rest = Math.floor(rest / safeLetters.length)) {
     text += safeLetters[rest % safeLetters.length]!;
+  }
   return text;
 }

@@ -24,8 +24,9 @@ export function awaitedPool(
       blocker: blocked('OTHER_POOL_FIRST', `pool ${name} goes first, ${but}`, { help }),
     });
     const other = pools.find((each) => nameOf(each) === name);
-    if (other === undefined)
+    if (other === undefined) {
       return wait('but does not exist', 'create it, or remove it from after');
+    }
     const complete = findCondition(other, 'Complete');
     const stuck = findCondition(other, 'Blocked');
     const setAside = setAsideOf(other, nodes);
@@ -39,24 +40,29 @@ export function awaitedPool(
       complete?.status !== 'True' ||
       complete.observedGeneration !== other.metadata?.generation ||
       members.some(isDue)
-    )
+    ) {
       return stuck?.status === 'True'
         ? wait(`and needs manual action (${quoted(stuck.message ?? '')})`)
         : { ...wait('and is not complete'), isPlanned: true };
+    }
     const down = members.find((node) => !isReady(node));
     // Another pool may be rebooting it.
-    if (down !== undefined && ['Updating', 'Succeeded'].includes(decodeNode(down).phase))
+    if (down !== undefined && ['Updating', 'Succeeded'].includes(decodeNode(down).phase)) {
       return { ...wait(`and its node ${nameOf(down)} is being updated`), isPlanned: true };
-    if (down !== undefined)
+    }
+    if (down !== undefined) {
       return wait(`and its node ${nameOf(down)} is not ready`, 'repair that node, or set it aside');
+    }
   }
   return undefined;
 }
 
 export function poolsBefore(pool: InPlacePool, pools: readonly InPlacePool[]): ReadonlySet<string> {
   const names = new Set(pool.spec.after);
-  for (const name of names)
-    for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? [])
+  for (const name of names) {
+    for (const earlier of pools.find((each) => nameOf(each) === name)?.spec.after ?? []) {
       names.add(earlier);
+    }
+  }
   return names;
 }

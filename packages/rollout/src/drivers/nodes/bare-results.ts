@@ -28,8 +28,9 @@ const unansweredTargets = (node: Node): readonly string[] =>
 export function planBareResult(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const claimed = each.marks.claim?.target;
   if (claimed === undefined) return undefined;
-  if (each.phase === 'Failed' && each.marks.failureMessage === timeoutMessage)
+  if (each.phase === 'Failed' && each.marks.failureMessage === timeoutMessage) {
     return expectLateResult(each, claimed);
+  }
   if (each.phase === 'Failed') return forgetLastUpdate(each, claimed);
   if (each.phase !== 'Succeeded') return undefined;
   return (
@@ -51,8 +52,9 @@ export const planReplacedTarget = (each: RolloutNode): Decision | undefined =>
 function expectLateResult(each: RolloutNode, claimed: string): Decision | undefined {
   const { name, node, marks: found } = each;
   const targets = unansweredTargets(node);
-  if (found.attempt?.target === claimed || targets.includes(claimed))
+  if (found.attempt?.target === claimed || targets.includes(claimed)) {
     return forgetLastUpdate(each, claimed);
+  }
   const write = annotateNode(node, { [unansweredAnnotation]: [...targets, claimed].join(' ') });
   return decide('configure', `Node/${name}`, 'its agent may still be at work', [write]);
 }
@@ -66,13 +68,14 @@ function settleUnanswered(
   const { name, node, marks: found } = each;
   const targets = unansweredTargets(node);
   if (targets.length === 0) return undefined;
-  if (found.ready && targets.some((target) => target !== claimed))
+  if (found.ready && targets.some((target) => target !== claimed)) {
     return decide(
       'acknowledge',
       `Node/${name}`,
       'the success may answer an earlier target',
       markNode(rollout, each, ['close gate']),
     );
+  }
   return decide('configure', `Node/${name}`, 'its agent has answered', [
     annotateNode(node, { [unansweredAnnotation]: null }),
   ]);

@@ -85,8 +85,9 @@ export function parseNodesRecord(stored: string): NodesRecord | undefined {
   const record = wholeRecordOf(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
   const { startedAt, id, completed, onlyRequests, memory, queued } = value;
-  if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory })))
+  if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory }))) {
     return undefined;
+  }
   return {
     ...record,
     memory,

@@ -11,8 +11,9 @@ import type { NodesOptions, NodesSnapshot } from './types.js';
 export function requireValidInput(snapshot: NodesSnapshot, options: NodesOptions): void {
   requireOptions('planNodes', snapshot, ['nodes', 'pods', 'budgets', 'target'], ['record']);
   const [mistake] = [...snapshotMistakes(snapshot), ...optionMistakes(options)];
-  if (mistake !== undefined)
+  if (mistake !== undefined) {
     throw new TypeError(`planNodes: ${mistake}${mistake.endsWith('?') ? '' : '.'}`);
+  }
 }
 
 const optionalFields: readonly (keyof NodesSnapshot)[] = [
@@ -58,21 +59,26 @@ const isName = (value: unknown): boolean => typeof value === 'string' && value !
 function* snapshotMistakes(snapshot: NodesSnapshot): Generator<string> {
   const { target, record, nodes, pods, budgets, otherNodes = [] } = snapshot;
   yield* nearMisses(snapshot, optionalFields, 'field');
-  for (const option of ['gates', 'isUpdated', 'updateStrategy'])
+  for (const option of ['gates', 'isUpdated', 'updateStrategy']) {
     if (option in snapshot) yield `"${option}" belongs in the options, the fourth argument`;
-  if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target))
+  }
+  if (typeof target !== 'string' || !/^[!-~]{1,200}$/.test(target)) {
     yield '"target" must be 1 to 200 ASCII characters without spaces';
-  if (record !== undefined && typeof record !== 'string')
+  }
+  if (record !== undefined && typeof record !== 'string') {
     yield '"record" must be the string of the last plan';
+  }
   for (const [field, list] of Object.entries({ nodes, pods, budgets, otherNodes })) {
-    if (!Array.isArray(list) || !list.every(hasName))
+    if (!Array.isArray(list) || !list.every(hasName)) {
       yield `"${field}" must be an array of objects with metadata.name. For a Kubernetes list, pass its items`;
+    }
   }
   for (const [field, fits, entries] of maps) {
     const value: unknown = snapshot[field];
     // A Map has no keys of its own, so it would read as empty.
-    if (value !== undefined && (!fits(value) || Symbol.iterator in Object(value)))
+    if (value !== undefined && (!fits(value) || Symbol.iterator in Object(value))) {
       yield `"${field}" must be a plain object of ${entries}`;
+    }
   }
 }
 
@@ -82,16 +88,20 @@ function* optionMistakes({
   updateStrategy,
   ...unknown
 }: NodesOptions): Generator<string> {
-  if (!Array.isArray(gates) || gates.some((gate) => typeof gate !== 'function'))
+  if (!Array.isArray(gates) || gates.some((gate) => typeof gate !== 'function')) {
     yield '"gates" must be an array of functions';
-  if (isUpdated !== undefined && typeof isUpdated !== 'function')
+  }
+  if (isUpdated !== undefined && typeof isUpdated !== 'function') {
     yield '"isUpdated" must be a function';
+  }
   yield* strategyMistakes(updateStrategy);
-  for (const key of Object.keys(unknown))
+  for (const key of Object.keys(unknown)) {
     yield `"${key}" is not an option; the options are gates, isUpdated and updateStrategy`;
+  }
 }
 
 export function* strategyMistakes(updateStrategy: string | undefined): Generator<string> {
-  if (![undefined, 'AutoInPlaceUpdate', 'ManualInPlaceUpdate'].includes(updateStrategy))
+  if (![undefined, 'AutoInPlaceUpdate', 'ManualInPlaceUpdate'].includes(updateStrategy)) {
     yield '"updateStrategy" must be AutoInPlaceUpdate or ManualInPlaceUpdate';
+  }
 }

@@ -60,13 +60,14 @@ export function planOrphanedNodes(
     const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
     if (!isTaken && left.length === 0) return undefined;
     const { phase, marks: found } = decodeNode(node);
-    if (isTaken && isExclusionLeftOver(node))
+    if (isTaken && isExclusionLeftOver(node)) {
       return decide(
         'repair',
         `Node/${nameOf(node)}`,
         why,
         markNode(rollout, { node, marks: found }, ['rejoin load balancers']),
       );
+    }
     // No pool is left to agree to its reboot.
     const isAsking = isAtWork({ phase, marks: found }) && rebootRequest({ node }) !== undefined;
     if (isTaken && isAtWork({ phase, marks: found }) && !isAsking) return undefined;

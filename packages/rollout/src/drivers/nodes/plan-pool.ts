@@ -88,10 +88,12 @@ export function planInPlacePool(
     doubtAbout(each) {
       const { name, phase, target } = each;
       if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
-      if (phase === 'Draining' && unheardSince(each.node) !== undefined)
+      if (phase === 'Draining' && unheardSince(each.node) !== undefined) {
         return unknown(name) ?? unheard;
-      if (phase === 'Draining' && target === undefined)
+      }
+      if (phase === 'Draining' && target === undefined) {
         return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
+      }
       return holdsSlot(phase) ? undefined : unknown(name);
     },
     leftAlone: found.leftAlone.map((node) => [node, unknown(nameOf(node))!]),
@@ -203,8 +205,9 @@ const callOffs = ({
     const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
     const doubt = unknown(name);
     const overlap = doubt?.code === 'POOL_OVERLAP' ? doubt : undefined;
-    if (phase === 'Ready' && isOutdated)
+    if (phase === 'Ready' && isOutdated) {
       return giveBack(rollout, node, 'the pool changed before the update started');
+    }
     if (phase === 'Ready') return overlap && giveBack(rollout, node, overlap.cause);
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
@@ -240,8 +243,9 @@ function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress 
     isCalling &&
     record?.queued !== undefined &&
     !progress?.hooks?.some(({ failure }) => failure !== undefined)
-  )
+  ) {
     return record.queued;
+  }
   const waiting = rollout.nodes.filter(
     (each) => needsSlot(rollout, each) && (rollout.isAuto || each.phase === 'Selected'),
   );
@@ -258,8 +262,9 @@ function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
       sharing
         ?.rivalsOn(name)
         .some((rival) => rival.name === poolNamedIn(annotationsOf(node)[marks.ill]))
-    )
+    ) {
       return undefined;
+    }
     const wanted =
       own(ill, name) === undefined
         ? undefined

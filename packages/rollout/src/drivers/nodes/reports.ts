@@ -102,8 +102,9 @@ interface Wanted {
  */
 export function askedSince(pool: InPlacePool, now: string): number {
   const complete = findCondition(pool, 'Complete');
-  if (complete?.status === 'True')
+  if (complete?.status === 'True') {
     return complete.observedGeneration === pool.metadata?.generation ? 0 : Date.parse(now);
+  }
   return Date.parse(complete?.lastTransitionTime ?? pool.metadata?.creationTimestamp ?? '') || 0;
 }
 
@@ -147,14 +148,20 @@ export function answerOf(
     );
   }
   // A report from the future would never expire.
-  if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime)
+  if (Math.abs(Date.parse(now) - Date.parse(report.at)) > reportLifetime) {
     return blocked('NO_REPORT', `the agent on ${name} last reported at ${shownTime(report.at)}`, {
       help: 'check that it runs, and its clock',
     });
-  if (Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay || isUnanswered(node, now))
+  }
+  if (
+    Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay ||
+    isUnanswered(node, now)
+  ) {
     return blocked('NO_REPORT', `the agent on ${name} does not answer, so the node keeps its pods`);
-  if (report.state === 'error')
+  }
+  if (report.state === 'error') {
     return blocked('HOST_ERROR', `on ${name}, ${quoted(report.detail ?? 'upToDate failed')}`);
+  }
   if (report.state === 'outdated' && report.onRequest !== true) return 'outdated';
   if (kubernetesVersion === undefined) return 'up-to-date';
   const kubelet = node.status?.nodeInfo?.kubeletVersion ?? '';
@@ -172,8 +179,9 @@ export function answerOf(
  */
 export function hasDiedLate(node: Node, wanted: Wanted): boolean {
   const downAt = findCondition(node, 'Ready')?.lastTransitionTime;
-  if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true)
+  if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true) {
     return false;
+  }
   return typeof answerOf(node, wanted, downAt) === 'string';
 }
 
@@ -186,8 +194,9 @@ export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined 
     !wanted.ok ||
     kubelet.value.major !== wanted.value.major ||
     kubelet.value.minor !== wanted.value.minor
-  )
+  ) {
     return undefined;
+  }
   return kubelet.value.patch === wanted.value.patch
     ? 0
     : kubelet.value.patch > wanted.value.patch

@@ -71,10 +71,12 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
     whyCalledOff({ name, phase, marks: found }: NodeFacts): string | undefined {
       if (!isRequestTarget(found.claim?.target) || hasOpenAttempt(found)) return undefined;
       if (phase !== 'Draining' && phase !== 'Ready') return undefined;
-      if (parseTarget(found.claim?.target)?.revision !== facts.revision)
+      if (parseTarget(found.claim?.target)?.revision !== facts.revision) {
         return 'the pool changed before the requested update started';
-      if (facts.answers.get(name) === 'outdated')
+      }
+      if (facts.answers.get(name) === 'outdated') {
         return 'the host now needs an update itself, and waits for its turn in that rollout';
+      }
       return phase === 'Draining' && !valid.has(name) ? 'the request was withdrawn' : undefined;
     },
     /** @param round the target of the round, unless only requests are left */
@@ -108,11 +110,12 @@ function readRequest(facts: Facts, node: Node): Request | undefined {
 
 function faultOf({ pool }: Facts, node: Node): Request['fault'] {
   const isAhead = patchesAhead(node, pool.spec.kubernetesVersion) === 1;
-  if (isAhead)
+  if (isAhead) {
     return {
       cause: 'its kubelet is newer than the version of the pool',
       help: 'raise kubernetesVersion, or use another pool',
     };
+  }
   return oldAgentOn(node, [['requests', agentLevel]]);
 }
 
@@ -125,16 +128,18 @@ function delayOf(facts: Facts, node: Node): string | undefined {
   const name = nameOf(node);
   const { phase, marks: found } = decodeNode(node);
   if (answers.get(name) !== 'up-to-date') return undefined;
-  if (found.claim !== undefined)
+  if (found.claim !== undefined) {
     return isRequestTarget(found.claim.target) ? undefined : 'its current update has ended';
+  }
   if (setAside.has(name)) return 'the node is no longer set aside';
   const [verdict] = verdictsAmong(facts, stored.failedWorkloads);
   if (verdict !== undefined) return `the failure of ${verdict.name} no longer stops the pool`;
   const state = stored.tracked?.find((track) => track.name === name)?.state ?? 'back';
   const isUnsettled =
     state === 'updating' ? phase === 'Idle' : state !== 'back' && state !== 'waiting';
-  if (isUnsettled || own(stored.ill, name) !== undefined)
+  if (isUnsettled || own(stored.ill, name) !== undefined) {
     return 'the node is healthy after its last update';
+  }
   if (isNeededAsCanary(facts, node)) return 'the rollout no longer needs the node as its canary';
   return hostReportOf(node)?.onRequest === true ? undefined : 'its agent has seen it';
 }
@@ -191,13 +196,14 @@ function warningOf(
 ): PoolWarning {
   const name = nameOf(node);
   const nodes = [name];
-  if (fault !== undefined)
+  if (fault !== undefined) {
     return {
       code: 'REQUEST_IGNORED',
       detail: `the request to update ${name} is ignored: ${fault.cause}`,
       help: fault.help,
       nodes,
     };
+  }
   const { phase, blocker } = reports.find((each) => each.node === name)!;
   const help = delay === undefined ? `${phase}: ${blocker.cause}` : `it waits until ${delay}`;
   return {

@@ -48,8 +48,9 @@ export function isNodeOf(
   progress: Partial<RolloutProgress> | undefined,
   node: Node,
 ): boolean {
-  if (selectsNode(pool, node) || poolNamedIn(readMarks(node).claim?.target) === nameOf(pool))
+  if (selectsNode(pool, node) || poolNamedIn(readMarks(node).claim?.target) === nameOf(pool)) {
     return true;
+  }
   if (isNamesake(progress, node)) return false;
   const isTracked = progress?.tracked?.some(({ name }) => name === nameOf(node)) === true;
   return isTracked || own(progress?.ill, nameOf(node)) !== undefined;
@@ -133,12 +134,14 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   const isProving =
     stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
   const used = new Map<string, Use>();
-  for (const each of isProving && pool.spec.paused !== true ? canaries : [])
+  for (const each of isProving && pool.spec.paused !== true ? canaries : []) {
     used.set(each, 'canary');
+  }
   // A node that waits for the next version only keeps its baseline.
   const unsettled = tracked.filter(({ state }) => state !== 'back' && state !== 'waiting');
-  for (const each of unsettled)
+  for (const each of unsettled) {
     used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
+  }
   // A verdict keeps its pool stopped wherever the node is, so the pool need not keep the node.
   const suspects = verdicts.flatMap((each) => each.nodes);
   // That also holds for a canary, whose track is `unhealthy` because of its failing pods.
@@ -150,8 +153,9 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     used.set(each, suspects.includes(each) && isReleased ? 'suspect' : 'ill');
   }
   const slots = slotsOf(record, (each) => nodes.get(each), []);
-  for (const each of [...slots.keys(), ...closedNames(record?.progress, now)])
+  for (const each of [...slots.keys(), ...closedNames(record?.progress, now)]) {
     used.set(each, 'granted');
+  }
   for (const [each, node] of members) {
     const phase =
       poolNamedIn(annotationsOf(node)[marks.target]) === name ? decodeNode(node).phase : 'Idle';
@@ -301,8 +305,9 @@ export function sharingOf(
           ),
         ];
         return (name: string, away: readonly string[]): Hindrance | undefined => {
-          if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0))
+          if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) {
             return undefined;
+          }
           const names = [
             ...new Set([
               ...base,
@@ -373,19 +378,22 @@ export function sharingOf(
     );
     return (name: string, away: readonly string[]): Hindrance | undefined => {
       const { pool: by, use } = holderOf(name, among) ?? {};
-      if (by !== undefined && use !== 'suspect')
+      if (by !== undefined && use !== 'suspect') {
         return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
+      }
       const chosen = rivalsOn(name).find(
         (each) =>
           each.isManual && each.name === annotationsOf(byName.get(name)!)[marks.selectedFor],
       );
-      if (self.isManual && chosen !== undefined)
+      if (self.isManual && chosen !== undefined) {
         return waitFor(`${name} is selected for pool ${chosen.name}`);
+      }
       // Only another update helps an unhealthy node, so no stop holds it back. If it is out of
       // service already, no limit does either.
       const isUnhealthy = self.ill.includes(name) || ill.some((each) => each.name === name);
-      if (isUnhealthy)
+      if (isUnhealthy) {
         return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;
+      }
       // All that a stopped pool starts is its own fix.
       const stopsUs = (other: Sharer): boolean =>
         other.stoppedBy === undefined || self.stoppedBy === undefined;
@@ -394,24 +402,27 @@ export function sharingOf(
       );
       if (stopped !== undefined) return waitForVerdict(stopped);
       const first = ill.find((each) => !self.ill.includes(each.name) && stopsUs(each.by));
-      if (first !== undefined)
+      if (first !== undefined) {
         return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);
+      }
       const byLimit = firstOf(limits, name, away);
       if (byLimit !== undefined) return byLimit;
       // The next drain may be the canaries' trial, which needs them in service.
       const lent = hasSlot(name)
         ? undefined
         : self.untried.find((each) => awayUnder(among, self).has(each));
-      if (lent !== undefined)
+      if (lent !== undefined) {
         return waitFor(
           `its canary ${lent} is with another pool`,
           comesBack(holderOf(lent, among)?.use),
         );
+      }
       const isPreparing = (each: Sharer): boolean =>
         stagingOf(poolView(byName.get(name)!, each.name).node).report?.state === 'staging';
       const preparing = rivalsOn(name).find(isPreparing);
-      if (preparing !== undefined)
+      if (preparing !== undefined) {
         return waitFor(`${name} runs the prepare of pool ${preparing.name}`);
+      }
       const next = hasSlot(name) ? undefined : ahead.find(({ members }) => members.has(name));
       return (
         next && {

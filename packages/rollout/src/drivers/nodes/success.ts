@@ -11,8 +11,9 @@ import type { NodesOptions } from './types.js';
 export function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
   if (isUpdated === undefined) return undefined;
   const answer: unknown = isUpdated(node) ?? false;
-  if (typeof answer !== 'boolean')
+  if (typeof answer !== 'boolean') {
     throw new TypeError('planNodes: "isUpdated" must return a boolean, and must not be async.');
+  }
   return answer;
 }
 
@@ -27,12 +28,14 @@ export function judgeSuccess(
   const claimed = claim?.target ?? target!;
   const isReported =
     attempt?.ended !== undefined && !(Date.parse(attempt.ended) < Date.parse(claim?.since ?? ''));
-  if (isReported && attempt.target !== undefined && attempt.target !== claimed)
+  if (isReported && attempt.target !== undefined && attempt.target !== claimed) {
     return { is: 'for another target' };
+  }
   // Not by its time: the agent's clock may be behind.
   const isNamed = attempt?.ended !== undefined && attempt.target === claimed;
-  if (claimed !== target)
+  if (claimed !== target) {
     return isNamed ? { is: 'confirmed', target: claimed } : { is: 'outdated' };
+  }
   if (callerAnswer(node, options) ?? isNamed) return { is: 'confirmed', target: claimed };
   // Without a ready mark, the success is left over from an earlier run, and no agent is going to
   // add to it.

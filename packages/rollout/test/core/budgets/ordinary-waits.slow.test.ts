@@ -22,8 +22,9 @@ function draining(
 ): Rollout {
   const pool = kinds[kind]({}, 2);
   pool.pods = pods;
-  for (let round = 0; round < 20 && pool.node(first).spec?.unschedulable !== true; round += 1)
+  for (let round = 0; round < 20 && pool.node(first).spec?.unschedulable !== true; round += 1) {
     pool.step();
+  }
   pool.budgets = budgets;
   return pool;
 }

@@ -34,8 +34,9 @@ export class Caller {
     const at = this.pool.time();
     const isOk = last?.at === at ? undefined : this.respond(call);
     if (isOk === undefined) return last === undefined ? [] : [[call.id, last]];
-    if (call.kind === 'hook')
+    if (call.kind === 'hook') {
       this.hooks.push(`${call.name} ${call.outcome ?? call.when} ${call.node} ${call.othersAway}`);
+    }
     return [[call.id, { isOk, detail: isOk ? 'answered 200' : 'answered 503', at }]];
   }
 }

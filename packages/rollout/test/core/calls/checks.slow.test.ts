@@ -195,8 +195,9 @@ describe('without the policy', () => {
     for (const report of [
       explain(machines, {}, now),
       explainNodePool(nodePools({ nodes, pods: [], budgets: [] })[0]!, { lease, now }),
-    ])
+    ]) {
       expect([report.checks, report.nodes[0]?.waitsFor]).toEqual([[result], 'CHECK_FAILED']);
+    }
   });
 
   it.each<[string, (pool: Conducted) => PoolPolicy]>([

@@ -144,16 +144,18 @@ function happen(pool: PoolDriver, { kind, pick }: Scene['events'][number]): void
   if (kind === 'rollback') pool.patchDeployment({ spec: { rollbackTo: { revision: 0 } } });
   if (kind === 'updated node down') pool.patchNode(inPhase('Idle') ?? '', notReady);
   if (kind === 'join') pool.provideNodes();
-  if ((kind === 'succeed' || kind === 'fail') && updating !== undefined)
+  if ((kind === 'succeed' || kind === 'fail') && updating !== undefined) {
     pool.report(updating, kind === 'fail' ? 'failed' : 'successful');
+  }
   if (kind === 'hold') hold('2026-11-30T12:23:20Z');
   if (kind === 'long hold') hold('2026-12-24T00:00:00Z');
   if (kind === 'cordon') patch({ spec: { unschedulable: true } });
   if (kind === 'not ready') patch(notReady);
-  if (kind === 'select')
+  if (kind === 'select') {
     pool.patchNode(inPhase('Candidate') ?? '', {
       metadata: { labels: { [marks.selected]: 'true' } },
     });
+  }
   if (kind === 'pause' && pick < 4) pool.patchDeployment({ spec: { paused: true } });
 }
 
@@ -189,8 +191,9 @@ const passing = ['OTHER_ZONE_FIRST', 'PAUSED', 'START'];
 
 function compare(scene: Scene, snapshot: PoolSnapshot): void {
   const pool = drive(snapshot, scene.policy);
-  for (const { metadata } of pool.world.snapshot().deployments)
+  for (const { metadata } of pool.world.snapshot().deployments) {
     pool.patchDeployment({ spec: { minReadySeconds: scene.minReadySeconds } }, metadata?.name);
+  }
   for (const event of scene.events) happen(pool, event);
   fc.pre(!isBecomingCandidate(pool));
   const given = [

@@ -104,16 +104,18 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
     round += 1
   ) {
     now = timestamp(time);
-    for (const [machine, { end, finish }] of pending)
+    for (const [machine, { end, finish }] of pending) {
       if (end <= time && pending.delete(machine)) finish(now);
+    }
     cluster.settle(now);
     const context = contextOf(cluster.snapshot(), policy, now);
     const { view, starts } = context;
     for (const { machine, node, phase, machinePhase, isUpdated } of view.members) {
       const key = nameOf(machine);
       if (pending.has(key) || phase === 'Failed') continue;
-      if (node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending'))
+      if (node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending')) {
         pending.set(key, { end: time + assumed.perNode, finish: (at) => cluster.join(key, at) });
+      }
       if (node === undefined || phase === 'Idle' || !awaitsAgent(node)) continue;
       const earlier = round === 0 ? underWay.get(key) : undefined;
       const end = earlier

@@ -93,8 +93,9 @@ it.each([
   ['Ready', 'twice', '2026-11-30T12:30:00Z'],
 ])('a node in phase %s when its target is abandoned is updated %s', (phase, _, end) => {
   const rollout = drive(poolBeforeUpdate(pool));
-  for (let round = 0; round < 20 && rollout.phases()['node-01'] !== phase; round += 1)
+  for (let round = 0; round < 20 && rollout.phases()['node-01'] !== phase; round += 1) {
     rollout.writeOnly(Infinity);
+  }
   expect(rollout.phases()['node-01']).toBe(phase);
   rollout.useClass('metal-v3');
   const given = [rollout.world.snapshot(), {}, { now: rollout.now(), minutesPerNode: 10 }] as const;

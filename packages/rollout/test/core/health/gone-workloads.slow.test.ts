@@ -128,8 +128,9 @@ describe.each([{}, withCanary])(
 
     /** Whether the other nodes follow. Their Nodes report the kernel of the first. */
     function othersFollow(pool: Rollout): boolean {
-      for (const name of [second, third, fourth])
+      for (const name of [second, third, fourth]) {
         pool.change(name, kernel(pool.node(first).status?.nodeInfo?.kernelVersion));
+      }
       return finishes(pool);
     }
 

@@ -22,8 +22,9 @@ class Rebooting extends InPlace {
  * up to date, as does one that joins.
  */
 function withUpToDateHosts(pool: Rollout, theirKernel: string): Rollout {
-  for (const name of [first, second, third, fourth])
+  for (const name of [first, second, third, fourth]) {
     pool.change(name, { ...kernel('old'), metadata: { creationTimestamp: pool.time(-9999) } });
+  }
   pool.register(joined).change(joined, { metadata: { creationTimestamp: pool.time(-3000) } });
   for (const name of [fourth, joined]) pool.change(name, kernel(theirKernel)).updated.add(name);
   pool.pods = [app('web', first)];

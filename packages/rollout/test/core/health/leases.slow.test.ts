@@ -58,13 +58,14 @@ describe('observeLeases', () => {
     ],
   ])('after %s, the kubelet is silent: %j', (_, reads, isSilent) => {
     let found: Heartbeats | undefined;
-    for (const [read, renewed] of reads)
+    for (const [read, renewed] of reads) {
       found = observeLeases(
         [{ metadata: { name: 'a' }, spec: { renewTime: at(renewed) } }],
         [node],
         found,
         at(read),
       );
+    }
     expect(found?.['a']?.isSilent).toBe(isSilent);
   });
 
@@ -210,8 +211,9 @@ describe.each(matrix(driven))('%s', (kind, it) => {
 
     function asking(members: readonly string[]): Rollout {
       const pool = read(kinds[kind]({ updateTimeout: '20m' }, 4));
-      for (const name of members)
+      for (const name of members) {
         pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': 'true' } } });
+      }
       pool.change(first, acceptsOutage).after(0);
       const { target = '' } = readiness(pool.node(first));
       return pool.change(
@@ -276,8 +278,9 @@ it.each([
   'node.kubernetes.io/microk8s-controlplane',
 ])('nodes with the label %s go one at a time', (key) => {
   const pool = kinds.InPlacePool({ maxUnavailable: 3 }, 3);
-  for (const name of [first, second, third])
+  for (const name of [first, second, third]) {
     pool.change(name, { metadata: { labels: { [key]: 'true' } } });
+  }
   expect([pool.after(0), pool.update(first), pool.update(second)]).toEqual([1, 2, 3]);
 });
 

@@ -313,8 +313,9 @@ it('hibernation during a soak is no failure', () => {
   const pool = new Conducted(soak);
   pool.update(first);
   pool.isAfterGap = true;
-  for (const name of [first, second, third, fourth])
+  for (const name of [first, second, third, fourth]) {
     pool.removeNode(name).register(`woken-${name}`);
+  }
   expect([pool.after(600), pool.plan().state]).toEqual([1, 'done']);
 });
 

@@ -12,8 +12,9 @@ it('after harm, one selected node goes alone and the others follow together, if 
   pool.change(first, notReady).run(6);
   pool.change(first, { status: { conditions: [ready] } }).run(12);
 
-  for (const name of [second, third, fourth])
+  for (const name of [second, third, fourth]) {
     pool.change(name, { metadata: { labels: { [marks.selected]: 'true' } } });
+  }
   expect(pool.stateAfter(0)).toBe('away 2');
   pool.update(second);
   expect(pool.state()).toBe('away 34');

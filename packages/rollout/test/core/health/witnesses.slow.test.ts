@@ -243,8 +243,9 @@ describe.each(matrix(automatic))('with a canary, %s', (kind, it) => {
 
   it('in a pool of control plane nodes, they try each other', () => {
     const pool = kinds[kind](policy, 2);
-    for (const name of [first, second])
+    for (const name of [first, second]) {
       pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
+    }
     pool.pods = [app('web', second)];
     pool.update(first);
     pool.after(10);
@@ -253,8 +254,9 @@ describe.each(matrix(automatic))('with a canary, %s', (kind, it) => {
 
   it("the trial of a control plane node does not stand for the workers'", () => {
     const pool = kinds[kind](policy, 6);
-    for (const name of [first, second])
+    for (const name of [first, second]) {
       pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/master': '' } } });
+    }
     pool.pods = [app('dns', second), app('web', fourth)];
     pool.update(first);
     pool.after(10);

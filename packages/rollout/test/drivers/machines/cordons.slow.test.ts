@@ -36,17 +36,21 @@ function runToTheEnd(pool: PoolDriver, vocabulary: 'gep' | 'shipped', last: numb
   const perform = (write: Write): boolean => {
     const isDone = left > 0 && pool.world.perform(write, pool.now());
     if (isDone && !write.verb.startsWith('check')) left -= 1;
-    for (const { metadata, spec } of pool.world.snapshot().nodes)
-      if (spec?.unschedulable === true)
+    for (const { metadata, spec } of pool.world.snapshot().nodes) {
+      if (spec?.unschedulable === true) {
         expect(metadata?.annotations).toHaveProperty([marks.target]);
+      }
+    }
     return isDone;
   };
   for (let round = 0; round < 60; round += 1) {
-    for (const { writes } of planPool(pool.world.snapshot(), { vocabulary }, pool.now()))
+    for (const { writes } of planPool(pool.world.snapshot(), { vocabulary }, pool.now())) {
       writes.every(perform);
+    }
     if (left === 0) left = Number.POSITIVE_INFINITY;
-    for (const [node, phase] of Object.entries(pool.phases()))
+    for (const [node, phase] of Object.entries(pool.phases())) {
       if (phase === 'Ready') pool.report(node, 'successful');
+    }
   }
   return Number.isFinite(left);
 }
@@ -169,9 +173,11 @@ describe('cordons', () => {
       isUncordon(write) && failures < 3
         ? (failures += 1) < 0
         : pool.world.perform(write, pool.now());
-    for (let round = 0; round < 20; round += 1)
-      for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now()))
+    for (let round = 0; round < 20; round += 1) {
+      for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now())) {
         writes.every(perform);
+      }
+    }
     expect([failures, pool.cordoned()]).toEqual([3, []]);
   });
 

@@ -14,8 +14,9 @@ const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } 
  */
 function firstZoneChanged(options: Partial<PoolOptions> = {}, policy: PoolPolicy = {}): PoolDriver {
   const pool = drive(poolBeforeUpdate({ nodes: 12, zones: 3, ...options }), policy);
-  for (const name of ['pool-z2', 'pool-z3'])
+  for (const name of ['pool-z2', 'pool-z3']) {
     pool.patchDeployment({ spec: { template: { spec: { class: { name: 'metal-v1' } } } } }, name);
+  }
   return pool;
 }
 

@@ -232,8 +232,9 @@ describe('what people do meanwhile', () => {
             pool.writeOnly(50);
             pool.pass(1);
             for (const [name, phase] of Object.entries(pool.phases())) {
-              if (phase === 'Ready' && pool.isAtRest())
+              if (phase === 'Ready' && pool.isAtRest()) {
                 pool.report(name, results.pop() ?? 'successful');
+              }
               if (phase === 'Failed' && pool.isAtRest()) pool.patchNode(name, retry);
             }
           };

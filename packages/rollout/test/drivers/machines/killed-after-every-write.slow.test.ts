@@ -30,8 +30,9 @@ describe.each(['shipped', 'gep'] as const)(
             const first = writes.find(({ verb }) => !verb.startsWith('check-'));
             if (first === undefined) break;
             pool.world.perform(first, now);
-            for (const [name, phase] of Object.entries(pool.phases()))
+            for (const [name, phase] of Object.entries(pool.phases())) {
               if (phase === 'Ready') pool.report(name, 'successful');
+            }
             for (const node of pool.world.snapshot().nodes) {
               const { claim } = readMarks(node);
               if (claim !== undefined) claims.add(`${node.metadata?.name} ${claim.since}`);

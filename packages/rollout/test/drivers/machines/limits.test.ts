@@ -16,8 +16,9 @@ describe('budgets', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 5 }));
     for (const kind of ['start', 'candidate'] as const) {
       for (const decision of planPool(pool.world.snapshot(), {}, pool.now())) {
-        if (decision.kind === kind)
+        if (decision.kind === kind) {
           decision.writes.every((write) => pool.world.perform(write, pool.now()));
+        }
       }
     }
     const plans = [1, 2, 3].map(() =>
@@ -25,8 +26,9 @@ describe('budgets', () => {
         ({ kind }) => kind === 'select',
       ),
     );
-    for (const { writes } of plans.flat())
+    for (const { writes } of plans.flat()) {
       writes.every((write) => pool.world.perform(write, pool.now()));
+    }
     expect(pool.selected()).toEqual(['node-01']);
   });
 
@@ -241,10 +243,11 @@ describe('budgets', () => {
     pool.settle();
     for (let index = 1; index <= 6; index += 1) {
       pool.patchNode(`node-0${index}`, down);
-      if (index > 1)
+      if (index > 1) {
         pool.world.change('machines', `machine-0${index}`, {
           status: { currentStatus: { phase: 'Unknown', lastUpdateTime: '2026-11-30T11:00:00Z' } },
         });
+      }
     }
     pool.settle();
     expect(pool.selected()).toEqual(['node-01']);

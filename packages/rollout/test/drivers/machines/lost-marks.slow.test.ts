@@ -78,8 +78,9 @@ describe.each(Object.keys(reach) as readonly (keyof typeof reach)[])(
         for (let round = 0; round < 3; round += 1) {
           pool.settle();
           pool.pass(1);
-          if (phaseOf(pool) === 'Failed')
+          if (phaseOf(pool) === 'Failed') {
             pool.patchNode('node-01', { metadata: { labels: without([result]) } });
+          }
           pool.settle();
           if (phaseOf(pool) === 'Ready' || phaseOf(pool) === 'Updating') succeed(pool);
         }

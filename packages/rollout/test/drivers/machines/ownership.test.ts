@@ -116,8 +116,9 @@ describe('a deleted deployment', () => {
     const { machineSets } = pool.world.snapshot();
     pool.world.change('machinesets', 'pool-z1-old', { metadata: { ownerReferences: null } });
     pool.patchDeployment(deleted());
-    for (const { writes } of planPool({ ...pool.world.snapshot(), machineSets }, {}, pool.now()))
+    for (const { writes } of planPool({ ...pool.world.snapshot(), machineSets }, {}, pool.now())) {
       writes.every((write) => pool.world.perform(write, pool.now()));
+    }
     expect(counts(pool)).toEqual([0, 1, 2]);
   });
 

@@ -186,8 +186,9 @@ describe('a slot that was stored just before the controller died', () => {
     const pool = rolling(policy);
     while (
       Object.keys(poolRecordOf(pool.world.snapshot().deployments)?.selected ?? {}).length === 0
-    )
+    ) {
       pool.writeOnly(1);
+    }
     expect(pool.cordoned()).toEqual([]);
     return pool;
   }

@@ -187,8 +187,9 @@ describe('what exploration found', () => {
       planPool(pool.world.snapshot(), {}, pool.now())
         .filter(({ kind }) => kinds.includes(kind))
         .flatMap(({ writes }) => writes);
-    while (planned('start', 'candidate').length > 0)
+    while (planned('start', 'candidate').length > 0) {
       planned('start', 'candidate').every((write) => pool.world.perform(write, pool.now()));
+    }
     const writes = planned('select');
     expect(writes.map(({ verb, object }) => `${verb} ${object.name}`)).toEqual([
       'patch pool-z1',

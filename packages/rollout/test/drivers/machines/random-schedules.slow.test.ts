@@ -48,13 +48,17 @@ const readyNodes = (pool: PoolDriver): readonly string[] =>
 
 function happen(pool: PoolDriver, it: Event): void {
   const names = Object.keys(pool.phases());
-  if (it.kind === 'write') pool.writeOnly(it.count);
-  else if (it.kind === 'cordon')
+  if (it.kind === 'write') {
+    pool.writeOnly(it.count);
+  } else if (it.kind === 'cordon') {
     pool.patchNode(names[it.pick % names.length]!, { spec: { unschedulable: true } });
-  else if (it.kind === 'retarget') pool.useClass(`metal-v${2 + it.pick}`);
-  else
-    for (const name of share(readyNodes(pool), it.share))
+  } else if (it.kind === 'retarget') {
+    pool.useClass(`metal-v${2 + it.pick}`);
+  } else {
+    for (const name of share(readyNodes(pool), it.share)) {
       pool.report(name, it.kind === 'fail' ? 'failed' : 'successful');
+    }
+  }
 }
 
 const share = (names: readonly string[], part: number): readonly string[] =>
@@ -76,10 +80,12 @@ describe('pools of up to 200 nodes under random schedules', () => {
         expectKept(pool, size, vocabulary);
         const report = explain(pool.world.snapshot(), { vocabulary }, pool.now());
         const waiting = new Set(report.nodes.map(({ waitsFor }) => waitsFor));
-        for (const reason of waiting)
+        for (const reason of waiting) {
           expect(['DONE', 'FAILED', 'FOREIGN_CORDON', 'NO_FREE_SLOT']).toContain(reason);
-        if (!events.some(({ kind }) => kind === 'fail' || kind === 'cordon'))
+        }
+        if (!events.some(({ kind }) => kind === 'fail' || kind === 'cordon')) {
           expect([...waiting]).toEqual(['DONE']);
+        }
       }),
       { numRuns: 15, seed: 20_261_130 },
     );

@@ -77,10 +77,11 @@ describe('failures', () => {
   it('a node whose machine could not be told is not told either', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     for (let round = 0; round < 10; round += 1) {
-      for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now()))
+      for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now())) {
         writes.every(
           (write) => !(write.resource.kind === 'Machine') && pool.world.perform(write, pool.now()),
         );
+      }
     }
     expect(pool.phases()).toEqual({ 'node-01': 'Draining' });
     pool.settle();

@@ -77,8 +77,9 @@ describe('the algorithm', () => {
       pool.report('node-01', 'successful');
       pool.settle();
       const sets = pool.world.snapshot().machineSets.map(({ metadata }) => metadata?.name ?? '');
-      for (const name of sets)
+      for (const name of sets) {
         pool.world.change('machinesets', name, { metadata: { annotations: notes } });
+      }
       pool.patchDeployment({ spec: { replicas } });
       pool.settle();
       const annotations = pool.world

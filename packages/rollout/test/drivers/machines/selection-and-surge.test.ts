@@ -40,8 +40,9 @@ describe('budgets and selection', () => {
 
   it('nothing is selected while nodes go down', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 6, maxUnavailable: 2 }));
-    for (const name of ['node-01', 'node-02', 'node-03', 'node-04', 'node-05', 'node-06'])
+    for (const name of ['node-01', 'node-02', 'node-03', 'node-04', 'node-05', 'node-06']) {
       pool.patchNode(name, notReady);
+    }
     pool.settle();
     expect(pool.selected()).toEqual([]);
   });

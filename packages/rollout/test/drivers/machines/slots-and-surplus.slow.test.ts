@@ -50,8 +50,9 @@ describe('slots of a pool of several deployments', () => {
           expect(available(pool)).toBeGreaterThanOrEqual(nodes);
           if (pool.writes.length === written && hasEnded(pool, nodes)) break;
           if (isLucky()) pool.provideNodes();
-          for (const [node, phase] of Object.entries(pool.phases()))
+          for (const [node, phase] of Object.entries(pool.phases())) {
             if (phase === 'Ready' && isLucky()) pool.report(node, 'successful');
+          }
         }
         expect(new Set(pool.classes())).toEqual(new Set(['metal-v2']));
       }

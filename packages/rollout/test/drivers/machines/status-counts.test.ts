@@ -28,14 +28,17 @@ function poolInRollout(): PoolDriver {
 
 /** Settles as if the provider had a finalizer on every machine, and were slow to remove it. */
 function settleWithSlowProvider(pool: PoolDriver): void {
-  for (let round = 0; round < 20; round += 1)
-    for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now()))
+  for (let round = 0; round < 20; round += 1) {
+    for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now())) {
       writes.every((write) => {
-        if (write.verb !== 'delete' || write.resource.kind !== 'Machine')
+        if (write.verb !== 'delete' || write.resource.kind !== 'Machine') {
           return pool.world.perform(write, pool.now());
+        }
         pool.world.change('machines', write.object.name, { metadata: deleted });
         return true;
       });
+    }
+  }
 }
 
 const statusOf = ({ world }: PoolDriver): MachineDeploymentStatus =>
@@ -181,8 +184,9 @@ describe('the condition Available follows the limit that applies to the deployme
   ])('%s, with the policy %j and %i machines down: %s', (_, policy, down, expected) => {
     const pool = poolAtRest({ nodes: 8, zones: 2, maxUnavailable: 0 }, policy);
     pool.patchDeployment({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
-    for (const machine of ['machine-01', 'machine-03', 'machine-05', 'machine-07'].slice(0, down))
+    for (const machine of ['machine-01', 'machine-03', 'machine-05', 'machine-07'].slice(0, down)) {
       setPhase(pool, machine, 'Pending');
+    }
     pool.settle();
     expect(conditionOf(pool, 'Available')?.status).toBe(expected);
   });

@@ -129,9 +129,11 @@ function playKilled(kill: number) {
       if (isKilled && !wasKilled) break;
     }
     if (isKilled && !wasKilled) kill = -1;
-    for (const { metadata } of pool.world.snapshot().nodes)
-      if (metadata?.annotations?.[marks.selectedSince] !== undefined)
+    for (const { metadata } of pool.world.snapshot().nodes) {
+      if (metadata?.annotations?.[marks.selectedSince] !== undefined) {
         claims.add(`${metadata.name} ${metadata.annotations[marks.selectedSince]}`);
+      }
+    }
     const told = decisions.length === 0 ? ready(pool) : [];
     for (const node of told) pool.report(node, 'successful');
     isAtRest = decisions.length === 0 && told.length === 0;

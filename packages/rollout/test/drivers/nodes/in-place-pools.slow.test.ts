@@ -379,10 +379,11 @@ describe('several pools', () => {
     const cluster = new Cluster('ab').report('ab', 'outdated').patch('a', label('gpu', 'yes'));
     cluster.apply({ nodeSelector: { matchLabels: { gpu: 'yes' } } }, 'gpus');
     expect(cluster.finish()).toEqual(['b']);
-    for (const pool of cluster.pools.values())
+    for (const pool of cluster.pools.values()) {
       expect(findCondition(pool, 'Blocked')?.message).toMatch(
         /^the pools gpus, metal all select a, and its agent obeys only one/,
       );
+    }
   });
 
   it('hand a node over clean', () => {

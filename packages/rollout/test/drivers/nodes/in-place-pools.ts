@@ -121,8 +121,9 @@ export class Cluster {
   event(name: string, event: NodeEvent): this {
     const next = transitionNode(this.node(name), event, { now: this.now() });
     if (!next.ok) throw new Error(next.error.detail);
-    if (!next.patches.every((patch) => this.server.perform(patch, this.now())))
+    if (!next.patches.every((patch) => this.server.perform(patch, this.now()))) {
       throw new Error(`${event} was refused`);
+    }
     return this;
   }
 
@@ -173,10 +174,11 @@ export class Cluster {
     this.all().filter(holds).map(nameOf).join('');
 
   private send(decisions: readonly Decision[], writes: number): this {
-    for (const decision of decisions)
+    for (const decision of decisions) {
       decision.writes.every(
         (write) => (writes -= 1) >= 0 && this.server.perform(write, this.now()),
       );
+    }
     return this;
   }
 }

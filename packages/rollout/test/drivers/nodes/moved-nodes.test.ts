@@ -20,8 +20,9 @@ function move(cluster: Cluster): Cluster {
 
 it('a node that moves during its drain is uncordoned, and waits for its turn in the new pool', () => {
   const cluster = new Cluster('a').report('a', 'outdated');
-  for (let round = 0; round < 10 && cluster.inPhase('Draining') === ''; round += 1)
+  for (let round = 0; round < 10 && cluster.inPhase('Draining') === ''; round += 1) {
     cluster.carryOut('metal', cluster.plan());
+  }
   expect(cluster.away()).toBe('a');
   expect([move(cluster).away(), cluster.waitsFor('a', 'gpus')]).toEqual(['', 'MANUAL']);
 });

@@ -89,8 +89,9 @@ export class Pool {
     const { record, decisions } = this.plan();
     const before = [this.record, ...this.all(), this.evicted.length];
     this.record = record;
-    for (const decision of decisions)
+    for (const decision of decisions) {
       decision.writes.every((write) => (writes -= 1) >= 0 && this.send(write));
+    }
     return [this.record, ...this.all(), this.evicted.length].some(
       (each, index) => each !== before[index],
     );
@@ -184,8 +185,9 @@ export class Pool {
   send(write: Write): boolean {
     if (write.verb === 'evict' && this.isProtected) return true;
     const isDone = this.server.perform(write, this.now());
-    if (isDone && write.resource.kind === 'Pod')
+    if (isDone && write.resource.kind === 'Pod') {
       this.evicted.push(`${write.verb} ${write.object.name}`);
+    }
     return isDone;
   }
 }

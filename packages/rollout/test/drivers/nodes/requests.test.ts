@@ -37,8 +37,9 @@ class Requests extends Cluster {
 
   /** Plans until a node is claimed, and no further. */
   untilDrain(): this {
-    for (let plans = 0; plans < 10 && this.inPhase('Draining') === ''; plans += 1)
+    for (let plans = 0; plans < 10 && this.inPhase('Draining') === ''; plans += 1) {
       this.carryOut('metal', this.plan());
+    }
     expect(this.inPhase('Draining')).not.toBe('');
     return this;
   }

@@ -25,8 +25,9 @@ describe('a node in several pools', () => {
     const cluster = new Shared('abc', { boot: {}, os: {} });
     for (let round = 1; round <= 8; round += 1) {
       cluster.roll(round);
-      for (const name of 'abc')
+      for (const name of 'abc') {
         if (cluster.done.at(-1) !== `boot/${name}`) cluster.needs.add(`boot/${name}`);
+      }
       cluster.answer();
     }
     expect(cluster.done.filter((job) => job.startsWith('os'))).toHaveLength(3);
@@ -231,8 +232,9 @@ describe('a node in several pools', () => {
         { ...cluster.snapshot(pool), answers: { ...answers } },
         cluster.now(),
       );
-      for (const { id } of plan.calls ?? [])
+      for (const { id } of plan.calls ?? []) {
         answers[id] = { isOk: true, detail: '', at: cluster.now() };
+      }
       return plan;
     };
     cluster.roll();

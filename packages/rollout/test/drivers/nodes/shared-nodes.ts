@@ -18,8 +18,9 @@ export class Shared extends Cluster {
     super(nodes);
     this.pools.clear();
     for (const [pool, { nodes: members = nodes, ...spec }] of Object.entries(specs)) {
-      for (const name of members.split(''))
+      for (const name of members.split('')) {
         this.patch(name, label(pool, 'true')).needs.add(`${pool}/${name}`);
+      }
       this.apply({ nodeSelector: { matchLabels: { [pool]: 'true' } }, ...spec }, pool);
     }
     // The first pool marks the candidates, and so is the first to start one.

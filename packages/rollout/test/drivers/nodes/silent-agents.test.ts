@@ -95,15 +95,17 @@ it.each([
   const ran: string[] = [];
   const done: string[] = [];
   for (let next = asked(cluster); next !== ''; next = asked(cluster)) {
-    for (const name of next.split(''))
+    for (const name of next.split('')) {
       stage(cluster, name, failing.includes(name) ? 'failed' : 'staged');
+    }
     ran.push(next);
     for (const name of cluster.settle().inPhase('Ready').split('')) {
       done.push(name);
       cluster.event(name, 'attempt-started');
     }
-    for (const name of cluster.inPhase('Updating').split(''))
+    for (const name of cluster.inPhase('Updating').split('')) {
       cluster.report(name, 'up-to-date').event(name, 'update-succeeded').settle();
+    }
   }
   expect([ran.join(''), [...done, ...cluster.finish()].join(''), cluster.waitsFor('f')]).toEqual([
     reached,

@@ -8,8 +8,15 @@ export const budget: Invariant = {
   isBroken: (sight) => {
     const { before, after, world, pools } = sight;
     const pool = pools.find(({ name }) => name === poolOf(after));
-    if (!isNode(sight) || pool === undefined || pool.isManual || isTaken(before) || !isTaken(after))
+    if (
+      !isNode(sight) ||
+      pool === undefined ||
+      pool.isManual ||
+      isTaken(before) ||
+      !isTaken(after)
+    ) {
       return undefined;
+    }
     const nodes = world.all('nodes').filter((node) => poolOf(node) === pool.name);
     const taken = nodes.filter(isTaken).length;
     const down = nodes.filter(

@@ -11,11 +11,13 @@ export const cordon: Invariant = {
       after === undefined ||
       before?.spec?.unschedulable !== true ||
       isClaimed(before)
-    )
+    ) {
       return undefined;
+    }
     if (!programs.isOurs(write.userAgent)) return undefined;
-    if (after.spec?.unschedulable !== true)
+    if (after.spec?.unschedulable !== true) {
       return `${write.userAgent} uncordoned a node that someone else had cordoned`;
+    }
     return isClaimed(after)
       ? `${write.userAgent} took ownership of someone else's cordon`
       : undefined;

@@ -13,8 +13,9 @@ export const features: Invariant = {
       nodeName === undefined ||
       before?.spec?.nodeName === nodeName ||
       !needsRestartOfAll(after)
-    )
+    ) {
       return undefined;
+    }
     const declared = world.get('nodes', nodeName)?.status?.declaredFeatures ?? [];
     return declared.includes(feature)
       ? undefined

@@ -11,14 +11,16 @@ export const foreignMarks: Invariant = {
       before === undefined ||
       after === undefined ||
       !programs.isOurs(write.userAgent)
-    )
+    ) {
       return undefined;
+    }
     const kept = marksOf(after);
     const lost = [...marksOf(before)]
       .filter(([mark, value]) => kept.get(mark) !== value)
       .map(([mark]) => mark);
-    if (hasForeignSoftTaint(before) && (!hasSoftTaint(after) || taintOwner(after)))
+    if (hasForeignSoftTaint(before) && (!hasSoftTaint(after) || taintOwner(after))) {
       lost.push(`taint ${softTaintKey}:PreferNoSchedule`);
+    }
     return lost.length === 0 ? undefined : `lost or changed ${lost.join(', ')}`;
   },
 };

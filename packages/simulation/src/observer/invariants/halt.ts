@@ -7,13 +7,15 @@ export const halt: Invariant = {
   title: 'Failures: a failed node keeps counting as unavailable',
   isBroken: (sight) => {
     const { before, after, write } = sight;
-    if (!isNode(sight) || after === undefined || !isTaken(before) || isPerson(write.userAgent))
+    if (!isNode(sight) || after === undefined || !isTaken(before) || isPerson(write.userAgent)) {
       return undefined;
+    }
     // A release takes mark and claim off in one patch, so what stood before it counts too.
-    if (!isTaken(after))
+    if (!isTaken(after)) {
       return hasFailed(before) || hasFailed(after)
         ? 'stopped counting as unavailable while failed'
         : undefined;
+    }
     const isRetried =
       hasFailed(before) &&
       !hasFailed(after) &&

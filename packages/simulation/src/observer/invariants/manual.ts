@@ -9,8 +9,9 @@ export const manual: Invariant = {
     if (!isNode(sight) || isTaken(before) || !isTaken(after)) return undefined;
     const pool = pools.find(({ name }) => name === poolOf(after));
     const selected = 'node.machine.sapcloud.io/selected-for-update';
-    if (pool?.isManual && label(before, selected) === undefined)
+    if (pool?.isManual && label(before, selected) === undefined) {
       return `${write.userAgent} selected it, but only a user may select nodes of a manual pool`;
+    }
     const isPaused = world
       .all('machinedeployments')
       .some((deployment) => poolOf(deployment) === pool?.name && deployment.spec?.paused === true);

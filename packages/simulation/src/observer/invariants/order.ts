@@ -8,8 +8,9 @@ export const order: Invariant = {
     const { before, after, world, write, programs } = sight;
     if (!isNode(sight) || after === undefined) return undefined;
     const isOpened = before?.spec?.unschedulable === true && after.spec?.unschedulable !== true;
-    if (isOpened && isTaken(after) && programs.isOurs(write.userAgent))
+    if (isOpened && isTaken(after) && programs.isOurs(write.userAgent)) {
       return 'uncordoned before its update had ended or was canceled';
+    }
     if (!mayBegin(before) && mayBegin(after)) {
       const left = world
         .all('pods')
@@ -26,8 +27,9 @@ export const order: Invariant = {
       earlier !== undefined &&
       earlier.ended === undefined &&
       earlier.target === attempt.target
-    )
+    ) {
       return 'began twice for one target';
+    }
     return undefined;
   },
 };

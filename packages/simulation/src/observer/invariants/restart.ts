@@ -14,8 +14,9 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
 
   const repeated = ({ before, after, write }: Sight): string | undefined => {
     const attempt = attemptOf(after);
-    if (attempt?.started === undefined || attempt.started === attemptOf(before)?.started)
+    if (attempt?.started === undefined || attempt.started === attemptOf(before)?.started) {
       return undefined;
+    }
     const node = after?.metadata?.uid ?? write.name;
     const known = begun.get(node) ?? new Set<string>();
     begun.set(node, known);
@@ -29,13 +30,15 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
     const node = after?.metadata?.uid ?? write.name;
     const had = claimOf(before);
     const has = claimOf(after);
-    if (had !== undefined && has === undefined && hasSucceeded(before))
+    if (had !== undefined && has === undefined && hasSucceeded(before)) {
       reached.set(node, had.target);
+    }
     if (has === undefined || isPerson(write.userAgent)) return undefined;
-    if (had === undefined)
+    if (had === undefined) {
       return reached.get(node) === has.target
         ? 'claimed again for the target that it reached'
         : undefined;
+    }
     return had.target === has.target && had.since !== has.since
       ? 'claimed a second time for one target'
       : undefined;
@@ -46,8 +49,9 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
       write.resource.plural !== 'machinedeployments' ||
       after === undefined ||
       !programs.isOurs(write.userAgent)
-    )
+    ) {
       return undefined;
+    }
     const kept = slotsOf(after);
     const lost = Object.entries(slotsOf(before)).filter(([name, { uid, since }]) => {
       const node = world.get('nodes', name);
@@ -75,8 +79,9 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
       has.since === '' ||
       isTaken(before) ||
       !programs.isController(write.userAgent)
-    )
+    ) {
       return undefined;
+    }
     const deployments = world
       .all('machinedeployments')
       .filter((deployment) => poolOf(deployment) === poolOf(after));

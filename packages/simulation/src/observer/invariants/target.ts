@@ -19,12 +19,14 @@ export const target: Invariant = {
       before === undefined ||
       after === undefined ||
       ownerOf(before) === ownerOf(after)
-    )
+    ) {
       return undefined;
+    }
     const node = world.get('nodes', label(after, 'node') ?? '');
     const attempt = attemptOf(node);
-    if (attempt === undefined || isFromBefore(attempt.started, node))
+    if (attempt === undefined || isFromBefore(attempt.started, node)) {
       return judgeByNode(sight, node);
+    }
     if (attempt.ended === undefined) return 'moved without a finished attempt';
     const set = world.all('machinesets').find(({ metadata }) => metadata?.uid === ownerOf(after));
     return attempt.target === label(set, 'machine-template-hash') ? undefined : unreached;

@@ -25,8 +25,9 @@ const definition = 'the CustomResourceDefinition of InPlacePool';
 function outOfBounds(value: unknown, schema: unknown, path: FieldPath): Findings {
   const limit = (keyword: string): number => Number(memberAt(schema, keyword));
   if (typeof value === 'string') {
-    if (value.length > limit('maxLength'))
+    if (value.length > limit('maxLength')) {
       return [invalid(path, undefined, { problem: 'long', limit: limit('maxLength') })];
+    }
     const pattern = textOf(memberAt(schema, 'pattern'));
     return pattern === undefined || new RegExp(pattern).test(value)
       ? []
@@ -35,10 +36,11 @@ function outOfBounds(value: unknown, schema: unknown, path: FieldPath): Findings
   const entries = Array.isArray(value) ? value : Object.keys(membersOf(value));
   const most = limit(Array.isArray(value) ? 'maxItems' : 'maxProperties');
   if (entries.length > most) return [invalid(path, undefined, { problem: 'many', limit: most })];
-  if (Array.isArray(value))
+  if (Array.isArray(value)) {
     return collect(value, (item, index) =>
       outOfBounds(item, memberAt(schema, 'items'), path.index(index)),
     );
+  }
   const entry = memberAt(schema, 'additionalProperties');
   return collect(Object.entries(membersOf(value)), ([key, inner]) => {
     if (entry !== undefined) return outOfBounds(inner, entry, path.key(key));

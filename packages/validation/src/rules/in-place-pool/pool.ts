@@ -118,8 +118,9 @@ function wayBack(from: string, { name, others }: InPlacePoolState): readonly str
   const ways = new Map([[from, [from]]]);
   for (const [current, way] of ways) {
     if (current === name) return way;
-    for (const next of others.get(current)?.spec.after ?? [])
+    for (const next of others.get(current)?.spec.after ?? []) {
       if (!ways.has(next)) ways.set(next, [...way, next]);
+    }
   }
   return undefined;
 }

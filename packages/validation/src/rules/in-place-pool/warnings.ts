@@ -78,11 +78,13 @@ function slipIn(command: readonly string[], spec: InPlacePoolSpec): string | und
     KUBERNETES_VERSION: spec.kubernetesVersion,
   }).find(([name, value]) => !value && words.some((word) => word.includes(`$(${name})`)));
   if (unset !== undefined) return `$(${unset[0]}) is empty in this pool`;
-  if (command.some((word) => secretInUrl.test(word)))
+  if (command.some((word) => secretInUrl.test(word))) {
     return 'every node can read this token; keep it in a file on the hosts';
+  }
   if (/^\w+=/.test(program)) return 'a variable is no program; write [env, NAME=VALUE, PROGRAM]';
-  if (script >= 0 && script < command.length - 1 && !/[\s$]/.test(command[script]!))
+  if (script >= 0 && script < command.length - 1 && !/[\s$]/.test(command[script]!)) {
     return "the shell runs only the first word after -c; write [sh, -c, 'COMMAND ARGUMENTS']";
+  }
   const needsShell =
     script < 0 &&
     (program.includes(' ') || command.some((word) => /^(?:&&|\|\|?|>>?)$/.test(word)));
@@ -106,10 +108,12 @@ const callWarnings = ({ policy }: InPlacePoolSpec): readonly string[] =>
       const [[field, misspelt] = []] = unreplacedVariables(
         isRecord(action) ? { ...action, notification: false } : {},
       );
-      if (misspelt !== undefined)
+      if (misspelt !== undefined) {
         return memberAt(action, 'notification') === true ? `${place}.${field}: ${misspelt}` : [];
-      if (secretInUrl.test(textOf(memberAt(action, 'url')) ?? ''))
+      }
+      if (secretInUrl.test(textOf(memberAt(action, 'url')) ?? '')) {
         return `${place}.url: every node can read this token; put the address into a Secret under the key url`;
+      }
       return headers.some((name) => /token|key|secret/i.test(name))
         ? `${place}.headers: every node can read this token; use secret`
         : [];
@@ -149,8 +153,9 @@ function hasOnlyWorkers(pool: InPlacePool, nodes: readonly Node[]): boolean {
     matchExpressions.some(
       ({ key, operator }) => key === marks.controlPlane && operator === 'DoesNotExist',
     )
-  )
+  ) {
     return true;
+  }
   return !hasControlPlane(pool, nodes) && nodes.some((node) => selectsNode(pool, node));
 }
 
@@ -172,8 +177,9 @@ function workersFirst(
     .map(({ status }) => minorOf(status?.nodeInfo?.kubeletVersion));
   if (running.length > 0 && running.every((minor) => minor >= wanted)) return [];
   const earlier = new Set(pool.spec.after);
-  for (const name of earlier)
+  for (const name of earlier) {
     for (const next of others.get(name)?.spec.after ?? []) earlier.add(next);
+  }
   return [...earlier].flatMap((name) => {
     const other = others.get(name);
     return other !== undefined &&
@@ -211,10 +217,11 @@ export function poolWarnings(
     );
     if (!order.ok || order.value === 0) return [];
     const shared = matching.filter((node) => selectsNode(other, node));
-    if (shared.length > 0)
+    if (shared.length > 0) {
       return [
         `spec.nodeSelector: ${name} names another version, so neither pool updates ${someNodes(shared)}`,
       ];
+    }
     return sameContent(nodeSelector, other.spec.nodeSelector)
       ? [
           `spec.nodeSelector: ${name} has the same one and another version, so neither pool updates a node`,

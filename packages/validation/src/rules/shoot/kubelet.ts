@@ -48,8 +48,9 @@ const sections: readonly (readonly [string, Limits])[] = [
 const thresholdFindings = (thresholds: unknown, path: FieldPath): Findings =>
   collect(signals, (signal) => {
     const value = textOf(memberAt(thresholds, signal));
-    if (value === undefined || /^0{0,1000}(?:\d?\d|100)%$/.test(value) || isAmount(value))
+    if (value === undefined || /^0{0,1000}(?:\d?\d|100)%$/.test(value) || isAmount(value)) {
       return [];
+    }
     return [invalid(path.child(spelledInErrors(signal)), value, { problem: 'threshold' })];
   });
 
@@ -148,8 +149,9 @@ const allowlistFindings = (kubelet: unknown, parent: FieldPath): Findings => {
   const allowlist = memberAt(kubelet, field);
   const path = parent.child(field);
   if (allowlist === undefined) return [];
-  if (memberAt(kubelet, policyField) !== 'NeverVerifyAllowlistedImages')
+  if (memberAt(kubelet, policyField) !== 'NeverVerifyAllowlistedImages') {
     return [forbidden(path, undefined, { problem: 'policy' })];
+  }
   return collect(entriesOf(allowlist), (entry, index) =>
     typeof entry !== 'string' || /^(?!\s)[^*]{1,1000}\/\*$/.test(entry) || isImageName(entry)
       ? []
@@ -230,8 +232,9 @@ export const addressesForPods: Rule<ShootState & Partial<ShootUpdate>> = {
     const to = maskOf(shoot);
     if (Number.isNaN(to)) return [];
     const path = fieldPath('spec', 'kubernetes', 'kubeControllerManager', 'nodeCIDRMaskSize');
-    if (!Number.isNaN(from) && from !== to && !shoot.isInDeletion)
+    if (!Number.isNaN(from) && from !== to && !shoot.isInDeletion) {
       return [invalid(path, to, { problem: 'changed', from, to })];
+    }
     const networking = memberAt(shoot.spec, 'networking');
     if (networking === undefined) return [];
     const shared =

@@ -80,10 +80,11 @@ const autoscalerTaints = ({ spec, pools }: ShootView, minor: number): Findings =
     ([option, added]) => {
       if (memberAt(autoscaler, option) === undefined) return [];
       const field = `kubernetes.clusterAutoscaler.${option}.${option.charAt(0).toUpperCase()}${option.slice(1)}`;
-      if (minor < added)
+      if (minor < added) {
         return [
           forbidden(fieldPath('spec', field), undefined, { problem: 'early', minor: `1.${added}` }),
         ];
+      }
       return option === 'ignoreTaints' && minor >= 32 ? [gone(field, 32, 'startupTaints')] : [];
     },
   );
@@ -203,10 +204,12 @@ export const featuresOfMinor: Rule<ShootState> = {
     inFeatures(shoot, (feature) => {
       const { name, value, path, minor } = feature;
       const [, added = 0, removed = 0, locked = 0, lockedTo] = historyOf(feature) ?? [];
-      if (minor < added)
+      if (minor < added) {
         return [forbidden(path, value, { problem: 'early', name, minor: `1.${added}` })];
-      if (removed > 0 && minor >= removed)
+      }
+      if (removed > 0 && minor >= removed) {
         return [forbidden(path, value, { problem: 'removed', name, minor: `1.${removed}` })];
+      }
       return locked > 0 && minor >= locked && value === !lockedTo
         ? [forbidden(path, value, { problem: 'locked', name, minor: `1.${locked}`, lockedTo })]
         : [];

@@ -16,8 +16,9 @@ import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../ru
 import { collect } from '../field-checks.js';
 
 const incomparable = (change: VersionChange): readonly Finding[] => {
-  if (change.to === '')
+  if (change.to === '') {
     return [invalid(change.path, change.to, { problem: 'unset', ...paramsOf(change) })];
+  }
   return isComparable(change)
     ? []
     : [invalid(change.path, change.to, { problem: 'unparsable', ...paramsOf(change) })];
@@ -131,8 +132,9 @@ const skewFindings = (
   const field = path.child('kubernetes', 'version');
   const about = { pool: name, version: pinnedVersion, controlPlane };
   const limit = tooNew(pinnedVersion);
-  if (limit === undefined)
+  if (limit === undefined) {
     return [invalid(field, pinnedVersion, { problem: 'unparsable', ...about })];
+  }
   const ahead = comparisonResult(pinnedVersion, '>', controlPlane);
   const behind = comparisonResult(controlPlane, '>=', limit);
   // A control plane at `1.x` is a range that a pool can be above, and no version that could be

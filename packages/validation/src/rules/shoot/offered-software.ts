@@ -166,8 +166,9 @@ export const exactMinimum: Rule<ShootAdmission> = {
           minimum === undefined ||
           current === undefined ||
           !isReachableFrom(offer, current)
-        )
+        ) {
           return false;
+        }
         const order = orderVersions(minimum, current);
         return order.ok && order.value > 0;
       })

@@ -42,12 +42,14 @@ const operationFindings = (
   isOneOfMany: boolean,
   unmanaged: boolean,
 ): readonly Finding[] => {
-  if (!isKnown(name))
+  if (!isKnown(name)) {
     return [
       notSupported(path, name, { problem: 'unknown', operation: name, supported: knownOperations }),
     ];
-  if (isOneOfMany && runsAlone(name))
+  }
+  if (isOneOfMany && runsAlone(name)) {
     return [forbidden(path, name, { problem: 'alone', operation: name })];
+  }
   return namesPools(name) && unmanaged
     ? [forbidden(path, name, { problem: 'unmanaged', operation: name })]
     : [];

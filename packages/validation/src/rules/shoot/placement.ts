@@ -50,8 +50,9 @@ function refusedZones(
       : [];
     seen.add(zone);
     if (regions.size === 0 || region === '' || zones.has(zone)) return repeated;
-    if (zones.size === 0)
+    if (zones.size === 0) {
       return [invalid(path, zone, { ...params, problem: 'no-zones' }), ...repeated];
+    }
     return [notSupported(path, zone, { ...params, problem: 'unknown', offered }), ...repeated];
   });
 }
@@ -138,8 +139,9 @@ export const unchangedInMigration: Rule<ProfileAdmission> = {
     if (
       !old ||
       !(type === 'Migrate' || (type === 'Restore' && memberAt(last, 'state') !== 'Succeeded'))
-    )
+    ) {
       return [];
+    }
     const seed = memberAt(shoot.spec, 'seedName');
     const isRescheduled = seed !== undefined && seed !== memberAt(old.spec, 'seedName');
     return isRescheduled || semanticallyEqual(old.spec, shoot.spec)
@@ -228,12 +230,18 @@ export const profileSwitch: Rule<ProfileAdmission> = {
   check: (admission) => {
     const from = referenceOf(admission.old);
     const to = referenceOf(admission.shoot);
-    if (!from.name || !to.name || (from.name === to.name && from.isNamespaced === to.isNamespaced))
+    if (
+      !from.name ||
+      !to.name ||
+      (from.name === to.name && from.isNamespaced === to.isNamespaced)
+    ) {
       return [];
+    }
     const path = fieldPath('spec', 'cloudProfile');
     const params = { from: from.name, to: to.name };
-    if (!from.isNamespaced && !to.isNamespaced)
+    if (!from.isNamespaced && !to.isNamespaced) {
       return [forbidden(path, to.name, { ...params, problem: 'unrelated' })];
+    }
     const lost = lostInSwitch(admission, from.isNamespaced);
     return lost.length === 0
       ? []

@@ -56,8 +56,9 @@ const sizeFindings = ({ worker, path }: Pool): Findings => {
       isBelow(maximum, minimum) ||
       isBelow(priority, -1)
     )
-  )
+  ) {
     return [];
+  }
   const isReversed = numberAt(worker, 'maximum') < numberAt(worker, 'minimum');
   return [
     ...withinLimits(worker, path, { minimum: [0], maximum: [0], priority: [-1] }),
@@ -105,8 +106,9 @@ export const roomForSystemComponents: Rule<ShootState> = {
     const hosts = shoot.pools.filter(
       (pool) => pool.worker['maximum'] !== 0 && allowsSystemComponents(pool),
     );
-    if (hosts.length === 0 && shoot.pools.length > 0)
+    if (hosts.length === 0 && shoot.pools.length > 0) {
       return [forbidden(poolsPath, undefined, { problem: 'none' })];
+    }
     if (!hosts.some(isTooSmall)) return [];
     const small = new Map(hosts.filter(isTooSmall).map((pool) => [zoneSet(pool), pool]));
     for (const pool of hosts) if (!isTooSmall(pool)) small.delete(zoneSet(pool));

@@ -13,8 +13,9 @@ const boundFindings = (
 ): readonly Finding[] => {
   const bound = boundOf(given);
   if (bound.kind === 'unreadable') return [invalid(pool.child(name), given, { problem: 'form' })];
-  if (bound.kind === 'number' && bound.value < 0)
+  if (bound.kind === 'number' && bound.value < 0) {
     return [invalid(pool.child(name), given, { problem: 'negative' })];
+  }
   return bound.kind === 'percent' && bound.value > most
     ? [invalid(pool.child(name), given, { problem: 'percent' })]
     : [];

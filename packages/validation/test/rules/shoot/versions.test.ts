@@ -130,8 +130,9 @@ describe('V-SHOOT-13: versions can be compared', () => {
   it('leaves nothing to the rules that compare', () => {
     const old = shoot({ version: 'x', pools: [inPlacePool()] });
     const current = shoot({ version: '', pools: [inPlacePool()] });
-    for (const rule of [noPoolDowngrade, noMinorVersionSkip, controlPlaneVersion])
+    for (const rule of [noPoolDowngrade, noMinorVersionSkip, controlPlaneVersion]) {
       expect(updateComplaints(rule, old, current)).toEqual([]);
+    }
   });
 });
 

@@ -52,8 +52,9 @@ export const buildBinaries = async (
     tell(`${compiled} packages compiled, the rest was there`);
     // Go names a program after its folder.
     await rename(join(draft, 'server'), join(draft, 'etcd'));
-    if (missingIn(draft).length > 0)
+    if (missingIn(draft).length > 0) {
       throw new Error(`the build left out ${missingIn(draft).join(', ')}`);
+    }
     await rm(target, { recursive: true, force: true });
     await rename(draft, target);
   } finally {

@@ -28,7 +28,7 @@ const runner =
 function installFromConda(run: Run, env: NodeJS.ProcessEnv): void {
   const prefix = join(cacheHome(env), 'go');
   const isThere = (): boolean => existsSync(join(prefix, 'bin/go'));
-  if (!isThere())
+  if (!isThere()) {
     run(
       'micromamba',
       'create',
@@ -40,6 +40,7 @@ function installFromConda(run: Run, env: NodeJS.ProcessEnv): void {
       'conda-forge',
       'go-nocgo',
     );
+  }
   if (isThere()) env['PATH'] = [join(prefix, 'bin'), env['PATH']].join(delimiter);
 }
 
@@ -49,8 +50,9 @@ function installFromApt(run: Run): void {
   const offered = /^Version: (?:\d+:)?(1\.\d+)/m.exec(
     run('apt-cache', 'show', 'golang-go') ?? '',
   )?.[1];
-  if (judgeGo(`go${offered}`).ok)
+  if (judgeGo(`go${offered}`).ok) {
     run('apt-get', 'install', '--yes', '--no-install-recommends', 'golang-go');
+  }
 }
 
 /**

@@ -43,8 +43,9 @@ export async function retryTakenPorts<T>(start: () => Promise<T>): Promise<T> {
       if (
         attempt === mostAttempts ||
         !(error instanceof Error && error.message.includes('address already in use'))
-      )
+      ) {
         throw error;
+      }
     }
   }
 }

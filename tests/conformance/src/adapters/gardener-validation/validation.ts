@@ -129,8 +129,9 @@ const operatingSystemConfig = area((input) => {
 
 const workerResource = area((input) => {
   const object = (input['new'] ?? {}) as Worker | OperatingSystemConfig;
-  if (object.kind === 'OperatingSystemConfig' || 'purpose' in (object.spec ?? {}))
+  if (object.kind === 'OperatingSystemConfig' || 'purpose' in (object.spec ?? {})) {
     return operatingSystemConfig.run(input) as Answer;
+  }
   const worker = object as Worker;
   const old = input['old'] as Worker | undefined;
   return answer(validateWorkerResource(old ? { worker, old } : { worker }, optionsOf(input)));

@@ -135,8 +135,9 @@ async function runCommand(input: CommandFields) {
   const version = input.desiredVersion ?? '';
   const config = inPlaceConfig(version, command, args ?? []);
   const problem = osUpdateFlag ? problemOf(planChangeTo(config)) : undefined;
-  if (problem !== undefined)
+  if (problem !== undefined) {
     return { error: problem.code, executions: 0, labels: {}, annotations: {} };
+  }
   let at = 0;
   const pause = millisecondsOf(input.retryInterval);
   const window = millisecondsOf(input.retryTimeout);
@@ -223,11 +224,13 @@ function pastOf({ flags, node, desiredVersion, specInPlaceUpdates }: PerformFiel
     !plan.flags.operatingSystem ||
     attempted === undefined ||
     !isReachedBy(attempted, desiredVersion)
-  )
+  ) {
     return { run };
+  }
   const failure = { code: 'OS_UPDATE_FAILED' as const, detail: '' };
-  if (annotations[marks.updateFailedReason] !== undefined)
+  if (annotations[marks.updateFailedReason] !== undefined) {
     return { run: { ...run, done: [], failure, finished: true }, answered: claim };
+  }
   return {
     run: {
       ...run,

@@ -218,8 +218,9 @@ export const budgetDifferences: readonly Difference[] = [
     when: (test) => nodesAsked(test).some(({ missing }) => missing),
     expected: (test) => {
       const there = nodesAsked(test).filter(({ missing }) => !missing);
-      if (test.area === 'in-flight')
+      if (test.area === 'in-flight') {
         return { count: there.filter(isSelected).length, error: false };
+      }
       const candidates = there
         .filter((node) => !isSelected(node) && candidate in (node.labels ?? {}))
         .map(({ name }) => name);

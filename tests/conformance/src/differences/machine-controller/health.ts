@@ -14,8 +14,9 @@ function judged(test: CaseInput): Judged | undefined {
   if (
     (test.area !== 'machine-health' && test.area !== 'replacement-guard') ||
     machine === undefined
-  )
+  ) {
     return undefined;
+  }
   return {
     machine,
     node: nodes.find(({ name }) => name === machine.labels?.['node']),

@@ -127,8 +127,9 @@ export class Cluster {
     const { node } = this;
     const nodeInfo = { kubeletVersion: `v${kubelet}`, osImage: `Test Linux ${system}` };
     const shown = node.status?.nodeInfo;
-    if (shown?.kubeletVersion === nodeInfo.kubeletVersion && shown.osImage === nodeInfo.osImage)
+    if (shown?.kubeletVersion === nodeInfo.kubeletVersion && shown.osImage === nodeInfo.osImage) {
       return;
+    }
     this.#store.put(resources.nodes, { ...node, status: { ...node.status, nodeInfo } });
   }
 

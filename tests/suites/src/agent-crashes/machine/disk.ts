@@ -47,16 +47,20 @@ export class Disk {
 
   /** Records an operation that a process has just performed on the real folder. */
   record(verb: string, [path = '', target = '']: readonly string[]): void {
-    if (['create', 'write', 'chmod', 'mkdir'].includes(verb))
+    if (['create', 'write', 'chmod', 'mkdir'].includes(verb)) {
       this.#adopt(path).visible.entry = this.#entryAt(path);
+    }
     const inode = this.#find(path);
     if (inode === undefined) return;
-    if (verb === 'fsync')
+    if (verb === 'fsync') {
       inode.synced = { entry: inode.visible.entry, names: new Map(inode.visible.names) };
-    if (verb === 'rename' || verb === 'link')
+    }
+    if (verb === 'rename' || verb === 'link') {
       this.#find(dirname(target))?.visible.names.set(basename(target), inode);
-    if (verb === 'rename' || verb === 'remove')
+    }
+    if (verb === 'rename' || verb === 'remove') {
       this.#find(dirname(path))?.visible.names.delete(basename(path));
+    }
   }
 
   cutPower(): void {
@@ -78,15 +82,17 @@ export class Disk {
     chmodSync(join(this.root, path), entry.mode);
     const inode = inodeOf(entry);
     inode.synced.entry = entry;
-    for (const view of ['visible', 'synced'] as const)
+    for (const view of ['visible', 'synced'] as const) {
       this.#find(dirname(path))?.[view].names.set(basename(path), inode);
+    }
   }
 
   /** Removes a file or directory for another program. */
   remove(path: string): void {
     rmSync(join(this.root, path), { recursive: true, force: true });
-    for (const view of ['visible', 'synced'] as const)
+    for (const view of ['visible', 'synced'] as const) {
       this.#find(dirname(path))?.[view].names.delete(basename(path));
+    }
   }
 
   tree(view: View): Tree {

@@ -63,8 +63,9 @@ export class Host {
     if (program === 'test-systemctl') return this.#systemctl(words);
     if (program === 'test-up-to-date') return { exitCode: this.system === firstSystem ? 1 : 0 };
     if (program === 'test-ctr') return this.#ctr(words);
-    if (program === 'test-containerd')
+    if (program === 'test-containerd') {
       return { output: words[0] === 'config' ? 'version = 2\n' : 'containerd 1.7.20\n' };
+    }
     throw new Error(`there is no stand-in for ${program}`);
   }
 
@@ -84,8 +85,9 @@ export class Host {
       ...(verb === 'daemon-reload' ? [] : this.#loaded),
     ]);
     if (verb === 'daemon-reload' || verb === 'reboot') return {};
-    if (!this.#loaded.has(unit) && !this.running.has(unit))
+    if (!this.#loaded.has(unit) && !this.running.has(unit)) {
       return failure(`Unit ${unit} not found.`);
+    }
     if (verb === 'enable') this.enabled.add(unit);
     else if (verb === 'disable') this.enabled.delete(unit);
     else if (verb === 'restart') this.#start(unit);
@@ -113,12 +115,15 @@ export class Host {
     } else if (verb === 'pull') {
       this.images.add(target);
       this.onPull(target);
-    } else if (verb === 'remove') this.images.delete(target);
-    else if (verb === 'list')
+    } else if (verb === 'remove') {
+      this.images.delete(target);
+    } else if (verb === 'list') {
       return {
         output: [...this.images].filter((image) => target === `name=="${image}"`).join('\n'),
       };
-    else if (verb !== 'version') throw new Error(`there is no stand-in for ctr ${verb}`);
+    } else if (verb !== 'version') {
+      throw new Error(`there is no stand-in for ctr ${verb}`);
+    }
     return {};
   }
 
@@ -128,8 +133,9 @@ export class Host {
     for (const [path, { content }] of this.#disk.tree('visible')) {
       const [, unit, dropIn] =
         /^\/etc\/systemd\/system\/([\w-]+\.service)(\.d\/[\w-]+\.conf)?$/.exec(path) ?? [];
-      if (unit !== undefined && (dropIn === undefined || units.has(unit)))
+      if (unit !== undefined && (dropIn === undefined || units.has(unit))) {
         units.set(unit, `${units.get(unit) ?? ''}\n${content}`);
+      }
     }
     return units;
   }

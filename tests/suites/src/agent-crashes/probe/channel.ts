@@ -30,8 +30,9 @@ export function ask(report: Report): Reply {
 }
 
 export function announce(report: OperationReport): void {
-  if (settings.reportsAll || (report.when === 'after' && report.changesNothing !== true))
+  if (settings.reportsAll || (report.when === 'after' && report.changesNothing !== true)) {
     ask(report);
+  }
 }
 
 /** Performs a file operation between its two crash points. */

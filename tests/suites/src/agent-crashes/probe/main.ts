@@ -68,8 +68,9 @@ function spawnSupervisor(
   args: string[],
   options: SpawnOptions,
 ): childProcess.ChildProcess {
-  if (command !== process.execPath || !Array.isArray(options.stdio))
+  if (command !== process.execPath || !Array.isArray(options.stdio)) {
     throw new Error(`${command} is not the supervisor`);
+  }
   announce({ when: 'before', verb: 'spawn', args: ['supervisor'] });
   const started = spawn(command, ['--require', settings.probeFile, ...args], {
     ...options,

@@ -59,8 +59,9 @@ export function checkSoon(): void {
 export const child: { state: 'none' | 'started' | 'awaited' } = { state: 'none' };
 
 function reportIfIdle(): void {
-  if (pending > 0 || child.state === 'awaited' || (sleepers.size === 0 && child.state === 'none'))
+  if (pending > 0 || child.state === 'awaited' || (sleepers.size === 0 && child.state === 'none')) {
     return;
+  }
   const all = [...sleepers];
   const reply = ask({
     when: 'idle',

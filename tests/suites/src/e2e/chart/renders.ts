@@ -36,8 +36,9 @@ function comparable(key: string, value: unknown): unknown {
     /^(helm.sh\/resource-policy|inplace.gardener.cloud\/config)$/.test(
       Object.keys(value as object).join(),
     )
-  )
+  ) {
     return undefined;
+  }
   return typeof value === 'string' && value.startsWith('{') ? JSON.parse(value) : value;
 }
 
@@ -292,9 +293,11 @@ export async function* renderChecks(helm: string, folder: string): AsyncIterable
   };
 
   const problems: string[] = [];
-  for (const [program, object] of Object.entries(workloads))
-    for (const [values, text] of usual)
+  for (const [program, object] of Object.entries(workloads)) {
+    for (const [values, text] of usual) {
       problems.push(...(await lacks({ [program]: values }, object, text)));
+    }
+  }
   for (const row of ofChart) problems.push(...(await lacks(...row)));
   yield { title: 'the usual values reach their objects', problems };
 
@@ -362,8 +365,9 @@ export async function* renderChecks(helm: string, folder: string): AsyncIterable
   };
 
   const accepted: string[] = [];
-  for (const values of refused)
+  for (const values of refused) {
     await render(values).then(() => accepted.push(JSON.stringify(values)), String);
+  }
   yield { title: 'wrong values are refused', problems: accepted };
 
   const parent = join(folder, 'parent');

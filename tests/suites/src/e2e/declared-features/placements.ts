@@ -44,8 +44,9 @@ export const place = async (
       seconds: limitSeconds,
       pauseMilliseconds: 200,
     }).then(() => true, falseIfLate)
-  )
+  ) {
     return placed;
+  }
   throw new Error(
     `not scheduled within ${limitSeconds} s: ${names.filter((name) => !placed.has(name)).join(', ')}`,
   );

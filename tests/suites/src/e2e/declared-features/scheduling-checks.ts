@@ -27,8 +27,9 @@ const judge = (
     const name = entry.pod.metadata?.name ?? '';
     const expected = expectedNode(entry, nodes);
     const { node, message = '' } = placements.get(name) ?? {};
-    if (node !== expected)
+    if (node !== expected) {
       return [`${name}: on ${node ?? `no node (${message})`}, expected ${expected ?? 'none'}`];
+    }
     return node === undefined && !isRightReason(entry, message)
       ? [`${name}: another reason than expected: ${message}`]
       : [];

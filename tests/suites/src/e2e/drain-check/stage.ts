@@ -109,8 +109,9 @@ export async function raiseStage(undo: Undo): Promise<Stage> {
 
 /** A few at a time. */
 async function inTurns<T>(items: readonly T[], act: (item: T) => Promise<unknown>): Promise<void> {
-  for (let index = 0; index < items.length; index += 16)
+  for (let index = 0; index < items.length; index += 16) {
     await Promise.all(items.slice(index, index + 16).map(act));
+  }
 }
 
 const statefulSets = { ...resources.replicaSets, plural: 'statefulsets', kind: 'StatefulSet' };
@@ -196,11 +197,13 @@ export async function install(
     );
     const replicas =
       volumes === undefined ? workload.replicas - pending.length : Math.min(...ordinals);
-    if (pending.length > 0)
+    if (pending.length > 0) {
       await client.patch(resourceOf(workload), { namespace, name }, merge({ spec: { replicas } }));
+    }
     const spec = { ...budget, selector: { matchLabels: { app: name } } };
-    if (budget !== undefined)
+    if (budget !== undefined) {
       await client.create(resources.podDisruptionBudgets, { metadata: { namespace, name }, spec });
+    }
   });
   await settle();
 }

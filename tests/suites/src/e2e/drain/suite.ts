@@ -45,8 +45,9 @@ export const drain: Story = async function* (context) {
   const { client, kubectl, inplace, calls } = stage;
   const guarded = new Set(drainers.map(guestOn));
   await startEvictionWebhook(client, guarded, context.undo);
-  for (const node of drainers)
+  for (const node of drainers) {
     for (const pod of [webOn(node), guestOn(node)]) await createOperatedPod(client, pod, node);
+  }
   yield await installStorage(client, drainers);
   await startStorageOperator(client, drainers, context.undo);
   const isRefused = async (): Promise<boolean> =>
@@ -147,8 +148,9 @@ async function raiseStage({ undo, report }: StoryContext) {
   await undo.add(() => controlPlane.stop());
   const kubeconfigOf = (user: string): Promise<string> =>
     controlPlane.kubeconfigFor({ user, groups: ['system:masters'] });
-  for (const user of ['person', 'kubectl', 'conductor'])
+  for (const user of ['person', 'kubectl', 'conductor']) {
     await writeFile(join(folder, user), await kubeconfigOf(user), { mode: 0o600 });
+  }
   const connect = async (user: string): Promise<KubeClient> => {
     const connected = await createKubeClient({
       kubeconfig: await kubeconfigOf(user),
@@ -168,11 +170,12 @@ async function raiseStage({ undo, report }: StoryContext) {
     stopping.abort();
     return Promise.all([kubelets.stopped, programs.stop()]);
   });
-  for (const [name, labels] of Object.entries(nodeLabels))
+  for (const [name, labels] of Object.entries(nodeLabels)) {
     kubelets.join(
       { metadata: { name, labels } },
       memoryHost({ osImage: 'Linux 1.0.0', kubeletVersion: version }),
     );
+  }
   const command =
     (file: string, ...flags: readonly string[]) =>
     (user: string, ...words: readonly string[]) =>

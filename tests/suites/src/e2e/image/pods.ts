@@ -27,8 +27,9 @@ export async function* podChecks(
   await node.run('sed', '-i', 's/isGateway/isDefaultGateway/', '/etc/cni/net.d/10-pods.conflist');
   await forwardKubernetesService(new URL(controlPlane.url));
   const { kubectl, apply, components } = await prepareInstallation(controlPlane, folder, imageName);
-  for (const name of ['controller', 'webhook', 'conductor'] as const)
+  for (const name of ['controller', 'webhook', 'conductor'] as const) {
     await apply(...components[name]);
+  }
   const logs = (pod: string): Promise<string> =>
     node.run('sh', '-c', `tail -qn3 /var/log/pods/${namespace}_*${pod}*/*/*.log`).catch(String);
   const ready = await readyCheck(kubectl);

@@ -68,7 +68,8 @@ async function writeBase(root: string): Promise<void> {
     recursive: true,
     dereference: true,
   });
-  for (const name of ['npm', 'npx'])
+  for (const name of ['npm', 'npx']) {
     await symlink(`../lib/node_modules/npm/bin/${name}-cli.js`, join(root, 'usr/bin', name));
+  }
   for (const name of ['tmp', 'root']) await mkdir(join(root, name), { recursive: true });
 }

@@ -21,8 +21,9 @@ export async function* kubeadm({ undo, report }: StoryContext): AsyncIterable<Ch
   await undo.add(() => rm(folder, { recursive: true, force: true }));
   const root = await findRootFolder(report);
   const programs = findControlPlane();
-  if (programs.from !== 'binaries')
+  if (programs.from !== 'binaries') {
     throw new Unavailable('it needs the etcd of `npm run control-plane`');
+  }
   const supplies = await findSupplies(root, join(programs.folder, 'etcd'), report);
   report('building the Dockerfile with buildah');
   const { archive: imageArchive } = await buildImage(folder);

@@ -141,8 +141,9 @@ export async function cordonCheck(
   administrator: KubeClient,
   conductor: KubeClient,
 ): Promise<Check> {
-  for (const [name, { metadata, spec }] of Object.entries(nodes))
+  for (const [name, { metadata, spec }] of Object.entries(nodes)) {
     await administrator.create(resources.nodes, { metadata: { ...metadata, name }, spec });
+  }
   const problems: string[] = [];
   for (const [name, body, words] of cases) {
     const answer = await answerOf(

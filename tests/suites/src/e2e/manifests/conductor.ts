@@ -191,10 +191,11 @@ export async function* conductorChecks(
       { type: 'merge', body: taints(...(node.spec?.taints ?? [])) },
     );
   }
-  for (const pool of pools)
+  for (const pool of pools) {
     await apply(
       `conductor --image registry.example/inplace:1 -n ${namespace} --pools ${pool} --canary 1 --soak 2s`,
     );
+  }
   const conductor = await connect(await kubeconfigOf('inplace-conductor-gpu'));
 
   // A new policy takes a moment to become active.
@@ -244,8 +245,9 @@ export async function* conductorChecks(
       { spec: { unschedulable: true } },
     ];
     const problems = [...(await refused(kubelet, 'gpu-1', own))];
-    for (const client of others)
+    for (const client of others) {
       for (const [name, body] of refusals) problems.push(...(await refused(client, name, [body])));
+    }
     return { problems };
   });
 

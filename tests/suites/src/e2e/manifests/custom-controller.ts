@@ -82,10 +82,11 @@ export async function rollWith(
   let output = '';
   const start = (): ChildProcess => {
     const child = spawn(process.execPath, [roller.file], { env });
-    for (const stream of [child.stdout, child.stderr])
+    for (const stream of [child.stdout, child.stderr]) {
       stream.on('data', (text) => {
         output += text;
       });
+    }
     return child;
   };
   let program: ChildProcess | undefined;
@@ -106,8 +107,9 @@ export async function rollWith(
       const pods = (await client.list<Pod>(resources.pods, { namespace })).items;
       const away = nodes.filter(({ spec }) => spec?.unschedulable);
       if (away.length > 1) problems.add('two nodes were cordoned at once');
-      if (pods.filter(({ metadata }) => !metadata?.deletionTimestamp).length < 2)
+      if (pods.filter(({ metadata }) => !metadata?.deletionTimestamp).length < 2) {
         problems.add('the disruption budget was exceeded');
+      }
       if (
         !isKilled &&
         updated.length === 1 &&
@@ -120,8 +122,9 @@ export async function rollWith(
       }
       for (const node of nodes.filter((each) => decodeNode(each).phase === 'Ready')) {
         const name = node.metadata?.name ?? '';
-        if (pods.some(({ spec }) => spec?.nodeName === name))
+        if (pods.some(({ spec }) => spec?.nodeName === name)) {
           problems.add(`${name} was marked ready with a pod on it`);
+        }
         const next = transitionNode(node, 'update-succeeded', { now: new Date() });
         if (next.ok && (await sendWrites(next.patches, client)).applied) updated.push(name);
       }
@@ -201,8 +204,9 @@ async function runPods(
   for (const { metadata, spec } of nodes) {
     const object = { namespace, name: `store-${metadata?.name}` };
     const pod = pods.find((each) => each.metadata?.name === object.name);
-    if (pod?.metadata?.deletionTimestamp !== undefined)
+    if (pod?.metadata?.deletionTimestamp !== undefined) {
       await client.delete(resources.pods, object, { gracePeriodSeconds: 0 });
+    }
     if (pod !== undefined || spec?.unschedulable) continue;
     const body = {
       metadata: { ...object, labels: { app: 'store' } },

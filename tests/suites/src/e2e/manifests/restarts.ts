@@ -70,8 +70,9 @@ export async function* restartChecks(
     while (all.some(({ code }) => code === undefined)) {
       const { items } = await client.list<Node>(resources.nodes, { labelSelector: marks.selected });
       mostSelected = Math.max(mostSelected, items.length);
-      if (isRunning() && items.length < all.length) await sleep(100);
-      else {
+      if (isRunning() && items.length < all.length) {
+        await sleep(100);
+      } else {
         if (isRunning()) await restart();
         for (const { metadata } of items) await finishUpdate(client, metadata?.name ?? '');
       }
@@ -126,7 +127,7 @@ async function install(client: KubeClient, { kubectl, apply }: Installer): Promi
   await apply(
     `conductor --image registry.example/inplace:1 -n ${namespaces.current} --pools current`,
   );
-  for (const pool of Object.keys(namespaces))
+  for (const pool of Object.keys(namespaces)) {
     for (let number = 1; number <= size; number += 1) {
       const metadata = {
         name: `${pool}-${number}`,
@@ -141,6 +142,7 @@ async function install(client: KubeClient, { kubectl, apply }: Installer): Promi
         body: { spec: { taints: null } },
       });
     }
+  }
   // Random, so that compression does not shorten the list.
   for (let number = 1; number <= 20; number += 1) {
     const annotations = { padding: randomBytes(midListBytes / 5).toString('base64') };
@@ -158,10 +160,11 @@ function startRoll(words: readonly string[]) {
     killSignal: 'SIGKILL',
   });
   const roll = { child, output: '', code: undefined as number | string | undefined };
-  for (const stream of [child.stdout, child.stderr])
+  for (const stream of [child.stdout, child.stderr]) {
     stream.on('data', (text: Buffer) => {
       roll.output += text.toString();
     });
+  }
   child.on('close', (code, signal) => {
     roll.code = code ?? String(signal);
   });

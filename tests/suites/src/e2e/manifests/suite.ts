@@ -29,8 +29,9 @@ export async function* manifests(): AsyncIterable<Check> {
       folder,
       'registry.example/gardener-inplace:1',
     );
-    for (const [name, command] of Object.entries(installer.components))
+    for (const [name, command] of Object.entries(installer.components)) {
       yield await appliedCheck(name, installer.apply(...command));
+    }
     yield await podsCheck(installer);
     yield await rightsCheck(installer);
     yield await leasesCheck(controlPlane);
@@ -39,11 +40,12 @@ export async function* manifests(): AsyncIterable<Check> {
     yield* nodeRolloutChecks(controlPlane, installer);
     const target = ['--target-user=inplace', '--target-secret=target'];
     for (const name of ['controller', 'webhook'] as const) {
-      for (const cluster of ['--for=control', '--for=target'])
+      for (const cluster of ['--for=control', '--for=target']) {
         yield await appliedCheck(
           `${name} ${cluster}`,
           installer.apply(...installer.components[name], ...target, cluster),
         );
+      }
     }
     yield* restartChecks(controlPlane, installer, folder);
   } finally {

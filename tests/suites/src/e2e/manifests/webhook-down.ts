@@ -98,11 +98,12 @@ async function prepare(client: KubeClient): Promise<void> {
     ),
   );
   await client.create(pods, objectOf(pods, 'pending', { containers: [container] }));
-  for (const name of ['bound', 'leaving'])
+  for (const name of ['bound', 'leaving']) {
     await client.create(
       pods,
       objectOf(pods, name, { nodeName: 'n1', containers: [container] }, { finalizers }),
     );
+  }
   await client.delete(pods, at(pods, 'leaving'));
 }
 

@@ -51,8 +51,9 @@ export async function providePrometheus(folder: string): Promise<string> {
     succeeds(run('env', ['-C', folder, 'apt-get', 'download', 'prometheus']));
   if (!(await download()) && (await succeeds(run('apt-get', ['update'])))) await download();
   const file = (await readdir(folder)).find((name) => name.endsWith('.deb'));
-  if (file === undefined)
+  if (file === undefined) {
     throw new Unavailable('prometheus is not installed, and apt-get could not download it');
+  }
   await run('dpkg-deb', ['--extract', join(folder, file), folder]);
   return join(folder, 'usr/bin/prometheus');
 }
@@ -94,8 +95,9 @@ export async function startPrometheus(
     },
     'web.yaml': { basic_auth_users: { [login.username]: passwordHash } },
   };
-  for (const [name, content] of Object.entries(files))
+  for (const [name, content] of Object.entries(files)) {
     await writeFile(join(folder, name), JSON.stringify(content));
+  }
 
   return retryTakenPorts(async () => {
     const address = `127.0.0.1:${(await freePorts(1))[0]}`;
@@ -136,8 +138,9 @@ export async function startPrometheus(
     };
     const isOver = async (): Promise<boolean> =>
       child.exitCode !== null || succeeds(prometheus.query('up'));
-    if (await until('prometheus', isOver).then(() => child.exitCode === null, falseIfLate))
+    if (await until('prometheus', isOver).then(() => child.exitCode === null, falseIfLate)) {
       return prometheus;
+    }
     child.kill('SIGKILL');
     throw new Error(`prometheus did not start: ${(await ended)[0].slice(-1000)}`);
   });

@@ -57,10 +57,11 @@ export async function* prometheusChecks(): AsyncIterable<Check> {
       return ended;
     });
     const seen = { output: '', exitCode: () => conductor.exitCode };
-    for (const stream of [conductor.stdout, conductor.stderr])
+    for (const stream of [conductor.stdout, conductor.stderr]) {
       stream.on('data', (chunk) => {
         seen.output += String(chunk);
       });
+    }
     for await (const check of acts(cast, seen)) {
       yield check;
       if (check.problems.length > 0) break;
@@ -79,11 +80,12 @@ async function install({
   folder,
 }: Cast): Promise<readonly string[]> {
   const status = { conditions: [{ type: 'Ready', status: 'True' } as const] };
-  for (const name of [first, second])
+  for (const name of [first, second]) {
     await client.create<Node>(resources.nodes, {
       metadata: { name, labels: { [marks.pool]: pool, [marks.candidate]: 'true' } },
       status,
     });
+  }
   await installer.kubectl(
     `create secret generic prometheus --from-literal=username=${login.username} --from-literal=password=hidden-old`,
   );

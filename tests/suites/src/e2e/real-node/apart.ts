@@ -119,11 +119,12 @@ async function startCluster(plan: ClusterProcess, report: (check: Check) => void
   // The last checks may arrive after the exit.
   const over = Promise.all([once(child, 'exit'), once(child, 'disconnect')]).then(
     ([[code, signal]]) => {
-      if (code !== 0)
+      if (code !== 0) {
         report({
           title: `cluster ${plan.name} runs to its end`,
           problems: [`it ended with ${String(code ?? signal)}`],
         });
+      }
     },
   );
   const remove = async (): Promise<void> => {
@@ -146,6 +147,7 @@ async function removeAbandoned(): Promise<void> {
       { self: true },
     );
   }
-  for (const name of (await readdir(tmpdir())).filter(isLeftOver))
+  for (const name of (await readdir(tmpdir())).filter(isLeftOver)) {
     await rm(join(tmpdir(), name), { recursive: true, force: true });
+  }
 }

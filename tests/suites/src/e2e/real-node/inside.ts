@@ -22,8 +22,9 @@ async function prepare({ groups, nodes }: Orders): Promise<void> {
   await run('ip', ['link', 'set', 'lo', 'up']);
   await run('ip', ['link', 'add', 'nodes', 'type', 'veth', 'peer', 'name', 'nowhere']);
   for (const name of ['nodes', 'nowhere']) await run('ip', ['link', 'set', name, 'up']);
-  for (let node = 1; node <= nodes; node += 1)
+  for (let node = 1; node <= nodes; node += 1) {
     await run('ip', ['address', 'add', `10.99.0.${node}/24`, 'dev', 'nodes']);
+  }
   // The kubelet and the API server look for the interface of the default route.
   await run('ip', ['route', 'add', 'default', 'via', '10.99.0.254', 'dev', 'nodes']);
 }
@@ -63,8 +64,9 @@ async function playScenes(orders: Orders, landscape: Landscape): Promise<void> {
       });
     }
   }
-  if (orders.imageArchive !== undefined)
+  if (orders.imageArchive !== undefined) {
     for await (const check of podChecks(landscape, orders.folder)) report(check);
+  }
 }
 
 async function play(orders: Orders): Promise<void> {

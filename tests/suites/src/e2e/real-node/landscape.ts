@@ -188,11 +188,12 @@ function startProvider(
           }
           await chooseSystem(drive, root);
         };
-        if (!machines.has(name))
+        if (!machines.has(name)) {
           machines.set(
             name,
             await startMachine({ name, root, folder, beforeBoot, shared, groups }),
           );
+        }
       },
       release: async () => machines.get(name)?.stop(),
     };

@@ -15,11 +15,12 @@ export async function keepLogs({ orders, machines, kubectl }: Landscape): Promis
   const save = (name: string, text: string): Promise<void> =>
     writeFile(join(folder, `${orders.name}-${name}`), text);
   for (const unit of [agentUnit, 'kubelet', 'containerd']) {
-    for (const [name, machine] of machines)
+    for (const [name, machine] of machines) {
       await save(
         `${name}-${unit}.log`,
         await machine.run('journalctl', '--merge', '--output=cat', `--unit=${unit}`).catch(String),
       );
+    }
   }
   await save(
     'objects.yaml',

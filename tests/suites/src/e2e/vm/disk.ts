@@ -165,8 +165,9 @@ async function makeDisk(draft: string): Promise<void> {
   const kernels = (await readdir(join(root, 'opt/kernels'))).map((file) =>
     file.replace(/\.deb$/, ''),
   );
-  if (kernels.length < 2)
+  if (kernels.length < 2) {
     throw new Error(`Debian has only the kernel ${kernels.join()}, and the suite needs two`);
+  }
   for (const kernel of kernels) await mkdir(join(draft, 'kernels', kernel), { recursive: true });
   await run('truncate', ['--size=4100M', disk]);
   await run('sh', ['-c', 'echo 2048,,83,* | sfdisk --quiet "$0"', disk]);
@@ -200,7 +201,8 @@ async function makeDisk(draft: string): Promise<void> {
     ...hardware(`file=${disk},format=raw`),
     ...boot,
   ]);
-  if (!output.includes('GRUB is installed'))
+  if (!output.includes('GRUB is installed')) {
     throw new Error(`GRUB was not installed:\n${output.slice(-2000)}`);
+  }
   await rm(root, { recursive: true });
 }

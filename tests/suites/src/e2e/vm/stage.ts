@@ -205,8 +205,9 @@ export async function createStage(
         controller: await run('cat', [join(folder, 'controller.log')]).catch(String),
         node: JSON.stringify(await node().catch(String), undefined, 2),
       };
-      for (const [name, text = ''] of Object.entries(texts))
+      for (const [name, text = ''] of Object.entries(texts)) {
         await writeFile(join(logs, `${mode}-${name}.log`), text);
+      }
     },
   };
 }

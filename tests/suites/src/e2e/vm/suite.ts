@@ -31,8 +31,9 @@ const modes: Readonly<Record<string, (stage: Stage, context: StoryContext) => Pr
  */
 export async function* virtualMachines(context: StoryContext): AsyncIterable<Check> {
   const { report } = context;
-  if (process.platform !== 'linux' || process.arch !== 'x64' || process.getuid?.() !== 0)
+  if (process.platform !== 'linux' || process.arch !== 'x64' || process.getuid?.() !== 0) {
     throw new Unavailable('it needs root on Linux x64');
+  }
   await installPrograms(programs, report);
   const parts = {
     disk: await findDisk(report),

@@ -79,12 +79,13 @@ export async function raiseStage(undo: Undo, isAffected: (pod: Pod) => boolean) 
       const crashes = versions.get(pod.spec!.nodeName!) === 'bad' && isAffected(pod);
       const status = crashes ? crashing : running;
       const recovers = !crashes && !isReady(pod);
-      if (pod.metadata?.deletionTimestamp)
+      if (pod.metadata?.deletionTimestamp) {
         await client.delete(resources.pods, reference, { gracePeriodSeconds: 0 }).catch(unlessGone);
-      else if (pod.status?.phase === 'Pending' || recovers)
+      } else if (pod.status?.phase === 'Pending' || recovers) {
         await client
           .patch(resources.pods, reference, merge({ status }), { subresource: 'status' })
           .catch(unlessGone);
+      }
     }
     return items;
   }

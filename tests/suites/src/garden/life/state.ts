@@ -20,8 +20,9 @@ export interface Report {
 export function reportProblems(shoot: Shoot | undefined, wanted: Report): readonly string[] {
   if (shoot === undefined) return ['the Shoot is gone'];
   const { metadata, status } = shoot;
-  if (status?.observedGeneration !== metadata?.generation)
+  if (status?.observedGeneration !== metadata?.generation) {
     return ['gardenlet has not begun with this generation'];
+  }
   const { autoInPlaceUpdate = [], manualInPlaceUpdate = [] } =
     status?.inPlaceUpdates?.pendingWorkerUpdates ?? {};
   const operation = metadata?.annotations?.['gardener.cloud/operation'];

@@ -87,11 +87,12 @@ async function* roll(stage: Stage): AsyncIterable<Check> {
 }
 
 const refuse = (version: string) => async (stage: Stage) => {
-  for (const node of await nodesOf(stage, 'workers'))
+  for (const node of await nodesOf(stage, 'workers')) {
     await writeFile(
       join(stage.landscape.directory, 'machines', nameOf(node), `run/refuse-update-${version}`),
       '',
     );
+  }
 };
 
 /**

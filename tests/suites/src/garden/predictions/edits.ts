@@ -142,8 +142,9 @@ async function trial(
 
 export async function* editChecks(garden: Garden, random: Random): AsyncIterable<Check> {
   await createProfile(garden, profile);
-  for (const [name, status] of Object.entries(states))
+  for (const [name, status] of Object.entries(states)) {
     await createShoot(garden, manifestOf(name), status);
+  }
   outputOf(
     await garden.asMember([
       'patch',

@@ -231,8 +231,9 @@ export function stepsOf(edits: readonly Edit[]): readonly Step[] {
       .reduce<Sample>((old, { change }) => ({ ...old, ...change(old) }), firstSample);
     const prepare: Step['prepare'] = async (node) => {
       // A simulated kubelet's binary holds its version.
-      if (node.disk.read('/images/kubelet') !== sample.kubernetes && index > 0)
+      if (node.disk.read('/images/kubelet') !== sample.kubernetes && index > 0) {
         writeAgentSettings(node, sample.kubernetes);
+      }
       node.disk.write('/images/kubelet', sample.kubernetes);
       await before?.(node);
       return nodeAgentSecretOf(configOf(sample), { name: poolSecret });

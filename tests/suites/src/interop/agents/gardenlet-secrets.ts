@@ -47,8 +47,9 @@ export async function gardenletSteps(
   upstream = process.env['GARDENER_INPLACE_UPSTREAM'] ?? beside,
 ): Promise<readonly Step[]> {
   const folder = join(upstream, 'gardenlet-secrets');
-  if (!existsSync(folder))
+  if (!existsSync(folder)) {
     throw new Unavailable(`${folder} does not exist; set GARDENER_INPLACE_UPSTREAM`);
+  }
   const next = await createAuthority();
   return recorded.map(({ name, needsDrain }) => {
     const secret = JSON.parse(readFileSync(join(folder, `${name}.json`), 'utf8')) as Secret;
@@ -59,8 +60,9 @@ export async function gardenletSteps(
       ]);
       const text = fillIn(fromBase64(secret.data?.['osc.yaml']), controlPlane.url, bundles);
       const config = parse(text) as OperatingSystemConfig;
-      for (const program of ['kubelet', 'gardener-node-agent'])
+      for (const program of ['kubelet', 'gardener-node-agent']) {
         disk.write(`/images/${program}`, inPlaceSpecOf(config).value?.kubelet ?? '');
+      }
       return nodeAgentSecretOf(config, { name: poolSecret, pool: 'pool', text });
     };
     return { name, needsDrain, prepare };

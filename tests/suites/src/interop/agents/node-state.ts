@@ -36,8 +36,9 @@ const subjectOf = (pem: string): string => new X509Certificate(pem).subject;
  * and CA can be masked.
  */
 const reviveConfig = (mask: (text: string) => string) => (key: unknown, value: unknown) => {
-  if (value === '' || JSON.stringify(value) === (key === 'metadata' ? '{}' : '[]'))
+  if (value === '' || JSON.stringify(value) === (key === 'metadata' ? '{}' : '[]')) {
     return undefined;
+  }
   if (key !== 'inline') return value;
   const { encoding, data } = value as { readonly encoding?: string; readonly data?: string };
   return { encoding, data: encoding === 'b64' ? mask(fromBase64(data)) : data };
@@ -52,8 +53,9 @@ function contentOf({ cluster, disk }: TestNode, path: string): string {
   if (path.endsWith('.toml')) return canonical(parseToml(text));
   if (path === nodePaths.lastApplied) return canonical(parse(text, reviveConfig(mask)));
   if (path === nodePaths.kubeletCertificate) return subjectOf(text);
-  if (path === nodePaths.agentKubeconfig)
+  if (path === nodePaths.agentKubeconfig) {
     return mask(`${serverOf(text)}\n${subjectOf(clientCertificateOf(text))}`);
+  }
   return path === nodePaths.kubeletBootstrap ? 'credentials' : mask(text);
 }
 

@@ -46,8 +46,9 @@ async function* orderAppliedConfig(
     async () => (await result()) === 'successful',
     answerSeconds,
   );
-  if (agent === 'ours') yield answer;
-  else {
+  if (agent === 'ours') {
+    yield answer;
+  } else {
     const hasSeenOrder = node.disk.agentLog().slice(logged).includes('is up to date');
     yield {
       title: `${agent}: ${name} is not reported`,
@@ -66,8 +67,9 @@ export async function* orderWithSameValues(context: SceneContext): AsyncIterable
     await joinCluster(node);
     await node.run(agent);
     for (const [index, step] of steps.entries()) {
-      for await (const { title, problems } of playStep(node, step))
+      for await (const { title, problems } of playStep(node, step)) {
         yield { title: `${agent}: ${title}`, problems };
+      }
       if (index > 0 && !step.needsDrain) yield* orderAppliedConfig(node, agent, step.name);
     }
   }

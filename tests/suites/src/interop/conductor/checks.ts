@@ -38,8 +38,9 @@ export async function* conductWithChecks(stage: Stage): AsyncIterable<Check> {
   yield await restCheck('every node is in service', clusters, [manual], limitSeconds);
   const storage: Storage = { isHealthy: false, refusals: 0, hooks: [] };
   async function answer(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    if (request.headers.authorization !== `Bearer ${token}`) response.statusCode = 401;
-    else if (request.method === 'POST') {
+    if (request.headers.authorization !== `Bearer ${token}`) {
+      response.statusCode = 401;
+    } else if (request.method === 'POST') {
       const {
         node,
         when,

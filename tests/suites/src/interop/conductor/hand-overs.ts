@@ -73,15 +73,16 @@ function problemsAtSelection(
   for (const { plural, type, object } of changes) {
     const node = object as Node;
     const name = object.metadata?.name ?? '';
-    if (plural === 'pods')
+    if (plural === 'pods') {
       places.set(name, type === 'DELETED' ? undefined : (object as Pod).spec?.nodeName);
-    else if (isSelected(node) && !found.has(name))
+    } else if (isSelected(node) && !found.has(name)) {
       found.set(name, [
         ...unless(node.spec?.unschedulable === true, `${name} was selected without a cordon`),
         ...[...places].flatMap(([pod, place]) =>
           unless(place !== name || isConductorPod(pod), `${name} was selected with pod ${pod}`),
         ),
       ]);
+    }
   }
   return found;
 }

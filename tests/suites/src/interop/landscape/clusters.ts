@@ -40,8 +40,9 @@ export async function startSide(
       kubeconfig: controlPlane.kubeconfig(),
       userAgent: 'interop/1',
     });
-    for (const name of namespaces)
+    for (const name of namespaces) {
       await client.create(resources.namespaces, { metadata: { name } });
+    }
     return { controlPlane, client };
   } catch (error) {
     await controlPlane.stop();

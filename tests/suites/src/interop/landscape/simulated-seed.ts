@@ -18,8 +18,9 @@ export async function simulateSeed(
 ): Promise<void> {
   const { client } = landscape.clusters.control;
   const { problems } = await definitionsCheck(client);
-  if (problems.length > 0)
+  if (problems.length > 0) {
     throw new Error(`the CRDs of packages/api are not served: ${problems.join('; ')}`);
+  }
   await client.create(resources.namespaces, { metadata: { name: 'garden-dev' } });
   for (const object of secrets) await client.create<KubeObject>(resources.secrets, object);
   await landscape.startMachineController();

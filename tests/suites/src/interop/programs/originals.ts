@@ -14,10 +14,12 @@ export type Originals = (name: GardenerProgram) => string;
 function requireControlPlane(): void {
   const found = findControlPlane();
   if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-  if (found.from === 'go')
+  if (found.from === 'go') {
     throw new Unavailable('the control plane is not built: npm run control-plane');
-  if (found.from === 'kubeconfig')
+  }
+  if (found.from === 'kubeconfig') {
     throw new Unavailable('KUBECONFIG is set, and scenes need clusters of their own');
+  }
 }
 
 /**
@@ -34,8 +36,9 @@ export function buildOriginals(names: readonly GardenerProgram[]): Originals {
   }
   return (name) => {
     const file = files.get(name);
-    if (file === undefined)
+    if (file === undefined) {
       throw new Error(`${name} was not built: add it to the programs of the scene`);
+    }
     return file;
   };
 }

@@ -33,8 +33,9 @@ export async function* scaleDown(stage: Stage, change?: Change): AsyncIterable<C
   const choose = async (): Promise<void> => {
     chosen = await chooseMachine(clusters);
   };
-  if (change === undefined) await choose();
-  else {
+  if (change === undefined) {
+    await choose();
+  } else {
     const [changed, isReached] = await Promise.all([
       changeCheck(stage, change),
       actAt(ready, clusters, automatic, limitSeconds, choose),

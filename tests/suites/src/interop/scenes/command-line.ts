@@ -77,8 +77,9 @@ export const truthCheck = (landscape: Landscape, pool: string): Promise<Check> =
     const { items } = await landscape.clusters.control.client.list(resources.leases, {
       namespace: technicalID,
     });
-    if (leadersOf(items, new Date()).leader !== leader)
+    if (leadersOf(items, new Date()).leader !== leader) {
       return { problems: [`${leader} does not hold its Lease`] };
+    }
     const answers = await Promise.all(
       ['status', 'explain', 'plan'].map((command) => inplace(landscape, command, pool)),
     );

@@ -33,8 +33,9 @@ export async function followNodes({ target }: Clusters): Promise<History> {
           type === 'MODIFIED' &&
           revision > from &&
           becomes(before, object as Node)
-        )
+        ) {
           counts.set(name, (counts.get(name) ?? 0) + 1);
+        }
         last.set(name, object as Node);
       }
       return counts;

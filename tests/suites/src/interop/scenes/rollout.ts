@@ -146,8 +146,9 @@ async function* selectByHand({ landscape }: Stage, change: Change): AsyncIterabl
     },
     limitSeconds,
   );
-  for (const { metadata } of (await look(clusters)).nodes(manual))
+  for (const { metadata } of (await look(clusters)).nodes(manual)) {
     yield await commandCheck(landscape, 'select', metadata?.name ?? '', '--yes');
+  }
   yield await restCheck(
     `the manual pool is brought to ${change.title} once its nodes are selected`,
     clusters,

@@ -24,8 +24,9 @@ export async function bootstrapKubelet(
   kubeconfig: string,
 ): Promise<void> {
   const server = cluster.controlPlane.url;
-  if (serverOf(kubeconfig) !== server)
+  if (serverOf(kubeconfig) !== server) {
     throw new Error(`${nodePaths.kubeletBootstrap} is missing or does not name ${server}`);
+  }
   const client = await createKubeClient({
     kubeconfig: withEmbeddedAuthority(disk, kubeconfig),
     userAgent: 'kubelet/1',
@@ -53,8 +54,9 @@ export async function bootstrapKubelet(
       async () => ({ problems: unless((await issued()) !== '', 'it is not signed') }),
       120,
     );
-    if (problems.length > 0)
+    if (problems.length > 0) {
       throw new Error(`the kubelet's certificate request failed: ${problems.join(', ')}`);
+    }
     disk.write(nodePaths.kubeletKubeconfig, kubeconfigFor(server));
     disk.write(nodePaths.kubeletCertificate, `${await issued()}${key}`);
   } finally {
@@ -100,10 +102,12 @@ export async function startKubelet(
 ): Promise<void> {
   const { client } = cluster;
   const name = node.metadata?.name ?? '';
-  if (!disk.has(nodePaths.kubeletCertificate))
+  if (!disk.has(nodePaths.kubeletCertificate)) {
     await bootstrapKubelet(cluster, disk, name, disk.read(nodePaths.kubeletBootstrap));
-  if ((await client.list(resources.nodes)).items.length === 0)
+  }
+  if ((await client.list(resources.nodes)).items.length === 0) {
     await client.create(resources.nodes, node);
+  }
   const nodeInfo = {
     bootID: facts.bootID,
     osImage: facts.osImage,

@@ -66,8 +66,9 @@ export const credentials: readonly Check[] = [
       });
       const agent = await createKubeClient({ kubeconfig, userAgent: 'server-conformance/1.0.0' });
       try {
-        for (const name of ['self', 'other'])
+        for (const name of ['self', 'other']) {
           await administrator.create(nodes, { metadata: { name } });
+        }
         const patch = async (name: string): Promise<number> =>
           agent
             .patch(

@@ -107,8 +107,9 @@ const refuses: Check = {
           (error: unknown) => error,
         );
         if (!(answer instanceof Error)) await client.delete(resources.inPlacePools, { name });
-        if (!isKubeError(answer, 'Invalid') || !answer.message.includes(refusal))
+        if (!isKubeError(answer, 'Invalid') || !answer.message.includes(refusal)) {
           wrong.push(`${JSON.stringify(spec)}: ${String(answer)}`);
+        }
       }
       demand(wrong.length === 0, `not refused as expected:\n${wrong.join('\n')}`);
     }),

@@ -26,8 +26,9 @@ const survives = (
   title,
   run: (plane) =>
     withNamespace(plane, name, async (client, namespace) => {
-      for (const each of ['kept', 'changed', 'deleted'])
+      for (const each of ['kept', 'changed', 'deleted']) {
         await client.create(configMaps, configMap(each, namespace));
+      }
       const heard = new Map<string, string | undefined>();
       const informer = createInformer(client, configMaps, { namespace, freeze: true });
       const hear = (object: KubeObject): void => {
@@ -100,12 +101,13 @@ export const informers: readonly Check[] = [
     run: (plane) =>
       withNamespace(plane, 'forgotten', async (client, namespace) => {
         const { metadata } = await client.create(configMaps, configMap('a', namespace));
-        for (let count = 0; count < 5; count += 1)
+        for (let count = 0; count < 5; count += 1) {
           await client.patch(
             configMaps,
             { name: 'a', namespace },
             { type: 'merge', body: { data: { count: `${count}` } } },
           );
+        }
         await plane.compact();
         await plane.restartApiServer('SIGKILL');
         const failure = await firstFailure(client, namespace, metadata?.resourceVersion);
@@ -124,8 +126,9 @@ async function firstFailure(
       namespace,
       resourceVersion,
       timeoutSeconds: 10,
-    }))
+    })) {
       return event;
+    }
     return 'the end of the watch';
   } catch (error) {
     return error;

@@ -35,11 +35,12 @@ export const leftovers: readonly Check[] = [
         );
         child.kill('SIGKILL');
         await until('the folder is gone', () => !existsSync(folder), amidOutages);
-        if (process.platform === 'linux')
+        if (process.platform === 'linux') {
           demand(
             processesOf(folder).length === 0,
             `processes ${processesOf(folder).join()} are left`,
           );
+        }
       } finally {
         child.kill('SIGKILL');
       }

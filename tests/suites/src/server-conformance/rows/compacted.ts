@@ -8,10 +8,11 @@ const forgotten = async (
   on: Session,
 ): Promise<{ readonly path: string; readonly version: string; readonly token: string }> => {
   const path = `${await on.inNamespace()}/configmaps`;
-  for (const name of ['one', 'two', 'three'])
+  for (const name of ['one', 'two', 'three']) {
     await on.made('POST', path, {
       body: configMap(name, { metadata: { name, labels: { a: 'b' } } }),
     });
+  }
   const { body } = await on.quietly('GET', `${path}?limit=1&labelSelector=a`);
   await on.made('DELETE', `${path}/two`);
   await on.forget();

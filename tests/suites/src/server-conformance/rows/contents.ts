@@ -48,14 +48,16 @@ export const contents: readonly Row[] = [
       await on.made('POST', `${path}/secrets`, {
         body: { metadata: { name: 'a' }, data: { a: 'YQ==' }, immutable: true },
       });
-      for (const kind of ['configmaps', 'secrets'])
+      for (const kind of ['configmaps', 'secrets']) {
         for (const body of [
           { data: { a: 'Yg==' } },
           { data: null },
           { immutable: false },
           { metadata: { labels: { a: 'b' } } },
-        ])
+        ]) {
           await on.outcome('PATCH', `${path}/${kind}/a`, { type: merge, body });
+        }
+      }
       await on.outcome('PATCH', `${path}/secrets/a`, {
         type: merge,
         body: { type: 'example.org/x' },
@@ -163,8 +165,9 @@ export const contents: readonly Row[] = [
         { providerID: null },
         { podCIDRs: ['10.2.0.0/24'], podCIDR: null },
         { unschedulable: true },
-      ])
+      ]) {
         await on.outcome('PATCH', `${nodes}/${on.name}`, { type: merge, body: { spec } });
+      }
       const address = { type: 'InternalIP', address: '10.0.0.1' };
       await on.outcome('PATCH', `${nodes}/${on.name}/status`, {
         type: merge,
@@ -248,8 +251,9 @@ export const contents: readonly Row[] = [
         { schedulingGates: [{ name: 'example.org/gate' }] },
         { containers: [] },
         { nodeSelector: { a: 'b' } },
-      ])
+      ]) {
         await on.outcome('PATCH', `${path}/a`, { type: merge, body: { spec: change } });
+      }
       await on.made('POST', path, { body: pod('b') });
       await on.outcome('PUT', `${path}/b`, {
         body: pod('b', { metadata: { name: 'b', labels: { a: 'b' } } }),

@@ -155,10 +155,11 @@ export const deletes: readonly Row[] = [
     title: 'delete config maps: all that a selector names',
     run: async (on) => {
       const path = await mapsOf(on);
-      for (const [name, a] of Object.entries({ one: 'b', two: 'b', three: 'c' }))
+      for (const [name, a] of Object.entries({ one: 'b', two: 'b', three: 'c' })) {
         await on.made('POST', path, {
           body: configMap(name, { metadata: { name, labels: { a } } }),
         });
+      }
       const { code } = await on.quietly('DELETE', `${path}?labelSelector=a%3Db`);
       on.record('code', code);
       await on.call('GET', `${path}?labelSelector=a`);

@@ -72,8 +72,9 @@ export const discovery: readonly Row[] = [
   {
     title: 'probes: readyz, livez, healthz',
     run: async (on) => {
-      for (const path of ['/readyz', '/livez', '/healthz'])
+      for (const path of ['/readyz', '/livez', '/healthz']) {
         on.record(path, (await on.quietly('GET', path)).code);
+      }
     },
   },
 ];

@@ -260,16 +260,18 @@ export const evictions: readonly Row[] = [
         { metadata: { name: 'a' }, target: { kind: 'Pod', name: 'n' } },
         { metadata: { name: 'a' }, target: {} },
         { metadata: { name: 'a' }, target: 'n' },
-      ])
+      ]) {
         await on.outcome('POST', `${path}/a/binding`, { body });
+      }
       await on.call('POST', `${path}/gated/binding`, {
         body: { metadata: { name: 'gated' }, target },
       });
       for (const body of [
         { metadata: { name: 'a', labels: { a: 5 } } },
         { metadata: { name: 'a' }, deleteOptions: 'x' },
-      ])
+      ]) {
         await on.outcome('POST', `${path}/a/eviction`, { body });
+      }
       await on.call('POST', `${path}/a/binding`, {
         body: { metadata: { name: 'a', labels: { noted: '1' } }, target },
       });

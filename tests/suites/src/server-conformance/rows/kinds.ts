@@ -60,10 +60,11 @@ export const kinds: readonly Row[] = [
   {
     title: 'signing request: a lifetime that is none',
     run: async (on) => {
-      for (const expirationSeconds of ['soon', 1.5, 1e300, 2 ** 31, 599, -1])
+      for (const expirationSeconds of ['soon', 1.5, 1e300, 2 ** 31, 599, -1]) {
         await on.outcome('POST', requests, {
           body: await certificateRequest('none', { expirationSeconds }),
         });
+      }
     },
   },
   {
@@ -169,8 +170,9 @@ export const kinds: readonly Row[] = [
       const path = `/apis/events.k8s.io/v1/namespaces/${on.name}/events`;
       const regarding = { apiVersion: 'v1', kind: 'ConfigMap', name: 'a', namespace: on.name };
       const tooMany = [{ note: 'ä'.repeat(513) }, { reason: 'ä'.repeat(65) }];
-      for (const text of tooMany)
+      for (const text of tooMany) {
         await on.outcome('POST', path, { body: event({ regarding, ...text }) });
+      }
     },
   },
   {

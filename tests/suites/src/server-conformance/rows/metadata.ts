@@ -148,15 +148,17 @@ export const metadata: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
       await on.made('POST', path, { body: configMap('a', { data: { a: '1' } }) });
-      for (const type of [merge, strategic])
+      for (const type of [merge, strategic]) {
         for (const body of [
           { data: { a: 5 } },
           { metadata: { labels: { a: 5 } } },
           { kind: 'Other' },
           { apiVersion: 'v2' },
           { metadata: { name: null } },
-        ])
+        ]) {
           await on.outcome('PATCH', `${path}/a`, { type, body });
+        }
+      }
       await on.outcome('PATCH', `${path}/a`, {
         type: strategic,
         body: { metadata: { annotations: { '': 'x' } } },
@@ -177,8 +179,9 @@ export const metadata: readonly Row[] = [
         { op: 'add', path: '/data/c' },
         { op: 'remove', path: '/metadata/name' },
         {},
-      ])
+      ]) {
         await on.outcome('PATCH', `${path}/a`, { type: json, body: [operation] });
+      }
       await on.call('GET', `${path}/a`);
     },
   },
@@ -200,11 +203,12 @@ export const metadata: readonly Row[] = [
         { op: 'test', path: '/spec/taints/5', value: null },
         { op: 'test', path: '/spec/taints/-', value: null },
         { op: 'add', path: '/spec/taints/-', value: taint },
-      ])
+      ]) {
         await on.outcome('PATCH', `/api/v1/nodes/${on.name}?dryRun=All`, {
           type: json,
           body: [operation],
         });
+      }
     },
   },
   {

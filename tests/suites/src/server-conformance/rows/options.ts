@@ -95,10 +95,12 @@ export const options: readonly Row[] = [
         five: { n: '1.5' },
         six: { n: '0x2' },
       };
-      for (const [name, labels] of Object.entries(labelled))
+      for (const [name, labels] of Object.entries(labelled)) {
         await on.made('POST', path, { body: { metadata: { name, labels } } });
-      for (const selector of labelSelectors)
+      }
+      for (const selector of labelSelectors) {
         await on.call('GET', `${path}?labelSelector=${text(selector)}`);
+      }
     },
   },
   {
@@ -106,8 +108,9 @@ export const options: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/secrets`;
       for (const name of ['a', 'b']) await on.made('POST', path, { body: { metadata: { name } } });
-      for (const selector of fieldSelectors)
+      for (const selector of fieldSelectors) {
         await on.call('GET', `${path}?fieldSelector=${text(selector)}`);
+      }
     },
   },
   {
@@ -142,10 +145,11 @@ export const options: readonly Row[] = [
     run: async (on) => {
       const path = `${await on.inNamespace()}/configmaps`;
       const before = await on.quietly('GET', path);
-      for (const name of ['a', 'b', 'c'])
+      for (const name of ['a', 'b', 'c']) {
         await on.made('POST', path, {
           body: configMap(name, { metadata: { name, labels: { x: 'y' } } }),
         });
+      }
       await on.call(
         'DELETE',
         `${path}?labelSelector=x&resourceVersion=${String(at(before.body, 'metadata.resourceVersion'))}`,
@@ -239,8 +243,9 @@ export const options: readonly Row[] = [
       await on.outcome('POST', `${path}/a/binding`, {
         body: { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'a' }, target: { name: 'n' } },
       });
-      for (const method of ['PUT', 'DELETE'])
+      for (const method of ['PUT', 'DELETE']) {
         await on.outcome(method, `${path}/a/eviction`, { body: {} });
+      }
     },
   },
   {

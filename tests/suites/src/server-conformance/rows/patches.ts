@@ -26,8 +26,9 @@ const onNode = (
   title,
   run: async (on) => {
     await on.made('POST', nodes, { body: node(on.name, start) });
-    for (const { type, body, path = '' } of patches)
+    for (const { type, body, path = '' } of patches) {
       await on.call('PATCH', `${nodes}/${on.name}${path}`, { type, body });
+    }
   },
 });
 

@@ -220,8 +220,9 @@ export const tables: readonly Row[] = [
         'spec.policy.soak',
         'spec.policy.checks',
         'status',
-      ])
+      ]) {
         await on.kubectl(['explain', `inplacepool.${field}`]);
+      }
     },
   },
 ];

@@ -169,11 +169,12 @@ export const updates: readonly Row[] = [
       for (const metadata of [
         { deletionTimestamp: '2000-01-01T00:00:00Z' },
         { deletionGracePeriodSeconds: 5 },
-      ])
+      ]) {
         await on.outcome('PATCH', `${path}/a`, {
           type: 'application/merge-patch+json',
           body: { metadata },
         });
+      }
     },
   },
 ];

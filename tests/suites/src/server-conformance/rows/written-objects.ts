@@ -8,14 +8,16 @@ import type { Row } from './row.js';
  * it.
  */
 const lost = (sent: Json, got: Json | undefined, path = ''): readonly string[] => {
-  if (Array.isArray(sent))
+  if (Array.isArray(sent)) {
     return sent.flatMap((item: Json, index) =>
       lost(item, Array.isArray(got) ? (got[index] as Json) : undefined, `${path}[${index}]`),
     );
-  if (isObject(sent))
+  }
+  if (isObject(sent)) {
     return Object.entries(sent).flatMap(([name, part]) =>
       lost(part, at(got, name), `${path}.${name}`),
     );
+  }
   return sent === got ? [] : [path];
 };
 

@@ -47,8 +47,9 @@ async function install(
       metadata: { name },
     };
     const { code, body } = await to.quietly('POST', path, { body: wanted });
-    if (code !== 201 && code !== 409)
+    if (code !== 201 && code !== 409) {
       throw new Error(`${name} can't be installed: ${JSON.stringify(at(body, 'message') ?? body)}`);
+    }
   }
   for (const definition of at(list, 'items') as readonly Json[]) {
     const name = String(at(definition, 'metadata.name'));

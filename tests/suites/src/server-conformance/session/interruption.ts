@@ -8,6 +8,7 @@ export const interrupted: AbortSignal = controller.signal;
 
 /** Ends in order on the first SIGINT or SIGTERM; a second one of the kind ends the process. */
 export function endInOrder(): void {
-  for (const signal of ['SIGINT', 'SIGTERM'] as const)
+  for (const signal of ['SIGINT', 'SIGTERM'] as const) {
     process.once(signal, () => controller.abort(new Error(`ended by ${signal}`)));
+  }
 }

@@ -33,8 +33,9 @@ export function createNormaliser(): Normaliser {
   const field = (name: string, value: Json, isList: boolean): Json => {
     if (typeof value === 'string') {
       if (name === 'uid') return tokenFor(uids, 'uid', value);
-      if (name === 'resourceVersion')
+      if (name === 'resourceVersion') {
         return isList ? 'version' : tokenFor(versions, 'version', value);
+      }
       if (name === 'continue') return 'token';
       if (name === 'message' || name === 'note') return message(value);
       return time.test(value) ? 'time' : value;
@@ -43,10 +44,11 @@ export function createNormaliser(): Normaliser {
   };
 
   const all = (value: Json): Json => {
-    if (Array.isArray(value))
+    if (Array.isArray(value)) {
       return value.map((item: Json) =>
         typeof item === 'string' && time.test(item) ? 'time' : all(item),
       );
+    }
     if (!isObject(value)) return value;
     const isList = Array.isArray(value['items']) || value['items'] === null;
     const cleaned = withoutWording(unreadDefaults(value));

@@ -125,10 +125,11 @@ export class Session {
    */
   async made(method: string, path: string, sent: Sent = {}): Promise<Json> {
     const { code, body } = await this.quietly(method, path, sent);
-    if (code >= 300)
+    if (code >= 300) {
       throw new Error(
         `preparation failed: ${method} ${path}: ${code} ${JSON.stringify(at(body, 'message') ?? body)}`,
       );
+    }
     return body;
   }
 
@@ -156,8 +157,9 @@ export class Session {
         () => true,
         falseIfLate,
       )
-    )
+    ) {
       return answer;
+    }
     throw new Error(
       `${path} never became as wanted: ${answer.code} ${JSON.stringify(answer.body).slice(0, 400)}`,
     );
@@ -243,15 +245,17 @@ export class Session {
         left.push(`${path} (${String(error)})`);
       }
     }
-    if (left.length > 0)
+    if (left.length > 0) {
       throw new Error(`these may be left, remove them by hand: ${left.join(', ')}`);
+    }
   }
 
   private remember(path: string, body: Json): void {
     const name = at(body, 'metadata.name');
     const isObjectOfItsOwn = typeof name === 'string' && !/\/(eviction|binding)$/.test(path);
-    if (isObjectOfItsOwn && !path.includes('dryRun'))
+    if (isObjectOfItsOwn && !path.includes('dryRun')) {
       this.created.push(`${path.split('?')[0]}/${name}`);
+    }
   }
 
   private named(value: Json): Json {

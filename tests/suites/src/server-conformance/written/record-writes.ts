@@ -65,8 +65,9 @@ export async function recordWrites(): Promise<readonly Written[]> {
   const written = new Map<string, Written>();
   cluster.onWrite((write) => {
     const object = write.after as KubeObject | undefined;
-    if (object === undefined || !customGroups.includes(object.apiVersion?.split('/')[0] ?? ''))
+    if (object === undefined || !customGroups.includes(object.apiVersion?.split('/')[0] ?? '')) {
       return;
+    }
     const { kind = '', metadata, ...content } = object;
     const plain = { ...content, metadata: { ...metadata, annotations: {}, labels: {} } };
     written.set(`${kind} ${shapeOf(plain).join()}`, { kind, object });

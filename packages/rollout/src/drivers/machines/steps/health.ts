@@ -13,8 +13,9 @@ export function healthOf(
   { view, policy, now, isMeltdown }: StepContext,
   { machine, node }: Member,
 ): HealthVerdict | undefined {
-  if (!policy.replaceUnhealthy || !mayBeOver(machine.status?.currentStatus?.phase))
+  if (!policy.replaceUnhealthy || !mayBeOver(machine.status?.currentStatus?.phase)) {
     return undefined;
+  }
   const missing = view.replicas - view.members.length;
   return judgeHealth({
     machine,
@@ -45,8 +46,9 @@ export function planHealth(context: StepContext): readonly Decision[] {
       verdict === undefined ||
       verdict.blocked !== undefined ||
       (isReplacing && verdict.phase === 'Failed')
-    )
+    ) {
       return undefined;
+    }
     isReplacing ||= verdict.phase === 'Failed';
     const { phase, operation } = verdict;
     const status = {

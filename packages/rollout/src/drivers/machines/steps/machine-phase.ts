@@ -29,10 +29,12 @@ export function mirrorOnMachine(
 ): readonly Write[] {
   const { member } = each;
   const { machine, machinePhase } = member;
-  if (milestone === 'released')
+  if (milestone === 'released') {
     return machinePhase.startsWith('InPlaceUpdat') ? [running(machine, now)] : [];
-  if (milestone === 'drained')
+  }
+  if (milestone === 'drained') {
     return fenceMachine(machine, claimId(each.marks.claim!), policy, now);
+  }
   if (policy.vocabulary !== 'shipped') return [];
   const write = (
     isDue: boolean,
@@ -65,8 +67,9 @@ export function markMachineUpdating(
   if (
     policy.vocabulary !== 'shipped' ||
     !['', 'Available', 'Running', 'Unknown'].includes(member.machinePhase)
-  )
+  ) {
     return undefined;
+  }
   return decide('acknowledge', `Node/${name}`, 'its machine is being updated', [
     inPlaceStatus(member.machine, 'InPlaceUpdating', 'Processing', now),
   ]);
@@ -95,10 +98,11 @@ function fenceMachine(
 ): readonly Write[] {
   // The failure of an earlier attempt has to go in either vocabulary, or this one would count as
   // overdue.
-  if (vocabulary !== 'shipped' && machine.status?.currentStatus?.phase !== 'InPlaceUpdateFailed')
+  if (vocabulary !== 'shipped' && machine.status?.currentStatus?.phase !== 'InPlaceUpdateFailed') {
     return machine.metadata?.annotations?.[marks.readyFor] === claim
       ? []
       : [machinePatch(machine, { metadata: { annotations: { [marks.readyFor]: claim } } })];
+  }
   const description = `In-place update: drained for ${claim}`;
   return machine.status?.lastOperation?.description === description
     ? []
@@ -115,13 +119,20 @@ export const planMachinePhases = (context: StepContext): readonly Decision[] =>
     if (
       isGoing ||
       (machinePhase !== 'InPlaceUpdating' && machinePhase !== 'InPlaceUpdateSuccessful')
-    )
+    ) {
       return undefined;
+    }
     const each = context.nodeOf(member);
-    if (each === undefined)
+    if (each === undefined) {
       return machinePhase === 'InPlaceUpdating' ? failIfOverdue(context, machine) : undefined;
-    if (phase !== 'Idle' || machinePhase !== 'InPlaceUpdateSuccessful' || !isSettled(context, each))
+    }
+    if (
+      phase !== 'Idle' ||
+      machinePhase !== 'InPlaceUpdateSuccessful' ||
+      !isSettled(context, each)
+    ) {
       return undefined;
+    }
     return decide('acknowledge', `Node/${each.name}`, 'the node is no longer being updated', [
       running(machine, context.now),
     ]);
@@ -129,8 +140,9 @@ export const planMachinePhases = (context: StepContext): readonly Decision[] =>
 
 function failIfOverdue({ policy, now }: StepContext, machine: Machine): Decision | undefined {
   const elapsed = Date.parse(now) - Date.parse(machine.status?.currentStatus?.lastUpdateTime ?? '');
-  if (!(elapsed > timeoutOf(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds)))
+  if (!(elapsed > timeoutOf(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds))) {
     return undefined;
+  }
   return decide(
     'fail-overdue',
     `Machine/${nameOf(machine)}`,

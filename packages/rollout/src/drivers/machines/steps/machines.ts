@@ -46,24 +46,27 @@ export function planMachines(context: StepContext): readonly Decision[] {
     const failed = deployment.members.filter(
       (member) => !member.isGoing && isLost(member, context),
     );
-    if (failed.length > 0)
+    if (failed.length > 0) {
       return given(deployment, 'replace', failed, 'failed permanently').map((decision) => ({
         ...decision,
         reliesOn: nodesOf(failed),
       }));
+    }
     const scaledDown = distinct(
       deployment.members.filter((member) => member.isScaledDown && mayBeDeleted(member, context)),
     );
-    if (scaledDown.length > 0)
+    if (scaledDown.length > 0) {
       return given(deployment, 'delete-surplus', scaledDown, 'chosen by the cluster autoscaler');
+    }
     const wanted = isAtRest(deployment) ? deployment.replicas : wantedMachines(deployment);
     // However large the surge, one template never has more machines than `replicas`.
     const missing = Math.min(
       wanted - numberLiving(deployment),
       deployment.replicas - numberOwned(deployment, growing ?? deployment.newSet),
     );
-    if (missing > 0)
+    if (missing > 0) {
       return growing !== undefined && mayGrow(growing) ? create(deployment, growing, missing) : [];
+    }
     const isRemovable = ({ isGoing, isJustMoved }: Member): boolean => !isGoing && !isJustMoved;
     if (countOf(deployment.members, isRemovable) <= wanted) return [];
     const removable = distinct(deployment.members.filter(isRemovable));
@@ -110,8 +113,9 @@ const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
 
 /** The set in which missing machines are created. Undefined while a rollout is paused. */
 function growingSet(deployment: DeploymentView): MachineSet | undefined {
-  if (isAtRest(deployment))
+  if (isAtRest(deployment)) {
     return deployment.members[0]?.set ?? deployment.newSet ?? deployment.sets.findLast(mayGrow);
+  }
   return deployment.object.spec.paused === true ? undefined : deployment.newSet;
 }
 

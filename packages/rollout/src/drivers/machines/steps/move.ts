@@ -28,8 +28,9 @@ export function planMoves(context: StepContext): readonly Decision[] {
   return context.view.deployments.flatMap((deployment) => {
     const moving = new Map<MachineSet, Member[]>();
     for (const member of deployment.members) {
-      if (member.phase !== 'Succeeded' || member.isGoing || isPhaseBehind(member, context.policy))
+      if (member.phase !== 'Succeeded' || member.isGoing || isPhaseBehind(member, context.policy)) {
         continue;
+      }
       const to = setWithHash(member, reachedTarget(context, context.nodeOf(member)!));
       if (to === undefined || to === member.set) continue;
       const others = moving.get(to);

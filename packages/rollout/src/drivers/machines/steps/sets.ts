@@ -160,8 +160,9 @@ const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly De
  *   (waitUntilWantedMachineDeploymentsAvailable); gardener/gardener#13522
  */
 export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now: string): number {
-  if (object.spec.revisionHistoryLimit !== 0 || newSet === undefined || oldSets.length === 0)
+  if (object.spec.revisionHistoryLimit !== 0 || newSet === undefined || oldSets.length === 0) {
     return 0;
+  }
   // A template that has just returned still has the time of its last turn.
   const since = isGrowthOff(newSet)
     ? now

@@ -68,8 +68,9 @@ const rareCounts = (
   status: object | undefined,
 ): Readonly<Record<string, number>> => {
   const written: Record<string, number> = {};
-  for (const key in counts)
+  for (const key in counts) {
     if (counts[key]! > 0 || (status !== undefined && key in status)) written[key] = counts[key]!;
+  }
   return written;
 };
 
@@ -190,20 +191,23 @@ function progressing(
   now: string,
 ): Condition {
   const { object, newSet, replicas } = deployment;
-  if (object.spec.paused === true)
+  if (object.spec.paused === true) {
     return condition('Progressing', 'Unknown', paused, 'Deployment is paused.');
+  }
   const isAllUpdated = newSet !== undefined && updatedReplicas === counts.replicas;
   const wasComplete = object.status?.conditions?.some(({ reason }) => reason === complete) === true;
   const isAllAvailable = counts.replicas === replicas && counts.availableReplicas === replicas;
-  if (isAllUpdated && (wasComplete || isAllAvailable))
+  if (isAllUpdated && (wasComplete || isAllAvailable)) {
     return condition('Progressing', 'True', complete, 'All machines have the desired template.');
-  if (isLate(deployment, updatedReplicas, now))
+  }
+  if (isLate(deployment, updatedReplicas, now)) {
     return condition(
       'Progressing',
       'False',
       'ProgressDeadlineExceeded',
       'No machine was updated within the progress deadline.',
     );
+  }
   return condition('Progressing', 'True', 'MachineSetUpdated', 'Machines are being updated.');
 }
 
@@ -216,7 +220,7 @@ function failedMachines(
   preserved: ReadonlySet<Machine>,
 ): readonly FailedMachine[] {
   const failed: FailedMachine[] = [];
-  for (const [set, ofSet] of machines)
+  for (const [set, ofSet] of machines) {
     for (const machine of ofSet) {
       const { lastOperation } = machine.status ?? {};
       if (lastOperation?.state !== 'Failed' || preserved.has(machine)) continue;
@@ -228,6 +232,7 @@ function failedMachines(
         ownerRef: nameOf(set),
       });
     }
+  }
   return failed.sort((a, b) => ((a.name ?? '') < (b.name ?? '') ? -1 : 1));
 }
 
@@ -260,14 +265,16 @@ function isLate(
 ): boolean {
   const { progressDeadlineSeconds } = deployment.spec;
   const existing = deployment.status?.conditions?.find(({ type }) => type === 'Progressing');
-  if (progressDeadlineSeconds === undefined || !isAuto || existing?.lastUpdateTime === undefined)
+  if (progressDeadlineSeconds === undefined || !isAuto || existing?.lastUpdateTime === undefined) {
     return false;
+  }
   if (
     existing.reason === complete ||
     existing.reason === paused ||
     deployment.status?.updatedReplicas !== updatedReplicas
-  )
+  ) {
     return false;
+  }
   return (
     existing.reason === 'ProgressDeadlineExceeded' ||
     Date.parse(now) - Date.parse(existing.lastUpdateTime) > progressDeadlineSeconds * 1000

@@ -116,7 +116,8 @@ function isKeptByPolicy(
     phase === 'Failed' ||
     surgeOf(deployment) === 0 ||
     numberUpdated(deployment) < deployment.replicas
-  )
+  ) {
     return false;
+  }
   return starts().blocker !== undefined || starts().skipped.has(node?.metadata?.name ?? '');
 }

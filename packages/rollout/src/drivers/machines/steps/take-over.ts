@@ -83,8 +83,9 @@ export function planUnfreezing({ view }: StepContext): readonly Decision[] {
   return view.deployments.flatMap((deployment) => {
     const { object, sets } = deployment;
     const frozen = sets.filter(({ status }) => status?.machineSetCondition?.some(isFrozen));
-    if (frozen.length > 0)
+    if (frozen.length > 0) {
       return frozen.filter((set) => !isOvershooting(deployment, set)).map(unfreezeSet);
+    }
     const { conditions = [] } = object.status ?? {};
     if (!conditions.some(isFrozen)) return [];
     const write = hasFreezeLabel(object)

@@ -9,10 +9,11 @@ import { nameOf, prefix, type Stage, stageOf } from './stage.js';
 
 const startedAt = (orchestrationType: 'Auto' | 'Manual' = 'Auto'): Stage => {
   const stage = stageOf(poolBeforeUpdate({ nodes: 2, orchestrationType }), 'checksum-2');
-  for (const node of stage.nodes())
+  for (const node of stage.nodes()) {
     stage.patch('nodes', nameOf(node), {
       metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } },
     });
+  }
   return stage;
 };
 
@@ -42,8 +43,9 @@ describe("beside a provider's machine controller", () => {
   it('explain says who drains a node that a person selected', () => {
     const stage = startedAt('Manual');
     const play: Play = { agents: 'ours', orchestrationType: 'Auto', hasMachineController: false };
-    for (const _ of ['the new set', 'candidates'])
+    for (const _ of ['the new set', 'candidates']) {
       round(stage, 'ours', play, [], { writes: Infinity });
+    }
     stage.patch('nodes', 'node-01', {
       metadata: { labels: { [`${prefix}/selected-for-update`]: 'true' } },
     });
@@ -76,8 +78,9 @@ describe("with Gardener's own node agent", () => {
         const log: string[] = [];
         const left = { writes };
         let idle = 0;
-        while (left.writes > 0 && idle < 8)
+        while (left.writes > 0 && idle < 8) {
           idle = round(stage, 'ours', play, log, left) ? 0 : idle + 1;
+        }
         if (idle === 8) break;
         const changes = [
           (): void =>

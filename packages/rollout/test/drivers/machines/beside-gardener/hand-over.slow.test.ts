@@ -13,10 +13,11 @@ function playFrom(first: Leader, play: Play, writes: number): readonly string[] 
     poolBeforeUpdate({ nodes: 2, orchestrationType: play.orchestrationType }),
     'checksum-2',
   );
-  for (const node of stage.nodes())
+  for (const node of stage.nodes()) {
     stage.patch('nodes', nameOf(node), {
       metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } },
     });
+  }
   const log: string[] = [];
   const left = { writes };
   for (let idle = 0; left.writes > 0;) {

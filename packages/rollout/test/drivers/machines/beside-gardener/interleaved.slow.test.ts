@@ -17,10 +17,11 @@ function playInterleaved(
   turns: readonly number[],
 ): readonly string[] {
   const stage = stageOf(poolBeforeUpdate({ nodes: 2, orchestrationType }), 'checksum-2');
-  for (const node of stage.nodes())
+  for (const node of stage.nodes()) {
     stage.patch('nodes', nameOf(node), {
       metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } },
     });
+  }
   const log: string[] = [];
   const note =
     (what: string) =>

@@ -9,10 +9,11 @@ const classes = (stage: Stage) => stage.machines().map(({ spec }) => spec.class.
 
 const startedWith = (checksum: string): Stage => {
   const stage = stageOf(poolBeforeUpdate({ nodes: 2 }), checksum);
-  for (const node of stage.nodes())
+  for (const node of stage.nodes()) {
     stage.patch('nodes', nameOf(node), {
       metadata: { annotations: { [marks.appliedChecksum]: 'checksum-1' } },
     });
+  }
   return stage;
 };
 
@@ -53,8 +54,9 @@ it('nor while its kubelet is of another version than the template says', () => {
   const stage = startedWith('checksum-1');
   const nodeTemplate = { metadata: { labels: { [marks.kubernetesVersion]: '1.36.2' } } };
   stage.patch('machinedeployments', 'pool-z1', { spec: { template: { spec: { nodeTemplate } } } });
-  for (const node of stage.nodes())
+  for (const node of stage.nodes()) {
     stage.patch('nodes', nameOf(node), { status: { nodeInfo: { kubeletVersion: 'v1.35.9' } } });
+  }
   rest(stage, 'ours', play, []);
   stage.pass(7200);
   rest(stage, 'ours', play, []);

@@ -102,8 +102,9 @@ function* syncDeployment(stage: Stage): Steps {
     size(to(), to().spec.replicas! + arrived);
     return yield `the new set grows by ${arrived}`;
   }
-  if (deployment.spec.strategy?.inPlaceUpdate?.orchestrationType === 'Manual' || sum() === 0)
+  if (deployment.spec.strategy?.inPlaceUpdate?.orchestrationType === 'Manual' || sum() === 0) {
     return;
+  }
   const taken = old()
     .flatMap((set) => nodesIn(stage, set))
     .filter((node) => label(node, selected) !== undefined);

@@ -76,8 +76,9 @@ function reasonAfter(
   result: string | undefined,
 ): string | undefined {
   if (label(node, `${prefix}/candidate-for-update`) === undefined) return undefined;
-  if (reason === undefined || (reason === 'UpdateSuccessful' && result === undefined))
+  if (reason === undefined || (reason === 'UpdateSuccessful' && result === undefined)) {
     return 'CandidateForUpdate';
+  }
   const isSelected = label(node, `${prefix}/selected-for-update`) !== undefined;
   if (isSelected && reason === 'CandidateForUpdate') return 'SelectedForUpdate';
   if (isSelected && reason === 'SelectedForUpdate') return undefined;

@@ -16,10 +16,12 @@ export function* ourController(
     if (kind === 'status') continue;
     for (const write of writes) {
       if (!stage.world.perform(write, stage.now())) break;
-      if (kind === 'mark-ready' && write.verb === 'patch' && write.resource.kind === 'Node')
+      if (kind === 'mark-ready' && write.verb === 'patch' && write.resource.kind === 'Node') {
         drained(subject.replace('Node/', ''));
-      if (!write.verb.startsWith('check'))
+      }
+      if (!write.verb.startsWith('check')) {
         yield `${kind} ${subject}: ${write.verb} ${write.resource.plural}/${write.object.name}`;
+      }
     }
   }
 }

@@ -41,9 +41,11 @@ export function round(
   if (isRunning) all(machineController(stage, drained));
   all(play.agents === 'ours' ? ourAgents(stage, updated) : originalAgents(stage, updated));
   if (play.orchestrationType === 'Manual') all(choices(stage));
-  for (const node of stage.nodes())
-    if (node.spec?.unschedulable !== true && isEmpty(nameOf(node)))
+  for (const node of stage.nodes()) {
+    if (node.spec?.unschedulable !== true && isEmpty(nameOf(node))) {
       log.push(`filled ${nameOf(node)}`);
+    }
+  }
   stage.pass(20);
   return log.length > before;
 }

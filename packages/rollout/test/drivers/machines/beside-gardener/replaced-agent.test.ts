@@ -22,8 +22,9 @@ describe("when Gardener's agent has replaced ours, its success counts", () => {
     const order = () => readiness(stage.nodes()[0]!);
     const log: string[] = [];
     annotate(marks.appliedChecksum, 'checksum-1');
-    for (let writes = 0; writes < 50 && !order().ready; writes += 1)
+    for (let writes = 0; writes < 50 && !order().ready; writes += 1) {
       round(stage, 'ours', play, log, { writes: 1 });
+    }
     const { target = '' } = order();
     annotate(
       marks.attempt,

@@ -224,10 +224,11 @@ describe('a disruption budget that allows nothing although no node was taken', (
     });
     const cordonedAt: number[] = [];
     for (let minute = 0; minute < 600; minute += 1) {
-      if (minute === 130)
+      if (minute === 130) {
         expect(explain(pool.world.snapshot(), {}, pool.now()).nodes[0]?.detail).toContain(
           'the drain was canceled at 2026-11-30T14:01:00Z; the next try is when that has changed, or after 2026-11-30T14:31:00Z',
         );
+      }
       const before = pool.cordoned().length;
       pool.settle();
       if (pool.cordoned().length > before) cordonedAt.push(minute);

@@ -28,8 +28,9 @@ export type CaseRegistry = 'builtin' | readonly MockFeature[];
 const isNeededToRun = (rule: Scheduling, pod: Pod): boolean => {
   if (typeof rule === 'boolean') return rule;
   if (rule === 'pod-level-resources-set') return (pod.spec?.resources ?? undefined) !== undefined;
-  if ('firstContainerName' in rule)
+  if ('firstContainerName' in rule) {
     return pod.spec?.containers?.[0]?.name === rule.firstContainerName;
+  }
   if ('podLabel' in rule) return rule.podLabel in (pod.metadata?.labels ?? {});
   return (pod.spec?.tolerations ?? []).some(
     ({ key, tolerationSeconds }) =>

@@ -40,8 +40,9 @@ const withoutEmpty = (lists: Json): Json =>
 
 /** The part of an answer that a case asks for. */
 function asked(key: string, expected: unknown, actual: unknown, levels: number): unknown {
-  if (atLeast.includes(key) && Array.isArray(expected) && Array.isArray(actual))
+  if (atLeast.includes(key) && Array.isArray(expected) && Array.isArray(actual)) {
     return expected.filter((item) => actual.includes(item));
+  }
   if (levels === 0 || !isRecord(expected) || !isRecord(actual)) return actual;
   return Object.fromEntries(
     Object.keys(expected).map((name) => [
@@ -61,11 +62,13 @@ export function judge(expected: unknown, actual: unknown): readonly string[] {
     ([key, value]) => !loop.includes(key) && !(writeCounts.includes(key) && value !== 0),
   );
   const effects = actual['effects'];
-  if (told.length === 0)
+  if (told.length === 0) {
     return effects === 0 ? [] : [`expected nothing to be done, got ${String(effects)} writes`];
+  }
   const { waitFor } = expected;
-  if (isRecord(waitFor))
+  if (isRecord(waitFor)) {
     return compareKeys({ ...expected, waitFor: withoutEmpty(waitFor) }, actual);
+  }
   const answer = {
     ...actual,
     ...Object.fromEntries(

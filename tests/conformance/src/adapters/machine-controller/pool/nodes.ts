@@ -129,10 +129,11 @@ function withEffect(node: Node, effect: 'protect from autoscaler' | 'release aut
     now,
   });
   const world = rehearse({ deployments: [], machineSets: [], machines: [], nodes: [node] });
-  if (patch !== undefined)
+  if (patch !== undefined) {
     world.change('nodes', node.metadata?.name ?? '', {
       metadata: { annotations: (patch.body as Node).metadata?.annotations },
     });
+  }
   return world.snapshot().nodes[0]!;
 }
 

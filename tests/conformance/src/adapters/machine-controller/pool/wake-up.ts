@@ -46,10 +46,12 @@ const conditioned = (conditions: readonly ConditionForm[] = []): Node => ({
 });
 
 export function wakeUp(input: LabelChange | ConditionChanges | MachineChange): object {
-  if (input.op === 'machineOnNodeUpdate')
+  if (input.op === 'machineOnNodeUpdate') {
     return { enqueue: hasRelevantChange(labelled(input.oldLabels), labelled(input.newLabels)) };
-  if (input.op === 'deploymentOnMachineUpdate')
+  }
+  if (input.op === 'deploymentOnMachineUpdate') {
     return { enqueue: !isMovable(input, 'old') && isMovable(input, 'new') };
+  }
   return {
     changed: input.cases.map((each) =>
       hasRelevantChange(conditioned(each.old), conditioned(each.new)),

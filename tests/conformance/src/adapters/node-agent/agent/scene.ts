@@ -178,17 +178,20 @@ export async function runUntilQuiet(
     clock: {
       ...clock,
       sleep: async (milliseconds: number, signal: AbortSignal): Promise<void> => {
-        if (milliseconds === timeouts.resync || clock.now() > end)
+        if (milliseconds === timeouts.resync || clock.now() > end) {
           quiet.abort(new Error('only waits'));
-        else await clock.sleep(milliseconds, signal);
+        } else {
+          await clock.sleep(milliseconds, signal);
+        }
       },
     },
     files: {
       ...files,
       write: async (path: string, content: Uint8Array | string, mode: number): Promise<void> => {
         await files.write(path, content, mode);
-        if (path === paths.journal && until(journalIn(memory)))
+        if (path === paths.journal && until(journalIn(memory))) {
           quiet.abort(new Error('far enough'));
+        }
         quiet.signal.throwIfAborted();
       },
     },

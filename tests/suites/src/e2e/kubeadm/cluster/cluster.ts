@@ -60,8 +60,9 @@ export async function startCluster(orders: Orders): Promise<Cluster> {
     asAdmin: (program, ...args) => run(program, args, env),
     join: async (nodes) => {
       // One after another, because etcd takes one new member at a time.
-      for (const node of nodes)
+      for (const node of nodes) {
         await (await add(node)).run('kubeadm', 'join', `--config=${onNode.kubeadmConfig}`);
+      }
     },
   };
 }
@@ -105,8 +106,9 @@ async function bootNode(
   for (const archive of [
     onNode.image,
     ...images.map((file) => `${onNode.supplies}/images/${file}`),
-  ])
+  ]) {
     await machine.run('ctr', '--namespace=k8s.io', 'images', 'import', archive);
+  }
   return machine;
 }
 
@@ -121,12 +123,14 @@ export async function keepLogs({ machines, asAdmin }: Cluster): Promise<void> {
   const save = async (name: string, text: Promise<string>): Promise<void> =>
     writeFile(join(folder, name), await text.catch(String));
   for (const unit of ['gardener-inplace-node-agent', 'kubelet']) {
-    for (const [name, machine] of machines)
+    for (const [name, machine] of machines) {
       await save(`${name}-${unit}.log`, machine.run('journalctl', '--merge', `--unit=${unit}`));
+    }
   }
-  for (const kind of ['nodes', 'pods', 'events', 'inplacepools'])
+  for (const kind of ['nodes', 'pods', 'events', 'inplacepools']) {
     await save(
       `${kind}.yaml`,
       asAdmin('kubectl', 'get', kind, '--all-namespaces', '--output=yaml'),
     );
+  }
 }

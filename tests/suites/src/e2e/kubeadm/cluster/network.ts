@@ -41,8 +41,9 @@ export async function createNetwork(node: string): Promise<string> {
     'link set eth0 up',
     `address add ${addressOf(node)}/24 dev eth0`,
     `route add default via ${gateway}`,
-  ])
+  ]) {
     await ip(`-netns ${node} ${line}`);
+  }
   return `/run/netns/${node}`;
 }
 

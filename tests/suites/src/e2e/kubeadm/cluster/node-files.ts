@@ -101,12 +101,13 @@ export interface JoinSecrets {
 function kubeadmConfigOf(node: string, { token, certificateKey }: JoinSecrets): readonly object[] {
   const common = { apiVersion, nodeRegistration: { ignorePreflightErrors: ['all'] } };
   const server = { localAPIEndpoint: { advertiseAddress: addressOf(node) }, certificateKey };
-  if (node === controlPlaneNodes[0])
+  if (node === controlPlaneNodes[0]) {
     return [
       { ...common, kind: 'InitConfiguration', ...server, bootstrapTokens: [{ token }] },
       clusterConfig,
       kubeletConfig,
     ];
+  }
   const discovery = {
     bootstrapToken: { apiServerEndpoint: endpoint, token, unsafeSkipCAVerification: true },
   };

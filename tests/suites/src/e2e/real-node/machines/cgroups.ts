@@ -28,8 +28,9 @@ export async function makeGroups(
   for (const group of groups) {
     await mkdir(group, { recursive: true });
     for (const file of ['cpuset.cpus', 'cpuset.mems']) {
-      if (existsSync(join(group, file)))
+      if (existsSync(join(group, file))) {
         await writeFile(join(group, file), await readFile(join(dirname(group), file)));
+      }
     }
   }
   return groups;
@@ -58,8 +59,9 @@ export async function removeGroups(
   { self }: { readonly self: boolean },
 ): Promise<void> {
   for (const group of groups) {
-    for (const entry of await childrenOf(group))
+    for (const entry of await childrenOf(group)) {
       await removeGroups([join(group, entry)], { self: true });
+    }
     const isRemoved = async (): Promise<boolean> =>
       !existsSync(group) || rmdir(group).then(() => true);
     if (self) await until(`the removal of ${group}`, isRemoved, { seconds: 30, mayThrow: true });

@@ -48,8 +48,9 @@ const wantsReboot = 133;
 export async function startMachine(options: MachineOptions): Promise<Machine> {
   const { name, root, folder, beforeBoot, shared, groups, network = '/proc/self/ns/net' } = options;
   const home = join(folder, name);
-  for (const part of ['containerd', 'log/journal'])
+  for (const part of ['containerd', 'log/journal']) {
     await mkdir(join(home, part), { recursive: true });
+  }
   const drive = await createDrive(root, home);
   const own = await makeGroups(groups, name);
   const console = openSync(join(home, 'console.log'), 'a');
@@ -97,8 +98,9 @@ export async function startMachine(options: MachineOptions): Promise<Machine> {
       await readFile(`/proc/${running.pid}/task/${running.pid}/children`, 'utf8').catch(() => ''),
       10,
     );
-    if ((await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '')) !== 'systemd\n')
+    if ((await readFile(`/proc/${pid}/comm`, 'utf8').catch(() => '')) !== 'systemd\n') {
       throw new Error(`${name} is down`);
+    }
     return pid;
   };
   const stop = async (): Promise<void> => {

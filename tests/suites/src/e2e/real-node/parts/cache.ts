@@ -39,8 +39,9 @@ export async function cached(
   if (existsSync(target)) return target;
   await mkdir(folder, { recursive: true });
   for (const entry of await readdir(folder)) {
-    if (entry.startsWith('draft-') && isAbandoned(entry))
+    if (entry.startsWith('draft-') && isAbandoned(entry)) {
       await rm(join(folder, entry), { recursive: true, force: true });
+    }
   }
   const draft = await mkdtemp(join(folder, `draft-${name}-${process.pid}.`));
   try {

@@ -69,8 +69,9 @@ export async function installPrograms(
   const missing = Object.entries(wanted).filter(([program]) => !isInstalled(program));
   if (missing.length === 0) return;
   const names = missing.map(([program]) => program).join(', ');
-  if (!isInstalled('apt-get'))
+  if (!isInstalled('apt-get')) {
     throw new Unavailable(`${names} missing, and there is no apt-get to install them`);
+  }
   const packages = [...new Set(missing.map(([, name]) => name))];
   report(`installing ${packages.join(', ')} with apt-get`);
   const env = { ...process.env, DEBIAN_FRONTEND: 'noninteractive' };

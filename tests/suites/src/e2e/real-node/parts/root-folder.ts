@@ -78,8 +78,9 @@ export async function findRootFolder(report: (line: string) => void): Promise<st
     ]);
     await chmod(draft, 0o755);
     for (const folder of ['var/cache/apt/archives', 'var/lib/apt/lists']) {
-      for (const entry of await readdir(join(draft, folder)))
+      for (const entry of await readdir(join(draft, folder))) {
         await rm(join(draft, folder, entry), { recursive: true });
+      }
     }
     for (const [path, content] of Object.entries(files)) {
       await mkdir(dirname(join(draft, path)), { recursive: true });

@@ -51,8 +51,9 @@ export const stockFiles: Scene = async (stage) => {
     await drive.write(place, text);
     // In this order, because the agent may be checking the files just now, and would repair a
     // harmless config.toml.
-    if (place !== path)
+    if (place !== path) {
       await drive.write(path, 'version = 2\nimports = ["/etc/containerd/extra/*.toml"]\n');
+    }
     const arrives = await changeFile(stage);
     await nodeReports(stage, 'CONTAINERD_CONFIG_INVALID', subject);
     await drive.write(path, debian);

@@ -91,8 +91,9 @@ async function leasesAreRenewed(client: Stage['client']): Promise<Check> {
       const items = await leases();
       const { items: nodes } = await client.list<Node>(resources.nodes);
       const uids = new Map(nodes.map(({ metadata }) => [metadata?.name, metadata?.uid]));
-      for (const { metadata, spec } of items)
+      for (const { metadata, spec } of items) {
         if (!first.has(metadata?.name)) first.set(metadata?.name, spec?.renewTime);
+      }
       const foreign = items.filter(({ metadata, spec }) => {
         const owner = metadata?.ownerReferences?.[0];
         return (
