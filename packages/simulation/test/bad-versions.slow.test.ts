@@ -24,7 +24,9 @@ const conditionsOf = (object: Node | Pod | undefined) =>
 
 async function wait(milliseconds: number): Promise<void> {
   let isOver = false;
-  world.time.clock.startTimer(milliseconds, () => (isOver = true));
+  world.time.clock.startTimer(milliseconds, () => {
+    isOver = true;
+  });
   await world.time.runUntil(() => isOver);
 }
 

@@ -33,7 +33,9 @@ describe('virtual time', () => {
         effect: { type: 'latency', milliseconds: 100 },
       });
       let answeredAt: number | undefined;
-      void client.list(resources.nodes).then(() => (answeredAt = time.clock.now()));
+      void client.list(resources.nodes).then(() => {
+        answeredAt = time.clock.now();
+      });
       void sleep(time.clock, 1000);
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pause);
       await time.runUntil(() => answeredAt !== undefined);
@@ -56,7 +58,9 @@ describe('virtual time', () => {
       .list(resources.nodes)
       .catch(() => undefined);
     let isOver = false;
-    void sleep(time.clock, 60_000).then(() => (isOver = true));
+    void sleep(time.clock, 60_000).then(() => {
+      isOver = true;
+    });
     await time.runUntil(() => isOver);
     expect(time.clock.now()).toBe(60_000);
     await connection.close();

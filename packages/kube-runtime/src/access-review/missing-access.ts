@@ -233,7 +233,8 @@ export class MissingAccessError extends Error {
   ) {
     const what = missing.map(
       ({ apiGroups, resources, verbs, resourceNames = [], reason, isDenied }) => {
-        const [group = '', resource = ''] = [apiGroups[0], resources[0]];
+        const [group = ''] = apiGroups;
+        const [resource = ''] = resources;
         const object = [resource, ...resourceNames].join(' ');
         const why = [isDenied === true ? 'denied' : '', reason ?? '']
           .filter((text) => text !== '')

@@ -300,8 +300,8 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
 
 /** Go writes an empty list as null. */
 const itemsOf = <T extends KubeObject>(resource: Resource, items: unknown): readonly T[] => {
-  const list: readonly unknown[] =
-    items === null || items === undefined ? [] : Array.isArray(items) ? items : [null];
+  if (items === null || items === undefined) return [];
+  const list: readonly unknown[] = Array.isArray(items) ? items : [null];
   return list.map((item) => {
     if (isKubeObject(item)) return withKind(resource, item as T);
     throw new KubeError({

@@ -146,10 +146,9 @@ export const createTransport = (
     });
     // A server that switches protocols unasked has its socket destroyed without an error and
     // without a response.
-    request.once(
-      'close',
-      () => isAnswered || reject(new Error('the connection was closed without a response')),
-    );
+    request.once('close', () => {
+      if (!isAnswered) reject(new Error('the connection was closed without a response'));
+    });
     // With a string as the body, Node would encode the headers a second time.
     return request.end(wire.body === undefined ? undefined : Buffer.from(wire.body));
   };

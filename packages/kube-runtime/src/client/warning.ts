@@ -10,7 +10,8 @@ const warning = /\d{3}\s+\S+\s+"((?:[^"\\]|\\.)*)"/g;
 /** The strings of an answer's Warning headers. */
 export const warningsOf = (headers: IncomingHttpHeaders): readonly string[] => {
   const header: unknown = headers['warning'];
-  const text = Array.isArray(header) ? header.join(', ') : typeof header === 'string' ? header : '';
+  const text = Array.isArray(header) ? header.join(', ') : header;
+  if (typeof text !== 'string') return [];
   return [...text.matchAll(warning)].map((match) =>
     decoded((match[1] ?? '').replace(/\\(.)/g, '$1')),
   );

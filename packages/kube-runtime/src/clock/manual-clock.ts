@@ -63,9 +63,10 @@ export const createManualClock = (
     startTimer: (milliseconds, callback) => {
       const timer: Pending = {
         due: elapsed + Math.max(milliseconds, 0),
-        sequence: sequence++,
+        sequence,
         callback,
       };
+      sequence += 1;
       pending.splice(positionOf(timer), 0, timer);
       return {
         cancel: () => {

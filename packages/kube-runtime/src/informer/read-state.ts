@@ -73,7 +73,8 @@ export const readState = async <T extends KubeObject>(
         );
       }
       for (const item of page.items) listed.push(listener.enter(item));
-      listener.paged((pages += 1));
+      pages += 1;
+      listener.paged(pages);
     }
   } finally {
     stopListening();

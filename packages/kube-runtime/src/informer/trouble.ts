@@ -15,8 +15,11 @@ const isVersionTooLarge = (error: unknown): boolean =>
   (error.causes.some(({ reason }) => reason === 'ResourceVersionTooLarge') ||
     (error.code === 504 && error.message.includes('Too large resource version')));
 
-export const remedyFor = (error: unknown): Remedy =>
-  isExpired(error) ? 'relist' : isVersionTooLarge(error) ? 'relistUnset' : 'resume';
+export const remedyFor = (error: unknown): Remedy => {
+  if (isExpired(error)) return 'relist';
+  if (isVersionTooLarge(error)) return 'relistUnset';
+  return 'resume';
+};
 
 /** Whether the same request may succeed later. */
 export const mayPass = (error: unknown): boolean =>

@@ -24,10 +24,14 @@ export async function readConfigFile(path: string): Promise<string> {
     throw unreadable(`the file can't be read (${error.code ?? 'unknown'})`);
   });
   if (bytes.length > maximumBytes) throw unreadable('the file is larger than 1 MiB');
-  const mark = bytes.toString('hex', 0, 2);
-  return new TextDecoder(
-    mark === 'fffe' ? 'utf-16le' : mark === 'feff' ? 'utf-16be' : 'utf-8',
-  ).decode(bytes);
+  return new TextDecoder(detectEncoding(bytes)).decode(bytes);
+}
+
+function detectEncoding(bytes: Buffer): string {
+  const byteOrderMark = bytes.toString('hex', 0, 2);
+  if (byteOrderMark === 'fffe') return 'utf-16le';
+  if (byteOrderMark === 'feff') return 'utf-16be';
+  return 'utf-8';
 }
 
 const firstBytes = async (path: string): Promise<Buffer> =>

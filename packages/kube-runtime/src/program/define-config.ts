@@ -133,13 +133,11 @@ const typeNames: Readonly<Record<string, string>> = {
 
 const pathOf = (steps: readonly string[]): string =>
   steps
-    .map((step) =>
-      /^\d{1,9}$/.test(step)
-        ? `[${step}]`
-        : /^[\w-]{1,80}$/.test(step)
-          ? `.${step}`
-          : `[${shown(step)}]`,
-    )
+    .map((step) => {
+      if (/^\d{1,9}$/.test(step)) return `[${step}]`;
+      if (/^[\w-]{1,80}$/.test(step)) return `.${step}`;
+      return `[${shown(step)}]`;
+    })
     .join('')
     .replace(/^\./, '');
 

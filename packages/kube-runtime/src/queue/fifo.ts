@@ -15,7 +15,11 @@ export const createFifo = <T>(): Fifo<T> => {
       incoming.push(item);
     },
     shift: () => {
-      if (outgoing.length === 0) [outgoing, incoming] = [incoming.reverse(), outgoing];
+      if (outgoing.length === 0) {
+        const emptied = outgoing;
+        outgoing = incoming.reverse();
+        incoming = emptied;
+      }
       return outgoing.pop();
     },
   };

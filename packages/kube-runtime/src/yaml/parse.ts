@@ -66,12 +66,12 @@ function locator(text: string): (firstEvent: number, start: number) => YamlDocum
   let syntax: Syntax | undefined;
   return (firstEvent, start) => {
     let root: Place | undefined;
-    return (path) =>
-      lineAt(
-        path.length === 0
-          ? start
-          : offsetOf((root ??= placesFrom((syntax ??= syntaxOf(text)), firstEvent)), path),
-      );
+    return (path) => {
+      if (path.length === 0) return lineAt(start);
+      syntax ??= syntaxOf(text);
+      root ??= placesFrom(syntax, firstEvent);
+      return lineAt(offsetOf(root, path));
+    };
   };
 }
 
@@ -83,14 +83,19 @@ interface Place {
 
 function placesFrom({ text, events }: Syntax, first: number): Place {
   let next = first;
+  const takeEvent = () => {
+    const event = events[next];
+    next += 1;
+    return event;
+  };
   const place = (): Place => {
-    const event = events[next++];
+    const event = takeEvent();
     if (event?.type !== EVENT_ID.MAPPING && event?.type !== EVENT_ID.SEQUENCE) {
       return { offset: startOf(event) };
     }
     const members = new Map<string, Place>();
     while (events[next]?.type !== EVENT_ID.POP) {
-      const key = event.type === EVENT_ID.MAPPING ? events[next++] : undefined;
+      const key = event.type === EVENT_ID.MAPPING ? takeEvent() : undefined;
       if (key === undefined) {
         members.set(String(members.size), place());
       } else {

@@ -26,10 +26,15 @@ function parseWithRadix(text: string): number | undefined {
   const [, sign, digits] = withRadix.exec(text.replace(/^0b([-+])/, '$10b')) ?? [];
   if (digits === undefined) return undefined;
   const size = BigInt(/^\d/.test(digits) ? `0o${digits}` : `0${digits}`);
-  if (size > (sign === '' ? 2n ** 64n - 1n : sign === '-' ? 2n ** 63n : 2n ** 63n - 1n)) {
-    return undefined;
-  }
+  if (!fitsInto64Bits(sign, size)) return undefined;
   return Number(sign === '-' ? -size : size);
+}
+
+/** A number without a sign may be a uint64. One with a sign must be an int64. */
+function fitsInto64Bits(sign: string | undefined, size: bigint): boolean {
+  if (sign === '') return size < 2n ** 64n;
+  if (sign === '-') return size <= 2n ** 63n;
+  return size < 2n ** 63n;
 }
 
 /** Digits may be grouped, as in 1_000. */

@@ -96,19 +96,18 @@ export class DocumentBuilder {
 
   /** @throws YamlError */
   value(isKey = false): unknown {
-    const event = this.syntax.events[this.next++];
+    const event = this.syntax.events[this.next];
+    this.next += 1;
     if (event === undefined || event.type === EVENT_ID.POP || event.type === EVENT_ID.DOCUMENT) {
       return null;
     }
     if (event.type === EVENT_ID.ALIAS) return this.alias(event);
     const before = this.size;
     this.size += valueSize;
-    const value =
-      event.type === EVENT_ID.SCALAR
-        ? this.scalar(event, isKey)
-        : event.type === EVENT_ID.MAPPING
-          ? this.map()
-          : this.list();
+    let value: unknown;
+    if (event.type === EVENT_ID.SCALAR) value = this.scalar(event, isKey);
+    else if (event.type === EVENT_ID.MAPPING) value = this.map();
+    else value = this.list();
     // Only a finished value has a name, so there are no cycles.
     if (event.anchorStart >= 0) {
       this.anchors.byName.set(this.syntax.text.slice(event.anchorStart, event.anchorEnd), {

@@ -9,7 +9,8 @@ const outcomeOf = async (
   const clock = createManualClock();
   let asked = 0;
   const create = async () => {
-    const answer = answers[asked++] ?? answers.at(-1);
+    const answer = answers[asked] ?? answers.at(-1);
+    asked += 1;
     if (typeof answer === 'number') {
       throw new KubeError({ code: answer, reason: 'Failure', message: 'failed' });
     }

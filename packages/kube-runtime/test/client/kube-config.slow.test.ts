@@ -20,7 +20,8 @@ describe('a caller’s KubeConfig, by shape', () => {
     const server = await startServer();
     let asked = 0;
     const config = shape(server.tlsUrl, (options) => {
-      options.headers['Authorization'] = `Bearer ${++asked}`;
+      asked += 1;
+      options.headers['Authorization'] = `Bearer ${asked}`;
       options['ca'] = certificates.authority;
       options['agent'] = {};
     });

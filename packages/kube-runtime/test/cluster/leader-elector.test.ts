@@ -48,7 +48,9 @@ const candidate = async (identity: string, options: Partial<LeaderElectorOptions
         : signal.addEventListener('abort', () => resolve(), { once: true }),
     );
   }, stop.signal);
-  void ended.then((end) => (state = end));
+  void ended.then((end) => {
+    state = end;
+  });
   return { stop, ended, state: () => state };
 };
 const lease = () =>

@@ -192,7 +192,9 @@ describe('§2.1 waiting for a first list', () => {
     const { clock, informer, stop } = startSlowly(answers);
     let outcome: unknown;
     void waitForSync([informer], { clock, timeoutMilliseconds: 150_000 }).catch(
-      (error: unknown) => (outcome = error),
+      (error: unknown) => {
+        outcome = error;
+      },
     );
     await clock.advance(after - 1);
     expect(outcome).toBeUndefined();

@@ -31,7 +31,10 @@ describe('§4.5 losing the lease', () => {
     const clock = createManualClock({ now: start });
     let calls = 0;
     const a = candidate(server, clock, 'a', {
-      client: server.client(() => (++calls === 3 ? refused : undefined)),
+      client: server.client(() => {
+        calls += 1;
+        return calls === 3 ? refused : undefined;
+      }),
     });
     await clock.advance(60_000);
     expect([a.end(), a.elector.isLeader()]).toEqual(['running', true]);
@@ -45,7 +48,10 @@ describe('§4.5 losing the lease', () => {
     let calls = 0;
     const failures: unknown[] = [];
     const a = candidate(server, clock, 'a', {
-      client: server.client(() => (++calls === 3 ? 'hang' : undefined)),
+      client: server.client(() => {
+        calls += 1;
+        return calls === 3 ? 'hang' : undefined;
+      }),
       onFailure: (error) => failures.push(error),
     });
     await clock.advance(6999);
@@ -210,9 +216,10 @@ describe('§12.3 electors race', () => {
           const clock = createManualClock({ now: start });
           const state = { a: 'ok', b: 'ok' };
           const clientOf = (name: 'a' | 'b') =>
-            server.client(() =>
-              state[name] === 'error' ? refused : state[name] === 'hang' ? 'hang' : undefined,
-            );
+            server.client(() => {
+              if (state[name] === 'error') return refused;
+              return state[name] === 'hang' ? 'hang' : undefined;
+            });
           const a = candidate(server, clock, 'a', { client: clientOf('a') });
           const b = candidate(server, clock, 'b', { client: clientOf('b') });
           for (const [forA, forB, wait] of steps) {
@@ -226,7 +233,8 @@ describe('§12.3 electors race', () => {
           }
           a.stop.abort();
           b.stop.abort();
-          state.a = state.b = 'ok';
+          state.a = 'ok';
+          state.b = 'ok';
           await clock.advance(30_000);
         },
       ),

@@ -129,7 +129,8 @@ describe('§3.6 running', () => {
       let peak = 0;
       const { queue, clock, stop } = run(
         async () => {
-          peak = Math.max(peak, ++running);
+          running += 1;
+          peak = Math.max(peak, running);
           await new Promise((resolve) => setImmediate(resolve));
           running -= 1;
         },

@@ -195,7 +195,9 @@ describe('§3.5 shutdown', () => {
     expect(await idle).toBe('waiting');
     const blocked = queue.take();
     let ended = false;
-    const down = queue.shutDown().then(() => (ended = true));
+    const down = queue.shutDown().then(() => {
+      ended = true;
+    });
     queue.add('more');
     queue.addAfter('more', 1);
     expect(await blocked).toBeUndefined();

@@ -47,6 +47,8 @@ export const candidate = (
     );
     await drain();
   }, stop.signal);
-  void ended.then((how) => (end = how));
+  void ended.then((how) => {
+    end = how;
+  });
   return { elector, stop, ended, leadership: () => leadership, end: () => end };
 };

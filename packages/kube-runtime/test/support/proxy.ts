@@ -94,13 +94,15 @@ export const startProxy = async (
         request.pipe(onward);
       });
 
-  const server: net.Server = isSilent
-    ? net.createServer((socket) => socket.resume())
-    : scheme === 'socks5'
-      ? net.createServer((socket) => {
-          void socks(socket).catch(() => undefined);
-        })
-      : web();
+  const createServer = (): net.Server => {
+    if (isSilent) return net.createServer((socket) => socket.resume());
+    if (scheme !== 'socks5') return web();
+    return net.createServer((socket) => {
+      void socks(socket).catch(() => undefined);
+    });
+  };
+
+  const server = createServer();
   await once(server.on('connection', track).listen(0, '127.0.0.1'), 'listening');
   const stop = async (): Promise<void> => {
     server.close();

@@ -43,27 +43,28 @@ export function createStager(
     if (mayBegin && !downloads.has(name)) downloads.set(name, { checksum, since: clock.now() });
     const since = downloads.get(name)?.since;
     const left = since === undefined ? undefined : since + milliseconds - clock.now();
-    const state =
-      left === undefined
-        ? 'waiting'
-        : left > 0
-          ? 'staging'
-          : failure === undefined
-            ? 'staged'
-            : 'failed';
+    const state = decideState(left, failure);
+    const osState = state === 'waiting' ? 'wanted' : 'begun';
     const report: StagingReport = {
       state,
       checksum,
       applied: node.metadata?.annotations?.[marks.appliedChecksum],
       detail: state === 'failed' ? failure : undefined,
-      os: hasOs ? (state === 'waiting' ? 'wanted' : 'begun') : undefined,
+      os: hasOs ? osState : undefined,
     };
-    return {
-      body: patchOf(node, report),
-      againAfterMilliseconds:
-        state === 'failed' ? retryMilliseconds : state === 'staging' ? left : undefined,
-    };
+    const body = patchOf(node, report);
+    if (state === 'failed') return { body, againAfterMilliseconds: retryMilliseconds };
+    return { body, againAfterMilliseconds: state === 'staging' ? left : undefined };
   };
+}
+
+function decideState(
+  millisecondsLeft: number | undefined,
+  failure: string | undefined,
+): StagingReport['state'] {
+  if (millisecondsLeft === undefined) return 'waiting';
+  if (millisecondsLeft > 0) return 'staging';
+  return failure === undefined ? 'staged' : 'failed';
 }
 
 function patchOf({ metadata }: Node, report: StagingReport | undefined): object | undefined {

@@ -104,7 +104,8 @@ export function memoryHost(
     },
     change,
     reboot: async ({ milliseconds = 60_000, facts, later, clock = systemClock, signal } = {}) => {
-      const reboot = (reboots += 1);
+      reboots += 1;
+      const reboot = reboots;
       change({ isUp: false });
       await sleep(clock, milliseconds, signal);
       if (signal?.aborted) return;

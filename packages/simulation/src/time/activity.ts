@@ -30,7 +30,8 @@ export function createActivity(): Activity {
   const silenceMilliseconds = (): number => {
     const before = last;
     last = performance.now();
-    return (silence += Math.min(last - before, longestGapMilliseconds));
+    silence += Math.min(last - before, longestGapMilliseconds);
+    return silence;
   };
   const noted = async <T>(call: Promise<T>): Promise<T> => {
     underWay += 1;

@@ -3,9 +3,13 @@ import { kubeconfigYaml } from '../../yaml/values.js';
 
 /** Windows PowerShell writes redirected output as UTF-16 with a byte order mark. */
 export const decodeText = (bytes: Uint8Array): string =>
-  new TextDecoder(bytes[0] === 0xff ? 'utf-16le' : bytes[0] === 0xfe ? 'utf-16be' : 'utf-8').decode(
-    bytes,
-  );
+  new TextDecoder(detectEncoding(bytes)).decode(bytes);
+
+const detectEncoding = (bytes: Uint8Array): string => {
+  if (bytes[0] === 0xff) return 'utf-16le';
+  if (bytes[0] === 0xfe) return 'utf-16be';
+  return 'utf-8';
+};
 
 /**
  * A kubeconfig or a login plugin's answer, YAML or JSON. kubectl stops reading after the first
@@ -27,12 +31,19 @@ const leadingJson = (text: string): string | undefined => {
   let depth = 0;
   for (let at = 0, isQuoted = false; at < text.length; at += 1) {
     const character = text[at];
-    if (character === '\\') at += 1;
-    else if (character === '"') isQuoted = !isQuoted;
+    if (character === '\\') {
+      at += 1;
+      continue;
+    }
+    if (character === '"') isQuoted = !isQuoted;
+    if (isQuoted) continue;
     // In YAML's own quotes and in comments, a brace closes nothing.
-    else if (!isQuoted && (character === "'" || character === '#')) return undefined;
-    else if (!isQuoted && character === '{') depth += 1;
-    else if (!isQuoted && character === '}' && --depth === 0) return text.slice(0, at + 1);
+    if (character === "'" || character === '#') return undefined;
+    if (character === '{') depth += 1;
+    if (character === '}') {
+      depth -= 1;
+      if (depth === 0) return text.slice(0, at + 1);
+    }
   }
   return undefined;
 };

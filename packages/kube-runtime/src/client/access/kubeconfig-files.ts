@@ -76,7 +76,8 @@ export const accessThroughFiles = async (
       return current.isAttended === true;
     },
     credentials: async (request) => {
-      await (renewing = renewing.then(() => renew(request.rejected)).catch(() => undefined));
+      renewing = renewing.then(() => renew(request.rejected)).catch(() => undefined);
+      await renewing;
       return current.credentials(request);
     },
     abandon: () => current.abandon?.(),
