@@ -15,7 +15,7 @@ const own = join(root, 'scripts/loopback-only.mjs');
 const failureOf = async (emitter: NodeJS.EventEmitter): Promise<string> =>
   ((await once(emitter, 'error')) as [Error])[0].message;
 
-describe('§12.4 a test reaches nobody beyond this machine, so the suite downloads nothing', () => {
+describe('a test reaches nobody beyond this machine, so the suite downloads nothing', () => {
   it.each([
     ['by address', () => connect(9, '192.0.2.1'), '192.0.2.1'],
     ['by options', () => connect({ port: 9, host: '192.0.2.1' }), '192.0.2.1'],

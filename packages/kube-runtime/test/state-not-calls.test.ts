@@ -53,7 +53,7 @@ const leavesNoState: Readonly<Record<string, string>> = {
   'tests/conformance/test/clients/wrong-kinds.test.ts': 'a warning on the console',
 };
 
-describe('§12.2 the state of the world is asserted, not the calls', () => {
+describe('the state of the world is asserted, not the calls', () => {
   it('in every test but those of what leaves no state', () => {
     const own = 'packages/kube-runtime/test/state-not-calls.test.ts';
     const found = files.filter(

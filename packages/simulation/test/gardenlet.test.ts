@@ -163,7 +163,7 @@ describe('the stand-in for gardenlet', () => {
     });
   });
 
-  it('§6.3 is done with a generation once its deployments are where they should be, and says so no earlier', async () => {
+  it('is done with a generation once its deployments are where they should be, and says so no earlier', async () => {
     await start();
     const told: string[] = [];
     world.cluster.onWrite(() => {

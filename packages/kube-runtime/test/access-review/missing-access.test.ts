@@ -34,7 +34,7 @@ const rules: readonly AccessRule[] = [
   { apiGroups: ['machine.sapcloud.io'], resources: ['machines'], verbs: ['get', 'patch'] },
 ];
 
-describe('§10.7 missing rights are said before work starts', () => {
+describe('missing rights are said before work starts', () => {
   it('asks for each verb of each resource, where it is to be done', async () => {
     const { asked, client } = serverThatAllows();
     await missingAccess(client, rules, { namespace: 'shop' });

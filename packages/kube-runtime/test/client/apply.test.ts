@@ -14,7 +14,7 @@ const configMaps = {
 const settings = { namespace: 'shop', name: 'settings' };
 const body = { metadata: { name: 'settings' }, data: { a: '1' } };
 
-describe('§5.b server-side apply', () => {
+describe('server-side apply', () => {
   it('sends the whole object, its kind included, under one manager', async () => {
     const { client, server } = await startStubClient((_, response) =>
       response.end('{"kind":"ConfigMap"}'),

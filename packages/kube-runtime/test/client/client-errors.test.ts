@@ -13,7 +13,7 @@ import { json, status } from '../support/stub-server.js';
 import { until } from '../support/until.js';
 
 describe('errors', () => {
-  it('§9.p §9.o a Status becomes code, reason, message, causes and wait', async () => {
+  it('a Status becomes code, reason, message, causes and wait', async () => {
     const details = {
       retryAfterSeconds: 3,
       causes: [
@@ -82,7 +82,7 @@ describe('errors', () => {
     expect((await failureOf(client.get(nodes, { name: 'a' }))).retryAfterSeconds).toBe(300);
   });
 
-  it('§9.p an answer that is no Status is named by its code and never quoted, nor is what was sent', async () => {
+  it('an answer that is no Status is named by its code and never quoted, nor is what was sent', async () => {
     const { client } = await start((_, response) => {
       response.writeHead(502, { 'content-type': 'text/html' });
       response.end('<h1>token=hunter2</h1>');
@@ -257,7 +257,7 @@ describe('errors', () => {
     ['bind', (client, options) => client.bind(cart, 'a', options)],
   ];
 
-  it.each(calls)('§9.b §13.7 %s that gets no answer ends at its limit', async (_, call) => {
+  it.each(calls)('%s that gets no answer ends at its limit', async (_, call) => {
     const { client } = await start(() => undefined);
     expect(await failureOf(call(client, { timeoutMilliseconds: 20 }))).toMatchObject({
       code: 0,
@@ -266,7 +266,7 @@ describe('errors', () => {
   });
 
   it.each(calls)(
-    '§9.b §13.7 %s ends with the caller’s signal, and does not begin after it',
+    '%s ends with the caller’s signal, and does not begin after it',
     async (_, call) => {
       const { client, server } = await start(() => undefined);
       const controller = new AbortController();

@@ -8,14 +8,14 @@ import { json, startStubServer } from '../support/stub-server.js';
 import { until } from '../support/until.js';
 
 describe('connections', () => {
-  it('§9.a 50 reads use 1 connection', async () => {
+  it('50 reads use 1 connection', async () => {
     const { server, client } = await start((_, response) => json(response, 200, node('worker-1')));
     for (let read = 0; read < 50; read++) await client.get(nodes, { name: 'worker-1' });
     expect(server.seen).toHaveLength(50);
     expect(server.connections()).toEqual({ accepted: 1, open: 1 });
   });
 
-  it('§5.3 no more than the allowed number of requests is in flight; the rest waits its turn', async () => {
+  it('no more than the allowed number of requests is in flight; the rest waits its turn', async () => {
     const { server, client } = await start(
       (_, response) => setImmediate(() => json(response, 200, node('worker-1'))),
       {
@@ -118,7 +118,7 @@ describe('connections', () => {
   });
 });
 
-describe('§5.2 a write whose fate is unknown', () => {
+describe('a write whose fate is unknown', () => {
   it('is not sent again behind the caller’s back, also on an idle connection that the server closed', async () => {
     let requests = 0;
     const { server, client } = await start((_, response) => {
@@ -133,7 +133,7 @@ describe('§5.2 a write whose fate is unknown', () => {
   });
 });
 
-describe('§9.m §9.n requests', () => {
+describe('requests', () => {
   const call = async (send: (client: ClosableKubeClient) => Promise<unknown>) => {
     const { server, client } = await start((_, response) =>
       json(response, 200, { items: [], metadata: { resourceVersion: '7' } }),
@@ -173,21 +173,21 @@ describe('§9.m §9.n requests', () => {
       undefined,
     ],
     [
-      '§13.12 list in a namespace',
+      'list in a namespace',
       (client) => client.list(pods, { namespace: 'shop', labelSelector: 'app=cart' }),
       'GET /api/v1/namespaces/shop/pods?labelSelector=app%3Dcart',
       undefined,
       undefined,
     ],
     [
-      '§13.13 merge patch',
+      'merge patch',
       (client) => client.patch(nodes, { name: 'a' }, { type: 'merge', body: { spec: null } }),
       'PATCH /api/v1/nodes/a?fieldManager=spec',
       'application/merge-patch+json',
       { spec: null },
     ],
     [
-      '§13.13 strategic patch of status',
+      'strategic patch of status',
       (client) =>
         client.patch(
           nodes,
@@ -200,7 +200,7 @@ describe('§9.m §9.n requests', () => {
       {},
     ],
     [
-      '§13.13 JSON patch',
+      'JSON patch',
       (client) =>
         client.patch(nodes, { name: 'a' }, { type: 'json', body: [] }, { fieldManager: 'other' }),
       'PATCH /api/v1/nodes/a?fieldManager=other',
@@ -208,21 +208,21 @@ describe('§9.m §9.n requests', () => {
       [],
     ],
     [
-      '§5.5 create, dry',
+      'create, dry',
       (client) => client.create(nodes, { metadata: { name: 'a' } }, { dryRun: true }),
       'POST /api/v1/nodes?fieldManager=spec&dryRun=All',
       'application/json',
       { apiVersion: 'v1', kind: 'Node', metadata: { name: 'a' } },
     ],
     [
-      '§5.5 create, of what a person wrote',
+      'create, of what a person wrote',
       (client) => client.create(nodes, { metadata: { name: 'a' } }, { fieldValidation: 'Strict' }),
       'POST /api/v1/nodes?fieldManager=spec&fieldValidation=Strict',
       'application/json',
       { apiVersion: 'v1', kind: 'Node', metadata: { name: 'a' } },
     ],
     [
-      '§5.5 merge patch, dry and strict',
+      'merge patch, dry and strict',
       (client) =>
         client.patch(
           nodes,
@@ -235,7 +235,7 @@ describe('§9.m §9.n requests', () => {
       {},
     ],
     [
-      '§5.5 replace, dry and strict',
+      'replace, dry and strict',
       (client) =>
         client.replace(
           nodes,
@@ -247,14 +247,14 @@ describe('§9.m §9.n requests', () => {
       { apiVersion: 'v1', kind: 'Node', metadata: { name: 'a' } },
     ],
     [
-      '§5.5 delete, dry',
+      'delete, dry',
       (client) => client.delete(nodes, { name: 'a' }, { dryRun: true }),
       'DELETE /api/v1/nodes/a?dryRun=All',
       'application/json',
       { apiVersion: 'v1', kind: 'DeleteOptions', dryRun: ['All'] },
     ],
     [
-      '§5.5 evict, dry',
+      'evict, dry',
       (client) => client.evict({ namespace: 'shop', name: 'cart' }, { dryRun: true }),
       'POST /api/v1/namespaces/shop/pods/cart/eviction?dryRun=All',
       'application/json',
@@ -292,7 +292,7 @@ describe('§9.m §9.n requests', () => {
       { apiVersion: 'v1', kind: 'DeleteOptions', preconditions: { uid: 'u' } },
     ],
     [
-      '§6.9 evict with the uid',
+      'evict with the uid',
       (client) => client.evict({ namespace: 'shop', name: 'cart' }, { uid: 'u' }),
       'POST /api/v1/namespaces/shop/pods/cart/eviction',
       'application/json',
@@ -310,7 +310,7 @@ describe('§9.m §9.n requests', () => {
     expect(request.body).toEqual(body);
   });
 
-  it('§5.3 names program, version and platform', async () => {
+  it('names program, version and platform', async () => {
     const { headers } = await call((client) => client.get(nodes, { name: 'a' }));
     expect(headers['user-agent']).toBe(`spec/1.0.0 (${process.platform}/${process.arch})`);
   });
@@ -329,7 +329,7 @@ describe('§9.m §9.n requests', () => {
     expect(request.line).toBe('GET /api/v1/nodes/a%2F..%2Fb%3Fc');
   });
 
-  it('§9.d fills in apiVersion and kind, which servers leave out of lists', async () => {
+  it('fills in apiVersion and kind, which servers leave out of lists', async () => {
     const { client } = await start((_, response) =>
       json(response, 200, {
         metadata: { resourceVersion: '7', continue: 'next' },
@@ -345,7 +345,7 @@ describe('§9.m §9.n requests', () => {
     });
   });
 
-  it('§9.c keeps fields that no client library knows', async () => {
+  it('keeps fields that no client library knows', async () => {
     const { client } = await start((_, response) =>
       json(response, 200, {
         ...node('a'),
@@ -357,7 +357,7 @@ describe('§9.m §9.n requests', () => {
     });
   });
 
-  it('§5.6 hands the server’s warnings over, each once', async () => {
+  it('hands the server’s warnings over, each once', async () => {
     const warnings: string[] = [];
     const header = '299 - "batch/v1beta1 is \\"old\\"", 299 - "unknown field \\"spec.x\\""';
     const { client } = await start((_, response) => json(response, 200, {}, { warning: header }), {

@@ -17,7 +17,7 @@ import { failureOf } from '../support/failure-of.js';
 import { nodes } from '../support/resources.js';
 import { until } from '../support/until.js';
 
-describe('§9.r exec plugins', () => {
+describe('exec plugins', () => {
   it('run once for requests at the same time, and not again while the credential is good', async () => {
     const { tlsUrl, callers } = await startServer();
     const { script, runs } = await plugin('good', '{"token":"NUMBER"}');

@@ -75,7 +75,7 @@ describe('a server described directly', () => {
     });
   });
 
-  it('§9.s impersonates, groups included', async () => {
+  it('impersonates, groups included', async () => {
     const { tlsUrl, callers } = await startServer();
     await readNode(
       await open({
@@ -91,7 +91,7 @@ describe('a server described directly', () => {
   });
 });
 
-describe('§9.s credentials are asked before every request', () => {
+describe('credentials are asked before every request', () => {
   it('a rotated token takes effect after a 401, at once, without the caller noticing', async () => {
     let valid = 'Bearer one';
     const { tlsUrl, callers } = await startServer((authorization) => authorization === valid);
@@ -187,7 +187,7 @@ describe('the pod’s own account', () => {
     },
   );
 
-  it('§9.s the namespace is trimmed', async () => {
+  it('the namespace is trimmed', async () => {
     await write('namespace', 'garden\n');
     expect(await inClusterNamespace(folder)).toBe('garden');
     expect(await inClusterNamespace(join(folder, 'none'))).toBeUndefined();

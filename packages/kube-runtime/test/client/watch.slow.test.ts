@@ -69,7 +69,7 @@ const describeEvent = (event: WatchEvent<KubeObject>) =>
     ? `BOOKMARK ${event.resourceVersion}`
     : `${event.type} ${event.object.metadata?.name}`;
 
-describe('§2.c §9.i the watch request', () => {
+describe('the watch request', () => {
   it('asks for bookmarks, an end and the version', async () => {
     const { client, server } = await start((response) => response.end());
     await read(client, {
@@ -95,7 +95,7 @@ describe('§2.c §9.i the watch request', () => {
   });
 });
 
-describe('§2.d §9.l what a watch brings', () => {
+describe('what a watch brings', () => {
   it('events and bookmarks, until the server ends it', async () => {
     const { client } = await start((response) => {
       response.write(line('ADDED', node('a')) + line('MODIFIED', node('a')));
@@ -107,7 +107,7 @@ describe('§2.d §9.l what a watch brings', () => {
     });
   });
 
-  it('§9.d objects of the shape that lists have: with kind, and times as text', async () => {
+  it('objects of the shape that lists have: with kind, and times as text', async () => {
     const metadata = { name: 'a', creationTimestamp: '2026-03-01T12:00:00Z' };
     const { client } = await start(
       (response) => response.end(line('ADDED', { metadata })),
@@ -142,7 +142,7 @@ describe('§2.d §9.l what a watch brings', () => {
     expect(await read(client)).toEqual({ events: ['ADDED knötchen'] });
   });
 
-  it('§13.11 a line that was cut off is dropped', async () => {
+  it('a line that was cut off is dropped', async () => {
     const { client } = await start((response) =>
       response.end(line('ADDED', node('a')) + line('ADDED', node('b')).slice(0, 20)),
     );
@@ -160,7 +160,7 @@ describe('§2.d §9.l what a watch brings', () => {
     expect(await read(client)).toMatchObject({ events: [], error: { reason: 'ClientResponse' } });
   });
 
-  it('§13.8 a 410 inside the stream is the error it says', async () => {
+  it('a 410 inside the stream is the error it says', async () => {
     const { client } = await start((response) =>
       response.end(line('ERROR', status(410, 'Expired', 'too old resource version: 1 (7)'))),
     );
@@ -170,7 +170,7 @@ describe('§2.d §9.l what a watch brings', () => {
     });
   });
 
-  it('§13.8 a 410 instead of a stream', async () => {
+  it('a 410 instead of a stream', async () => {
     const { client } = await start(
       () => undefined,
       (_, response) => json(response, 410, status(410, 'Gone', 'gone')),
@@ -178,7 +178,7 @@ describe('§2.d §9.l what a watch brings', () => {
     expect(await read(client)).toMatchObject({ events: [], error: { code: 410, reason: 'Gone' } });
   });
 
-  it('§13.6 headers, then a reset: one error', async () => {
+  it('headers, then a reset: one error', async () => {
     const { client } = await start((response) => {
       response.write(line('ADDED', node('a')));
       setImmediate(() => response.socket?.destroy());
@@ -190,7 +190,7 @@ describe('§2.d §9.l what a watch brings', () => {
   });
 });
 
-describe('§13.6 a reused connection', () => {
+describe('a reused connection', () => {
   it('that is reset after the answer began is not asked again behind the caller’s back', async () => {
     let reset: () => unknown = () => undefined;
     const { client, server } = await start((response, sequence) => {
@@ -213,8 +213,8 @@ describe('§13.6 a reused connection', () => {
   });
 });
 
-describe('§2.j limits of a watch', () => {
-  it('§13.4 a connection on which nothing arrives ends a little after the server should have ended it', async () => {
+describe('limits of a watch', () => {
+  it('a connection on which nothing arrives ends a little after the server should have ended it', async () => {
     const { client, clock, server } = await start((response) =>
       response.write(line('ADDED', node('a'))),
     );
@@ -229,7 +229,7 @@ describe('§2.j limits of a watch', () => {
     await until(() => server.connections().open === 0);
   });
 
-  it('§13.4 with a limit on silence, a half-open connection is noticed that soon; every event and bookmark begins it anew', async () => {
+  it('with a limit on silence, a half-open connection is noticed that soon; every event and bookmark begins it anew', async () => {
     const { client, clock } = await start((response) => response.write(line('ADDED', node('a'))));
     const events: string[] = [];
     const watching = read(client, { timeoutSeconds: 600, idleMilliseconds: 150_000 }, events);
@@ -241,7 +241,7 @@ describe('§2.j limits of a watch', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('§13.4 a bookmark a minute keeps a quiet watch open', async () => {
+  it('a bookmark a minute keeps a quiet watch open', async () => {
     let bookmark: () => void = () => undefined;
     const { client, clock } = await start((response) => {
       bookmark = () => {
@@ -308,7 +308,7 @@ describe('§2.j limits of a watch', () => {
     await until(() => server.connections().open === 0);
   });
 
-  it('§13.5 a thousand reconnects keep a handful of sockets', async () => {
+  it('a thousand reconnects keep a handful of sockets', async () => {
     const { client, server, clock } = await start((response) =>
       response.end(line('ADDED', node('a'))),
     );

@@ -33,7 +33,7 @@ const failureOf = (work: Promise<unknown>): Promise<KubeError> =>
     (error: KubeError) => error,
   );
 
-describe('§1.1 §12.2 every verb of the port', () => {
+describe('every verb of the port', () => {
   it('create, get, replace, patch, list, delete', async () => {
     const created = await client.create<Node>(nodes, {
       metadata: { name: 'worker-1', labels: { pool: 'a' } },
@@ -62,7 +62,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
     expect(cluster.store.list(nodes)).toEqual([]);
   });
 
-  it('§5.a §5.f a stale version, in a patch or a replacement, is a conflict', async () => {
+  it('a stale version, in a patch or a replacement, is a conflict', async () => {
     const read = await client.create<Node>(nodes, { metadata: { name: 'worker-1' } });
     await client.patch(
       nodes,
@@ -85,7 +85,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
     });
   });
 
-  it('§5.f §9.c what no library knows survives reading and replacing', async () => {
+  it('what no library knows survives reading and replacing', async () => {
     cluster.store.put(nodes, {
       metadata: { name: 'worker-1' },
       spec: { fromTheFuture: [{ kept: true }] },
@@ -97,7 +97,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
     });
   });
 
-  it('§5.c a JSON patch whose test fails is 422, and changes nothing', async () => {
+  it('a JSON patch whose test fails is 422, and changes nothing', async () => {
     await client.create<Node>(nodes, { metadata: { name: 'worker-1', labels: { pool: 'a' } } });
     const body = [
       { op: 'test', path: '/metadata/labels/pool', value: 'b' },
@@ -111,7 +111,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
     });
   });
 
-  it('§5.d a strategic patch merges conditions by type; custom resources answer 415', async () => {
+  it('a strategic patch merges conditions by type; custom resources answer 415', async () => {
     await client.create<Node>(nodes, {
       metadata: { name: 'worker-1' },
       status: { conditions: [{ type: 'Ready', status: 'True' }] },
@@ -134,7 +134,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
     ).toMatchObject({ code: 415 });
   });
 
-  it('§5.e status changes through its subresource, and only there', async () => {
+  it('status changes through its subresource, and only there', async () => {
     await client.create<Node>(nodes, { metadata: { name: 'worker-1' } });
     const body = { spec: { unschedulable: true }, status: { declaredFeatures: ['A'] } };
     const main = await client.patch<Node>(nodes, { name: 'worker-1' }, { type: 'merge', body });
@@ -149,7 +149,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
     expect([status.spec?.unschedulable, status.status?.declaredFeatures]).toEqual([true, ['A']]);
   });
 
-  it('§5.a deleting under preconditions spares a namesake', async () => {
+  it('deleting under preconditions spares a namesake', async () => {
     await client.create<Node>(nodes, { metadata: { name: 'worker-1' } });
     expect(
       await failureOf(
@@ -161,7 +161,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
     expect(cluster.store.list(nodes)).toHaveLength(1);
   });
 
-  it('§5.3 writes say who writes', async () => {
+  it('writes say who writes', async () => {
     const writes: unknown[] = [];
     cluster.onWrite(({ verb, name, userAgent, fieldManager }) =>
       writes.push([verb, name, userAgent, fieldManager]),
@@ -174,7 +174,7 @@ describe('§1.1 §12.2 every verb of the port', () => {
 });
 
 describe('listAll', () => {
-  it('§10.6 follows pages to the end', async () => {
+  it('follows pages to the end', async () => {
     for (let index = 0; index < 25; index++) {
       cluster.store.put(nodes, { metadata: { name: `n${String(index).padStart(2, '0')}` } });
     }
@@ -188,7 +188,7 @@ describe('listAll', () => {
     ]);
   });
 
-  it('§2.b goes on in the current state when the server has forgotten that of the first page', async () => {
+  it('goes on in the current state when the server has forgotten that of the first page', async () => {
     for (let index = 0; index < 25; index++) {
       cluster.store.put(nodes, { metadata: { name: `n${index}` } });
     }
@@ -205,7 +205,7 @@ describe('listAll', () => {
   });
 });
 
-describe('§5.1 patch only on difference', () => {
+describe('patch only on difference', () => {
   it('sends nothing when nothing differs', async () => {
     const read = await client.create<Node>(nodes, {
       metadata: { name: 'worker-1', labels: { a: '1' } },
@@ -254,7 +254,7 @@ describe('§5.1 patch only on difference', () => {
   });
 });
 
-describe('§6.8 §6.9 eviction against the disruption controller’s arithmetic', () => {
+describe('eviction against the disruption controller’s arithmetic', () => {
   const seed = (name: string, ready: boolean) =>
     cluster.store.put(pods, {
       metadata: { name, namespace: 'shop', labels: { app: 'cart' } },

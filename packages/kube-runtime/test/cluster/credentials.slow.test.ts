@@ -10,7 +10,7 @@ import { until } from '../support/until.js';
 
 const { nodes } = resources;
 
-it('§9.j credentials that fail while a watch reconnects are one more failure, and it goes on once they are back', async () => {
+it('credentials that fail while a watch reconnects are one more failure, and it goes on once they are back', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'kube-runtime-'));
   const tokenFile = join(folder, 'token');
   await writeFile(tokenFile, 'one');

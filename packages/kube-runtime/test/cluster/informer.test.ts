@@ -63,7 +63,7 @@ const flat = (value: unknown): Record<string, unknown> =>
     ? {}
     : Object.entries(value).reduce((all, [key, part]) => ({ ...all, [key]: 1, ...flat(part) }), {});
 
-describe('§2.g §9.f over the wire', () => {
+describe('an informer over the wire', () => {
   it('follows creations, changes and deletions', () =>
     run(async (informer, told) => {
       cluster.store.put(nodes, { ...seed('a'), spec: { unschedulable: true } } as Node);
@@ -90,12 +90,12 @@ describe('§2.g §9.f over the wire', () => {
     }));
 
   it.each<[string, FaultEffect, boolean]>([
-    ['ends cleanly (§13.9)', { type: 'watch', end: 'close', afterEvents: 1 }, false],
+    ['ends cleanly', { type: 'watch', end: 'close', afterEvents: 1 }, false],
     ['is reset', { type: 'watch', end: 'reset', afterEvents: 1 }, false],
-    ['is cut inside a line (§13.11)', { type: 'watch', end: 'cut', afterEvents: 1 }, false],
-    ['goes silent (§13.4)', { type: 'watch', end: 'silence', afterEvents: 1 }, false],
-    ['says 410 (§13.8)', { type: 'watch', end: 'expired', afterEvents: 1 }, true],
-    ['is answered 429 (§13.10)', { type: 'error', code: 429, retryAfterSeconds: 1 }, false],
+    ['is cut inside a line', { type: 'watch', end: 'cut', afterEvents: 1 }, false],
+    ['goes silent', { type: 'watch', end: 'silence', afterEvents: 1 }, false],
+    ['says 410', { type: 'watch', end: 'expired', afterEvents: 1 }, true],
+    ['is answered 429', { type: 'error', code: 429, retryAfterSeconds: 1 }, false],
     ['is answered 500', { type: 'error', code: 500 }, false],
     ['hangs before it begins', { type: 'hang' }, false],
     ['is refused by a replica that is behind', { type: 'behind' }, true],
@@ -121,7 +121,7 @@ describe('§2.g §9.f over the wire', () => {
       }),
   );
 
-  it('a first list that is refused five times (§13.10), then works', async () => {
+  it('a first list that is refused five times, then works', async () => {
     seed('a');
     cluster.faults.add({
       match: { verb: 'list' },

@@ -58,7 +58,7 @@ const lease = () =>
     | { spec: Record<string, unknown> }
     | undefined;
 
-describe('§13.3 two replicas over the wire', () => {
+describe('two replicas over the wire', () => {
   it('one leads; on SIGTERM it releases and the other follows', async () => {
     // The lease cannot run out, so only its release lets the other follow.
     const lasting = { leaseMilliseconds: 3_600_000, renewDeadlineMilliseconds: 1_800_000 };
@@ -97,7 +97,7 @@ describe('§13.3 two replicas over the wire', () => {
   });
 });
 
-describe('§6.5 events over the wire', () => {
+describe('events over the wire', () => {
   it('are stored where people look for them', async () => {
     const client = await createKubeClient({
       server: { url: cluster.url },

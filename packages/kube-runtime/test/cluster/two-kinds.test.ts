@@ -13,7 +13,7 @@ import { until } from '../support/until.js';
 
 const { nodes, pods } = resources;
 
-it('§1.3 a controller of nodes hears of pods under the key of their node, and converges whatever came first', async () => {
+it('a controller of nodes hears of pods under the key of their node, and converges whatever came first', async () => {
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'spec/1' });
   const stopping = new AbortController();

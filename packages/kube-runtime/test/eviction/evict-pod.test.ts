@@ -9,8 +9,8 @@ const refusedWith = (facts: Facts) =>
 const budget = (message: string) => [{ reason: 'DisruptionBudget', message }];
 const cannot = "Cannot evict pod as it would violate the pod's disruption budget.";
 
-describe('§6.8 §9.o evictPod tells what the server made of it', () => {
-  it('§6.9 accepted, under the pod’s uid', async () => {
+describe('evictPod tells what the server made of it', () => {
+  it('accepted, under the pod’s uid', async () => {
     const sent: unknown[] = [];
     expect(
       await evictPod(

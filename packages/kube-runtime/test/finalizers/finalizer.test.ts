@@ -35,7 +35,7 @@ const cleanUp = async ({ metadata }: KubeObject): Promise<void> => {
 };
 const run = (object: KubeObject) => finalize(client, machines, object, { name: disk, cleanUp });
 
-describe('§6.7 a finalizer', () => {
+describe('a finalizer', () => {
   beforeEach(() => {
     cleaned.length = 0;
   });

@@ -3,14 +3,14 @@ import { informerCheck, type KubeError } from '../../src/index.js';
 import { failure, page, play } from '../support/play-informer.js';
 import { node } from '../support/resources.js';
 
-describe('§2 §9.f trouble', () => {
+describe('an informer whose requests fail', () => {
   it.each<[string, KubeError]>([
-    ['429 with Retry-After (§13.10)', failure(429, 'TooManyRequests', { retryAfterSeconds: 5 })],
+    ['429 with Retry-After', failure(429, 'TooManyRequests', { retryAfterSeconds: 5 })],
     ['500', failure(500, 'InternalError')],
-    ['connection reset (§13.6)', failure(0, 'ClientNetwork')],
-    ['client limit on a silent connection (§13.4)', failure(0, 'ClientTimeout')],
+    ['connection reset', failure(0, 'ClientNetwork')],
+    ['client limit on a silent connection', failure(0, 'ClientTimeout')],
     ['a line that is not an event', failure(0, 'ClientResponse')],
-  ])('§2.g %s: resumes the watch from the last version, once, without a list', async (_, error) => {
+  ])('%s: resumes the watch from the last version, once, without a list', async (_, error) => {
     const { source, clock, current } = await play([page('10')]);
     current().send({ type: 'ADDED', object: node('a', '11') });
     current().fail(error);
@@ -76,7 +76,7 @@ describe('§2 §9.f trouble', () => {
     ]);
   });
 
-  it('§2.g §13.10 waits at least as long as Retry-After says', async () => {
+  it('waits at least as long as Retry-After says', async () => {
     const { source, clock } = await play([
       failure(429, 'TooManyRequests', { retryAfterSeconds: 5 }),
       page('10'),
@@ -87,7 +87,7 @@ describe('§2 §9.f trouble', () => {
     expect(source.lists).toHaveLength(2);
   });
 
-  it('§2.g §13.10 a watch that is refused waits as long as a list', async () => {
+  it('a watch that is refused waits as long as a list', async () => {
     const { source, clock, current } = await play([page('10')]);
     current().fail(failure(429, 'TooManyRequests', { retryAfterSeconds: 5 }));
     await clock.advance(4999);
@@ -96,7 +96,7 @@ describe('§2 §9.f trouble', () => {
     expect(source.watches).toHaveLength(2);
   });
 
-  it('§13.10 five refused lists, then it converges', async () => {
+  it('five refused lists, then it converges', async () => {
     const refused = failure(429, 'TooManyRequests', { retryAfterSeconds: 1 });
     const { informer, clock } = await play([
       refused,
@@ -112,7 +112,7 @@ describe('§2 §9.f trouble', () => {
   });
 
   it.each(['Expired', 'Gone'])(
-    '§2.e §13.8 %s relists from the last version, then with it unset',
+    '%s relists from the last version, then with it unset',
     async (reason) => {
       const { source, clock, current } = await play([
         page('10', node('a')),
@@ -130,7 +130,7 @@ describe('§2 §9.f trouble', () => {
     },
   );
 
-  it('§2.f a replica behind on its cache ("resourceVersion too large"): waits, then lists with it unset', async () => {
+  it('a replica behind on its cache ("resourceVersion too large"): waits, then lists with it unset', async () => {
     const tooLarge = failure(504, 'Timeout', {
       causes: [{ reason: 'ResourceVersionTooLarge', message: 'Too large resource version' }],
     });
@@ -158,7 +158,7 @@ describe('§2 §9.f trouble', () => {
     ]);
   });
 
-  it('§2.l what was deleted while nobody watched is delivered with the last known object', async () => {
+  it('what was deleted while nobody watched is delivered with the last known object', async () => {
     const { told, clock, current } = await play([
       page('10', node('a'), node('b')),
       page('30', node('b')),
@@ -184,7 +184,7 @@ describe('§2 §9.f trouble', () => {
     expect(transformed).toEqual(['a', 'b', 'b']);
   });
 
-  it('§2.m a namesake that came while nobody watched is a deletion and an addition', async () => {
+  it('a namesake that came while nobody watched is a deletion and an addition', async () => {
     const { told, clock, current } = await play([
       page('10', node('a', '1', 'first')),
       page('30', node('a', '20', 'second')),
@@ -194,7 +194,7 @@ describe('§2 §9.f trouble', () => {
     expect(told.slice(1)).toEqual(['deleted a@1 last known', 'added a@20']);
   });
 
-  it('§2.k §9.g a very short watch is a failure: a server that hangs up after each event makes no hot loop', async () => {
+  it('a very short watch is a failure: a server that hangs up after each event makes no hot loop', async () => {
     const { source, clock } = await play([page('10')]);
     for (let event = 0; event < 5; event++) {
       const watch = source.watches.at(-1)!;
@@ -208,7 +208,7 @@ describe('§2 §9.f trouble', () => {
     expect(clock.monotonic()).toBe(400 + 800 + 1600 + 3200 + 6400);
   });
 
-  it('§2.i waits grow to 30 s and start small again after two quiet minutes', async () => {
+  it('waits grow to 30 s and start small again after two quiet minutes', async () => {
     const refused = failure(500, 'InternalError');
     const { source, clock, current } = await play([
       ...Array.from({ length: 9 }, () => refused),
@@ -225,7 +225,7 @@ describe('§2 §9.f trouble', () => {
   });
 
   it.each([401, 403])(
-    '§2.h %i never spins, shows in the health, and makes not ready when it lasts',
+    '%i never spins, shows in the health, and makes not ready when it lasts',
     async (code) => {
       const { informer, source, clock, current } = await play([page('10')]);
       const check = informerCheck({ nodes: informer });
@@ -250,7 +250,7 @@ describe('§2 §9.f trouble', () => {
     },
   );
 
-  it('§9.l is not ready before the list and after the end, and says why', async () => {
+  it('is not ready before the list and after the end, and says why', async () => {
     const { informer, clock, stop } = await play([failure(403, 'Forbidden'), page('10')]);
     const check = informerCheck({ nodes: informer });
     expect(check()).toBe('the informer for nodes has not synced yet (Forbidden)');
@@ -260,7 +260,7 @@ describe('§2 §9.f trouble', () => {
     expect(check()).toBe('the informer for nodes is not running');
   });
 
-  it('§2.2 a handler that throws or rejects neither stops the stream nor loses the version', async () => {
+  it('a handler that throws or rejects neither stops the stream nor loses the version', async () => {
     const errors: unknown[] = [];
     const { informer, source, clock, current } = await play([page('10', node('a'))], {
       onHandlerError: (error) => errors.push(error),
@@ -281,7 +281,7 @@ describe('§2 §9.f trouble', () => {
     expect(informer.list()).toEqual([]);
   });
 
-  it('§2.4 §13.14 lists anew as a safety net when a watch ends after the relist time', async () => {
+  it('lists anew as a safety net when a watch ends after the relist time', async () => {
     const { source, clock, current } = await play([page('10'), page('50')], {
       relistMilliseconds: 60_000,
     });
@@ -299,7 +299,7 @@ describe('§2 §9.f trouble', () => {
     [0.5, 10.5],
     [1, 11],
   ])(
-    '§2.4 lists anew after 10 to 11 hours where nothing else is said: at random %d after %d',
+    'lists anew after 10 to 11 hours where nothing else is said: at random %d after %d',
     async (chance, hours) => {
       const { source, clock, current } = await play([page('10')], { random: () => chance });
       const endWatch = async () => {
@@ -315,7 +315,7 @@ describe('§2 §9.f trouble', () => {
     },
   );
 
-  it('§13.14 a safety-net list tells what the watch missed, counts it, and the watch starts anew from it', async () => {
+  it('a safety-net list tells what the watch missed, counts it, and the watch starts anew from it', async () => {
     const answers = [page('10', node('a'), node('b')), page('50', node('a'), node('c', '42'))];
     const { source, told, informer, clock, current } = await play(answers, {
       relistMilliseconds: 60_000,

@@ -4,8 +4,8 @@ import { createFakeSource } from '../support/fake-source.js';
 import { failure, page, play } from '../support/play-informer.js';
 import { node, type Node, nodes } from '../support/resources.js';
 
-describe('§2.a first list', () => {
-  it('§2.1 fills the store, tells the handlers, and only then counts as synced', async () => {
+describe('first list', () => {
+  it('fills the store, tells the handlers, and only then counts as synced', async () => {
     const { informer, told, source } = await play([page('10', node('a'), node('b'))]);
     expect(told).toEqual(['added a@1 initial', 'added b@1 initial']);
     expect(informer.hasSynced()).toBe(true);
@@ -14,7 +14,7 @@ describe('§2.a first list', () => {
     expect(source.lists).toEqual([{ limit: 500 }]);
   });
 
-  it('§2.1 hasSynced is still false while the handlers of the first list run', async () => {
+  it('hasSynced is still false while the handlers of the first list run', async () => {
     const seen: boolean[] = [];
     const clock = createManualClock();
     const informer = createInformer<Node>(createFakeSource([page('10', node('a'))]), nodes, {
@@ -29,7 +29,7 @@ describe('§2.a first list', () => {
     await stopped;
   });
 
-  it('§2.a §9.h follows pages, asking for the version on the first one only', async () => {
+  it('follows pages, asking for the version on the first one only', async () => {
     const { informer, source } = await play(
       [{ ...page('10', node('a')), continue: 'more' }, page('10', node('b'))],
       { pageSize: 1 },
@@ -38,7 +38,7 @@ describe('§2.a first list', () => {
     expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }]);
   });
 
-  it('§2.b starts over in pages, with backoff, if a continue token expires and none is offered', async () => {
+  it('starts over in pages, with backoff, if a continue token expires and none is offered', async () => {
     const expiring = [{ ...page('10', node('gone')), continue: 'more' }, failure(410, 'Expired')];
     const complete = [{ ...page('12', node('a')), continue: 'more' }, page('12', node('b'))];
     const { source, clock, told, failures } = await play([...expiring, ...expiring, ...complete], {
@@ -53,7 +53,7 @@ describe('§2.a first list', () => {
     expect(source.watches[0]?.options.resourceVersion).toBe('12');
   });
 
-  it('§2.b listAll, which has no retry loop, falls back to one full list', async () => {
+  it('listAll, which has no retry loop, falls back to one full list', async () => {
     const source = createFakeSource([
       { ...page('10', node('gone')), continue: 'more' },
       failure(410, 'Expired'),
@@ -63,7 +63,7 @@ describe('§2.a first list', () => {
     expect(source.lists).toEqual([{ limit: 1 }, { limit: 1, continue: 'more' }, {}]);
   });
 
-  it('§2.3 §13.12 narrows list and watch by the same selection', async () => {
+  it('narrows list and watch by the same selection', async () => {
     const { source } = await play([page('10')], {
       fieldSelector: 'metadata.name=a',
       labelSelector: 'x=y',
@@ -85,13 +85,13 @@ describe('§2.a first list', () => {
   });
 });
 
-describe('§2.c §2.d watch', () => {
+describe('watch', () => {
   it.each([
     [0, 300],
     [0.5, 450],
     [1, 600],
   ])(
-    '§2.c §2.6 §9.i starts at the list’s version and asks the server to end it after 5 to 10 minutes: at random %d after %d s',
+    'starts at the list’s version and asks the server to end it after 5 to 10 minutes: at random %d after %d s',
     async (chance, timeoutSeconds) => {
       const { source } = await play([page('10')], { random: () => chance });
       expect(source.watches.map(({ options }) => options)).toEqual([
@@ -100,7 +100,7 @@ describe('§2.c §2.d watch', () => {
     },
   );
 
-  it('§2.2 delivers old and new', async () => {
+  it('delivers old and new', async () => {
     const { told, clock, current } = await play([page('10', node('a'))]);
     current().send({ type: 'MODIFIED', object: node('a', '11') });
     current().send({ type: 'ADDED', object: node('b', '12') });
@@ -109,7 +109,7 @@ describe('§2.c §2.d watch', () => {
     expect(told.slice(1)).toEqual(['updated a 1→11', 'added b@12', 'deleted a@13']);
   });
 
-  it('§13.9 a clean end resumes from the last version, without a list', async () => {
+  it('a clean end resumes from the last version, without a list', async () => {
     const { source, clock, current } = await play([page('10', node('a'))]);
     current().send({ type: 'MODIFIED', object: node('a', '11') });
     await clock.advance(5000);
@@ -119,7 +119,7 @@ describe('§2.c §2.d watch', () => {
     expect(source.lists).toHaveLength(1);
   });
 
-  it('§2.d §9.h BOOKMARK advances the version, and only when it carries one', async () => {
+  it('BOOKMARK advances the version, and only when it carries one', async () => {
     const { source, told, clock, current } = await play([page('10')]);
     current().send({ type: 'BOOKMARK', resourceVersion: '20' });
     current().send({ type: 'BOOKMARK', resourceVersion: undefined });
@@ -130,14 +130,14 @@ describe('§2.c §2.d watch', () => {
     expect(told).toEqual([]);
   });
 
-  it('§2.m §9.h same name, new uid: a deletion, then an addition, never an update', async () => {
+  it('same name, new uid: a deletion, then an addition, never an update', async () => {
     const { told, clock, current } = await play([page('10', node('a', '1', 'first'))]);
     current().send({ type: 'MODIFIED', object: node('a', '11', 'second') });
     await clock.advance(0);
     expect(told.slice(1)).toEqual(['deleted a@1 last known', 'added a@11']);
   });
 
-  it('§2.5 versions are compared for equality only: they may be any text', async () => {
+  it('versions are compared for equality only: they may be any text', async () => {
     const { informer, source, told, clock, current } = await play([
       page('list/z', node('a', 'zz')),
     ]);
@@ -157,7 +157,7 @@ describe('§2.c §2.d watch', () => {
     expect(told).toEqual(['added a@9 initial']);
   });
 
-  it('§2.3 drops managedFields on entry', async () => {
+  it('drops managedFields on entry', async () => {
     const managed = {
       ...node('a'),
       metadata: { name: 'a', uid: 'u', resourceVersion: '1', managedFields: [{ manager: 'x' }] },
@@ -166,13 +166,13 @@ describe('§2.c §2.d watch', () => {
     expect(informer.get('a')?.metadata).toEqual({ name: 'a', uid: 'u', resourceVersion: '1' });
   });
 
-  it('§1.6 freezes in tests: a cached object cannot be changed', async () => {
+  it('freezes in tests: a cached object cannot be changed', async () => {
     const { informer } = await play([page('10', node('a'))]);
     expect(() => Object.assign(informer.get('a')!.metadata!, { name: 'b' })).toThrow(TypeError);
   });
 });
 
-describe('§9.k lifecycle', () => {
+describe('lifecycle', () => {
   it('one abort ends list, watch and wait, and leaves no timer', async () => {
     const { stop, source, clock, informer } = await play([page('10')]);
     await stop();
@@ -181,7 +181,7 @@ describe('§9.k lifecycle', () => {
     expect(informer.health().isRunning).toBe(false);
   });
 
-  it('§9.k stopping while the watch connects brings neither event nor error', async () => {
+  it('stopping while the watch connects brings neither event nor error', async () => {
     const { stop, told, failures, current } = await play([page('10')]);
     const connecting = current();
     const stopped = stop();
@@ -217,7 +217,7 @@ describe('§9.k lifecycle', () => {
   });
 });
 
-describe('§2.3 indexes', () => {
+describe('indexes', () => {
   it('finds by what reconcilers ask, and follows changes', async () => {
     const cordoned = (name: string, unschedulable: boolean, version: string): Node => ({
       ...node(name, version),

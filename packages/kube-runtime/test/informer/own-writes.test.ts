@@ -8,8 +8,8 @@ const open = (...cached: Node[]) => {
   return { clock, cache, writes: createOwnWrites<Node>(cache, { clock }) };
 };
 
-describe('§1.5 not acting twice on one stale read', () => {
-  it('§13.2 a cache that is blind to what was just created is not decided on', () => {
+describe('not acting twice on one stale read', () => {
+  it('a cache that is blind to what was just created is not decided on', () => {
     const { cache, writes } = open();
     writes.note(undefined, node('a', '5'));
     expect([writes.isBehind('a'), writes.isBehind('a'), writes.isBehind('a')]).toEqual([
@@ -43,7 +43,7 @@ describe('§1.5 not acting twice on one stale read', () => {
   });
 });
 
-describe('§13.1 a stale copy', () => {
+describe('a stale copy', () => {
   it('changes only fields that we changed, and only on the version that was read', async () => {
     const sent: object[] = [];
     const client = {

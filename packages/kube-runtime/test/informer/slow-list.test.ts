@@ -49,7 +49,7 @@ const startSlowly = (answers: (ListResult<KubeObject> | KubeError)[]) => {
   };
 };
 
-describe('§2.b a list that outlasts its continue token', () => {
+describe('a list that outlasts its continue token', () => {
   const answers = () => [
     more('old', '10', node('a'), node('b'), node('c')),
     expired,
@@ -150,7 +150,7 @@ describe('a page that fails', () => {
   });
 });
 
-describe('§2.1 waiting for a first list', () => {
+describe('waiting for a first list', () => {
   const pages = (count: number) =>
     Array.from({ length: count }, (_, index) => more(`after-${index}`, '10', node(`n${index}`)));
 

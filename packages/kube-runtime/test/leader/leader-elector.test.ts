@@ -3,8 +3,8 @@ import { createLeaderElector, createManualClock } from '../../src/index.js';
 import { candidate, refused, start } from '../support/candidate.js';
 import { createLeaseServer } from '../support/in-memory-lease.js';
 
-describe('§4 §12.3 taking the lease', () => {
-  it('§4.4 creates it, with six fractional digits', async () => {
+describe('taking the lease', () => {
+  it('creates it, with six fractional digits', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
     const a = candidate(server, clock, 'a');
@@ -26,7 +26,7 @@ describe('§4 §12.3 taking the lease', () => {
     await a.ended;
   });
 
-  it('§4.3 renews every 2 s, keeping acquireTime and transitions', async () => {
+  it('renews every 2 s, keeping acquireTime and transitions', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
     const a = candidate(server, clock, 'a');
@@ -41,7 +41,7 @@ describe('§4 §12.3 taking the lease', () => {
     await a.ended;
   });
 
-  it('§13.3 of two candidates one leads; the other follows when the record stood still for its whole duration', async () => {
+  it('of two candidates one leads; the other follows when the record stood still for its whole duration', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
     let isDown = false;
@@ -66,7 +66,7 @@ describe('§4 §12.3 taking the lease', () => {
     await b.ended;
   });
 
-  it('§4.2 judges expiry by its own monotonic clock: a renewTime from the past or the future changes nothing', async () => {
+  it('judges expiry by its own monotonic clock: a renewTime from the past or the future changes nothing', async () => {
     for (const renewTime of ['1999-01-01T00:00:00.000000Z', '2099-01-01T00:00:00.000000Z']) {
       const server = createLeaseServer({
         metadata: { namespace: 'garden', name: 'spec', resourceVersion: '1' },
@@ -97,7 +97,7 @@ describe('§4 §12.3 taking the lease', () => {
     await a.ended;
   });
 
-  it('§4.3 writes under the version it read; on conflict it reads again', async () => {
+  it('writes under the version it read; on conflict it reads again', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
     const failures: unknown[] = [];
@@ -126,7 +126,7 @@ describe('§4 §12.3 taking the lease', () => {
       'retry too long for the deadline',
       { renewDeadlineMilliseconds: 2400, retryMilliseconds: 2000 },
     ],
-  ])('§4.1 refuses %s', (_, options) => {
+  ])('refuses %s', (_, options) => {
     expect(() =>
       createLeaderElector({
         client: createLeaseServer().client(),
@@ -137,7 +137,7 @@ describe('§4 §12.3 taking the lease', () => {
     ).toThrow(RangeError);
   });
 
-  it('§4.2 identity is the host name and a UUID', () => {
+  it('identity is the host name and a UUID', () => {
     const make = () =>
       createLeaderElector({
         client: createLeaseServer().client(),

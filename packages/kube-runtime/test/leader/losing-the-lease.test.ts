@@ -4,7 +4,7 @@ import { createLeaderElector, createManualClock, type ManualClock } from '../../
 import { candidate, refused, start } from '../support/candidate.js';
 import { createLeaseServer } from '../support/in-memory-lease.js';
 
-describe('§4.5 losing the lease', () => {
+describe('losing the lease', () => {
   it('cancels the work at once, when renewing failed for the whole deadline, and says lost', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
@@ -42,7 +42,7 @@ describe('§4.5 losing the lease', () => {
     await a.ended;
   });
 
-  it('§4.1 one hung call does not lose it: each is given half the deadline', async () => {
+  it('one hung call does not lose it: each is given half the deadline', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
     let calls = 0;
@@ -64,7 +64,7 @@ describe('§4.5 losing the lease', () => {
     await a.ended;
   });
 
-  it('§4.6 a loop that was blocked past the deadline does not write again', async () => {
+  it('a loop that was blocked past the deadline does not write again', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
     let jump = 0;
@@ -108,7 +108,7 @@ describe('§4.5 losing the lease', () => {
     expect(a.end()).toBe('lost');
   });
 
-  it('§4.7 health fails when a leader is long past expiry', async () => {
+  it('health fails when a leader is long past expiry', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
     let jump = 0;
@@ -126,7 +126,7 @@ describe('§4.5 losing the lease', () => {
   });
 });
 
-describe('§4.5 clean shutdown', () => {
+describe('clean shutdown', () => {
   it('stops the work first, renewing meanwhile, and then releases: empty holder, 1 s', async () => {
     const server = createLeaseServer();
     const clock = createManualClock({ now: start });
@@ -202,7 +202,7 @@ describe('§4.5 clean shutdown', () => {
   });
 });
 
-describe('§12.3 electors race', () => {
+describe('electors race', () => {
   it('law: whatever fails and whenever, never are two leaders current at once', async () => {
     const fault = fc.constantFrom('ok' as const, 'ok' as const, 'error' as const, 'hang' as const);
     await fc.assert(

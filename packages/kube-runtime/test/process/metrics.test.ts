@@ -5,7 +5,7 @@ const open = () => createMetrics({ program: 'spec', version: '1.0.0', withProces
 const sample = async (metrics: ReturnType<typeof open>, name: string) =>
   (await metrics.text()).split('\n').filter((line) => line.startsWith(name));
 
-describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
+describe('metrics under the names of the ecosystem', () => {
   it.each([
     'workqueue_depth',
     'workqueue_adds_total',
@@ -88,7 +88,7 @@ describe('§7.b §7.1 metrics under the names of the ecosystem', () => {
     ]);
   });
 
-  it('§13.4 follows a cache: lists, watches, failures, silence', async () => {
+  it('follows a cache: lists, watches, failures, silence', async () => {
     const metrics = open();
     const health = {
       hasSynced: true,

@@ -18,7 +18,7 @@ const start = async (options: ProbeServerOptions = {}) => {
   };
 };
 
-describe('§7.a probes', () => {
+describe('probes', () => {
   it('says ok while every check is well', async () => {
     const get = await start({
       healthz: { loop: () => undefined },

@@ -40,7 +40,7 @@ const open = (steps: readonly ShutdownStep[]) => {
   };
 };
 
-describe('§7.2 §7.3 shutdown', () => {
+describe('shutdown', () => {
   it.each(['SIGTERM', 'SIGINT'])(
     '%s runs the steps in order, one after the other, and exits 0',
     async (name) => {
@@ -112,7 +112,7 @@ describe('§7.2 §7.3 shutdown', () => {
     expect(exits).toEqual([1]);
   });
 
-  it.each(['unhandledRejection', 'uncaughtException'])('§7.4 %s is fatal', (name) => {
+  it.each(['unhandledRejection', 'uncaughtException'])('%s is fatal', (name) => {
     const { signal, exits, lines } = open([]);
     signal(name, new Error('nobody cared'));
     expect(exits).toEqual([1]);

@@ -44,7 +44,7 @@ const run = (
   };
 };
 
-describe('§1.4 what a reconcile answers', () => {
+describe('what a reconcile answers', () => {
   it('done', async () => {
     const { queue, clock, results, stop } = run(() => undefined);
     queue.add('a');
@@ -88,7 +88,7 @@ describe('§1.4 what a reconcile answers', () => {
     await stop();
   });
 
-  it('§3.6 one that throws synchronously is an error, not a crash', async () => {
+  it('one that throws synchronously is an error, not a crash', async () => {
     const { queue, clock, results, stop } = run(() => {
       throw new Error('at once');
     });
@@ -99,7 +99,7 @@ describe('§1.4 what a reconcile answers', () => {
   });
 });
 
-describe('§5.2 retry by class', () => {
+describe('retry by class', () => {
   it.each<[string, KubeError, number, string]>([
     ['409: reads and decides again after a short wait', failure(409, 'Conflict'), 5, 'error'],
     ['429: when the server says', failure(429, 'TooManyRequests', 7), 7000, 'error'],
@@ -122,7 +122,7 @@ describe('§5.2 retry by class', () => {
   });
 });
 
-describe('§3.6 running', () => {
+describe('running', () => {
   it('default concurrency is 1; more is asked for', async () => {
     const most = async (concurrency?: number) => {
       let running = 0;
@@ -170,7 +170,7 @@ describe('§3.6 running', () => {
     await stop();
   });
 
-  it('§3.6 a reconcile that is given no deadline has one of 5 minutes', async () => {
+  it('a reconcile that is given no deadline has one of 5 minutes', async () => {
     let isAborted = (): boolean => false;
     const { queue, clock, stop } = run(async (_, { signal }) => {
       isAborted = () => signal.aborted;
@@ -186,7 +186,7 @@ describe('§3.6 running', () => {
     await stop();
   });
 
-  it('§1.7 §2.1 workers start only when the caches are filled', async () => {
+  it('workers start only when the caches are filled', async () => {
     let fill: (synced: boolean) => void = () => undefined;
     const synced = new Promise<boolean>((resolve) => {
       fill = resolve;
@@ -202,7 +202,7 @@ describe('§3.6 running', () => {
     expect(clock.pendingTimers).toBe(0);
   });
 
-  it('§2.1 the wait for the caches is capped', async () => {
+  it('the wait for the caches is capped', async () => {
     const { clock, ended } = run(() => undefined, {
       informers: [{ synced: new Promise(() => undefined) }],
     });
@@ -224,7 +224,7 @@ describe('§3.6 running', () => {
   });
 });
 
-describe('§3.5 shutdown', () => {
+describe('shutdown', () => {
   it('drains what runs', async () => {
     let finish: () => void = () => undefined;
     const { queue, clock, controller, ended, results } = run(
@@ -263,7 +263,7 @@ describe('§3.5 shutdown', () => {
     expect(results()).toEqual(['a error']);
   });
 
-  it('§4.5 a lost lease aborts at once', async () => {
+  it('a lost lease aborts at once', async () => {
     const lost = new AbortController();
     const { queue, clock, ended, results } = run(
       async (_, { signal }) =>

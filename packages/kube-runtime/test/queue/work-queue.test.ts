@@ -14,7 +14,7 @@ const takeAll = async (queue: ReturnType<typeof createWorkQueue>): Promise<strin
   return taken;
 };
 
-describe('§3.1 three sets: queued, running, dirty', () => {
+describe('three sets: queued, running, dirty', () => {
   it('a key that is added many times waits once', async () => {
     const { queue } = open();
     queue.add('a');
@@ -96,7 +96,7 @@ describe('§3.1 three sets: queued, running, dirty', () => {
   });
 });
 
-describe('§3.2 failures', () => {
+describe('failures', () => {
   it('each failure of a key doubles its wait, from 5 ms up to 1000 s; forgetting starts anew', async () => {
     const { clock, queue } = open({ perSecond: 1_000_000 });
     const waits: number[] = [];
@@ -132,7 +132,7 @@ describe('§3.2 failures', () => {
   });
 });
 
-describe('§3.3 again after N', () => {
+describe('again after N', () => {
   it('an earlier wake-up replaces a later one, a later one changes nothing', async () => {
     const { clock, queue } = open();
     queue.addAfter('a', 1000);
@@ -165,7 +165,7 @@ describe('§3.3 again after N', () => {
   });
 });
 
-describe('§3.4 priority', () => {
+describe('priority', () => {
   it('a restart’s backlog waits while anything changes', async () => {
     const { queue } = open();
     queue.add('old-1', { priority: 'low' });
@@ -184,7 +184,7 @@ describe('§3.4 priority', () => {
   });
 });
 
-describe('§3.5 shutdown', () => {
+describe('shutdown', () => {
   it('accepts nothing more, cancels wake-ups, and ends when the last running key is given back', async () => {
     const { clock, queue } = open();
     queue.add('running');
