@@ -10,9 +10,10 @@ import { runCommand } from './run-command.js';
 
 const asked: string[] = [];
 /** Stands for the cluster too, which only it can reach. */
-const proxy = createServer(
-  ({ url = '' }, response) => void (asked.push(url) && response.end('{"items":[]}')),
-);
+const proxy = createServer(({ url = '' }, response) => {
+  asked.push(url);
+  response.end('{"items":[]}');
+});
 let env: { readonly KUBECONFIG: string; readonly HTTP_PROXY: string };
 let folder: string;
 

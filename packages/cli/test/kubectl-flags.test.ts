@@ -31,7 +31,8 @@ const kubeconfig = (contexts: Readonly<Record<string, readonly [TestCluster, str
   });
 
 beforeAll(async () => {
-  [here, there] = [await startTestCluster(), await startTestCluster()];
+  here = await startTestCluster();
+  there = await startTestCluster();
   for (const [cluster, pool] of [
     [here, 'here'],
     [there, 'there'],
@@ -164,9 +165,9 @@ describe("§10.2 kubectl's flags", () => {
     '--dry-run of %s: the server is asked, a client asks nobody, and neither stores',
     async (command, name, resource) => {
       const asked: (string | undefined)[] = [];
-      const end = here.onRequest(
-        (request) => void (request.verb === 'patch' && asked.push(request.resource)),
-      );
+      const end = here.onRequest((request) => {
+        if (request.verb === 'patch') asked.push(request.resource);
+      });
       const stored = here.save();
       const words = [command, name, '--kubeconfig', join(folder, 'here')];
       expect((await runCommand([...words, '--dry-run=client'])).code).toBe(0);

@@ -19,8 +19,16 @@ export async function runCommand(
   let stdout = '';
   let stderr = '';
   const code = await run(words, {
-    stdout: { write: (text) => (stdout += text) },
-    stderr: { write: (text) => (stderr += text) },
+    stdout: {
+      write: (text) => {
+        stdout += text;
+      },
+    },
+    stderr: {
+      write: (text) => {
+        stderr += text;
+      },
+    },
     ...(stdin !== undefined && { stdin: typeof stdin === 'string' ? textInput(stdin) : stdin }),
     env: {},
     now: () => new Date('2026-11-30T12:00:00Z'),

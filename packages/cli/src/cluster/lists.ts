@@ -61,7 +61,8 @@ function createLimit(): <T>(request: () => Promise<T>) => Promise<T> {
   let count: number = 0;
   let failure: Promise<never> | undefined;
   return <T>(request: () => Promise<T>) => {
-    const lane = count++ % maximumParallel;
+    const lane = count % maximumParallel;
+    count += 1;
     const answer = (lanes[lane] ?? Promise.resolve()).then(() => failure ?? request());
     lanes[lane] = answer.catch(() => {
       failure ??= answer as Promise<never>;
@@ -87,7 +88,9 @@ export function podSource({ target, options }: Cluster, list: Lister): PodSource
     selectorOf: async (resource, object) =>
       (await limited(() => ifVisible(target.get<Workload>(resource, object, options))))?.spec
         ?.selector,
-    volumes: async () =>
-      (await (volumes ??= ifVisible(list(target, resources.persistentVolumes)))) ?? [],
+    volumes: async () => {
+      volumes ??= ifVisible(list(target, resources.persistentVolumes));
+      return (await volumes) ?? [];
+    },
   };
 }

@@ -40,7 +40,10 @@ export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
       if (warning !== lastWarning && !signal?.aborted) watcher.warn(warning);
       lastWarning = warning;
     };
-    const caches = createCaches(signal, () => (isStale = true), onFailure);
+    const onChange = (): void => {
+      isStale = true;
+    };
+    const caches = createCaches(signal, onChange, onFailure);
     try {
       watcher.show(await listVisiblePools(cluster, caches.list, 'all'));
       for (let busy = 0; ;) {
@@ -51,7 +54,8 @@ export const watchPools = (call: Call, watcher: PoolWatcher): Promise<void> =>
           { signal },
         );
         if (!isStale && performance.now() - readAt < refreshMilliseconds) continue;
-        [isStale, readAt] = [false, performance.now()];
+        isStale = false;
+        readAt = performance.now();
         const pools = await listVisiblePools(cluster, caches.list, 'all').catch(onFailure);
         if (pools) watcher.show(pools);
         busy = performance.now() - readAt;

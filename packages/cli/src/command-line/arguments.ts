@@ -160,8 +160,10 @@ const booleans = new Map([
   ...['0', 'f', 'F', 'false', 'False', 'FALSE'].map((word) => [word, false] as const),
 ]);
 
-export const maxPositionals = ({ positionals }: Command): number =>
-  positionals === undefined ? 0 : positionals.includes('…') ? Infinity : 1;
+export function maxPositionals({ positionals }: Command): number {
+  if (positionals === undefined) return 0;
+  return positionals.includes('…') ? Infinity : 1;
+}
 
 function unknownFlag(
   where: string,

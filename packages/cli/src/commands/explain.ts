@@ -105,8 +105,10 @@ function answerOf(
     };
   }
   // Of several InPlacePools, the one that has come furthest with the node is first.
-  const rankOf = ({ phase, isUpdated }: NodeReport): number =>
-    phase === 'Idle' ? Number(isUpdated) : phase === 'Candidate' ? -1 : -2;
+  const rankOf = ({ phase, isUpdated }: NodeReport): number => {
+    if (phase === 'Idle') return Number(isUpdated);
+    return phase === 'Candidate' ? -1 : -2;
+  };
   const [first, ...others] = pools
     .flatMap((pool) =>
       pool.report.nodes

@@ -27,7 +27,8 @@ export async function execute(call: Call): Promise<number> {
   const [given] = call.positionals;
   // The name of a Shoot has no dot and no slash.
   const isPath = call.flags.filename === undefined && (given === '-' || /[./\\]/.test(given ?? ''));
-  const [paths, name] = isPath ? [[given!], undefined] : [call.flags.filename, given];
+  const paths = isPath ? [given!] : call.flags.filename;
+  const name = isPath ? undefined : given;
   if (paths === undefined) return printOne(call, await fromGarden(call, name));
   const objects = await readShootFiles(call, paths, name);
   const shoots = severalShoots(call, objects, name);

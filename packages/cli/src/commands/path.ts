@@ -119,13 +119,11 @@ function poolVersions(shoot: Shoot, name: string | undefined): Start['current'] 
     name === undefined ? isInPlace(pool.updateStrategy) : pool.name === name,
   );
   const versions = pools.map((pool): Start['current'] => {
-    const [kubernetes, { name: image, version } = noImage] = [
-      effectiveKubernetesVersion(shoot, pool),
-      pool.machine?.image,
-    ];
+    const kubernetes = effectiveKubernetesVersion(shoot, pool);
+    const { image = noImage } = pool.machine ?? {};
     return {
       ...(kubernetes && { kubernetes }),
-      ...(image && version && { image: { name: image, version } }),
+      ...(image.name && image.version && { image: { name: image.name, version: image.version } }),
     };
   });
   const distinct = new Set(

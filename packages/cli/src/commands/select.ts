@@ -72,7 +72,12 @@ function contestedNodes(loaded: LoadedPools): ReadonlySet<string> {
   const waiting = membersOf(loaded).filter(
     ({ isAuto, phase }) => isAuto === false && (phase === 'Candidate' || phase === 'Selected'),
   );
-  return new Set(waiting.flatMap(({ name }) => (seen.has(name) ? name : (seen.add(name), []))));
+  const contested = new Set<string>();
+  for (const { name } of waiting) {
+    if (seen.has(name)) contested.add(name);
+    else seen.add(name);
+  }
+  return contested;
 }
 
 /** Whether it is unknown who selects the pool's nodes. */

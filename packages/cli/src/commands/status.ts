@@ -120,8 +120,11 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
     show(loaded) {
       let text = '';
       const { isTTY, columns } = call.stdout;
+      const write = (part: string): void => {
+        text += part;
+      };
       print(
-        { ...call, stdout: { isTTY, columns, write: (part) => (text += part) } },
+        { ...call, stdout: { isTTY, columns, write } },
         answerOf(call, loaded, policy, context),
       );
       if (last === undefined) tellUnknowns(call, loaded);

@@ -126,8 +126,10 @@ export function progressView(progress: Progress, height: number, width: number):
     `${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`,
     ...wrapLines(summary, width),
   ];
-  const rank = ({ state, isAway }: ConductorNode): number =>
-    state === 'failed' ? 0 : isAway ? 1 : 2;
+  const rank = ({ state, isAway }: ConductorNode): number => {
+    if (state === 'failed') return 0;
+    return isAway ? 1 : 2;
+  };
   const notable = plan.nodes
     .filter((node) => node.isAway || skipOf(node, advice) !== undefined)
     .sort((a, b) => rank(a) - rank(b));

@@ -126,9 +126,9 @@ export class Reporter {
     { isOk, detail }: CallAnswer,
     output = '',
   ): void {
-    this.log(
-      `${kind} ${name} ${when} node/${node} ${!isOk ? 'failed' : kind === 'hook' ? 'called' : 'passes again'}: ${detail}`,
-    );
+    const success = kind === 'hook' ? 'called' : 'passes again';
+    const outcome = isOk ? success : 'failed';
+    this.log(`${kind} ${name} ${when} node/${node} ${outcome}: ${detail}`);
     const lines = output.split(/\r?\n/).filter((line) => line.trim() !== '');
     for (const line of lines.slice(-linesOfOutput)) {
       this.view.log(`${kind} ${name}: ${line}`, this.call.stderr);

@@ -110,7 +110,10 @@ function createTally(most: number) {
   return {
     lines,
     count: () => count,
-    add: (line: () => string): void => void (count++ < most && lines.push(line())),
+    add: (line: () => string): void => {
+      count += 1;
+      if (count <= most) lines.push(line());
+    },
   };
 }
 

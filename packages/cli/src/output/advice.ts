@@ -166,7 +166,9 @@ export function helpOf(
   if (action === undefined && help === blockerCodes.START.help) return advice.wait ?? help;
   if (action === undefined) return helps.get(code)?.(help, advice) ?? help;
   const subject = action.workload ?? action.node;
-  const named = subject === undefined ? [] : shownWith.includes(subject) ? shownWith : [subject];
+  const subjects = subject === undefined ? [] : [subject];
+  const isSubjectShown = subject !== undefined && shownWith.includes(subject);
+  const named = isSubjectShown ? shownWith : subjects;
   if (action.type === 'retry') return retryRequest(action, named, advice) ?? help;
   return requestOf(action, subject === undefined ? shownWith : named, advice) ?? help;
 }

@@ -8,7 +8,7 @@ import type {
 import type { Call } from '../command-line/command.js';
 import type { LoadedPools } from '../pools/find-pool.js';
 import { adviceFor } from '../pools/pool-advice.js';
-import type { Doubt, PoolFigures, ReportedPool } from '../pools/pool.js';
+import type { Doubt, Pool, PoolFigures, ReportedPool } from '../pools/pool.js';
 import { namespaceWarnings } from '../pools/workload-namespaces.js';
 import { type Advice, advisedReport, sentenceOf, shortSentence } from './advice.js';
 import { ReasonWriter } from './causes.js';
@@ -19,6 +19,11 @@ import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
 const urgencyOf = (warning: PoolWarning): number =>
   isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS');
 
+function describeOrchestration({ isAuto }: Pool): ReportedPool['orchestration'] {
+  if (isAuto === undefined) return 'Unknown';
+  return isAuto ? 'Auto' : 'Manual';
+}
+
 export const reportPools = (
   call: Pick<Call, 'flags' | 'now'>,
   loaded: LoadedPools,
@@ -26,7 +31,7 @@ export const reportPools = (
   now: string,
 ): readonly ReportedPool[] =>
   loaded.pools.map((pool) => {
-    const { namespace, name, isAuto } = pool;
+    const { namespace, name } = pool;
     const figures = pool.report(policy, now);
     const { report, absence } = figures;
     const known = adviceFor(call, loaded, pool, () => report);
@@ -37,7 +42,7 @@ export const reportPools = (
       needsPerson,
       controllerNamespace: absence?.namespace,
     };
-    const orchestration = isAuto === undefined ? 'Unknown' : isAuto ? 'Auto' : 'Manual';
+    const orchestration = describeOrchestration(pool);
     const unmatched = namespaceWarnings(pool.policy(policy), loaded.objects);
     // Some views show only the first warnings.
     const warnings = [...report.warnings, ...unmatched].toSorted(
@@ -219,13 +224,10 @@ export function poolTitles(pools: readonly ReportedPool[]): (pool: ReportedPool)
 /** The stored result of each check. */
 export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonly string[] =>
   checks.map(({ name, when, isOk, detail, node = 'nodes', since }) => {
-    const result =
-      isOk === undefined
-        ? 'no result yet'
-        : isOk
-          ? `passing since ${since}`
-          : `failing since ${since} (${detail})`;
-    return `  check ${name} ${when} ${node}: ${result}`;
+    const check = `  check ${name} ${when} ${node}`;
+    if (isOk === undefined) return `${check}: no result yet`;
+    if (isOk) return `${check}: passing since ${since}`;
+    return `${check}: failing since ${since} (${detail})`;
   });
 
 /** The report in one word. */

@@ -127,13 +127,10 @@ export function hasPlacedPods({ nodes, pods = [] }: PoolObjects): boolean {
 
 /** A note if pods or budgets are missing. */
 export function uncheckedPods({ flags }: Call, objects: ClusterObjects): readonly string[] {
-  const hidden =
-    objects.pods === undefined
-      ? 'pods'
-      : objects.budgets === undefined
-        ? 'PodDisruptionBudgets'
-        : undefined;
-  if (hidden !== undefined) return [`you may not list ${hidden}, so they were not checked`];
+  if (objects.pods === undefined) return ['you may not list pods, so they were not checked'];
+  if (objects.budgets === undefined) {
+    return ['you may not list PodDisruptionBudgets, so they were not checked'];
+  }
   return flags.filename === undefined || hasPlacedPods(objects)
     ? []
     : ['the files contain no pods on these nodes, so none were checked'];

@@ -14,7 +14,10 @@ import type { Pool, PoolFigures } from './pool.js';
 
 function once<T>(compute: () => T): () => T {
   let known: { readonly value: T } | undefined;
-  return () => (known ??= { value: compute() }).value;
+  return () => {
+    known ??= { value: compute() };
+    return known.value;
+  };
 }
 
 const hasLabelledNodes = ({ nodes }: ClusterObjects, pool: string): boolean =>

@@ -81,16 +81,7 @@ export async function loadPools(
     );
   }
   const isEnough = loaded.pools.some(({ isAuto }) => isAuto === undefined);
-  const isEmpty = nodes.length + deployments.length + loaded.pools.length === 0;
-  tellMissing(
-    call,
-    loaded,
-    filename && !isEnough
-      ? isEmpty
-        ? noNodesOrMachines
-        : whatIsMissing(loaded.objects)
-      : undefined,
-  );
+  tellMissing(call, loaded, filename && !isEnough ? describeMissingObjects(loaded) : undefined);
   return loaded;
 }
 
@@ -139,14 +130,19 @@ const whereMachinesAre =
   'Add `kubectl get machinedeployments,machinesets,machines -o json` from the seed with another -f';
 const noNodesOrMachines = `the files contain no Node and no MachineDeployment. ${whereNodesAre}; for a Shoot, use impact or validate`;
 
+function describeMissingObjects({ objects, pools }: LoadedPools): string | undefined {
+  const isEmpty = objects.nodes.length + objects.deployments.length + pools.length === 0;
+  return isEmpty ? noNodesOrMachines : whatIsMissing(objects);
+}
+
 /** Gardener keeps machines and nodes in two clusters, so one dump never has both. */
 function whatIsMissing(objects: ClusterObjects): string | undefined {
   const { deployments, machineSets, machines, nodes, inPlacePools = [], leases = [] } = objects;
   if (deployments.length === 0 && nodes.length > 0 && leases.some(isLeaseOfPool)) return undefined;
   if (isPlain(objects)) {
-    const kind =
-      nodes.length === 0 ? 'Node' : inPlacePools.length === 0 ? 'InPlacePool' : undefined;
-    return kind && `the files contain no ${kind}. ${howToSavePools}`;
+    if (nodes.length === 0) return `the files contain no Node. ${howToSavePools}`;
+    if (inPlacePools.length === 0) return `the files contain no InPlacePool. ${howToSavePools}`;
+    return undefined;
   }
   if (deployments.length === 0) {
     return `the files contain no MachineDeployment. ${whereMachinesAre}; for a Shoot, use impact or validate`;

@@ -3,13 +3,18 @@ import { editDistance } from '@gardener-inplace/api/helpers';
 const maxSuggestions = 3;
 const plain = (word: string): string => word.slice(0, 300).toLowerCase().replace(/^-+/, '');
 
+function maxEditDistance(word: string): number {
+  if (word.length < 3) return 0;
+  return word.length < 6 ? 1 : 2;
+}
+
 /**
  * The known words that are closest to a typed one, or that begin with it. None if there are too
  * many to be of use.
  */
 function nearWords(typed: string, known: readonly string[]): readonly string[] {
   const word = plain(typed);
-  const tolerance = word.length < 3 ? 0 : word.length < 6 ? 1 : 2;
+  const tolerance = maxEditDistance(word);
   // A word that exists, but does not apply here, is no typo.
   const words = known.includes(typed) ? [] : [...new Set(known)];
   const distances = words.map((each) =>

@@ -38,7 +38,8 @@ export function poolCheckAmong(
   const ofKind = <T>(kind: string) =>
     objects.filter((each) => each['kind'] === kind) as readonly T[];
   const nodes = ofKind<Node>('Node');
-  const gap = nodes.length === 0 ? withoutNodes : hasLostPods ? withoutPods : undefined;
+  const podGap = hasLostPods ? withoutPods : undefined;
+  const gap = nodes.length === 0 ? withoutNodes : podGap;
   const surroundings = {
     pools: ofKind<InPlacePool>('InPlacePool'),
     nodes,

@@ -54,11 +54,12 @@ export const after =
   async () => {
     const landscape = await start();
     for (const step of steps) {
-      const { code = 0, stderr = '' } =
-        typeof step === 'string'
-          ? await landscape.inplace(...step.split(' '))
-          : (step(landscape), {});
-      if (code !== 0) throw new Error(stderr);
+      if (typeof step === 'string') {
+        const { code, stderr } = await landscape.inplace(...step.split(' '));
+        if (code !== 0) throw new Error(stderr);
+      } else {
+        step(landscape);
+      }
     }
     return landscape;
   };

@@ -101,10 +101,9 @@ describe('in a cluster', () => {
   it('only the namespaces that an entry matches are asked for a pod', async () => {
     await start(complete);
     const asked = new Set<string>();
-    landscape.cluster.onRequest(
-      (request) =>
-        void (request.resource === 'pods' && request.namespace && asked.add(request.namespace)),
-    );
+    landscape.cluster.onRequest((request) => {
+      if (request.resource === 'pods' && request.namespace) asked.add(request.namespace);
+    });
     await landscape.inplace('status');
     expect([...asked].sort()).toEqual(['empty', 'prod-a', 'prod-b', 'shop', 'shpo']);
   });

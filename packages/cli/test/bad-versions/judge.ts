@@ -114,8 +114,9 @@ export function createJudge(
   const isProven = (): boolean => {
     const soaked = ({ bootedAt = Infinity, downSince = elapsed() }: Life) =>
       downSince - bootedAt >= soakMinutes * minute - clockError;
-    return (hasSoaked ||=
-      (!version.isBad || version.needsLoad === true) && [...lives.values()].some(soaked));
+    hasSoaked ||=
+      (!version.isBad || version.needsLoad === true) && [...lives.values()].some(soaked);
+    return hasSoaked;
   };
   const demandProof = (what: string, earlier: readonly string[]): void => {
     if (violation !== undefined || isProven() || earlier.every((node) => excused.has(node))) return;
@@ -231,15 +232,12 @@ export function createJudge(
       const hasBooted = osImage === newImage && bootID !== last?.bootID;
       const downSince = isUp ? undefined : (last?.downSince ?? elapsed());
       const hasRun = last?.hasRun === true || (isUp && osImage === newImage);
-      lives.set(node, {
-        hasRun,
-        bootID,
-        bootedAt: hasBooted ? elapsed() : osImage === newImage ? last?.bootedAt : undefined,
-        downSince,
-      });
-      note(
-        `host ${node} ${isUp ? (hasBooted ? 'is up' : `shows the version's effect`) : 'is down'}`,
-      );
+      const earlierBoot = osImage === newImage ? last?.bootedAt : undefined;
+      const bootedAt = hasBooted ? elapsed() : earlierBoot;
+      lives.set(node, { hasRun, bootID, bootedAt, downSince });
+      if (!isUp) note(`host ${node} is down`);
+      else if (hasBooted) note(`host ${node} is up`);
+      else note(`host ${node} shows the version's effect`);
       if (!isUp && started.includes(node) && !installed.has(node)) seeInstall(node);
     },
     seeHook: (node, when) => {

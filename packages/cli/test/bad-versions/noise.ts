@@ -150,7 +150,11 @@ export function createNoise(
         });
       }
     },
-    correctTag: () => isTagWrong && (tagDaemonSet(), true),
+    correctTag: () => {
+      if (!isTagWrong) return false;
+      tagDaemonSet();
+      return true;
+    },
     behavior: (ofVersion) => (pod) => {
       const behavior = ofVersion?.(pod) ?? 'healthy';
       if (behavior !== 'healthy') return behavior;

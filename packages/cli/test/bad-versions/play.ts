@@ -226,12 +226,12 @@ async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promi
       pools,
       review: { errors: [], refusals: {} },
     }));
-    const [seen = empty] =
-      planner === 'controller'
-        ? poolSnapshots(objects)
-        : planner === 'conductor'
-          ? nodePools(objects)
-          : plain;
+    const readSnapshots = () => {
+      if (planner === 'controller') return poolSnapshots(objects);
+      if (planner === 'conductor') return nodePools(objects);
+      return plain;
+    };
+    const [seen = empty] = readSnapshots();
     const write = setAsideWrite(
       seen,
       node,
@@ -294,12 +294,10 @@ export async function play(
   };
   const runTo = async (minutes: number, isOver = () => false, isJudged = true): Promise<void> => {
     const timer = pool.time.clock.startTimer(minutes * minute - elapsed(), () => undefined);
-    await pool.time.runUntil(
-      () => (
-        isJudged && explainPool(),
-        judge.violation !== undefined || elapsed() >= minutes * minute || isOver()
-      ),
-    );
+    await pool.time.runUntil(() => {
+      if (isJudged) explainPool();
+      return judge.violation !== undefined || elapsed() >= minutes * minute || isOver();
+    });
     timer.cancel();
   };
 

@@ -173,10 +173,9 @@ export async function startPool(
       onHosts.clock.now(),
     );
   };
-  cluster.onWrite(
-    ({ resource, name, before }) =>
-      void (resource.kind === 'Node' && before === undefined && running.push(report(name))),
-  );
+  cluster.onWrite(({ resource, name, before }) => {
+    if (resource.kind === 'Node' && before === undefined) running.push(report(name));
+  });
 
   const newHost = (name: string): simulation.MemoryHost => {
     const plain = simulation.memoryHost({ ...oldFacts, isUp: !isChanged });
@@ -252,7 +251,10 @@ export async function startPool(
   const reportHosts = async (): Promise<void> => {
     for (const name of names) await report(name);
   };
-  const ask = (name: string): void => void (unasked.delete(name) && running.push(report(name)));
+  const ask = (name: string): void => {
+    const wasUnasked = unasked.delete(name);
+    if (wasUnasked) running.push(report(name));
+  };
   const isReady = ({ status }: Node | Pod) =>
     status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True');
   return {

@@ -60,7 +60,12 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
       });
     };
     const write = <T>(call: () => Promise<T>): Promise<T> =>
-      read(() => call().finally(() => (writesLeft -= 1) <= 0 && own.abort()));
+      read(() =>
+        call().finally(() => {
+          writesLeft -= 1;
+          if (writesLeft <= 0) own.abort();
+        }),
+      );
     return {
       get: <T extends KubeObject>(...call: Parameters<KubeClient['get']>) =>
         read(() => client.get<T>(...call)),

@@ -80,7 +80,10 @@ export const versions: readonly Version[] = [
   { ...bad('makes a check flap', {}), check: (minutes) => (minutes % 3 < 2 ? 'passes' : 'fails') },
   {
     ...good('passes a check after a while', {}),
-    check: (minutes) => (minutes < 1 ? 'hangs' : minutes < 3 ? 'fails' : 'passes'),
+    check: (minutes) => {
+      if (minutes < 1) return 'hangs';
+      return minutes < 3 ? 'fails' : 'passes';
+    },
   },
   { ...bad('stops its kubelet', {}), stopsKubelet: true },
   {

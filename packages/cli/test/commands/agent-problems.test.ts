@@ -55,7 +55,12 @@ it('shows it in the summary of a large pool', async () => {
     node(`n${index}`, index === 7 ? reporting() : {}),
   );
   let text = '';
-  const stdout = { write: (part: string) => (text += part), isTTY: true };
+  const stdout = {
+    write: (part: string) => {
+      text += part;
+    },
+    isTTY: true,
+  };
   await runCommand(['status', '-f', '-'], {
     stdin: JSON.stringify({ kind: 'List', items }),
     stdout,

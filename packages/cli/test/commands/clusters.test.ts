@@ -23,7 +23,8 @@ describe('a landscape where machines and nodes live apart', () => {
     ]);
 
   beforeEach(async () => {
-    [control, target] = [await startTestCluster(), await startTestCluster()];
+    control = await startTestCluster();
+    target = await startTestCluster();
     folder = await mkdtemp(join(tmpdir(), 'cli-'));
     await writeFile(join(folder, 'control'), control.kubeconfig());
     await writeFile(join(folder, 'target'), target.kubeconfig());

@@ -35,7 +35,9 @@ async function filesFrom(secret: Secret) {
   });
   const stop = new AbortController();
   const logger = {
-    info: (_: object, message: string) => void (message === 'waiting' && stop.abort()),
+    info: (_: object, message: string) => {
+      if (message === 'waiting') stop.abort();
+    },
     error: () => stop.abort(),
   };
   await runNodeAgent({

@@ -346,11 +346,18 @@ describe('with nodes alone', () => {
   );
 
   it('5,000 nodes fit a small terminal, failures first', async () => {
-    const items = Array.from({ length: 5000 }, (_, index) =>
-      node(`gpu-${index}`, index === 4999 ? failed : index < 2500 ? {} : candidate),
-    );
+    const items = Array.from({ length: 5000 }, (_, index) => {
+      if (index === 4999) return node(`gpu-${index}`, failed);
+      return node(`gpu-${index}`, index < 2500 ? {} : candidate);
+    });
     let text = '';
-    const stdout = { write: (part: string) => (text += part), isTTY: true, columns: 80 };
+    const stdout = {
+      write: (part: string) => {
+        text += part;
+      },
+      isTTY: true,
+      columns: 80,
+    };
     await runCommand(['status', '-f', '-'], {
       stdin: JSON.stringify({ kind: 'List', items }),
       stdout,

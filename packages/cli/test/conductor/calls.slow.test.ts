@@ -28,10 +28,9 @@ let respond: (response: ServerResponse) => unknown;
 
 beforeEach(async () => {
   shoot = await startShootCluster(['a', 'b']);
-  [received, respond] = [
-    [],
-    (response) => response.end('{"status":"success","data":{"resultType":"vector","result":[]}}'),
-  ];
+  received = [];
+  respond = (response) =>
+    response.end('{"status":"success","data":{"resultType":"vector","result":[]}}');
   async function receive(request: IncomingMessage, response: ServerResponse): Promise<void> {
     const body = await text(request);
     received.push(

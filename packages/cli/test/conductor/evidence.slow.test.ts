@@ -103,10 +103,11 @@ describe('roll', () => {
       effect: { type: 'error', code: 503 },
       times: 2,
     });
-    cluster.onRequest(
-      ({ verb, resource }) =>
-        void (verb === 'watch' && resource === 'pods' && ++attempts === 3 && shoot.finish('a')),
-    );
+    cluster.onRequest(({ verb, resource }) => {
+      if (verb !== 'watch' || resource !== 'pods') return;
+      attempts += 1;
+      if (attempts === 3) shoot.finish('a');
+    });
     cluster.watches.drop('close', 'pods');
     expect([(await rolling).code, shoot.selections, attempts]).toEqual([0, ['a', 'b'], 3]);
   });
@@ -136,9 +137,9 @@ describe('roll', () => {
     let lists = 0;
     let last = 0;
     shoot.cluster.onRequest(({ verb, resource }) => {
-      if (verb === 'list' && resource === 'nodes' && ++lists === last) {
-        shoot.cluster.store.put(resources.leases, lease);
-      }
+      if (verb !== 'list' || resource !== 'nodes') return;
+      lists += 1;
+      if (lists === last) shoot.cluster.store.put(resources.leases, lease);
     });
     // The first run counts the lists of nodes up to the final one.
     await shoot.run('roll gpu --yes');

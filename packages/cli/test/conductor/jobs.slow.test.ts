@@ -43,7 +43,9 @@ async function stopped(signal: NodeJS.Signals): Promise<unknown> {
     '--kubeconfig',
     shoot.kubeconfig,
   ]);
-  child.stdout.on('data', (text: Buffer) => void (text.includes(closing) && child.kill(signal)));
+  child.stdout.on('data', (text: Buffer) => {
+    if (text.includes(closing)) child.kill(signal);
+  });
   const exit: readonly unknown[] = await once(child, 'exit');
   return exit[0];
 }
@@ -51,14 +53,9 @@ async function stopped(signal: NodeJS.Signals): Promise<unknown> {
 it('closes the node, and cordons it once its job has ended', async () => {
   const stdout = { write: (line: string) => line.includes(closing) && putJob('Succeeded') };
   const atCordon: unknown[] = [];
-  shoot.cluster.onWrite(
-    () =>
-      void (
-        atCordon.length === 0 &&
-        shoot.node('a')?.spec?.unschedulable &&
-        atCordon.push(taints())
-      ),
-  );
+  shoot.cluster.onWrite(() => {
+    if (atCordon.length === 0 && shoot.node('a')?.spec?.unschedulable) atCordon.push(taints());
+  });
   expect([(await shoot.run('roll gpu --yes', { stdout })).code, atCordon]).toEqual([
     0,
     [[dedicated, ownTaint]],
@@ -113,7 +110,11 @@ it('warns once and goes on if it may not close nodes', async () => {
   });
   let minutes = 0;
   const stdout = {
-    write: (line: string) => line.includes('is next') && ((minutes = 60), putJob('Pending')),
+    write: (line: string) => {
+      if (!line.includes('is next')) return;
+      minutes = 60;
+      putJob('Pending');
+    },
   };
   const { code, stderr } = await shoot.run('roll gpu --yes', {
     stdout,

@@ -257,7 +257,11 @@ it('goes on without the right to record Events, and says so', async () => {
   let stderr = '';
   const call = {
     flags: { 'probe-port': '0' },
-    stderr: { write: (text: string) => (stderr += text) },
+    stderr: {
+      write: (text: string) => {
+        stderr += text;
+      },
+    },
   };
   const result = await withEvents(
     call as never,

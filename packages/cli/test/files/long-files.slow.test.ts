@@ -115,7 +115,10 @@ describe('a long file', () => {
     let sent = 0;
     let sentAtFirst = 0;
     async function* stdin() {
-      for await (const chunk of chunksOf(format(list))) yield ((sent += chunk.length), chunk);
+      for await (const chunk of chunksOf(format(list))) {
+        sent += chunk.length;
+        yield chunk;
+      }
     }
     await visitObjects({ stdin: stdin() }, ['-'], {
       visit: () => {

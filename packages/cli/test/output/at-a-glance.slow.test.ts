@@ -119,7 +119,15 @@ it('wraps sentences on a terminal, but not in a pipe', async () => {
   landscape = await after(inPlace({}, 1), failsWith('os-1', message))();
   let shown = '';
   await landscape.inplaceWith(
-    { stdout: { write: (text) => (shown += text), isTTY: true, columns: 100 } },
+    {
+      stdout: {
+        write: (text) => {
+          shown += text;
+        },
+        isTTY: true,
+        columns: 100,
+      },
+    },
     'status',
   );
   expect(shown.split('\n').filter(({ length }) => length > 100)).toEqual([]);

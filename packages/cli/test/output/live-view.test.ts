@@ -3,7 +3,10 @@ import { createLiveView } from '../../src/output/live-view.js';
 
 function play(isTTY: boolean): string {
   let text = '';
-  const view = createLiveView({ write: (part) => (text += part), isTTY, columns: 16, rows: 3 });
+  const write = (part: string): void => {
+    text += part;
+  };
+  const view = createLiveView({ write, isTTY, columns: 16, rows: 3 });
   view.update('a line that is too long\nb\nc\n');
   view.update('done\u0007');
   view.update('done\u0007');
@@ -21,7 +24,9 @@ describe('a live view', () => {
   it('lets the terminal wrap a command, and erases all its rows', () => {
     let text = '';
     const view = createLiveView({
-      write: (part) => (text += part),
+      write: (part) => {
+        text += part;
+      },
       isTTY: true,
       columns: 16,
       rows: 4,

@@ -14,7 +14,10 @@ describe('progress', () => {
       const read = async (report: (line: () => string) => void): Promise<void> => {
         for (; time < duration; time += 1) report(() => `after ${time}`);
       };
-      await withProgress({ isTTY, write: (part) => (text += part) }, read, () => time);
+      const write = (part: string): void => {
+        text += part;
+      };
+      await withProgress({ isTTY, write }, read, () => time);
       expect([...text.matchAll(/after (\d+)/g)].map(([, count]) => count)).toEqual(shown);
       expect(text.split('\u001B[J').at(-1)).not.toContain('after');
     },

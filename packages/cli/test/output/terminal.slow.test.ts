@@ -78,7 +78,13 @@ async function printed(
 ): Promise<string> {
   const landscape = await situation?.();
   let text = '';
-  const stdout = { write: (part: string) => (text += part), isTTY: columns !== undefined, columns };
+  const stdout = {
+    write: (part: string) => {
+      text += part;
+    },
+    isTTY: columns !== undefined,
+    columns,
+  };
   const stdin = Object.assign(textInput('n\n'), { isTTY: true });
   const env = { KUBECONFIG: landscape?.kubeconfig };
   await withFixtures(typed.split(' '), {

@@ -68,7 +68,12 @@ describe('status', () => {
     let text = '';
     const nodes = Array.from({ length: 101 }, (_, index) => old(`old-${index}`));
     await shown('status', [done, ...nodes], {
-      stdout: { isTTY: true, write: (part) => (text += part) },
+      stdout: {
+        isTTY: true,
+        write: (part) => {
+          text += part;
+        },
+      },
     });
     expect(belowHeadlines(text).split('\n')[1]).toBe(`  ${both}`);
   });

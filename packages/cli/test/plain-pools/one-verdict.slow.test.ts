@@ -30,8 +30,16 @@ function fileWith(name: string, ...items: readonly object[]): string {
 
 async function inplace(pool: InPlacePool, ...words: readonly string[]) {
   const printed = { stdout: '', stderr: '' };
-  const stdout = { write: (text: string) => (printed.stdout += text) };
-  const stderr = { write: (text: string) => (printed.stderr += text) };
+  const stdout = {
+    write: (text: string) => {
+      printed.stdout += text;
+    },
+  };
+  const stderr = {
+    write: (text: string) => {
+      printed.stderr += text;
+    },
+  };
   await run([...words, '-f', fileWith('new.json', pool, node)], { stdout, stderr, env: {} });
   return printed;
 }

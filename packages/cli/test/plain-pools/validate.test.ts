@@ -11,7 +11,11 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 async function inplace(...args: string[]) {
   let text = '';
-  const output = { write: (part: string) => (text += part) };
+  const output = {
+    write: (part: string) => {
+      text += part;
+    },
+  };
   return { code: await run(args, { stdout: output, stderr: output, env: {} }), text };
 }
 

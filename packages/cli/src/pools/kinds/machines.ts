@@ -137,6 +137,7 @@ function reportOf(
     detail: 'some objects cannot be read',
     help: 'fix what -o yaml lists under "unreadable"',
   };
+  const leaseDoubt = !isAuto && objects.areLeasesHidden === true ? hiddenLease : undefined;
   return {
     moreData: (node) =>
       node === undefined && conducted?.limit !== undefined
@@ -150,12 +151,7 @@ function reportOf(
       report,
       isAuto ? `${limit} (maxUnavailable ${maxUnavailable}, surge ${surge})` : limit,
     ),
-    doubt:
-      report.unreadable.length > 0
-        ? unreadable
-        : !isAuto && objects.areLeasesHidden === true
-          ? hiddenLease
-          : undefined,
+    doubt: report.unreadable.length > 0 ? unreadable : leaseDoubt,
     absence: report.leader === 'nobody' ? nobodyLeads : undefined,
     unseenProgram: !isAuto && isBeingRolled(objects, name) ? 'roll' : undefined,
     cells: { MACHINE: ({ machine }) => machine },
