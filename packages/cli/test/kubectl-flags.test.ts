@@ -65,7 +65,7 @@ const seen = async (words: readonly string[], environment?: string): Promise<rea
   return stdout.split('\n').filter((line) => line !== '');
 };
 
-describe("§10.2 kubectl's flags", () => {
+describe("kubectl's flags", () => {
   it.each<readonly [string, readonly string[], string | undefined, readonly string[]]>([
     ['the current context', ['--kubeconfig', '@both'], undefined, ['node/here-1']],
     [

@@ -30,7 +30,7 @@ const one = {
   resourceslices: 1,
 };
 
-describe('§10.6 a cluster with more objects than a page has', () => {
+describe('a cluster with more objects than a page has', () => {
   beforeEach(() => {
     for (let index = 0; index < 1001; index++) {
       landscape.cluster.store.put(resources.nodes, {
@@ -72,7 +72,7 @@ describe('§10.6 a cluster with more objects than a page has', () => {
   });
 });
 
-describe('§10.6 a watch that ends', () => {
+describe('a watch that ends', () => {
   it('goes on from where it was: what changed meanwhile is shown, and nothing is listed again', async () => {
     const lists = countLists();
     landscape.cluster.faults.add({

@@ -38,45 +38,42 @@ const tableOf = (text: string): readonly string[] =>
 const columns = (titles: string): readonly number[] =>
   [...titles.matchAll(/\S+/g)].map(({ index }) => index);
 
-describe.each(['status', 'plan', 'simulate', 'features', 'lint'])(
-  '§10.3 the output of %s',
-  (command) => {
-    it.each(['table', 'wide'])(
-      'in the %s format has aligned columns under titles of one word, three blanks apart, and no empty cell',
-      async (format) => {
-        const [titles = '', ...rows] = tableOf(await printed(command, format));
-        expect(titles).toMatch(/^[A-Z-]+( {3,}[A-Z-]+)+$/);
-        expect(rows.length).toBeGreaterThan(0);
-        for (const row of rows) {
-          const [, ...inner] = columns(titles);
-          for (const start of inner) {
-            expect([row.slice(start - 3, start), row.charAt(start)]).toEqual([
-              '   ',
-              expect.stringMatching(/\S/),
-            ]);
-          }
+describe.each(['status', 'plan', 'simulate', 'features', 'lint'])('the output of %s', (command) => {
+  it.each(['table', 'wide'])(
+    'in the %s format has aligned columns under titles of one word, three blanks apart, and no empty cell',
+    async (format) => {
+      const [titles = '', ...rows] = tableOf(await printed(command, format));
+      expect(titles).toMatch(/^[A-Z-]+( {3,}[A-Z-]+)+$/);
+      expect(rows.length).toBeGreaterThan(0);
+      for (const row of rows) {
+        const [, ...inner] = columns(titles);
+        for (const start of inner) {
+          expect([row.slice(start - 3, start), row.charAt(start)]).toEqual([
+            '   ',
+            expect.stringMatching(/\S/),
+          ]);
         }
-      },
-    );
+      }
+    },
+  );
 
-    it('has more columns in the wide table, and none less', async () => {
-      const [narrow, wide] = [
-        tableOf(await printed(command, 'table')),
-        tableOf(await printed(command, 'wide')),
-      ].map(([titles]) => titles?.split(/ +/));
-      expect(wide).toEqual(expect.arrayContaining(narrow ?? []));
-    });
+  it('has more columns in the wide table, and none less', async () => {
+    const [narrow, wide] = [
+      tableOf(await printed(command, 'table')),
+      tableOf(await printed(command, 'wide')),
+    ].map(([titles]) => titles?.split(/ +/));
+    expect(wide).toEqual(expect.arrayContaining(narrow ?? []));
+  });
 
-    it('is one object, the same in JSON and YAML', async () => {
-      const json = await printed(command, 'json');
-      const yaml = await printed(command, 'yaml');
-      const value: unknown = JSON.parse(json);
-      expect(value).toEqual(expect.any(Object));
-      expect(value).not.toEqual({});
-      expect(Array.isArray(value)).toBe(false);
-      expect(parse(yaml)).toEqual(value);
-      expect(yaml).toMatch(/^[a-z]\w*:/);
-      expect(json).toBe(`${JSON.stringify(value, undefined, 2)}\n`);
-    });
-  },
-);
+  it('is one object, the same in JSON and YAML', async () => {
+    const json = await printed(command, 'json');
+    const yaml = await printed(command, 'yaml');
+    const value: unknown = JSON.parse(json);
+    expect(value).toEqual(expect.any(Object));
+    expect(value).not.toEqual({});
+    expect(Array.isArray(value)).toBe(false);
+    expect(parse(yaml)).toEqual(value);
+    expect(yaml).toMatch(/^[a-z]\w*:/);
+    expect(json).toBe(`${JSON.stringify(value, undefined, 2)}\n`);
+  });
+});

@@ -37,7 +37,7 @@ const told = (work: Promise<void>): Promise<string> =>
     (error: unknown) => describeProblem(explainFailure(error)),
   );
 
-describe('§10.7 before a command writes', () => {
+describe('before a command writes', () => {
   it('it is asked once whether the person may write nodes, however many there are', async () => {
     const { asked, cluster } = clusterThatAllowsNodes();
     const patch = { body: {}, subresource: undefined } as never;
