@@ -34,7 +34,9 @@ export function limitConnections(server: Server, maximum = mostConnections()): (
     open.get(peer)?.socket.destroy();
     if (open.size >= maximum) makeRoom();
     open.set(peer, { socket, requests: 0 });
-    socket.once('close', () => open.get(peer)?.socket === socket && open.delete(peer));
+    socket.once('close', () => {
+      if (open.get(peer)?.socket === socket) open.delete(peer);
+    });
   });
   server.prependListener('request', ({ socket }: IncomingMessage, response: ServerResponse) => {
     const peer = peerOf(socket);

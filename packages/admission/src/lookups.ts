@@ -39,6 +39,15 @@ type Objects = ReadonlyMap<string, KubeObject>;
 /** Any other key cannot exist, and must not get into a path or a selector. */
 const keyPattern = /^(?:([a-z0-9-]{1,63})\/)?([\w.-]{1,253})$/;
 
+/** The list options that select the objects of a key. Undefined if the key is invalid. */
+function selectByKey(key: Key): object | undefined {
+  if (key === all) return {};
+  const match = keyPattern.exec(key);
+  if (match === null) return undefined;
+  const [, namespace, name] = match;
+  return { namespace, fieldSelector: `metadata.name=${name}` };
+}
+
 const tooManyReads = new Error('too many reads are in progress');
 
 /** Tenants see this, so it leaves out the server's message, which names our account. */
@@ -78,15 +87,12 @@ function createLiveReads(
     }
   };
   return async (name, key) => {
-    const [isValid, namespace, objectName] = key === all ? [true] : (keyPattern.exec(key) ?? []);
-    if (!isValid) return new Map();
+    const selection = selectByKey(key);
+    if (selection === undefined) return new Map();
     const id = `${name} ${key === all ? '' : key}`;
     if (!running.has(id)) {
       if (running.size >= maximumReads) throw tooManyReads;
-      const reading = read(
-        name,
-        key === all ? {} : { namespace, fieldSelector: `metadata.name=${objectName}` },
-      );
+      const reading = read(name, selection);
       running.set(
         id,
         reading.finally(() => running.delete(id)),

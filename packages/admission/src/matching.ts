@@ -58,7 +58,8 @@ export function asksForNothing(
   question: GardenerQuestion,
   { operation, object, oldObject }: AdmissionRequest,
 ): boolean {
-  const [after, before] = [object, oldObject] as readonly (Stored | null | undefined)[];
+  const after = object as Stored | null | undefined;
+  const before = oldObject as Stored | null | undefined;
   if (operation !== 'UPDATE' || !after?.spec || !isDeepStrictEqual(after.spec, before?.spec)) {
     return false;
   }
@@ -69,10 +70,9 @@ export function asksForNothing(
 }
 
 function gardenerMatching(question: GardenerQuestion): Matching {
-  const [group, version] =
-    question === 'machinedeployments'
-      ? ['machine.sapcloud.io', 'v1alpha1']
-      : ['core.gardener.cloud', 'v1beta1'];
+  const isMachineApi = question === 'machinedeployments';
+  const group = isMachineApi ? 'machine.sapcloud.io' : 'core.gardener.cloud';
+  const version = isMachineApi ? 'v1alpha1' : 'v1beta1';
   const isSet = (object: string, name: string) =>
     `has(${object}.metadata.annotations) && '${name}' in ${object}.metadata.annotations`;
   const listIn = (object: string, name: string) =>

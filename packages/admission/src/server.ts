@@ -192,7 +192,9 @@ async function serve(
     // A keep-alive connection would delay the shutdown.
     ...(isUnread || isStopping() ? { connection: 'close' } : {}),
   });
-  response.end(text, () => isUnread && request.destroy());
+  response.end(text, () => {
+    if (isUnread) request.destroy();
+  });
 }
 
 interface Written {

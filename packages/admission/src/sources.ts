@@ -146,5 +146,7 @@ const lookMilliseconds = 2000;
 
 const refusalIn = (error: unknown): Reading | undefined => {
   if (!isKubeError(error)) return undefined;
-  return error.code === 404 ? 'absent' : error.code === 403 ? 'forbidden' : undefined;
+  if (error.code === 404) return 'absent';
+  if (error.code === 403) return 'forbidden';
+  return undefined;
 };

@@ -27,11 +27,9 @@ const clock = {
   startTimer: (_: number, callback: () => void) => systemClock.startTimer(5, callback),
 };
 
-let [cluster, client, stopping] = [] as unknown as [
-  TestCluster,
-  Awaited<ReturnType<typeof createKubeClient>>,
-  AbortController,
-];
+let cluster: TestCluster;
+let client: Awaited<ReturnType<typeof createKubeClient>>;
+let stopping: AbortController;
 beforeEach(async () => {
   cluster = await startTestCluster();
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'test' });
@@ -72,9 +70,9 @@ it('adds its certificate again if the registration is replaced', async () => {
   await client.create<KubeObject>(kind, registration);
   const pair = await startPod();
   const restored = new Promise<void>((resolve) =>
-    cluster.onWrite(
-      ({ after }) => void (JSON.stringify(after ?? '').includes('caBundle') && resolve()),
-    ),
+    cluster.onWrite(({ after }) => {
+      if (JSON.stringify(after ?? '').includes('caBundle')) resolve();
+    }),
   );
   cluster.store.put(kind, registration);
   await restored;

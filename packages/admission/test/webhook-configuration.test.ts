@@ -27,7 +27,8 @@ let key = '';
 beforeAll(async () => {
   const directory = await mkdtemp(join(tmpdir(), 'admission-'));
   const { pem, keyFile } = await writeCertificate(directory);
-  [authority, key] = [pem, await readFile(keyFile, 'utf8')];
+  key = await readFile(keyFile, 'utf8');
+  authority = pem;
   await rm(directory, { recursive: true });
 });
 

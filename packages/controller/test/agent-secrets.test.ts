@@ -7,7 +7,8 @@ import { createAgentSecrets } from '../src/machines/agent-secrets.js';
 type Look = readonly [second: number, answer: string | number];
 
 async function lookAt(looks: readonly Look[]) {
-  let [second, answer]: Look = [0, 404];
+  let second = 0;
+  let answer: string | number = 404;
   const get = async () => {
     if (typeof answer === 'number') {
       throw new KubeError({ code: answer, reason: 'InternalError', message: 'not now' });

@@ -105,7 +105,9 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
       time.runUntil(condition, { limitMilliseconds: 3_600_000 }),
     wait(minutes: number): Promise<void> {
       let isOver = false;
-      clock.startTimer(minutes * 60_000, () => (isOver = true));
+      clock.startTimer(minutes * 60_000, () => {
+        isOver = true;
+      });
       return pool.until(() => isOver);
     },
     /** The same, but nothing happens before the last minute, which is much cheaper. */
@@ -192,7 +194,9 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
           runInPlacePools({ clock, recorder, metrics, client, namespace, log }, signal),
       }
         [program]()
-        .catch((error: unknown) => (pool.error = error));
+        .catch((error: unknown) => {
+          pool.error = error;
+        });
       end = async () => {
         stopping.abort();
         await running;

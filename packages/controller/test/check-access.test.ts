@@ -39,8 +39,9 @@ async function check(
 ) {
   const warned: unknown[] = [];
   const log = {
-    warn: ({ clusterOf }: object & { readonly clusterOf?: string }) =>
-      void (clusterOf && warned.push(clusterOf)),
+    warn: ({ clusterOf }: object & { readonly clusterOf?: string }) => {
+      if (clusterOf) warned.push(clusterOf);
+    },
   };
   const told = checkAccess({
     control,

@@ -109,7 +109,8 @@ describe('an outage', () => {
       if (resource.plural !== 'pods' || options?.fieldSelector !== undefined) {
         return pool.client.list(resource, options);
       }
-      if ((requests += 1) % 2 === 0) {
+      requests += 1;
+      if (requests % 2 === 0) {
         throw new KubeError({ code: 429, reason: 'TooManyRequests', message: 'slow down' });
       }
       const page = await pool.client.list<never>(resource);
@@ -131,9 +132,9 @@ describe('an outage', () => {
 
 describe('a node that cannot be written to', () => {
   const restless = (name: string): (() => void) =>
-    pool.cluster.onRequest(
-      (request) => void (request.verb === 'patch' && request.name === name && pool.touch(name)),
-    );
+    pool.cluster.onRequest((request) => {
+      if (request.verb === 'patch' && request.name === name) pool.touch(name);
+    });
   const denied = (name: string): (() => void) => {
     const report = (): void => {
       pool.clock.startTimer(minutes(5), () => [pool.touch(name), report()]);
@@ -183,10 +184,9 @@ describe('a node that cannot be written to', () => {
 
   it('keeps the alert on failing requests firing, whose range is 15 minutes', async () => {
     const attempts: number[] = [];
-    pool.cluster.onRequest(
-      ({ verb, name }) =>
-        void (verb === 'patch' && name === 'a' && attempts.push(pool.clock.now())),
-    );
+    pool.cluster.onRequest(({ verb, name }) => {
+      if (verb === 'patch' && name === 'a') attempts.push(pool.clock.now());
+    });
     denied('a');
     await pool.start();
     await pool.wait(minutes(55));

@@ -32,7 +32,9 @@ describe.each(['client', 'server'] as const)('a dry run on the %s', (dryRun) => 
   ])('ends with a plan and stores nothing if the cluster %s', async (_, resource, code) => {
     pool.cluster.faults.add({ match: { resource }, effect: { type: 'error', code } });
     let writes = 0;
-    pool.cluster.onWrite(() => (writes += 1));
+    pool.cluster.onWrite(() => {
+      writes += 1;
+    });
     const plan = await runConductor(
       { target: pool.client, pool: 'gpu', dryRun },
       new AbortController().signal,
@@ -228,9 +230,9 @@ describe('the cost follows the pool', () => {
     await pool.start();
     await pool.wait(5000);
     const requests: string[] = [];
-    pool.cluster.onRequest(
-      ({ verb, resource }) => void (resource === 'nodes' && requests.push(verb)),
-    );
+    pool.cluster.onRequest(({ verb, resource }) => {
+      if (resource === 'nodes') requests.push(verb);
+    });
     pool.put('a', {}, 'UpdateSuccessful');
     await pool.wait(50_000);
     expect(requests.sort().join(' ')).toMatch(/^(list ){2,4}patch patch$/);

@@ -47,7 +47,8 @@ it.each([
 ])(
   'a controller %s takes one of three control plane nodes in two pools away at a time',
   async (_, lifetime) => {
-    const { time, cluster, client, ...world } = (pool = await startTwoPools());
+    pool = await startTwoPools();
+    const { time, cluster, client, ...world } = pool;
     const start = () => world.startController(undefined, { policy: { maxUnavailable: '100%' } });
     let controller = start();
     await time.runUntil(

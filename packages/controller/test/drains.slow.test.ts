@@ -4,7 +4,10 @@ import { type Fleet, type FleetOptions, startFleet } from './fleet.js';
 
 let fleet: Fleet;
 afterEach(() => fleet.stop());
-const start = async (options: FleetOptions): Promise<Fleet> => (fleet = await startFleet(options));
+const start = async (options: FleetOptions): Promise<Fleet> => {
+  fleet = await startFleet(options);
+  return fleet;
+};
 
 const nodes = ['node-0', 'node-1', 'node-2'];
 const isUp = ({ metadata, status }: Pod): boolean =>

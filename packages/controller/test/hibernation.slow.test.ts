@@ -84,7 +84,9 @@ async function startShoot() {
   /** Lets time pass until the condition holds, but for no longer than these seconds. */
   const within = async (seconds: number, condition = () => false): Promise<void> => {
     let isOver = false;
-    time.clock.startTimer(seconds * 1000, () => (isOver = true));
+    time.clock.startTimer(seconds * 1000, () => {
+      isOver = true;
+    });
     await time.runUntil(() => isOver || condition());
   };
   const finish = async (): Promise<void> => {

@@ -65,9 +65,10 @@ export async function startManualPool(names: readonly string[]) {
     /** Changes a node in a way that no plan reads. */
     touch(name: string): void {
       const node = cluster.store.get(resources.nodes, { name });
+      touches += 1;
       cluster.store.put(resources.nodes, {
         ...node,
-        metadata: { ...node?.metadata, annotations: { touches: String((touches += 1)) } },
+        metadata: { ...node?.metadata, annotations: { touches: String(touches) } },
       });
     },
     onSelected: (name: string): unknown =>
@@ -83,7 +84,9 @@ export async function startManualPool(names: readonly string[]) {
       time.runUntil(condition, { limitMilliseconds: 3_600_000 }),
     wait(milliseconds: number): Promise<void> {
       let isOver = false;
-      clock.startTimer(milliseconds, () => (isOver = true));
+      clock.startTimer(milliseconds, () => {
+        isOver = true;
+      });
       return pool.until(() => isOver);
     },
     /** Resolves once the caches are filled, which takes real time. */
@@ -112,8 +115,12 @@ export async function startManualPool(names: readonly string[]) {
         ...more,
       };
       running = runConductor(options, stopping.signal).then(
-        (plan) => (pool.end = plan?.state),
-        (error: unknown) => (pool.end = error),
+        (plan) => {
+          pool.end = plan?.state;
+        },
+        (error: unknown) => {
+          pool.end = error;
+        },
       );
       while (cluster.watches.count < 5) await setTimeout(5);
     },

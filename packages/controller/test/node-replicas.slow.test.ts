@@ -85,7 +85,9 @@ afterEach(async () => {
 /** Lets time pass until the condition holds, for at most so many minutes. */
 async function until(condition: () => unknown, minutes = 90): Promise<void> {
   let isOver = false;
-  const timer = time.clock.startTimer(minutes * minute, () => (isOver = true));
+  const timer = time.clock.startTimer(minutes * minute, () => {
+    isOver = true;
+  });
   await time.runUntil(() => isOver || Boolean(condition()));
   timer.cancel();
 }
@@ -155,9 +157,9 @@ async function start(name: string, replica: Replica = {}) {
     },
     ...more,
   };
-  const running = runNodeRollout(options, stopping.signal).catch(
-    (error: unknown) => (seen.error = error),
-  );
+  const running = runNodeRollout(options, stopping.signal).catch((error: unknown) => {
+    seen.error = error;
+  });
   let stopped: Promise<unknown> | undefined;
   const stop = () => {
     stopping.abort();

@@ -91,7 +91,8 @@ function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = cli
       stop: async () => undefined,
     },
     onApplied: (plan) => {
-      seen.plan = lastPlan = plan;
+      lastPlan = plan;
+      seen.plan = plan;
     },
     onWarning: (text) => {
       seen.warnings.push(text);
@@ -99,8 +100,12 @@ function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = cli
     ...more,
   };
   const running = runNodeRollout(options, stopping.signal).then(
-    (plan) => (seen.end = plan?.isComplete),
-    (error: unknown) => (seen.end = error),
+    (plan) => {
+      seen.end = plan?.isComplete;
+    },
+    (error: unknown) => {
+      seen.end = error;
+    },
   );
   const replica = Object.assign(seen, {
     stop: () => {
@@ -200,7 +205,8 @@ it.each([
   for (let finished = 0; finished < 3 && performance.now() < end;) {
     let isApplied = false;
     const onApplied = ({ isComplete }: NodesPlan): void => {
-      [isApplied, finished] = [true, finished + Number(isComplete)];
+      isApplied = true;
+      finished += Number(isComplete);
       void rollout.stop();
     };
     const rollout = start({ policy, onApplied });

@@ -120,7 +120,10 @@ it('two replicas call it once for each node, amid heartbeats and lost answers, a
   beatEverySecond();
   // The clock waits for requests, so only these fall between a read and its write.
   let requests = 0;
-  cluster.onRequest(() => void ((requests += 1) % 7 === 0 && beat()));
+  cluster.onRequest(() => {
+    requests += 1;
+    if (requests % 7 === 0) beat();
+  });
   const update: Update = async (found) => {
     await seconds(nameOf(found) === 'a' ? 30 : 0);
     cluster.faults.add({
@@ -202,7 +205,8 @@ it('a new target waits for the call that has timed out, whichever replica makes 
   let atOnce = 0;
   let most = 0;
   const update: Update = async (found, version) => {
-    most = Math.max(most, (atOnce += 1));
+    atOnce += 1;
+    most = Math.max(most, atOnce);
     if (version === 'v2') {
       while (decodeNode(node(nameOf(found))).marks.claim?.target !== 'v3') await seconds(1);
       await seconds(15);

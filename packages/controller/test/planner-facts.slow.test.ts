@@ -52,7 +52,8 @@ async function prepare(
   };
   renew(['a', 'b', 'c', ...silent]);
   for (const name of silent) putOutsider(name);
-  const counts = (lists = { leases: 0, resourceslices: 0 });
+  const counts = { leases: 0, resourceslices: 0 };
+  lists = counts;
   pool.cluster.onRequest(({ verb, resource }) => {
     if (verb === 'list' && (resource === 'leases' || resource === 'resourceslices')) {
       counts[resource] += 1;

@@ -60,7 +60,9 @@ describe('beside machine-controller-manager', () => {
       },
     } as never);
     let writes = 0;
-    cluster.onWrite(() => (writes += 1));
+    cluster.onWrite(() => {
+      writes += 1;
+    });
     const renewed = cluster.onRequest(() => {
       cluster.store.put(
         resources.leases,

@@ -61,7 +61,11 @@ describe('the controller and one automatic pool', () => {
     const failures: unknown[] = [];
     world.startController(
       {},
-      { onReconciled: ({ error }) => void (error !== undefined && failures.push(error)) },
+      {
+        onReconciled: ({ error }) => {
+          if (error !== undefined) failures.push(error);
+        },
+      },
     );
     const hasFailed = (): boolean => failures.length > 0;
     await world.until(() => world.deployment().status?.availableReplicas === 3 || hasFailed());

@@ -199,7 +199,9 @@ export async function startVirtualPool({
     patchDeployment,
     wait: async (milliseconds) => {
       let isOver = false;
-      time.clock.startTimer(milliseconds, () => (isOver = true));
+      time.clock.startTimer(milliseconds, () => {
+        isOver = true;
+      });
       await time.runUntil(() => isOver);
     },
     useClass: (name) => patchDeployment({ spec: { template: { spec: { class: { name } } } } }),

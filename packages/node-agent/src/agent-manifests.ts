@@ -48,18 +48,19 @@ const format = defineConfig<AgentManifestOptions>(
     heartbeat: configTypes.boolean('Whether agents may write Leases in kube-system.'),
     inPlacePools: installerSchema,
   }),
-  ({ pools = [], secrets = [], heartbeat, inPlacePools }) =>
-    inPlacePools !== undefined
-      ? [...installerProblems(inPlacePools), ...withoutEffect({ pools, secrets, heartbeat })]
-      : [pools, secrets].flat().length > 0
-        ? []
-        : [
-            {
-              path: 'pools',
-              detail: 'is required',
-              help: 'list the worker pools that run this agent, so that it may read their Secrets',
-            },
-          ],
+  ({ pools = [], secrets = [], heartbeat, inPlacePools }) => {
+    if (inPlacePools !== undefined) {
+      return [...installerProblems(inPlacePools), ...withoutEffect({ pools, secrets, heartbeat })];
+    }
+    if ([pools, secrets].flat().length > 0) return [];
+    return [
+      {
+        path: 'pools',
+        detail: 'is required',
+        help: 'list the worker pools that run this agent, so that it may read their Secrets',
+      },
+    ];
+  },
 );
 
 /**

@@ -31,6 +31,9 @@ const keptOutputCharacters = 2000;
 /** A busy process may notice an answer a little after its time is up. */
 const slackMilliseconds = 2000;
 
+const describeFailure = (error: unknown): string =>
+  error instanceof CallFailure ? error.message : `could not be made${codeOf(error)}`;
+
 /** Makes one call. It never rejects, and ends at the call's timeout or when the signal aborts. */
 export async function makeCall(
   call: PoolCall,
@@ -67,11 +70,7 @@ export async function makeCall(
     const stopped = signal.aborted
       ? 'was cancelled'
       : `timed out after ${durationText(call.timeoutMilliseconds)}`;
-    const detail = limit.signal.aborted
-      ? stopped
-      : error instanceof CallFailure
-        ? error.message
-        : `could not be made${codeOf(error)}`;
+    const detail = limit.signal.aborted ? stopped : describeFailure(error);
     const { retryAfterMilliseconds } = error instanceof CallFailure ? error : {};
     return {
       isOk: false,

@@ -135,7 +135,8 @@ async function bodyOf(response: AsyncIterable<Buffer>): Promise<Buffer> {
   let bytes = 0;
   try {
     for await (const chunk of response) {
-      if ((bytes += chunk.length) > largestBodyBytes) break;
+      bytes += chunk.length;
+      if (bytes > largestBodyBytes) break;
       chunks.push(chunk);
     }
   } catch (error) {

@@ -117,7 +117,8 @@ export function createCallRunner({
     const isHook = call.kind === 'hook';
     entry.answer = { isOk, detail, at };
     const backoff = Math.min(longestBackoffMilliseconds, repeatMilliseconds * 2 ** entry.failures);
-    entry.dueAt = now + (!isHook ? repeatMilliseconds : isOk ? Infinity : backoff);
+    const hookDelay = isOk ? Infinity : backoff;
+    entry.dueAt = now + (isHook ? hookDelay : repeatMilliseconds);
     entry.failures = isOk ? 0 : entry.failures + 1;
     const isNews = isHook || (isOk ? last?.isOk === false : last?.detail !== detail);
     if (isHook || isListed(entry)) onAnswer(call, entry.answer, { isNews, output });

@@ -20,20 +20,21 @@ const endings = {
   cancelled: 'was cancelled',
 } as const;
 
+function describeProgress(when: PoolCall['when'], outcome: PoolCall['outcome']): string {
+  if (when === 'before') return 'is about to start';
+  return outcome === undefined ? 'has ended' : endings[outcome];
+}
+
+function describeOtherNodes(count: PoolCall['othersAway']): string {
+  if (count === 0) return 'No other node is';
+  if (count === 1) return '1 other node is';
+  return `${count} other nodes are`;
+}
+
 function textOf({ when, pool, node, target, othersAway, outcome, cause }: PoolCall): string {
   if (cause !== undefined) return `Pool ${pool} needs manual action: ${cause}.`;
-  const news =
-    when === 'before'
-      ? 'is about to start'
-      : outcome === undefined
-        ? 'has ended'
-        : endings[outcome];
-  const others =
-    othersAway === 0
-      ? 'No other node is'
-      : othersAway === 1
-        ? '1 other node is'
-        : `${othersAway} other nodes are`;
+  const news = describeProgress(when, outcome);
+  const others = describeOtherNodes(othersAway);
   return `The update of node ${node} in pool ${pool}${target ? ` to ${target}` : ''} ${news}. ${others} out of service.`;
 }
 

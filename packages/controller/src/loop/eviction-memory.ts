@@ -72,8 +72,14 @@ interface Answer {
 
 const notPassedOn = 'the eviction was answered with 404; a proxy may not be passing it on';
 
+function readMessage(result: EvictionOutcome): string {
+  if ('error' in result) return result.error.message;
+  if ('message' in result) return result.message ?? '';
+  return '';
+}
+
 export function answerOf(result: EvictionOutcome): Answer {
-  const { message = '' } = 'error' in result ? result.error : 'message' in result ? result : {};
+  const message = readMessage(result);
   // A webhook that migrates the pod itself must not be asked too often.
   if (isDenial(message)) {
     const outcome =

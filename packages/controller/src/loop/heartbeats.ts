@@ -86,9 +86,10 @@ export function createHeartbeatReader(
       // The wall clock also runs while a laptop sleeps.
       const age = clock.now() - readAt;
       if (age < 0 || age >= lifetime) {
-        await (reading ??= list(signal).finally(() => {
+        reading ??= list(signal).finally(() => {
           reading = undefined;
-        }));
+        });
+        await reading;
       }
       return heartbeats;
     },

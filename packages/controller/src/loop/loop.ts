@@ -257,7 +257,10 @@ export function createLoop(options: LoopOptions): Loop {
     }
   }
 
-  const addCache: Loop['addCache'] = (name, plural, cache) =>
-    (informers[name] = writtenTo[plural] = cache);
+  const addCache: Loop['addCache'] = (name, plural, cache) => {
+    writtenTo[plural] = cache;
+    informers[name] = cache;
+    return cache;
+  };
   return { target, log, clock, caches, enqueue, takeChange, onWatchFailure, addCache, run };
 }

@@ -154,7 +154,10 @@ export function createReconciler(
           })
         : error;
     });
-    if (refusal === undefined) return void (isCounted && faulty.written(decision, writes));
+    if (refusal === undefined) {
+      if (isCounted) faulty.written(decision, writes);
+      return undefined;
+    }
     log[refusal.isOvertaken ? 'debug' : 'warn'](
       { pool, decision, subject, refusal: refusal.why },
       'Decision refused',
@@ -244,17 +247,16 @@ export function createReconciler(
     // Steps that are left need this reconciler's backoff.
     if (plan.view === 'gone' && steps.length === 0) around.onGone();
 
-    const { applied, refusals, isStored } = await apply(
-      steps,
-      skipped,
-      signal,
-      () => view && events.planned(view, steps),
-    );
+    const { applied, refusals, isStored } = await apply(steps, skipped, signal, () => {
+      if (view) events.planned(view, steps);
+    });
     const due = isStored ? plan.calls?.() : undefined;
     if (due !== undefined) calls.follow(pool, due, facts().answers);
     const asked = await plan.end({ applied, isRefused: refusals.length > 0 });
     if (refusals.length > 0) {
-      return { againAfterMilliseconds: refusalBackoff(refusals, refusedRounds++) };
+      const backoff = refusalBackoff(refusals, refusedRounds);
+      refusedRounds += 1;
+      return { againAfterMilliseconds: backoff };
     }
     refusedRounds = 0;
     const nextRead = plan.work && work && around.heartbeats.requeueAfter(work);

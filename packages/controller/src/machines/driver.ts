@@ -245,9 +245,10 @@ function subjectOf(
   { deployments, machineSets, machines }: PoolSnapshot,
 ): KubeObject | undefined {
   const [kind, name] = subject.split('/');
-  const objects: readonly KubeObject[] =
-    kind === 'Machine' ? machines : kind === 'MachineSet' ? machineSets : deployments;
-  return objects.find((object) => nameOf(object) === name);
+  const hasName = (object: KubeObject): boolean => nameOf(object) === name;
+  if (kind === 'Machine') return machines.find(hasName);
+  if (kind === 'MachineSet') return machineSets.find(hasName);
+  return deployments.find(hasName);
 }
 
 const viewOf = (

@@ -125,7 +125,8 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     const lease = `the Lease ${write.object.namespace}/${write.object.name}`;
     if (isOvertaken) {
       const why = `${lease} changes faster than it can be written to`;
-      if ((conflicts += 1) > toleratedConflicts) {
+      conflicts += 1;
+      if (conflicts > toleratedConflicts) {
         waitOut(error, `${why}; stop what keeps rewriting it`, why);
       }
       return;

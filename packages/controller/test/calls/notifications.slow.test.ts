@@ -2,7 +2,8 @@ import { afterEach, describe, expect, it } from '@jest/globals';
 import { type AnyPool, eventsOf, programs, startAnyPool } from '../any-program.js';
 import { type Endpoint, type Respond, startEndpoint } from './endpoint.js';
 
-let [pool, chat] = [] as unknown as [AnyPool, Endpoint];
+let pool: AnyPool;
+let chat: Endpoint;
 afterEach(() => chat.stop().then(pool.stop));
 
 async function start(program: (typeof programs)[number], respond?: Respond): Promise<void> {

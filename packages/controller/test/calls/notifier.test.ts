@@ -41,12 +41,10 @@ function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = fal
       await sleep(clock, 1_800_000, signal);
       return { isOk: false, detail: 'was cancelled' };
     }
-    notifier.send(
-      chat,
-      make,
-      ({ isOk, detail }) =>
-        void (isOk ? seen.delivered.push(text) : seen.lost.push(`${text} ${detail}`)),
-    );
+    notifier.send(chat, make, ({ isOk, detail }) => {
+      if (isOk) seen.delivered.push(text);
+      else seen.lost.push(`${text} ${detail}`);
+    });
   }
 
   return {

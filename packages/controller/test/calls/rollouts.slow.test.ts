@@ -157,15 +157,18 @@ describe('a controller', () => {
       });
     const control = {
       ...pool.client,
-      patch: ((resource, object, patch, options) =>
-        JSON.stringify(patch.body).includes('chat') && (refusals += 1) <= 3
+      patch: ((resource, object, patch, options) => {
+        const mentionsHook = JSON.stringify(patch.body).includes('chat');
+        if (mentionsHook) refusals += 1;
+        return mentionsHook && refusals <= 3
           ? pool.client.patch(
               resource,
               object,
               { type: 'merge', body: { metadata: { resourceVersion: '1' } } },
               options,
             )
-          : pool.client.patch(resource, object, patch, options)) as VirtualPool['client']['patch'],
+          : pool.client.patch(resource, object, patch, options);
+      }) as VirtualPool['client']['patch'],
     };
     const stopping = new AbortController();
     const lost = new AbortController();
@@ -202,10 +205,10 @@ describe('a pool without Machines', () => {
   it('is not finished by a conductor before the last hook has succeeded', async () => {
     const answers: string[] = [];
     const finish = pool.onSelected;
-    pool.onSelected = (name) => [
-      (statuses['/hidden-hook'] = name === 'b' ? 500 : 200),
-      finish(name),
-    ];
+    pool.onSelected = (name) => {
+      statuses['/hidden-hook'] = name === 'b' ? 500 : 200;
+      finish(name);
+    };
     await pool.start({
       policy: policyOf(),
       onAnswer: ({ name, node }, { detail }) => {

@@ -23,8 +23,9 @@ function start() {
     enqueue: () => {
       seen.plansAsked += 1;
     },
-    onAnswer: ({ id }, { detail }, { isNews }) =>
-      void (isNews && seen.news.push(`${id} ${detail}`)),
+    onAnswer: ({ id }, { detail }, { isNews }) => {
+      if (isNews) seen.news.push(`${id} ${detail}`);
+    },
     make: ({ id }, signal) =>
       new Promise((resolve) => {
         signal.addEventListener('abort', () => resolve({ isOk: false, detail: 'was cancelled' }));

@@ -151,7 +151,9 @@ export async function goOnFrom(state: StoredState) {
         patch(next, { metadata: { labels: { [marks.selected]: 'true' } } });
       }
       let isOver = false;
-      time.clock.startTimer(20_000, () => (isOver = true));
+      time.clock.startTimer(20_000, () => {
+        isOver = true;
+      });
       await time.runUntil(() => isOver);
     }
   }

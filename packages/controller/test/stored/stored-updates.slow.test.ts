@@ -86,7 +86,9 @@ async function goOnFrom(state: StoredState) {
     ) {
       endEvictedPods();
       let isOver = false;
-      time.clock.startTimer(10_000, () => (isOver = true));
+      time.clock.startTimer(10_000, () => {
+        isOver = true;
+      });
       await time.runUntil(() => isOver);
     }
   }

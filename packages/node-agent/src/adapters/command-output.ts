@@ -54,6 +54,8 @@ export function createRelay(onLine: (line: string) => void) {
     }
     for (const line of lines.slice(-mostLines)) if (line.trim() !== '') onLine(line);
   }
-  return (...args: Parameters<typeof relay>): Promise<void> =>
-    (last = last.then(() => relay(...args)).catch(() => undefined));
+  return (...args: Parameters<typeof relay>): Promise<void> => {
+    last = last.then(() => relay(...args)).catch(() => undefined);
+    return last;
+  };
 }

@@ -72,8 +72,10 @@ export async function processesOf(
 export async function stopProcesses(attempt: string, session: number | undefined): Promise<void> {
   const known = new Set<string>();
   const end = performance.now() + graceMilliseconds;
+  let isFirst = true;
+  let kills = 0;
   // A process that waits for a dead disk outlasts SIGKILL.
-  for (let [isFirst, kills] = [true, 0]; kills < 10; isFirst = false) {
+  while (kills < 10) {
     const found = await processesOf(attempt, session, known);
     if (found.length === 0) return;
     for (const { identity } of found) known.add(identity);
@@ -82,6 +84,7 @@ export async function stopProcesses(attempt: string, session: number | undefined
       for (const { pid } of found) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
     }
     await sleep(pollMilliseconds);
+    isFirst = false;
   }
 }
 

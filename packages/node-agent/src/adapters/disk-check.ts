@@ -22,10 +22,12 @@ export function noRoomError(
 ): Error | undefined {
   const { blocks, bavail, files, ffree } = usage;
   // File systems without such a limit report a total of 0.
-  const lacking =
-    blocks > 0 && bavail === 0 ? 'space' : files > 0 && ffree === 0 ? 'inodes' : undefined;
-  return (
-    lacking &&
-    Object.assign(new Error(`the file system has no ${lacking} left`), { code: 'ENOSPC', path })
-  );
+  const isOutOfSpace = blocks > 0 && bavail === 0;
+  const isOutOfInodes = files > 0 && ffree === 0;
+  if (!isOutOfSpace && !isOutOfInodes) return undefined;
+  const lacking = isOutOfSpace ? 'space' : 'inodes';
+  return Object.assign(new Error(`the file system has no ${lacking} left`), {
+    code: 'ENOSPC',
+    path,
+  });
 }

@@ -16,12 +16,10 @@ const usual = [
 ];
 
 /** The default stands for all the usual places. Any other path means itself. */
-export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly string[] =>
-  inPlacePools === true && kubeconfig === kubeadmKubeconfig
-    ? usual
-    : kubeconfig === undefined
-      ? []
-      : [kubeconfig];
+export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly string[] => {
+  if (inPlacePools === true && kubeconfig === kubeadmKubeconfig) return usual;
+  return kubeconfig === undefined ? [] : [kubeconfig];
+};
 
 /**
  * The config with the path that exists on this host. Undefined if it has a `kubeconfig`, and none

@@ -96,7 +96,9 @@ describe("a node's view of its cluster", () => {
       const before = calls;
       while (calls === before) await new Promise((resolve) => setTimeout(resolve, 10));
     };
-    api.watchNode(() => (calls += 1), stop.signal);
+    api.watchNode(() => {
+      calls += 1;
+    }, stop.signal);
     await nextCall();
     cluster.store.put(resources.nodes, {
       metadata: { name: 'node-1', labels: { a: '1' } } as Node['metadata'] & object,

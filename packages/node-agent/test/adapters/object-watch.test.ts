@@ -56,8 +56,9 @@ function startWatch(
     openedAt: [] as (string | undefined)[],
     object: undefined as unknown,
   };
-  const note = (report: string): void =>
-    void ((seen.reports.at(-1) ?? 'working') !== report && seen.reports.push(report));
+  const note = (report: string): void => {
+    if ((seen.reports.at(-1) ?? 'working') !== report) seen.reports.push(report);
+  };
   const open = ({ resourceVersion, signal }: WatchOptions) => {
     seen.openedAt.push(resourceVersion);
     return server.answer((seconds) => clock.sleep(seconds * 1000, signal!));

@@ -14,9 +14,9 @@ import { createMemoryNode } from '../../src/index.js';
 const { signal } = new AbortController();
 
 it('a mirror is ready if it answers with any status', async () => {
-  const server = createServer(
-    (request, response) => void (request.url === '/silent' || response.writeHead(401).end()),
-  );
+  const server = createServer((request, response) => {
+    if (request.url !== '/silent') response.writeHead(401).end();
+  });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const address = `127.0.0.1:${(server.address() as AddressInfo).port}`;
   const urls = [`http://${address}`, `http://${address}/silent`, `https://${address}`, 'mirror'];
@@ -86,9 +86,10 @@ it('containerd is asked for its default config and its version', async () => {
 
 it("a mirror is asked through the environment's proxy", async () => {
   const asked: unknown[] = [];
-  const proxy = createServer(
-    (request, response) => void (asked.push(request.url) && response.end()),
-  );
+  const proxy = createServer((request, response) => {
+    asked.push(request.url);
+    response.end();
+  });
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   const env = { HTTP_PROXY: `127.0.0.1:${(proxy.address() as AddressInfo).port}` };
   const answer = await createRegistryProbe(createMemoryNode().ports.files, env).probe(

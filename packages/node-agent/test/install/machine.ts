@@ -96,10 +96,10 @@ export function createMachine(initial: Record<string, string> = {}) {
       restart: async () => {
         state.running = started();
       },
-      process: async () => ({
-        mainPID: state.running === state.crashing ? (state.pid += 1) : state.pid,
-        restartMilliseconds: 5000,
-      }),
+      process: async () => {
+        if (state.running === state.crashing) state.pid += 1;
+        return { mainPID: state.pid, restartMilliseconds: 5000 };
+      },
     },
     images: {
       removeMounts: idle,
@@ -129,8 +129,10 @@ export function interrupt(
   return new Promise((resolve, reject) => {
     const counted =
       <Args extends unknown[]>(change: (...args: Args) => Promise<void>) =>
-      (...args: Args): Promise<void> =>
-        (changes += 1) === at ? new Promise(() => resolve(true)) : change(...args);
+      (...args: Args): Promise<void> => {
+        changes += 1;
+        return changes === at ? new Promise(() => resolve(true)) : change(...args);
+      };
     const { disk, services } = target;
     command({
       ...target,

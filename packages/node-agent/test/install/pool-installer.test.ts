@@ -142,7 +142,12 @@ describe('a repeated install', () => {
   });
 
   it.each<[string, (machine: Machine) => unknown]>([
-    ['stopped', ({ state }) => (state.running = undefined)],
+    [
+      'stopped',
+      ({ state }) => {
+        state.running = undefined;
+      },
+    ],
     ['disabled', ({ target }) => target.disk.remove(poolService.enabled)],
     ['edited', ({ target }) => target.disk.write(poolService.unit, '[Service]', 0o644)],
   ])('repairs a unit that was %s', async (_, damage) => {

@@ -157,9 +157,9 @@ it('an idle agent makes no request but for its Lease, whatever others write to t
     settings: { timeouts: { resync: '20ms' } },
   });
   const requests: string[] = [];
-  scene.cluster.onRequest(
-    ({ verb, resource }) => void (resource === 'leases' || requests.push(`${verb} ${resource}`)),
-  );
+  scene.cluster.onRequest(({ verb, resource }) => {
+    if (resource !== 'leases') requests.push(`${verb} ${resource}`);
+  });
   const checks = (): number => scene.machine.read('checks')?.length ?? 0;
   const threeChecks = (before = checks()): Promise<void> => until(() => checks() >= before + 3);
   scene.machine.startAgent();
