@@ -9,14 +9,14 @@ import { staysBecause } from './pods.js';
 /** Only the two system classes reach this priority (kubelet, `IsCriticalPodBasedOnPriority`). */
 const criticalPriority = 2_000_000_000;
 
+const systemPriorities: ReadonlyMap<string | undefined, number> = new Map([
+  ['system-node-critical', criticalPriority + 1000],
+  ['system-cluster-critical', criticalPriority],
+]);
+
 /** The API server fills in the priority, so a pod from a manifest has only its class. */
 export const priorityOf = ({ spec }: Pod): number | undefined =>
-  spec?.priority ??
-  (spec?.priorityClassName === 'system-node-critical'
-    ? criticalPriority + 1000
-    : spec?.priorityClassName === 'system-cluster-critical'
-      ? criticalPriority
-      : undefined);
+  spec?.priority ?? systemPriorities.get(spec?.priorityClassName);
 
 export const isCritical = (pod: Pod): boolean => (priorityOf(pod) ?? 0) >= criticalPriority;
 

@@ -147,11 +147,9 @@ const startOf = ({ metadata, status }: Pod): number =>
 function titleOf({ kind, name }: JobOfPod, pods: readonly Pod[]): string {
   const owners = pods.map(controllerOf);
   const isOwned = kind === 'pod group' && owners.every((each) => each?.name === owners[0]?.name);
-  const owner = isOwned
-    ? owners[0]
-    : kind === 'training job'
-      ? owners.find((each) => each?.name === name)
-      : undefined;
+  const namedOwner =
+    kind === 'training job' ? owners.find((each) => each?.name === name) : undefined;
+  const owner = isOwned ? owners[0] : namedOwner;
   return `${owner?.kind ?? kind} ${owner?.name ?? name}`;
 }
 

@@ -44,11 +44,9 @@ function meets(
 ): boolean {
   const operator: string = requirement.operator;
   const excess: number = Number(labels[requirement.key]) - Number(requirement.values?.[0]);
-  return operator === 'Gt'
-    ? excess > 0
-    : operator === 'Lt'
-      ? excess < 0
-      : matches({ matchExpressions: [requirement] }, labels);
+  if (operator === 'Gt') return excess > 0;
+  if (operator === 'Lt') return excess < 0;
+  return matches({ matchExpressions: [requirement] }, labels);
 }
 
 export const selects = (

@@ -18,12 +18,11 @@ export function drainWrites(
   { force, evict, end, remove }: DrainPlan,
   now: string,
 ): { readonly why: string; readonly writes: readonly Write[] } {
-  const why =
-    force !== undefined
-      ? whyForced[force]
-      : end.length > 0
-        ? 'the grace periods of its pods must end before the drain deadline'
-        : 'the node must be empty before it is updated';
+  const whyUnforced =
+    end.length > 0
+      ? 'the grace periods of its pods must end before the drain deadline'
+      : 'the node must be empty before it is updated';
+  const why = force === undefined ? whyUnforced : whyForced[force];
   // After a crash between the condition and the deletion, only the deletion is left to do.
   const conditionFor = ({ status }: Pod) =>
     status?.conditions?.some((each) => each.reason === disruptionReason && each.status === 'True')

@@ -27,6 +27,12 @@ export const isTerminating = (object: { readonly metadata?: ObjectMeta }): boole
 export const byName = (a: { readonly name: string }, b: { readonly name: string }): number =>
   a.name < b.name ? -1 : 1;
 
+/** Orders by code unit, so the locale has no effect. */
+export function compareStrings(a: string, b: string): number {
+  if (a === b) return 0;
+  return a < b ? -1 : 1;
+}
+
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
@@ -45,11 +51,17 @@ export const groupBy = <T>(
 /** Returns a function that computes its value when it is first called. */
 export function lazy<T>(compute: () => T): () => T {
   let result: readonly [T] | undefined;
-  return () => (result ??= [compute()])[0];
+  return () => {
+    result ??= [compute()];
+    return result[0];
+  };
 }
 
 /** Returns a function that computes its value once for each argument. */
 export function memoized<K, V>(compute: (key: K) => V): (key: K) => V {
   const known = new Map<K, V>();
-  return (key) => (known.has(key) ? known : known.set(key, compute(key))).get(key) as V;
+  return (key) => {
+    if (!known.has(key)) known.set(key, compute(key));
+    return known.get(key) as V;
+  };
 }

@@ -18,6 +18,7 @@ import {
   readAs,
   readingOf,
 } from '@gardener-inplace/node-state/internal';
+import { compareStrings } from './helpers.js';
 import { shapes, template } from './shapes.js';
 
 /** A part of an object that has the wrong type and was left out. */
@@ -142,7 +143,7 @@ export const plainList = <T>(
 
 type Named = { readonly metadata?: ObjectMeta };
 
-const compare = (a = '', b = ''): number => (a === b ? 0 : a < b ? -1 : 1);
+const compare = (a = '', b = ''): number => compareStrings(a, b);
 const byNamespaceAndName = (a: ObjectMeta | undefined, b: ObjectMeta | undefined): number =>
   compare(a?.namespace, b?.namespace) || compare(a?.name, b?.name);
 

@@ -66,10 +66,9 @@ function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolic
   const isZone = (name: string): boolean =>
     isKnownZone(name) && (isInUse || !isAmbiguousZone(name));
   const misspelt: PolicyError[] = [];
-  const value = canonicalPolicy(
-    written,
-    (field, detail) => misspelt.length < maximumErrors && misspelt.push(invalid(field, detail)),
-  );
+  const value = canonicalPolicy(written, (field, detail) => {
+    if (misspelt.length < maximumErrors) misspelt.push(invalid(field, detail));
+  });
   const zone = isRecord(value) ? value['timeZone'] : undefined;
   if (typeof zone === 'string' && zone.length <= 64 && !isZone(zone)) {
     misspelt.push(

@@ -115,8 +115,10 @@ const readDates = (value: unknown): unknown =>
     ? value.replace(/(?<=^[\d-]{10})\s*(?:[-/\u2010-\u2015]|\.\.|to)\s*/, '/')
     : value;
 
-const readExcludedDays: Reader = (value) =>
-  isText(value) ? [readDates(value)] : isList(value) ? value.map(readDates) : value;
+const readExcludedDays: Reader = (value) => {
+  if (isText(value)) return [readDates(value)];
+  return isList(value) ? value.map(readDates) : value;
+};
 
 const readers: readonly (readonly [key: string, read: Reader])[] = [
   ['excludedDays', readExcludedDays],

@@ -35,12 +35,7 @@ export function rolloutHistory(
 ): Timeline {
   requireOptions('rolloutHistory', options, ['now']);
   const now = requireTimestamp(options.now, 'rolloutHistory: now');
-  const facts =
-    'review' in pool
-      ? ofInPlacePool(pool, now)
-      : 'snapshot' in pool
-        ? withMachines(pool, options)
-        : fromNodes(pool, options);
+  const facts = readPoolFacts(pool, options, now);
   const stored = readConductorRecord('review' in pool ? undefined : options.lease);
   const record =
     stored.ok && !hasStartedAfter(facts.members, stored.value?.endedAt) ? stored.value : undefined;
@@ -103,6 +98,16 @@ interface PoolFacts {
   readonly versions: Timeline['versions'];
   readonly progress?: RolloutProgress | undefined;
   readonly policy?: PoolPolicy;
+}
+
+function readPoolFacts(
+  pool: NamedPool | NodePool | InPlacePoolSnapshot,
+  options: ExplainNodePoolOptions,
+  now: string,
+): PoolFacts {
+  if ('review' in pool) return ofInPlacePool(pool, now);
+  if ('snapshot' in pool) return withMachines(pool, options);
+  return fromNodes(pool, options);
 }
 
 function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {

@@ -273,12 +273,7 @@ export function setAsideWrite(
       `setAsideWrite: "as" must be one of ${Object.keys(aside.setAsideKinds).join(', ')}`,
     );
   }
-  const places =
-    'review' in pool
-      ? [placeOfInPlacePool(pool)]
-      : 'labels' in pool
-        ? [placeOfLeasedPool(pool, options.lease)]
-        : placesOf(pool, name, options.lease);
+  const places = findPlaces(pool, name, options.lease);
   const results = places.map((place) =>
     (aside.isWorkloadName(name) ? acceptAt : writeAt)(place, name, decision, at),
   );
@@ -289,6 +284,16 @@ export function setAsideWrite(
     known[0] ??
     results[0]!
   );
+}
+
+function findPlaces(
+  pool: NamedPool | NodePool | InPlacePoolSnapshot | LeasedPool,
+  name: string,
+  lease: ConductorSnapshot['lease'],
+): readonly Place[] {
+  if ('review' in pool) return [placeOfInPlacePool(pool)];
+  if ('labels' in pool) return [placeOfLeasedPool(pool, lease)];
+  return placesOf(pool, name, lease);
 }
 
 function acceptAt(

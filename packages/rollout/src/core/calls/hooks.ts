@@ -103,11 +103,8 @@ function answered(
   const due = entry.due
     .slice(answer?.isOk === true || (answer && isNotification) ? 1 : 0)
     .filter((name) => names.includes(name));
-  return {
-    ...entry,
-    due,
-    failure: due[0] === entry.due[0] ? (answer ? detailOf(answer) : entry.failure) : undefined,
-  };
+  if (due[0] !== entry.due[0]) return { ...entry, due, failure: undefined };
+  return { ...entry, due, failure: answer ? detailOf(answer) : entry.failure };
 }
 
 /**

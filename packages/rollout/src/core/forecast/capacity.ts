@@ -65,7 +65,10 @@ export class Capacity {
   /** Adds a node to the counts, or takes it out. */
   count(each: SimulatedNode, change: 1 | -1): void {
     const tally = this.tallies.get(each.group)!;
-    const put = (set: Set<SimulatedNode>) => (change > 0 ? set.add(each) : set.delete(each));
+    const put = (set: Set<SimulatedNode>): void => {
+      if (change > 0) set.add(each);
+      else set.delete(each);
+    };
     const hasSlot = each.state === 'updating' || each.state === 'failed';
     const isDown = each.isDown === true || (each.state === 'waiting' && !each.isWorking);
     if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown)) {

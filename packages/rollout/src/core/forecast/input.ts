@@ -189,8 +189,9 @@ export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blo
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;
   if (obstacle !== undefined || !isByPerson(each)) return obstacle;
   if (rollout.isPaused) return reasons.paused;
+  if (!each.marks.selected) return reasons.manual;
   // A person may select a node that is not ready, but it does not come back.
-  return !each.marks.selected ? reasons.manual : each.isReady ? undefined : reasons.notReady;
+  return each.isReady ? undefined : reasons.notReady;
 }
 
 /**

@@ -69,12 +69,11 @@ class Queue {
       if (!isOpen(each)) continue;
       const short = reservations.shortage(nameOf(each.node));
       if (short === undefined && areTogether) reservations.reserve(nameOf(each.node));
-      // If all nodes need the budget that is in use, there is no point in looking further.
-      if (
-        short === undefined
-          ? found.push(each) >= count
-          : this.users.get(short.budget) === this.nodes.size
-      ) {
+      if (short === undefined) {
+        found.push(each);
+        if (found.length >= count) break;
+      } else if (this.users.get(short.budget) === this.nodes.size) {
+        // If all nodes need the budget that is in use, there is no point in looking further.
         break;
       }
     }

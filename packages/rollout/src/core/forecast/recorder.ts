@@ -53,14 +53,11 @@ export class ForecastRecorder {
 
   note({ blocker, progress }: Pick<Starts, 'blocker' | 'progress'>): void {
     for (const name of progress?.canaries ?? []) this.canaries.add(name);
-    const kind =
-      blocker?.code === 'SOAKING'
-        ? 'soak'
-        : blocker?.code === 'PAUSE_BETWEEN_WAVES'
-          ? 'pause'
-          : undefined;
     const until = Date.parse(blocker?.until ?? '');
-    if (kind !== undefined) this.waits[kind].push([until - this.rules[kind], until]);
+    if (blocker?.code === 'SOAKING') this.waits.soak.push([until - this.rules.soak, until]);
+    if (blocker?.code === 'PAUSE_BETWEEN_WAVES') {
+      this.waits.pause.push([until - this.rules.pause, until]);
+    }
   }
 
   forecast(outcome: Outcome): RolloutForecast {

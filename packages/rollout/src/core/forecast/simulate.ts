@@ -53,7 +53,9 @@ export function simulate(
   );
 
   const started = new Map(progress.running.map(({ name, since }) => [name, since]));
-  for (const { node, state, stage, since, obstacle, isApplied } of [...pool.nodes.values()]) {
+  // A copy, because `pool.start` writes to `pool.nodes`.
+  const initialNodes = [...pool.nodes.values()];
+  for (const { node, state, stage, since, obstacle, isApplied } of initialNodes) {
     const name = nameOf(node);
     if (state !== 'updating' || obstacle !== undefined) continue;
     const begins = restarts.get(name) ?? assumed.begun;
@@ -155,13 +157,10 @@ function startingPoint(input: ForecastInput, now: string) {
       : each,
   );
   const { tracked, canaries } = seen.progress;
-  const followed = tracked?.flatMap((track) =>
-    track.state === 'waiting'
-      ? { ...track, baseline: undefined }
-      : canaries.includes(track.name)
-        ? track
-        : [],
-  );
+  const followed = tracked?.flatMap((track) => {
+    if (track.state === 'waiting') return { ...track, baseline: undefined };
+    return canaries.includes(track.name) ? track : [];
+  });
   const proof = proofInForecast(seen.progress, input.isNewRollout ? undefined : input.progress);
   // A verdict outlasts its pods, so only a fix is assumed to end it.
   const mayBeFixed = (name: string): boolean =>

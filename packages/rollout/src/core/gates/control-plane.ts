@@ -98,8 +98,9 @@ export function controlPlaneOf(
   );
   for (const [name, node] of byName) {
     const phase = conductedSince(node) === undefined ? decodeNode(node).phase : 'Draining';
-    const inUpdate =
-      phase === 'Failed' ? failed : holdsSlot(phase) || taken.has(name) ? updating : undefined;
+    let inUpdate: Trouble | undefined;
+    if (phase === 'Failed') inUpdate = failed;
+    else if (holdsSlot(phase) || taken.has(name)) inUpdate = updating;
     const silence = isSilent(heartbeats, name) ? silent : undefined;
     const trouble =
       inUpdate ??

@@ -1,6 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
-import { nameOf, own, zoneOf } from '../../objects/helpers.js';
+import { compareStrings, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import { type CandidateView, type PoolPolicy, settingOf } from '../../policy/policy.js';
 import { automatic, type RolloutNode } from '../node.js';
@@ -18,7 +18,6 @@ interface Candidate {
 }
 
 const isSelected = (node: Node): boolean => node.metadata?.labels?.[marks.selected] !== undefined;
-const compare = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
 
 export const waitingSince = ({ metadata }: Node): number | undefined =>
   Date.parse(metadata?.annotations?.[marks.waitingSince] ?? '') || undefined;
@@ -28,7 +27,7 @@ const together = 2 * minute;
 function comparatorOf(order: PoolPolicy['order']): (a: Candidate, b: Candidate) => number {
   if (typeof order === 'function') return (a, b) => order(a.view, b.view);
   if (order === 'fewest-pods') return (a, b) => a.view.pods - b.view.pods;
-  return (a, b) => compare(a.createdAt, b.createdAt);
+  return (a, b) => compareStrings(a.createdAt, b.createdAt);
 }
 
 /**
@@ -77,7 +76,7 @@ export function orderCandidates(
         Number(b.isSelected) - Number(a.isSelected) ||
         a.turn - b.turn ||
         byPolicy(a, b) ||
-        compare(a.name, b.name),
+        compareStrings(a.name, b.name),
     )
     .map(({ view }) => view);
   return (order === 'zone-balanced' ? balanceZones(sorted) : sorted).map(({ node }) => node);
@@ -92,7 +91,7 @@ function balanceZones(candidates: readonly CandidateView[]): readonly CandidateV
       turns.set(candidate.zone, turn + 1);
       return { candidate, turn };
     })
-    .sort((a, b) => a.turn - b.turn || compare(a.candidate.zone, b.candidate.zone))
+    .sort((a, b) => a.turn - b.turn || compareStrings(a.candidate.zone, b.candidate.zone))
     .map(({ candidate }) => candidate);
 }
 
@@ -197,13 +196,9 @@ export function inTurn(
     if (turns.has(nameOf(node))) return 1;
     // Someone else's cordon stays after the update, and a canary has to take pods.
     if (picksCanary && node.spec?.unschedulable === true && !tracks.has(nameOf(node))) return 6;
-    return markedPod(context, node) === undefined
-      ? tracks.has(nameOf(node))
-        ? 2
-        : loaded?.has(node)
-          ? 3
-          : 4
-      : 5;
+    if (markedPod(context, node) !== undefined) return 5;
+    if (tracks.has(nameOf(node))) return 2;
+    return loaded?.has(node) ? 3 : 4;
   };
   return ordered
     .map((node) => ({ node, rank: rankOf(node), isFirst: first.has(node) }))

@@ -159,7 +159,10 @@ export function stageFirst(context: StartContext, turn: Turn) {
   let left = places;
   for (const track of picked) {
     const { node } = context.nodeNamed(track.name)!;
-    if (!isExposed(node) && (left -= 1) < 0) continue;
+    if (!isExposed(node)) {
+      left -= 1;
+      if (left < 0) continue;
+    }
     const wait = stagingWait(node, facts);
     if (wait === undefined) ready.push(track);
     else waits.set(track.name, wait);

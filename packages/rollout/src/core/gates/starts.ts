@@ -42,8 +42,10 @@ export function startContext(
     ...input,
     policy: input.rules.policy,
     time: Date.parse(input.now),
-    nodeNamed: (name) =>
-      (nodes ??= new Map(input.nodes.map((each) => [each.name, each]))).get(name),
+    nodeNamed: (name) => {
+      nodes ??= new Map(input.nodes.map((each) => [each.name, each]));
+      return nodes.get(name);
+    },
     podsOn,
   };
 }

@@ -16,7 +16,10 @@ const maximumCharacters = 4000;
 /** The first items that fit. */
 export function bounded<T>(items: readonly T[], room = maximumCharacters): readonly T[] {
   let used = 0;
-  return items.filter((item) => (used += JSON.stringify(item).length) <= room);
+  return items.filter((item) => {
+    used += JSON.stringify(item).length;
+    return used <= room;
+  });
 }
 
 /**
@@ -144,16 +147,15 @@ const namesProblem = (type: string): boolean =>
   );
 
 /** Whether a condition reports trouble, judged without a baseline. */
-export const isTrouble = (
+export function isTrouble(
   type: string,
   status: string | undefined,
   problems: readonly string[],
-): boolean =>
-  problems.includes(type)
-    ? status !== 'False'
-    : reportsHealth(type)
-      ? status === 'False'
-      : status === 'True' && namesProblem(type);
+): boolean {
+  if (problems.includes(type)) return status !== 'False';
+  if (reportsHealth(type)) return status === 'False';
+  return status === 'True' && namesProblem(type);
+}
 
 function hasTurnedBad(
   type: string,

@@ -86,8 +86,8 @@ export function lostDevices(
     const { all, untainted, taints } = now.get(driver) ?? none;
     const untaintedBefore = own(before.untainted, driver);
     // The baseline of an earlier release does not tell whether a taint is new.
-    const [from, to] =
-      untaintedBefore === undefined ? [allBefore, all] : [untaintedBefore, untainted];
+    const from = untaintedBefore === undefined ? allBefore : untaintedBefore;
+    const to = untaintedBefore === undefined ? all : untainted;
     if (to >= from || mayChange(driver)) return [];
     const [taint] = to < all ? taints.toSorted() : [];
     const tainted = taint === undefined ? '' : ` (${all - to} tainted, such as with ${taint})`;

@@ -144,8 +144,9 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
   );
   const since = isLoading ? created : latest || (changes[0] ? 0 : time);
   const until = since + (isLoading ? loadingAllowance : startupAllowance);
-  const stage =
-    time >= until ? 'failed' : hasError || time - since > startupAllowance ? 'slow' : 'starting';
+  const isSlow = hasError || time - since > startupAllowance;
+  const stageBeforeTimeout = isSlow ? 'slow' : 'starting';
+  const stage = time >= until ? 'failed' : stageBeforeTimeout;
   return {
     kind: cannotRun || hasError ? 'fails' : 'unready',
     stage,

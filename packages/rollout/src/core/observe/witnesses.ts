@@ -361,7 +361,8 @@ export function witnessesOf(
           (isStuck && !factsOf(peersOf(pod)).hasRun) ||
           found.hasError ||
           (found.stage === 'slow' && hasFewerReady(pod));
-        const stage = found.stage === 'failed' ? found.stage : isSlow ? 'slow' : 'starting';
+        const stageBeforeTimeout = isSlow ? 'slow' : 'starting';
+        const stage = found.stage === 'failed' ? found.stage : stageBeforeTimeout;
         const sighting = `pod ${podName(pod)} ${found.text}`;
         const wasWell = compared !== undefined;
         return why === undefined

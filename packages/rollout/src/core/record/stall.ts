@@ -106,13 +106,10 @@ export function followStall(
     (isPlanned && !wasPlanned) ||
     Object.keys(unwritable ?? {}).some((name) => own(stored.unwritable, name) === undefined);
   const isBehind = hasDrained || (isEdited && waited < sinceStored);
-  const dueAt = isNews
-    ? time
-    : hasChanged
-      ? at + minute
-      : isBehind
-        ? at + lagMilliseconds
-        : Infinity;
+  let dueAt = Infinity;
+  if (isNews) dueAt = time;
+  else if (hasChanged) dueAt = at + minute;
+  else if (isBehind) dueAt = at + lagMilliseconds;
   return { stall, isDue: dueAt <= time, dueAt };
 }
 

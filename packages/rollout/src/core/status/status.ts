@@ -101,12 +101,12 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
       failed: count('failed'),
     };
     const isMoving = counts.updating > 0 && (stuck ?? rollout.driver.unreadable) === undefined;
-    const idle =
-      needsPerson !== undefined
-        ? 'stopped'
-        : wait?.is === 'planned' && wait.isHeld
-          ? 'held'
-          : 'waiting';
+    const poolState = (): PoolStatus['state'] => {
+      if (isComplete && needsPerson === undefined) return 'done';
+      if (isMoving) return 'rolling';
+      if (needsPerson !== undefined) return 'stopped';
+      return wait?.is === 'planned' && wait.isHeld ? 'held' : 'waiting';
+    };
     const first = firstInLine(open);
     // No free slot would help while a node waits for the control plane to agree to its reboot.
     const asking = open.find(
@@ -115,17 +115,17 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
         rebootRequest(member) !== undefined &&
         ['CONTROL_PLANE', 'TWO_ETCD_MEMBERS'].includes(reason().code),
     );
+    const whyNoneStarts = (): Blocker | undefined => {
+      if (!isAboutNodes(input.stop)) return input.stop;
+      return first === undefined ? proof : reasonOf(first);
+    };
+    const startBlocker = asking?.reason() ?? whyNoneStarts();
     const blocker =
-      asking?.reason() ??
-      (isAboutNodes(input.stop) ? (first === undefined ? proof : reasonOf(first)) : input.stop);
+      open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : startBlocker;
     const wayBack = wayBackOf(rollout.nodes, input.starts?.wayBack);
     return {
-      state: isComplete && needsPerson === undefined ? 'done' : isMoving ? 'rolling' : idle,
-      blocker: isComplete
-        ? undefined
-        : open.length === 0
-          ? (rollout.driver.unreadable ?? proof ?? input.unfinished)
-          : blocker,
+      state: poolState(),
+      blocker: isComplete ? undefined : blocker,
       needsPerson,
       ...(wayBack && { wayBack }),
       counts,
@@ -150,13 +150,11 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
 function asStuck(blocker: Blocker): Blocker {
   const cause = `${blocker.cause}; the pool has made no progress for an hour or more`;
   const isStated = blocker.detail !== blocker.cause;
-  const help =
-    blocker.help === 'no action needed'
-      ? "check that the pool's program is running, and its log"
-      : isStated
-        ? blocker.help
-        : undefined;
-  return blockerOf({ ...blocker, cause, help });
+  if (blocker.help === 'no action needed') {
+    const help = "check that the pool's program is running, and its log";
+    return blockerOf({ ...blocker, cause, help });
+  }
+  return blockerOf({ ...blocker, cause, help: isStated ? blocker.help : undefined });
 }
 
 function withStates(

@@ -30,18 +30,20 @@ export interface Line {
 }
 
 export function lineOf(member: RolloutNode, reason: () => Blocker, doubt?: Blocker): Line {
-  const { name, phase, state, isUpdated } = member;
+  const { name, phase } = member;
+  return { name, phase, state: lineState(member, doubt), reason, doubt, member };
+}
+
+function lineState(
+  { phase, state, isUpdated }: RolloutNode,
+  doubt: Blocker | undefined,
+): Line['state'] {
   // A node that is being deleted needs no update.
-  const known = state === 'leaving' ? (isUpdated && phase === 'Idle' ? 'done' : 'waiting') : state;
+  const stateIfLeaving = isUpdated && phase === 'Idle' ? 'done' : 'waiting';
+  const known = state === 'leaving' ? stateIfLeaving : state;
   const isUnfinished = known === 'done' && (doubt !== undefined || phase !== 'Idle');
-  return {
-    name,
-    phase,
-    state: isUnfinished ? (holdsSlot(phase) ? 'updating' : 'waiting') : known,
-    reason,
-    doubt,
-    member,
-  };
+  if (!isUnfinished) return known;
+  return holdsSlot(phase) ? 'updating' : 'waiting';
 }
 
 /** The nodes that keep a slot although they are not among `lines`. */
@@ -139,11 +141,13 @@ export function waitOf(
   if (isPlanned(starts?.blocker) || isPlanned(isAboutNodes(stop) ? undefined : stop)) {
     return { is: 'planned' };
   }
-  const ofNodes = input.isPlanned
-    ? undefined
-    : isAboutNodes(stop) || stop === undefined
-      ? waiting.find(({ reason }) => !isPlanned(reason()))
-      : stop;
+  let ofNodes: Line | Blocker | undefined;
+  if (!input.isPlanned) {
+    ofNodes =
+      isAboutNodes(stop) || stop === undefined
+        ? waiting.find(({ reason }) => !isPlanned(reason()))
+        : stop;
+  }
   const cause = proof ?? ofNodes;
   return cause === undefined ? { is: 'planned' } : { is: 'unplanned', cause };
 }

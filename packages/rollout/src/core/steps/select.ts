@@ -1,6 +1,6 @@
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { isControlPlaneNode, isMoment } from '@gardener-inplace/api/helpers';
-import { holdsSlot, transitionFor } from '@gardener-inplace/node-state';
+import { holdsSlot, type Phase, transitionFor } from '@gardener-inplace/node-state';
 import {
   isOrderOfOthers,
   isUpdatedByGardenlet,
@@ -103,15 +103,15 @@ function nodesNamed<N extends RolloutNode>(
   return names.map((name) => byName.get(name)).filter((each) => each !== undefined);
 }
 
+function phaseToResume<N extends RolloutNode>(rollout: UpdateContext<N>, member: N): Phase {
+  // A drain that its controller has left starts again from the beginning.
+  if (member.phase === 'Draining' && !isDrainedElsewhere(rollout, member)) return 'Selected';
+  return member.phase === 'Updating' ? 'Ready' : member.phase;
+}
+
 function grant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N, since: string): Grant<N> {
   const claim = { target: each.target!, since };
-  // A drain that its controller has left starts again from the beginning.
-  const phase =
-    each.phase === 'Draining' && !isDrainedElsewhere(rollout, each)
-      ? 'Selected'
-      : each.phase === 'Updating'
-        ? 'Ready'
-        : each.phase;
+  const phase = phaseToResume(rollout, each);
   const effects =
     transitionFor(phase, holdsSlot(phase) ? 'taken-over' : 'slot-granted', 'orchestrator')?.then ??
     [];

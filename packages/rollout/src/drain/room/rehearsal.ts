@@ -55,7 +55,10 @@ export function rehearse({ moves, slacks: atStart }: Departure, scheduler: Sched
 function fixedSequence(): () => number {
   const modulus = 2 ** 31 - 1;
   let state = 123_456_789;
-  return () => (state = (state * 48_271) % modulus) / modulus;
+  return () => {
+    state = (state * 48_271) % modulus;
+    return state / modulus;
+  };
 }
 
 const rehearsals = 16;

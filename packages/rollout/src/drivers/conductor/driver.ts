@@ -257,11 +257,8 @@ const renamed: ReadonlySet<string> = new Set([
 
 /** A gate's blocker under the code that a conductor gives it. */
 export function asConducted(blocker: Blocker, { outOfService }: ObservedNode): BlockerOfConductor {
-  const code = !renamed.has(blocker.code)
-    ? blocker.code
-    : outOfService === undefined
-      ? 'MANAGED_ELSEWHERE'
-      : 'OUT_OF_SERVICE';
+  const conductorCode = outOfService === undefined ? 'MANAGED_ELSEWHERE' : 'OUT_OF_SERVICE';
+  const code = renamed.has(blocker.code) ? conductorCode : blocker.code;
   // A further gate keeps its own code. The type lists only today's, because widening it would break
   // exhaustive switches.
   return { ...blocker, code } as BlockerOfConductor;

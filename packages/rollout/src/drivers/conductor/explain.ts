@@ -200,7 +200,7 @@ function versionsIn(
   const idle = members.filter((member) => !isPending(member));
   const recent = idle.filter(({ updatedAt = '' }) => Date.parse(updatedAt) > began);
   const waiting = outdated.filter((member) => !hasBegun(member));
-  const updated = recent.length > 0 ? recent : areAhead(idle, waiting) ? idle : [];
+  const updated = recent.length === 0 && areAhead(idle, waiting) ? idle : recent;
   return poolVersions(
     outdated,
     updated.map(({ node }) => node),

@@ -181,11 +181,14 @@ export function decideConductor(
   ];
   // A slot is free only once its node is open. A second write to a node would conflict. Closing
   // comes last, because it may be denied.
-  const patched = new Set<string | undefined>();
-  const others = [...open, ...rest].filter(
-    (write) =>
-      nodeOf(write) === undefined || (!patched.has(nodeOf(write)) && patched.add(nodeOf(write))),
-  );
+  const patched = new Set<string>();
+  const others = [...open, ...rest].filter((write) => {
+    const nodeName = nodeOf(write);
+    if (nodeName === undefined) return true;
+    if (patched.has(nodeName)) return false;
+    patched.add(nodeName);
+    return true;
+  });
   const requests = stored.ok
     ? stagingWrites(view.nodes, gate, [...others, ...close], view.owner, now)
     : [];

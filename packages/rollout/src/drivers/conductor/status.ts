@@ -37,7 +37,8 @@ export function nodeStatuses(
     }),
   );
   for (const [name, { code, cause, isFailed }] of gate.keptSlots) {
-    const state = isFailed ? 'failed' : code === 'NODE_WORSE' ? 'returning' : 'updating';
+    const activeState = code === 'NODE_WORSE' ? 'returning' : 'updating';
+    const state = isFailed ? 'failed' : activeState;
     nodes.set(name, {
       name,
       zone: nodes.get(name)?.zone,

@@ -32,8 +32,10 @@ export function deletionOrder(
 ): readonly Machine[] {
   const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
   const isChosen: Key = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
-  const preservation: Key = (machine) =>
-    isPreserved(machine, now) ? (isAutoPreserved(machine) ? 1 : 2) : 0;
+  const preservation: Key = (machine) => {
+    if (!isPreserved(machine, now)) return 0;
+    return isAutoPreserved(machine) ? 1 : 2;
+  };
   const keys: readonly Key[] = [
     preservation,
     (machine) => preservedUntil(machine, now) ?? 0,
@@ -51,7 +53,8 @@ export function deletionOrder(
 
 function compare(a: readonly (number | string)[], b: readonly (number | string)[]): number {
   const at = a.findIndex((value, index) => value !== b[index]);
-  return at < 0 ? 0 : a[at]! < b[at]! ? -1 : 1;
+  if (at < 0) return 0;
+  return a[at]! < b[at]! ? -1 : 1;
 }
 
 const defaultPriority = 3;

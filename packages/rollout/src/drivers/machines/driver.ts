@@ -208,7 +208,9 @@ function surgeBlocker(view: PoolView): Blocker<'WAITING_FOR_SURGE'> | undefined 
 
 function describeOutage({ node, machine, isGoing, isReady: isUp, machinePhase }: Member): string {
   if (node === undefined) return `${nameOf(machine)} (no node yet)`;
-  return `${nameOf(node)} (${isGoing ? 'being deleted' : isUp && machinePhase === 'Failed' ? 'machine failed' : outageOf(node)})`;
+  if (isGoing) return `${nameOf(node)} (being deleted)`;
+  if (isUp && machinePhase === 'Failed') return `${nameOf(node)} (machine failed)`;
+  return `${nameOf(node)} (${outageOf(node)})`;
 }
 
 /**

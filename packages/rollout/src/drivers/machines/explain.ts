@@ -1,7 +1,7 @@
 import { requireTimestamp } from '@gardener-inplace/api';
 import type { Leader } from '@gardener-inplace/node-state';
 import { type Blocker, withFacts } from '../../objects/blocker.js';
-import { countOf, nameOf } from '../../objects/helpers.js';
+import { compareStrings, countOf, nameOf } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
@@ -119,7 +119,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
       ...[...keptSlots]
         .filter(([name]) => !shown.includes(name))
         .map(([name, keptSlot]) => absentNodeReport(name, keptSlotBlocker(name, keptSlot))),
-    ].sort((a, b) => (a.node === b.node ? 0 : a.node < b.node ? -1 : 1)),
+    ].sort((a, b) => compareStrings(a.node, b.node)),
     next: decisionsOf(context).map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
     unreadable: view.unreadable,
     leader: view.snapshot.leader,

@@ -53,8 +53,8 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
     starts === undefined ||
     view.record?.progress === undefined ||
     !isPolicyMissing(view, context.policy);
-  const unfinished =
-    view.members.length !== view.replicas ? incomplete : isOver ? undefined : unproven;
+  const missingProof = isOver ? undefined : unproven;
+  const unfinished = view.members.length === view.replicas ? missingProof : incomplete;
   const input = {
     lines: [...members, ...lostLines(starts, members)],
     stop: isManaged ? reasons.nothingToSelect : stop,

@@ -109,7 +109,8 @@ export function appliedConfiguration(
 ): 'wanted' | 'stale' | 'doubtful' | undefined {
   if (!isUpToDate(member, snapshot)) return undefined;
   const isOfTemplate = isConfigurationOfTemplate(member, snapshot, now);
-  return isOfTemplate === undefined ? 'doubtful' : isOfTemplate ? 'wanted' : 'stale';
+  if (isOfTemplate === undefined) return 'doubtful';
+  return isOfTemplate ? 'wanted' : 'stale';
 }
 
 export const whyUnconfirmed = ({ expected }: PoolSnapshot): Blocker =>

@@ -212,15 +212,11 @@ const callOffs = ({
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
     const refusal =
-      overlap ??
-      (unheardSince(node) === undefined ? undefined : doubt) ??
-      refusalOf(name) ??
-      (isOutdated
-        ? doubt !== undefined && needsPerson(doubt)
-          ? doubt
-          : pauseOf(each)
-        : undefined);
-    return refusal && giveBack(rollout, node, refusal.cause);
+      overlap ?? (unheardSince(node) === undefined ? undefined : doubt) ?? refusalOf(name);
+    if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
+    if (!isOutdated) return undefined;
+    const blocker = doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each);
+    return blocker && giveBack(rollout, node, blocker.cause);
   });
 
 /**

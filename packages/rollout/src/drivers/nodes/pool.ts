@@ -269,7 +269,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       isControlPlaneNode(node) ||
       sharing?.holdsUp(nameOf(node), poolsBefore(pool, rivals)) === true;
     const isRepair = isAwaited && (phase !== 'Draining' || hasOpenAttempt(found));
-    return isPaused ? reasons.paused : isRepair ? undefined : awaited;
+    if (isPaused) return reasons.paused;
+    return isRepair ? undefined : awaited;
   }
 
   /** Whether another pool judges the node in our place. */
@@ -333,6 +334,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     sharing?.gate(nameOf(node), (facts.away ?? []).map(nameOf));
   const stored = { target, record: pool.status?.record };
   const isDamaged = stored.record !== undefined && record === undefined;
+  const policyBlocker = policy === undefined ? invalid : undefined;
   const found = rolloutOfNodes(
     {
       ...facts,
@@ -347,11 +349,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     {
       pool: { id: poolId(name), isPaused },
       driver: {
-        unreadable: isDamaged
-          ? recordUnreadable(`status.record of pool ${name}`)
-          : policy === undefined
-            ? invalid
-            : undefined,
+        unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policyBlocker,
         staging: { checksum: revision },
         isStanding: true,
         askingInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,

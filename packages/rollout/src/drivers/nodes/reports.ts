@@ -197,11 +197,8 @@ export function patchesAhead({ status }: Node, version = ''): 0 | 1 | undefined 
   ) {
     return undefined;
   }
-  return kubelet.value.patch === wanted.value.patch
-    ? 0
-    : kubelet.value.patch > wanted.value.patch
-      ? 1
-      : undefined;
+  if (kubelet.value.patch === wanted.value.patch) return 0;
+  return kubelet.value.patch > wanted.value.patch ? 1 : undefined;
 }
 
 /**

@@ -102,17 +102,13 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     return refused === undefined ? [] : withNode(refused, nameOf(node));
   });
   const isLeaverAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAtWork);
+  const emptyPoolBlocker = nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined;
   const judged = judgePool(rollout, {
     lines,
     starts,
     stop: isLeaverAtWork ? notGivenBack(awaited) : stop,
     starting: selection.grants.map(({ node }) => node.name),
-    unfinished:
-      awaited.length > 0
-        ? notGivenBack(awaited)
-        : nodes.length === 0
-          ? (remarks?.whenEmpty ?? emptyPool)
-          : undefined,
+    unfinished: awaited.length > 0 ? notGivenBack(awaited) : emptyPoolBlocker,
     chore:
       awaited.length === 0 || awaited.some(isAtWork)
         ? undefined
@@ -124,7 +120,8 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
   const report = lazy((): Pick<NodesPlan, 'nodes' | 'warnings'> => {
     const evidence = evidenceOf(rollout.cluster);
     const reports = lines.map(({ name, phase, reason, member, doubt }) => {
-      const [notes, pods] = member ? [notesOn(rollout, member), podsOn(name)] : [[], []];
+      const notes = member ? notesOn(rollout, member) : [];
+      const pods = member ? podsOn(name) : [];
       const isUpdated =
         member?.isUpdated === true &&
         phase === 'Idle' &&

@@ -62,9 +62,10 @@ export function planSelection(context: StepContext): readonly Decision[] {
   if (record.length === 0 && claims.length === 0) return retries;
   const names = grants.flatMap(({ node, writes }) => (writes.length === 0 ? [] : node.name));
   const notes = [...failures, ...closings.map(({ subject, why }) => `${subject}: ${why}`)];
+  const kindWithoutSelection = failures.length > 0 ? 'judge' : 'record';
   return [
     {
-      kind: names.length > 0 ? 'select' : failures.length > 0 ? 'judge' : 'record',
+      kind: names.length > 0 ? 'select' : kindWithoutSelection,
       subject: `MachineDeployment/${nameOf(view.holder)}`,
       why:
         [...(names.length > 0 ? [`selected for update: ${names.join(', ')}`] : []), ...notes].join(
