@@ -222,7 +222,7 @@ describe('the handlers for profiles and deployments', () => {
   });
 });
 
-describe('§8.6 fields that nobody knows', () => {
+describe('fields that nobody knows', () => {
   const fromTheFuture = { fromTheFuture: 1 };
   const deployment = {
     metadata: { name: 'pool-z1' },

@@ -43,7 +43,7 @@ const post = async (path: string, body = '{}'): Promise<number> =>
 const sample = async (name: string): Promise<readonly string[]> =>
   (await metrics.text()).split('\n').filter((line) => line.startsWith(name));
 
-describe('§8.4 metrics of the webhook', () => {
+describe('metrics of the webhook', () => {
   it('count its answers by path and code', async () => {
     await start();
     await post('/validate');
@@ -90,7 +90,7 @@ describe('§8.4 metrics of the webhook', () => {
   );
 });
 
-describe('§8.5 metrics of the certificate', () => {
+describe('metrics of the certificate', () => {
   let directory: string;
   beforeEach(async () => {
     directory = await mkdtemp(join(tmpdir(), 'admission-metrics-'));

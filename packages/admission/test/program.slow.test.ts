@@ -73,7 +73,7 @@ describe('the program beside a cluster', () => {
   });
   afterEach(() => cluster.stop());
 
-  it('§7.b serves metrics of what it was asked', async () => {
+  it('serves metrics of what it was asked', async () => {
     await start(cluster.url);
     const probes = await urlOf('Probes started');
     const webhook = await urlOf('Webhook started');
@@ -152,7 +152,7 @@ describe('the program before an API server that never answers', () => {
     silent.close();
   });
 
-  it('§7.2 is sane but not ready, and ends in order when it is told to', async () => {
+  it('is sane but not ready, and ends in order when it is told to', async () => {
     await start(`http://127.0.0.1:${(silent.address() as AddressInfo).port}`);
     const probes = await urlOf('Probes started');
     expect((await get(`${probes}/healthz`))[0]).toBe(200);

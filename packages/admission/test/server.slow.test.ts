@@ -127,7 +127,7 @@ describe('the admission server', () => {
     expect(reply).toMatchObject({ code: 504, body: { error: 'the request took too long' } });
   });
 
-  it('§8.2 gives itself 4 s where nothing else is said, of the 5 that the API server waits', async () => {
+  it('gives itself 4 s where nothing else is said, of the 5 that the API server waits', async () => {
     const ca = await start({ deadlineMilliseconds: undefined });
     const timers = jest.spyOn(globalThis, 'setTimeout');
     await post(ca, '/validate', JSON.stringify(review({})));

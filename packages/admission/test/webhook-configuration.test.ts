@@ -32,7 +32,7 @@ beforeAll(async () => {
   await rm(directory, { recursive: true });
 });
 
-describe('§8.1 the configuration of the webhook', () => {
+describe('the configuration of the webhook', () => {
   it('has a failure policy for every question, and rules that ask nothing else', () => {
     const rows = hooksOf(webhookConfiguration({ at: { service }, authority })).map(
       ({ name, failurePolicy, rules }) => [
@@ -189,7 +189,7 @@ const refusalOf = (options: unknown): string => {
   }
 };
 
-describe('§8.1 a configuration under which nothing would be asked, or nothing could be stored, is not made', () => {
+describe('a configuration under which nothing would be asked, or nothing could be stored, is not made', () => {
   it.each<[string, unknown, string]>([
     ['no options', undefined, ': must be an object'],
     ['no place', {}, ' at: is required'],

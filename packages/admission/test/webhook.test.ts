@@ -89,7 +89,7 @@ describe('the webhook over a cluster', () => {
     expect(answer).toMatchObject({ NodeNames: ['n1'], Error: '' });
   });
 
-  it('§1.6 changes no cached object to answer: they are frozen, and every answer is one all the same', async () => {
+  it('changes no cached object to answer: they are frozen, and every answer is one all the same', async () => {
     await start();
     const pod = (cpu: string, generation: number) => ({
       metadata: { name: 'web', namespace: 'default', generation },

@@ -143,7 +143,7 @@ const loseANode = async (world: PoolWorld, hasAsked: (right: string) => boolean)
   await world.until(() => hasAsked('get nodes'));
 };
 
-it('§12.5 the rules say exactly what the controller asks each server for, from a lease to the end of a pool', async () => {
+it('the rules say exactly what the controller asks each server for, from a lease to the end of a pool', async () => {
   const asked = new Set([
     ...(await askedFor(true, rollTwice)),
     ...(await askedFor(false, loseANode)),

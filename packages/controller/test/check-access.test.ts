@@ -63,7 +63,7 @@ it('needs the right to get the Secrets of checks and hooks, in the cluster with 
   );
 });
 
-describe('§12.5 rights that are missing are told before the controller begins', () => {
+describe('rights that are missing are told before the controller begins', () => {
   it('those with the machines and those with the nodes at once, each with the rule that grants it', async () => {
     const { told } = await check(without('delete machines'), without('watch nodes', 'list pods'));
     expect(told.split('\n')).toEqual([

@@ -42,7 +42,7 @@ const rollout = [
   'Normal RolloutCompleted MachineDeployment',
 ];
 
-describe('§6.4 events', () => {
+describe('events', () => {
   it('tell of what was written, each once, and not of what was tried and refused', async () => {
     const told = await startAndListen();
     let refusals = 0;

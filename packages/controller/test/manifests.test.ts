@@ -39,7 +39,7 @@ const podOf = (memoryMebibytes?: number) => {
   return (find(control, 'Deployment', namespace) as unknown as Template).spec.template.spec;
 };
 
-describe('§7.d the manifests of the controller', () => {
+describe('the manifests of the controller', () => {
   it('are these, all in the namespace of the machines but what events of nodes and nodes themselves need', () => {
     const names = controllerManifests(options).control.map(
       ({ kind, metadata }) => `${metadata?.namespace ?? '-'} ${kind}`,
@@ -195,7 +195,7 @@ describe('§7.d the manifests of the controller', () => {
 it.each([
   [undefined, '512Mi', '--max-old-space-size=384'],
   [1000, '1000Mi', '--max-old-space-size=750'],
-])('§7.5 the heap is three quarters of the container: %s MiB', (memory, limit, heap) => {
+])('the heap is three quarters of the container: %s MiB', (memory, limit, heap) => {
   const [container] = podOf(memory).containers;
   expect(container['resources']).toMatchObject({ limits: { memory: limit } });
   expect(container['env']).toEqual([{ name: 'NODE_OPTIONS', value: heap }]);

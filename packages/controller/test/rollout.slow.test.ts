@@ -56,7 +56,7 @@ describe('the controller and one automatic pool', () => {
     ).toEqual(before);
   });
 
-  it('§1.6 changes no cached object from the first machine to the last update', async () => {
+  it('changes no cached object from the first machine to the last update', async () => {
     world = await startPoolWorld();
     const failures: unknown[] = [];
     world.startController(

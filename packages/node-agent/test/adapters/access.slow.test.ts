@@ -15,7 +15,7 @@ import {
 } from '../../src/index.js';
 import { conditionWriter, heartbeat } from '../../src/adapters/health-reports.js';
 
-it('§12.5 the rules say exactly what an agent can ask the server for', async () => {
+it('the rules say exactly what an agent can ask the server for', async () => {
   const cluster = await startTestCluster();
   const client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'agent/1' });
   const asked = new Set<string>();
@@ -102,7 +102,7 @@ it.each([
   expect(found).toBe(expected);
 });
 
-it('§12.5 the rules can be about named Secrets alone, and without a name about none', () => {
+it('the rules can be about named Secrets alone, and without a name about none', () => {
   expect(agentSecretAccessTo(['config', 'token'])).toEqual([
     {
       apiGroups: [''],
