@@ -15,7 +15,9 @@ export const manualSteps = ({ folder, root, manager }, packed, isDev) => {
   /** @type {Record<string, Record<string, string>>} */
   const sections = {};
   for (const [name, specifier] of Object.entries(specifiersOf(packed, root, folder))) {
-    (sections[sectionFor(fields, name, isDev)] ??= {})[name] = specifier;
+    const section = sectionFor(fields, name, isDev);
+    sections[section] ??= {};
+    sections[section][name] = specifier;
   }
   // Bun ignores `resolutions` in a project that has `overrides`.
   const overrides =

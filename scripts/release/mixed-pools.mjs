@@ -37,9 +37,9 @@ export const rollOutMixed = async ({ first, later }, releases, folder) => {
   const run = ({ controller, agents }) =>
     world.run({ controller: releases[controller], agents: releases[agents] });
   let mostAway = 0;
-  world.cluster.onWrite(
-    () => (mostAway = Math.max(mostAway, world.nodes().filter(isCordoned).length)),
-  );
+  world.cluster.onWrite(() => {
+    mostAway = Math.max(mostAway, world.nodes().filter(isCordoned).length);
+  });
   try {
     for (const name of hostNames) world.write(name, { held: '' });
     await run(first);

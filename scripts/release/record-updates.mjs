@@ -70,7 +70,9 @@ const record = async ({ update, isOver }) => {
     labels: { pool: 'metal' },
     lease: { namespace: 'kube-system', name: 'firmware' },
     target: 'v2',
-    onApplied: (plan) => (world.plan = plan),
+    onApplied: (plan) => {
+      world.plan = plan;
+    },
     update: ({ metadata: { name } }, _, signal) => {
       world.called.push(name);
       return update({ name, signal, store });

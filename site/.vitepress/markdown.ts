@@ -28,7 +28,10 @@ function labelCells({ core }: MarkdownRenderer): void {
       if (token.type === 'th_open') {
         titles.push((tokens[index + 1]?.children ?? []).map(({ content }) => content).join(''));
       }
-      if (token.type === 'td_open') token.attrSet('data-column', titles[column++] ?? '');
+      if (token.type === 'td_open') {
+        token.attrSet('data-column', titles[column] ?? '');
+        column += 1;
+      }
     }
   });
 }

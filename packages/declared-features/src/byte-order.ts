@@ -2,8 +2,11 @@
  * A unit of UTF-16 on the scale of its UTF-8 bytes: surrogates stand for code points above
  * everything else.
  */
-const rank = (unit: number): number =>
-  unit >= 0xe000 ? unit - 0x800 : unit >= 0xd800 ? unit + 0x2000 : unit;
+const rank = (unit: number): number => {
+  if (unit >= 0xe000) return unit - 0x800;
+  if (unit >= 0xd800) return unit + 0x2000;
+  return unit;
+};
 
 /**
  * Orders strings by their UTF-8 bytes, the order of `status.declaredFeatures`: `/`, digits,

@@ -70,7 +70,8 @@ const infer = (
         `predicate of feature ${feature.name} failed: ${reasonOf(error)}`,
       );
     }
-    (required ??= []).push(feature.name);
+    required ??= [];
+    required.push(feature.name);
   }
   return required === undefined ? nothing : { ok: true, value: required };
 };

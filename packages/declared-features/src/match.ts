@@ -40,7 +40,10 @@ export function match(
   const set = required.length > fewNames ? new Set(names) : undefined;
   let missing: string[] | undefined;
   for (const name of required) {
-    if (!(set ? set.has(name) : names.includes(name))) (missing ??= []).push(name);
+    const isDeclared = set ? set.has(name) : names.includes(name);
+    if (isDeclared) continue;
+    missing ??= [];
+    missing.push(name);
   }
   return missing ? { isMatch: false, unsatisfied: sortedNames(missing) } : matched;
 }

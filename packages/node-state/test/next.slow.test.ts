@@ -42,7 +42,8 @@ function served(start: Node, vocabulary?: Vocabulary) {
   const node = (): Node => stored;
   let seconds = 0;
   const send = (event: NodeEvent, options: Partial<TransitionNodeOptions> = { target: 'v2' }) => {
-    const next = transitionNode(node(), event, { now: at((seconds += 1)), vocabulary, ...options });
+    seconds += 1;
+    const next = transitionNode(node(), event, { now: at(seconds), vocabulary, ...options });
     for (const patch of next.ok ? next.patches : []) stored = patched(stored, patch);
     return next;
   };

@@ -111,7 +111,9 @@ function listeners<T>() {
     },
     /** A listener that throws is a warning; it changes no answer. */
     tell: (value: T) => {
-      for (const listener of [...all]) {
+      // A copy, because a listener may add or remove listeners.
+      const currentListeners = [...all];
+      for (const listener of currentListeners) {
         try {
           listener(value);
         } catch (error) {

@@ -160,11 +160,14 @@ const templates = new Map<string, readonly string[]>();
 function fill(template: string, params: Params): string {
   if (templates.size >= 1_000) templates.clear();
   let parts = templates.get(template);
-  if (!parts) templates.set(template, (parts = template.split(/\{([A-Za-z]+)\}/)));
-  return parts.reduce(
-    (text, part, index) =>
-      text + (index % 2 === 0 ? part : Object.hasOwn(params, part) ? show(params[part]) : 'none'),
-  );
+  if (!parts) {
+    parts = template.split(/\{([A-Za-z]+)\}/);
+    templates.set(template, parts);
+  }
+  return parts.reduce((text, part, index) => {
+    if (index % 2 === 0) return text + part;
+    return text + (Object.hasOwn(params, part) ? show(params[part]) : 'none');
+  });
 }
 
 /** Formats the message of a violation. A rule without messages uses its sentence. */

@@ -153,11 +153,12 @@ describe('what means the same to the Kubernetes API', () => {
   });
 
   it('ends for values that refer to themselves', () => {
-    const [one, other]: Record<string, unknown>[] = [{ a: 1 }, { a: 1 }];
-    one!['self'] = one;
-    other!['self'] = other;
+    const one: Record<string, unknown> = { a: 1 };
+    const other: Record<string, unknown> = { a: 1 };
+    one['self'] = one;
+    other['self'] = other;
     expect(semanticallyEqual(one, other)).toBe(true);
-    other!['a'] = 2;
+    other['a'] = 2;
     expect(semanticallyEqual(one, other)).toBe(false);
   });
 });

@@ -87,7 +87,9 @@ let beats = 0;
 let conflicts = 0;
 const amidConflicts = (send) =>
   async function (request, options) {
-    if (request.body.metadata.resourceVersion !== undefined && (beats += 1) % 2 === 1) {
+    const canConflict = request.body.metadata.resourceVersion !== undefined;
+    if (canConflict) beats += 1;
+    if (canConflict && beats % 2 === 1) {
       await patchNode.call(
         core,
         { name, body: { metadata: { annotations: { beat: String(beats) } } } },
@@ -132,7 +134,8 @@ async function closedAddress() {
 
 async function install() {
   isAway = true;
-  if ((installs += 1) <= 2) throw new Error('no answer from the BMC');
+  installs += 1;
+  if (installs <= 2) throw new Error('no answer from the BMC');
 }
 
 await assert.rejects(updateNode(name, 'v2', install), /no answer from the BMC/);

@@ -34,7 +34,8 @@ export function keepBusy(cluster: TestCluster): TestCluster {
     if (performance.now() < (lastHit.get(name) ?? -Infinity) + calmMilliseconds) return false;
     const node = store.get(nodes, { name });
     const { status } = (node ?? {}) as Reporting;
-    const lastHeartbeatTime = new Date(Date.UTC(2026, 0) + (beats += 1) * 1000).toISOString();
+    beats += 1;
+    const lastHeartbeatTime = new Date(Date.UTC(2026, 0) + beats * 1000).toISOString();
     const conditions = status?.conditions?.map((each) => ({ ...each, lastHeartbeatTime }));
     if (node !== undefined && conditions !== undefined) {
       store.put(nodes, { ...node, status: { ...status, conditions } });

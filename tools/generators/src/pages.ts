@@ -22,7 +22,11 @@ import { stateMachine } from './pages/state-machine.js';
 async function commands(): Promise<Generated> {
   let help = '';
   const code = await run(['help', '--markdown'], {
-    stdout: { write: (text) => (help += text) },
+    stdout: {
+      write: (text) => {
+        help += text;
+      },
+    },
     stderr: process.stderr,
     env: {},
   });

@@ -91,7 +91,8 @@ type Files = ReadonlyMap<string, string>;
  */
 export function changedDeclarations(before: Files, after: Files, only?: RegExp): readonly string[] {
   return [...new Set([...before.keys(), ...after.keys()])].sort().flatMap((file) => {
-    const [oldSource = '', source = ''] = [before.get(file), after.get(file)];
+    const oldSource = before.get(file) ?? '';
+    const source = after.get(file) ?? '';
     if (oldSource === source) return [];
     const old = readDeclarations(oldSource);
     const current = readDeclarations(source);
@@ -106,9 +107,11 @@ export function changedDeclarations(before: Files, after: Files, only?: RegExp):
     if (only === undefined && before.has(file) !== after.has(file)) {
       return [`${file} (${after.has(file) ? 'new' : 'removed'})`];
     }
-    return [
-      `${file}: ${names.map((name) => name + (old.has(name) ? (current.has(name) ? '' : ' (removed)') : ' (new)')).join(', ')}`,
-    ];
+    const describeChange = (name: string): string => {
+      if (!old.has(name)) return `${name} (new)`;
+      return current.has(name) ? name : `${name} (removed)`;
+    };
+    return [`${file}: ${names.map(describeChange).join(', ')}`];
   });
 }
 

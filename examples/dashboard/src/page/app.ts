@@ -73,7 +73,9 @@ const list = (field: Field): VNode =>
     title: titles[field],
     choices: choices.value[field],
     selected: change.value?.field === field ? change.value.label : undefined,
-    onSelect: (label: string) => (selection.value = { field, label }),
+    onSelect: (label: string) => {
+      selection.value = { field, label };
+    },
   });
 
 const option = ({ name, updateStrategy = 'AutoRollingUpdate' }: ShootWorker): VNode =>

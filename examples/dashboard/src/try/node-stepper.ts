@@ -126,8 +126,9 @@ export const NodeStepper = defineComponent(() => {
       );
 
   function anyEvent(): VNode {
-    const onChange = (event: Event) =>
-      (chosen.value = (event.target as HTMLSelectElement).value as NodeEvent);
+    const onChange = (event: Event) => {
+      chosen.value = (event.target as HTMLSelectElement).value as NodeEvent;
+    };
     const options = allEvents.map((event) => h('option', event));
     return h('div', { class: 'row' }, [
       h('label', ['Any event ', h('select', { value: chosen.value, onChange }, options)]),
@@ -136,7 +137,9 @@ export const NodeStepper = defineComponent(() => {
   }
 
   function toolbar(): VNode {
-    const onInput = (event: Event) => (target.value = (event.target as HTMLInputElement).value);
+    const onInput = (event: Event) => {
+      target.value = (event.target as HTMLInputElement).value;
+    };
     const disabled = steps.value.length === 0;
     return h('div', { class: 'row wide' }, [
       h('label', [

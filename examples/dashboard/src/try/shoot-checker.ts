@@ -61,7 +61,9 @@ export const ShootChecker = defineComponent(() => {
       'aria-label': titles[field],
       hidden: shown.value !== field,
       value: texts[field],
-      onInput: ({ target }: Event) => (texts[field] = (target as HTMLTextAreaElement).value),
+      onInput: ({ target }: Event) => {
+        texts[field] = (target as HTMLTextAreaElement).value;
+      },
       wrap: 'off',
       // A browser may send a field to a service to check its spelling.
       spellcheck: false,

@@ -92,7 +92,9 @@ export class Walk {
   }
 
   private advance(): boolean {
-    return this.problems.length < maxProblems && (this.values += 1) <= maxValues;
+    if (this.problems.length >= maxProblems) return false;
+    this.values += 1;
+    return this.values <= maxValues;
   }
 
   private descend(validator: Validator, value: unknown, step: PathStep): void {

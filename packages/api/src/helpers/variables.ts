@@ -65,8 +65,11 @@ export function scriptIndex(command: readonly string[]): number {
     let left = operands;
     for (let at = start + 1; option !== undefined && at < command.length; at += 1) {
       const isOption = /^[-+]/.test(command[at]!) || takesValue.test(command[at - 1]!);
-      if (!isOption && isCode) return at;
-      if (!isOption && (left -= 1) < 0) break;
+      if (!isOption) {
+        if (isCode) return at;
+        left -= 1;
+        if (left < 0) break;
+      }
       isCode ||= option.test(command[at]!);
     }
   }
@@ -221,12 +224,13 @@ function foreignIn(
   return template && `has ${template}, which is not replaced; write $(NODE_NAME)`;
 }
 
-const stringsIn = (value: unknown, depth = 0): readonly string[] =>
-  typeof value === 'string'
-    ? [value]
-    : (isRecord(value) || Array.isArray(value)) && depth < 32
-      ? Object.values(value).flatMap((each) => stringsIn(each, depth + 1))
-      : [];
+function stringsIn(value: unknown, depth = 0): readonly string[] {
+  if (typeof value === 'string') return [value];
+  if ((isRecord(value) || Array.isArray(value)) && depth < 32) {
+    return Object.values(value).flatMap((member) => stringsIn(member, depth + 1));
+  }
+  return [];
+}
 
 /**
  * The fields of a check, a hook or a pool's spec that have one of our variables in a spelling that
@@ -244,16 +248,12 @@ export function unreplacedVariables(
     const words = stringsIn(value);
     const names = isCommand && field !== 'command' ? ofPools : ofCalls;
     const script = isCommand ? scriptIndex(words) : -1;
-    const placeOf = (at: number) =>
-      field === 'body'
-        ? field
-        : !isCommand
-          ? 'request'
-          : at === 0
-            ? 'program'
-            : at === script
-              ? 'script'
-              : 'argument';
+    const placeOf = (at: number): Place => {
+      if (field === 'body') return 'body';
+      if (!isCommand) return 'request';
+      if (at === 0) return 'program';
+      return at === script ? 'script' : 'argument';
+    };
     // In a request, `node=` is a label or a parameter.
     const isDefined = definedIn(
       words.join(' ').replaceAll('=', isCommand || field === 'body' ? '=' : ''),

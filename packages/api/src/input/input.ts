@@ -62,7 +62,9 @@ const maxDepth = 64;
 const maxObjects = 200_000;
 
 function isPlain(value: object, depth: number, budget: { objects: number }): boolean {
-  if (depth === 0 || (budget.objects -= 1) < 0) return false;
+  if (depth === 0) return false;
+  budget.objects -= 1;
+  if (budget.objects < 0) return false;
   if (Array.isArray(value)) {
     return value.every(
       (entry) => typeof entry !== 'object' || entry === null || isPlain(entry, depth - 1, budget),

@@ -56,10 +56,10 @@ export function parseDuration(text: string): Result<bigint> {
  */
 export function simpleDuration(text: string): number | undefined {
   if (typeof text !== 'string' || !/^\d{1,5}[hms]$/.test(text)) return undefined;
-  return (
-    Number.parseInt(text, 10) *
-    (text.endsWith('h') ? 3_600_000 : text.endsWith('m') ? 60_000 : 1000)
-  );
+  const count = Number.parseInt(text, 10);
+  if (text.endsWith('h')) return count * 3_600_000;
+  if (text.endsWith('m')) return count * 60_000;
+  return count * 1000;
 }
 
 /**

@@ -48,9 +48,8 @@ export function parseQuantity(text: string | number): Result<Quantity> {
   if (typeof text === 'string' && text.length > longestText) {
     return fail('QUANTITY_OUT_OF_RANGE', text, `is longer than ${longestText} characters`);
   }
-  const match = syntax.exec(
-    typeof text === 'number' ? String(text) : typeof text === 'string' ? text : '',
-  );
+  const isReadable = typeof text === 'number' || typeof text === 'string';
+  const match = syntax.exec(isReadable ? String(text) : '');
   if (!match) {
     return fail(
       'QUANTITY_UNPARSABLE',
@@ -118,7 +117,8 @@ export function formatQuantity({ nano, format }: Quantity): string {
     format === 'exponent' ? Number.POSITIVE_INFINITY : decimalSuffixes.length - 1,
   );
   const power = 3 * times - 9;
-  const suffix = format === 'exponent' ? (power === 0 ? '' : `e${power}`) : decimalSuffixes[times];
+  const exponentSuffix = power === 0 ? '' : `e${power}`;
+  const suffix = format === 'exponent' ? exponentSuffix : decimalSuffixes[times];
   return `${nano / 1000n ** BigInt(times)}${suffix}`;
 }
 

@@ -49,5 +49,8 @@ export const fail = (
 export type Order = -1 | 0 | 1;
 
 /** @internal */
-export const orderOf = <T extends number | bigint>(a: T, b: T): Order =>
-  a < b ? -1 : a > b ? 1 : 0;
+export const orderOf = <T extends number | bigint>(a: T, b: T): Order => {
+  if (a < b) return -1;
+  if (a > b) return 1;
+  return 0;
+};

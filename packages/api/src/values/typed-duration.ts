@@ -38,15 +38,15 @@ export function readDuration(text: string): number | undefined {
  */
 export function durationText(milliseconds: number): string {
   const seconds = Math.max(0, Math.round(milliseconds / 1000));
-  const [step, steps, large, small] =
-    seconds < 3600
-      ? [1, 60, 'm', 's']
-      : seconds < 48 * 3600
-        ? [60, 60, 'h', 'm']
-        : [3600, 24, 'd', 'h'];
-  const count = Math.round(seconds / step);
+  if (seconds < 3600) return formatTwoUnits(seconds, 60, 'm', 's');
+  if (seconds < 48 * 3600) return formatTwoUnits(Math.round(seconds / 60), 60, 'h', 'm');
+  return formatTwoUnits(Math.round(seconds / 3600), 24, 'd', 'h');
+}
+
+/** Prints `count` small units, of which `perLarge` make a large one. */
+function formatTwoUnits(count: number, perLarge: number, large: string, small: string): string {
   return (
-    [`${Math.floor(count / steps)}${large}`, `${count % steps}${small}`]
+    [`${Math.floor(count / perLarge)}${large}`, `${count % perLarge}${small}`]
       .filter((part) => !part.startsWith('0'))
       .join('') || '0s'
   );

@@ -20,11 +20,8 @@ export function storedFeatures(
 ): readonly string[] | undefined {
   const { isOn, release } = settle(server);
   if (release === 'none') return undefined;
-  const stored =
-    operation === 'update'
-      ? lists.old
-      : operation === 'updateStatus' || isOn
-        ? lists.new
-        : undefined;
+  const isUpdate = operation === 'update' || operation === 'updateStatus';
+  if (!isUpdate && !isOn) return undefined;
+  const stored = operation === 'update' ? lists.old : lists.new;
   return Array.isArray(stored) && stored.length > 0 ? stored : undefined;
 }

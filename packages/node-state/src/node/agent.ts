@@ -30,7 +30,9 @@ export function readiness(node: Node): Readiness {
   const { phase, marks: found } = decodeNode(node);
   const labels = labelsOf(node);
   const isGep = marks.readyForUpdate in labels || marks.readyToUpdate in labels;
-  const result = phase === 'Succeeded' ? 'successful' : phase === 'Failed' ? 'failed' : undefined;
+  let result: Result | undefined;
+  if (phase === 'Succeeded') result = 'successful';
+  if (phase === 'Failed') result = 'failed';
   return {
     ready: isReadyMarkCurrent(found),
     vocabulary: isGep ? 'gep' : 'shipped',

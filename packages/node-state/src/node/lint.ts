@@ -269,12 +269,8 @@ export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const isPlain =
     (marks.hostReport in annotationsOf(node) || suffixedKeys(node).length > 0) &&
     labelsOf(node)[marks.pool] === undefined;
-  const here =
-    leader === undefined || isPlain
-      ? undefined
-      : leader === 'machine-controller-manager'
-        ? 'managed'
-        : 'unmanaged';
+  const underLeader = leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
+  const here = leader === undefined || isPlain ? undefined : underLeader;
   return checks
     .filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node))
     .map(({ finding, plainHelp }) =>

@@ -77,7 +77,9 @@ function changed(
   let different: Record<string, string | null> | undefined;
   for (const key in wanted) {
     const value = wanted[key] ?? null;
-    if (value !== (have[key] ?? null)) (different ??= {})[key] = value;
+    if (value === (have[key] ?? null)) continue;
+    different ??= {};
+    different[key] = value;
   }
   return different;
 }

@@ -37,14 +37,14 @@ const rejected = (path: string, detail: string): Reading => ({
 const isAbsent = (value: unknown): boolean => value === undefined || value === null;
 const child = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 
+function describeType(value: unknown): string {
+  if (Array.isArray(value)) return 'a list';
+  return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
+}
+
 function mismatch(value: unknown, path: string, expected: string): Reading {
   if (isAbsent(value)) return accepted(undefined);
-  const found = Array.isArray(value)
-    ? 'a list'
-    : typeof value === 'object'
-      ? 'an object'
-      : `a ${typeof value}`;
-  return rejected(path, `expected ${expected}, found ${found}`);
+  return rejected(path, `expected ${expected}, found ${describeType(value)}`);
 }
 
 export const scalar = (expected: string, fits: Shape['fits']): Shape => ({

@@ -4,6 +4,7 @@ import {
   notFound,
   notSupportedValue,
   requiredValue,
+  type FieldProblem,
 } from '../errors/api-error.js';
 import { failure, success } from '../errors/status.js';
 import { isDryRun, nameOf, type Answer, type ApiRequest } from '../http/api-request.js';
@@ -89,13 +90,12 @@ function targetOf(binding: JsonObject): string {
   const target = objectAt(binding, 'target');
   demandTypes(target, { kind: isText, name: isText }, 'target.', cannot);
   const { kind, name } = target;
-  const problem =
-    kind && kind !== 'Node'
-      ? notSupportedValue('target.kind', kind, ['Node', '<empty>'])
-      : name
-        ? undefined
-        : requiredValue('target.name');
-  if (problem) throw new ApiError(failure(500, undefined, `${problem.field}: ${problem.message}`));
+  const refusal = ({ field, message }: FieldProblem): ApiError =>
+    new ApiError(failure(500, undefined, `${field}: ${message}`));
+  if (kind && kind !== 'Node') {
+    throw refusal(notSupportedValue('target.kind', kind, ['Node', '<empty>']));
+  }
+  if (!name) throw refusal(requiredValue('target.name'));
   return textOf(name);
 }
 
@@ -105,7 +105,8 @@ function demandSame(resource: ResourceType, pod: Metadata, wanted: JsonObject): 
     ['uid', 'UID'],
     ['resourceVersion', 'ResourceVersion'],
   ] as const) {
-    const [asked, own = ''] = [wanted[field], pod[field]];
+    const asked = wanted[field];
+    const { [field]: own = '' } = pod;
     if (!asked || asked === own) continue;
     throw conflict(
       resource,

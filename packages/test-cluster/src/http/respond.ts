@@ -62,10 +62,15 @@ export function watchSink(response: ServerResponse): WatchSink {
     write: (text) => {
       response.write(text);
     },
-    end: (text) => void (text === undefined ? response.end() : response.end(text)),
+    end: (text) => {
+      if (text === undefined) response.end();
+      else response.end(text);
+    },
     reset: () => resetConnection(response),
     // The client may have left while a fault delayed its request.
-    onClose: (listener) =>
-      void (response.destroyed ? queueMicrotask(listener) : response.once('close', listener)),
+    onClose: (listener) => {
+      if (response.destroyed) queueMicrotask(listener);
+      else response.once('close', listener);
+    },
   };
 }

@@ -16,7 +16,7 @@ export interface Target {
 export function targetOf(served: ServedResources, path: string): Target | undefined {
   const [root, ...steps] = stepsOf(path);
   if (root !== 'api' && root !== 'apis') return undefined;
-  const [group, version, ...rest] = root === 'api' ? ['', ...steps] : steps;
+  const [group, version, ...rest] = addCoreGroup(root, steps);
   if (group === undefined || version === undefined) return undefined;
   const [first, second, third] = rest;
   const isInNamespace =
@@ -39,9 +39,14 @@ export function targetOf(served: ServedResources, path: string): Target | undefi
 
 /** Whether a path lies in a version of a group that is served. */
 export function isServedVersion(served: ServedResources, path: string): boolean {
-  const [root, first, second] = stepsOf(path);
-  const [group, version] = root === 'api' ? ['', first] : [first, second];
+  const [root, ...steps] = stepsOf(path);
+  const [group, version] = addCoreGroup(root, steps);
   return served.all.some((resource) => resource.group === group && resource.version === version);
+}
+
+/** Paths below `/api` leave out the core group, whose name is empty. */
+function addCoreGroup(root: string | undefined, steps: readonly string[]): readonly string[] {
+  return root === 'api' ? ['', ...steps] : steps;
 }
 
 function stepsOf(path: string): readonly string[] {

@@ -5,6 +5,13 @@ import type { KubeObject } from '../kube-object.js';
 
 const dataKey = /^[-._a-zA-Z0-9]+$/;
 
+function checkLeadingDots(key: string): readonly string[] {
+  if (key === '.') return ["must not be '.'"];
+  if (key === '..') return ["must not be '..'"];
+  if (key.startsWith('..')) return ["must not start with '..'"];
+  return [];
+}
+
 /** Keys of a config map or a secret are names of files. */
 export const dataProblems = (field: string, data: unknown): readonly FieldProblem[] =>
   Object.keys(isJsonObject(data) ? data : {}).flatMap((key) =>
@@ -13,13 +20,7 @@ export const dataProblems = (field: string, data: unknown): readonly FieldProble
       ...(dataKey.test(key)
         ? []
         : ["a valid config key must consist of alphanumeric characters, '-', '_' or '.'"]),
-      ...(key === '.'
-        ? ["must not be '.'"]
-        : key === '..'
-          ? ["must not be '..'"]
-          : key.startsWith('..')
-            ? ["must not start with '..'"]
-            : []),
+      ...checkLeadingDots(key),
     ].map((why) => invalidValue(`${field}[${key}]`, key, why)),
   );
 

@@ -63,6 +63,11 @@ export function updatedNodeProblems(
 
 const effects = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 
+function checkTaintEffect(field: string, effect: string | undefined): readonly FieldProblem[] {
+  if (!effect) return [requiredValue(field)];
+  return effects.includes(effect) ? [] : [notSupportedValue(field, effect, effects)];
+}
+
 /** The real server names taints as part of the metadata. */
 const taintProblems = (taints: readonly JsonObject[]): readonly FieldProblem[] =>
   taints.flatMap((taint, index) => {
@@ -78,11 +83,7 @@ const taintProblems = (taints: readonly JsonObject[]): readonly FieldProblem[] =
       ...(valueProblems.length > 0
         ? [invalidValue(`${at}.value`, value, valueProblems.join(';'))]
         : []),
-      ...(!effect
-        ? [requiredValue(`${at}.effect`)]
-        : effects.includes(effect)
-          ? []
-          : [notSupportedValue(`${at}.effect`, effect, effects)]),
+      ...checkTaintEffect(`${at}.effect`, effect),
       ...(taints.slice(0, index).some(isSame) ? [duplicateValue(at, taint)] : []),
     ];
   });

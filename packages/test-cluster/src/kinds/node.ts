@@ -94,14 +94,14 @@ const conditionTypes = {
 };
 
 /** One network stands in both fields, whichever of them names it. */
+function completePodCidrs({ podCIDR, podCIDRs }: JsonObject): JsonObject {
+  if (podCIDR && !podCIDRs) return { podCIDRs: [podCIDR] };
+  if (Array.isArray(podCIDRs) && podCIDRs.length > 0) return { podCIDR: podCIDRs[0] };
+  return {};
+}
+
 function settledSpec(spec: JsonObject): JsonObject {
-  const { podCIDR, podCIDRs } = spec;
-  const networks =
-    podCIDR && !podCIDRs
-      ? { podCIDRs: [podCIDR] }
-      : Array.isArray(podCIDRs) && podCIDRs.length > 0
-        ? { podCIDR: podCIDRs[0] }
-        : {};
+  const networks = completePodCidrs(spec);
   const taints = arrayAt(spec, 'taints').filter(isJsonObject);
   return withoutUnset({
     ...spec,

@@ -42,12 +42,7 @@ export function qualifiedNameProblems(text: string): readonly string[] {
   if (parts.length > 2) {
     return ["a qualified name is an optional DNS subdomain prefix and '/', then a name"];
   }
-  const prefix =
-    second === undefined
-      ? []
-      : first === ''
-        ? ['prefix part must be non-empty']
-        : subdomainProblems(first);
+  const prefix = second === undefined ? [] : checkPrefix(first);
   const name = second ?? first;
   return [
     ...prefix,
@@ -58,3 +53,7 @@ export function qualifiedNameProblems(text: string): readonly string[] {
 
 export const labelValueProblems = (text: string): readonly string[] =>
   text === '' ? [] : partProblems(text);
+
+function checkPrefix(prefix: string): readonly string[] {
+  return prefix === '' ? ['prefix part must be non-empty'] : subdomainProblems(prefix);
+}

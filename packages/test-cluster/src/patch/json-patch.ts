@@ -57,8 +57,8 @@ function demandPaths(document: JsonObject, { op, path, from }: PatchOperation): 
   const parent = parentOf(path);
   const mayBeNew =
     op === 'add' || (op === 'replace' && isJsonObject(found(document, parent)?.value));
-  const needed =
-    op === 'copy' || op === 'move' ? [from ?? '', parent] : mayBeNew ? [parent] : [path];
+  const destination = mayBeNew ? parent : path;
+  const needed = op === 'copy' || op === 'move' ? [from ?? '', parent] : [destination];
   const missing = needed.find((each) => !found(document, each));
   if (missing !== undefined) throw unprocessable(`there is no ${missing}`);
 }

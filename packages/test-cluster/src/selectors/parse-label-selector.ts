@@ -39,7 +39,11 @@ function readerOf(tokens: readonly Token[]): Reader {
   let at = 0;
   const end: Token = { type: 'end', text: '' };
   const next = () => tokens[at] ?? end;
-  const take = () => tokens[at++] ?? end;
+  const take = () => {
+    const token = next();
+    at += 1;
+    return token;
+  };
   const isNext = (symbol: string) => next().type === 'symbol' && next().text === symbol;
   return {
     next,
@@ -48,7 +52,11 @@ function readerOf(tokens: readonly Token[]): Reader {
       if (!isNext(symbol)) throw unexpected(next(), `'${symbol}'`);
       take();
     },
-    takesSymbol: (symbol) => isNext(symbol) && take() !== end,
+    takesSymbol: (symbol) => {
+      if (!isNext(symbol)) return false;
+      take();
+      return true;
+    },
   };
 }
 

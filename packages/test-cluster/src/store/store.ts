@@ -80,7 +80,9 @@ export function createStore(
 
   const announce = (change: Change): void => {
     history.add(change);
-    for (const listener of [...listeners]) listener(change);
+    // A copy, because a listener may subscribe or unsubscribe.
+    const currentListeners = [...listeners];
+    for (const listener of currentListeners) listener(change);
   };
 
   const write = (resource: ResourceDefinition, object: KubeObject): Stored => {

@@ -35,10 +35,10 @@ export function readDeleteOptions(sent: JsonObject): DeleteOptions {
   ];
   if (problems.length > 0) throw invalid(optionsOfKind('DeleteOptions'), '', problems);
   const { uid, resourceVersion } = preconditions;
-  const asked = isFlag(orphans) ? (orphans ? 'Orphan' : 'Background') : policy;
+  const impliedPolicy = orphans ? 'Orphan' : 'Background';
+  const asked = isFlag(orphans) ? impliedPolicy : policy;
   return {
-    // Less than nothing is a second, says the real server.
-    gracePeriodSeconds: typeof grace === 'number' ? (grace < 0 ? 1 : grace) : undefined,
+    gracePeriodSeconds: readGracePeriod(grace),
     propagationPolicy: policies.find((each) => each === asked),
     saysAccepted: orphans === false,
     preconditions: {
@@ -46,6 +46,12 @@ export function readDeleteOptions(sent: JsonObject): DeleteOptions {
       resourceVersion: isText(resourceVersion) ? resourceVersion : undefined,
     },
   };
+}
+
+function readGracePeriod(seconds: unknown): number | undefined {
+  if (typeof seconds !== 'number') return undefined;
+  // Less than nothing is a second, says the real server.
+  return seconds < 0 ? 1 : seconds;
 }
 
 const propagationProblems = (policy: unknown, orphans: unknown): readonly FieldProblem[] =>

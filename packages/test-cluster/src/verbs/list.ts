@@ -71,8 +71,12 @@ function endOfPage(
   fits: (entry: Stored) => boolean,
 ): number {
   let taken = 0;
-  const last = entries.findIndex((entry) => fits(entry) && ++taken === limit);
-  return last < 0 ? entries.length : last + 1;
+  for (const [index, entry] of entries.entries()) {
+    if (!fits(entry)) continue;
+    taken += 1;
+    if (taken === limit) return index + 1;
+  }
+  return entries.length;
 }
 
 interface Wanted {

@@ -52,7 +52,9 @@ export function createWatchHub(store: StoreEngine): WatchHub {
   const unsubscribe = store.subscribe((change) => {
     const { namespace } = change.after.object.metadata;
     for (const topic of topicsOf(change)) {
-      for (const watch of [...(byTopic.get(topic) ?? [])]) {
+      // A copy, because a watch may end while it handles the change.
+      const watches = [...(byTopic.get(topic) ?? [])];
+      for (const watch of watches) {
         if (watch.namespace === undefined || watch.namespace === namespace) watch.onChange(change);
       }
     }

@@ -17,7 +17,9 @@ export function lagging(sink: WatchSink, milliseconds: number): WatchSink {
     isClosed = true;
   });
   const later = (act: () => void): void => {
-    setTimeout(() => isClosed || act(), milliseconds).unref();
+    setTimeout(() => {
+      if (!isClosed) act();
+    }, milliseconds).unref();
   };
   return {
     ...sink,

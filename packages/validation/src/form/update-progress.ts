@@ -260,9 +260,10 @@ export function updateProgress(shoot: unknown): UpdateProgress {
     typeof reported === 'number' &&
     reported >= 0 &&
     reported <= 100;
+  const measuredPercent = isMeasured ? reported : undefined;
   return {
     ...progressOf(code),
-    percent: code === 'UP_TO_DATE' ? 100 : isMeasured ? reported : undefined,
+    percent: code === 'UP_TO_DATE' ? 100 : measuredPercent,
     pools,
   };
 }

@@ -161,9 +161,9 @@ export function createReader(): Reader {
   return {
     object: (value, path) => {
       if (isMembers(value)) return value;
-      return value === undefined || value === null
-        ? void found.set(path.toString(), { path, value: null, expected: 'an object' })
-        : note(value, path, 'an object');
+      if (value !== undefined && value !== null) return note(value, path, 'an object');
+      found.set(path.toString(), { path, value: null, expected: 'an object' });
+      return undefined;
     },
     members: (parent, path, ...names) => follow(parent, path, names, 'an object', isMembers),
     // Holes in sparse arrays become undefined, because array methods would skip them.

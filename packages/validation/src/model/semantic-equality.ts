@@ -159,7 +159,8 @@ const isSame = (left: unknown, right: unknown, looked: { count: number }): boole
   if (!((isMembers(left) && isMembers(right)) || (Array.isArray(left) && Array.isArray(right)))) {
     return false;
   }
-  if ((looked.count += 1) > most) return false;
+  looked.count += 1;
+  if (looked.count > most) return false;
   const names = Object.keys(left);
   return (
     names.length === Object.keys(right).length &&

@@ -125,7 +125,8 @@ const problemOf = (value: unknown, limit: Limit): string | undefined => {
   const [min, max] = limit;
   if (typeof min === 'number') {
     if (typeof value !== 'number') return undefined;
-    return value < min ? 'low' : value > Number(max) ? 'high' : undefined;
+    if (value < min) return 'low';
+    return value > Number(max) ? 'high' : undefined;
   }
   // Nearly all durations are plain and only have to be positive, which needs no arithmetic.
   if (
@@ -138,11 +139,8 @@ const problemOf = (value: unknown, limit: Limit): string | undefined => {
   }
   const seconds = secondsOf(value);
   if (Number.isNaN(seconds)) return 'duration';
-  return seconds < secondsOf(min)
-    ? 'low'
-    : max !== undefined && seconds > secondsOf(max)
-      ? 'high'
-      : undefined;
+  if (seconds < secondsOf(min)) return 'low';
+  return max !== undefined && seconds > secondsOf(max) ? 'high' : undefined;
 };
 
 /**
@@ -159,11 +157,11 @@ export const withinLimits = (section: unknown, path: FieldPath, limits: Limits):
     const value = limit && memberAt(section, field);
     if (limit === undefined || value === undefined) return [];
     const problem = problemOf(value, limit);
-    const range =
-      problem === 'low' ? { min: limit[0] } : problem === 'high' ? { max: limit[1] } : {};
-    return problem === undefined
-      ? []
-      : [invalid(path.child(spelledInErrors(field)), value, { problem, ...range })];
+    if (problem === undefined) return [];
+    const fieldPath = path.child(spelledInErrors(field));
+    if (problem === 'low') return [invalid(fieldPath, value, { problem, min: limit[0] })];
+    if (problem === 'high') return [invalid(fieldPath, value, { problem, max: limit[1] })];
+    return [invalid(fieldPath, value, { problem })];
   });
 
 /** How far a bound goes: a percentage, a number, or nothing that can be read. */

@@ -235,15 +235,12 @@ export const oneSupportedPerMinor: Rule<VersionLists> = {
         const patches = [...groupBy(minor, (each) => partsOf(each)![1]).values()];
         return minor.filter(isNow).flatMap((each) => {
           const other = patches.find(([first]) => partsOf(first!)![1] !== partsOf(each)![1])?.[0];
+          if (other === undefined) return [];
           const { path } =
-            other === undefined
-              ? {}
-              : parent === undefined
-                ? each
-                : (mine.get(keyOf(each)) ?? mine.get(keyOf(other)) ?? {});
+            parent === undefined ? each : (mine.get(keyOf(each)) ?? mine.get(keyOf(other)) ?? {});
           return path === undefined
             ? []
-            : forbidden(path, undefined, { version: each.version, other: other?.version });
+            : forbidden(path, undefined, { version: each.version, other: other.version });
         });
       });
   },

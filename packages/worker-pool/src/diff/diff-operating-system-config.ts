@@ -64,7 +64,8 @@ export function diffOperatingSystemConfig(
     const isSame =
       !isAbsent(applied) &&
       sameContent(reducedOperatingSystemConfig(applied), reducedOperatingSystemConfig(desired));
-    const timing = needsEmptyNode(flags) ? 'whenReady' : isSame ? 'nothing' : 'atOnce';
+    const timingWithoutDrain = isSame ? 'nothing' : 'atOnce';
+    const timing = needsEmptyNode(flags) ? 'whenReady' : timingWithoutDrain;
     return { timing, flags, osDrifted, files, units };
   });
 }

@@ -63,8 +63,10 @@ type Settings = Readonly<Record<string, string | number | undefined>> | null | u
 const differ = (applied: Settings, desired: Settings, keys: readonly string[]): boolean =>
   keys.some((key) => textOf(applied?.[key]) !== textOf(desired?.[key]));
 
-const textOf = (value: unknown): string | undefined =>
-  isAbsent(value) ? undefined : typeof value === 'string' ? value : stableJson(value);
+const textOf = (value: unknown): string | undefined => {
+  if (isAbsent(value)) return undefined;
+  return typeof value === 'string' ? value : stableJson(value);
+};
 
 function firstBadQuantity(config: KubeletConfiguration): ValueError | undefined {
   const kubeReserved = config?.kubeReserved;

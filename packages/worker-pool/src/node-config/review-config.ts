@@ -64,7 +64,8 @@ const withoutEmptyPurpose = (config: unknown): unknown =>
 
 function structureProblem({ field, detail: message, params }: FieldError): NodeConfigProblem {
   const at = message.lastIndexOf(': ');
-  const [detail, hint] = at < 0 ? [message] : [message.slice(0, at), message.slice(at + 2)];
+  const detail = at < 0 ? message : message.slice(0, at);
+  const hint = at < 0 ? undefined : message.slice(at + 2);
   const fallback = params['problem'] === 'missing' ? 'add the field' : 'correct the value';
   const isMode = field.endsWith('].permissions') && params['problem'] !== 'unknown';
   return { code: 'STRUCTURE', field, detail, help: isMode ? modeHelp : (hint ?? fallback) };

@@ -67,7 +67,8 @@ export function createComparison(trees: Trees): Comparison {
   const isFunction = (type: Type): boolean => isObject(type) && callsOf(checker, type).length > 0;
 
   const compareAlternatives = (before: Type, after: Type, role: Role, place: string): void => {
-    const [source, target] = role === 'gives' ? [after, before] : [before, after];
+    const source = role === 'gives' ? after : before;
+    const target = role === 'gives' ? before : after;
     if (isAnything(target) || isNever(source)) return;
     const targets = alternativesOf(target);
     for (const part of alternativesOf(source)) {
@@ -125,7 +126,8 @@ export function createComparison(trees: Trees): Comparison {
   const compareArguments = (before: Type, after: Type, role: Role, place: string): void => {
     const [old, now] = [before, after].map((type) => argumentsOf(checker, type));
     if (old === undefined || now === undefined || old.length !== now.length) {
-      const [source, target] = role === 'gives' ? [after, before] : [before, after];
+      const source = role === 'gives' ? after : before;
+      const target = role === 'gives' ? before : after;
       if (!checker.isTypeAssignableTo(source, target)) tell(place, lost(source, target, role));
       return;
     }
@@ -150,7 +152,8 @@ export function createComparison(trees: Trees): Comparison {
       const was = types[2 * index];
       const is = types[2 * index + 1];
       const inner = `${place}.${property.name}`;
-      const [source, target] = role === 'gives' ? [counterpart, property] : [property, counterpart];
+      const source = role === 'gives' ? counterpart : property;
+      const target = role === 'gives' ? property : counterpart;
       if (isOptional(source) && !isOptional(target)) {
         tell(inner, role === 'gives' ? 'may be missing now' : 'must be given now');
       } else if (was !== undefined && is !== undefined) {

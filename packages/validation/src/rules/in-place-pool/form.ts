@@ -53,11 +53,9 @@ function outOfBounds(value: unknown, schema: unknown, path: FieldPath): Findings
 function formatAt(field: string): string {
   if (field.startsWith('spec.nodeSelector')) return field.endsWith('.key') ? 'key' : 'value';
   if (field.startsWith('spec.after') || field === 'metadata.name') return 'name';
-  return field === 'spec.kubernetesVersion'
-    ? 'version'
-    : field === 'spec.interval'
-      ? 'duration'
-      : 'nul';
+  if (field === 'spec.kubernetesVersion') return 'version';
+  if (field === 'spec.interval') return 'duration';
+  return 'nul';
 }
 
 /** Every node watches every pool, and a pool's name becomes part of annotations on its nodes. */
