@@ -110,7 +110,7 @@ describe('the condition that marks call for', () => {
   });
 });
 
-describe('§6.1 a condition over a standing one', () => {
+describe('a condition over a standing one', () => {
   const at = (
     reason: string,
     status: Condition['status'],
@@ -145,7 +145,7 @@ it.each([
   ['Updating', 'ReadyForUpdate'],
   ['Succeeded', 'UpdateSuccessful'],
   ['Failed', 'UpdateFailed'],
-] as const)('§6.1 a reason is one word, and the rest is the message: %s', (phase, reason) => {
+] as const)('a reason is one word, and the rest is the message: %s', (phase, reason) => {
   const condition = inPlaceConditionFor(conditionReasonOf(phase), 'no space left');
   expect(condition.reason).toBe(reason);
   expect(condition.message?.includes('no space left')).toBe(phase === 'Failed');

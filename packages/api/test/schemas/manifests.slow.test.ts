@@ -146,7 +146,7 @@ describe('the shipped CustomResourceDefinitions', () => {
       { machineImages: [{ name: 'gardenlinux', versions: 1 }] },
     ],
     ['namespacedcloudprofiles.core.gardener.cloud', '/spec/parent', { parent: 'metal' }],
-  ])('§8.6 %s refuses a wrong shape by itself, at %s', (name, path, spec) => {
+  ])('%s refuses a wrong shape by itself, at %s', (name, path, spec) => {
     const ajv = new Ajv({ strict: false, allErrors: true });
     // ajv knows no null beside a number or text; nothing here is null.
     const schema = JSON.parse(

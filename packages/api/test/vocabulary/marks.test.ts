@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { marks } from '../../src/index.js';
 
-it('§5.4 marks of ours carry our domain, in lower case with dashes; none claims kubernetes.io or k8s.io', () => {
+it('marks of ours carry our domain, in lower case with dashes; none claims kubernetes.io or k8s.io', () => {
   const all: readonly string[] = Object.values(marks);
   const ours = all.filter((mark) => mark.startsWith('inplace.gardener.cloud/'));
   expect(ours.length).toBeGreaterThan(10);

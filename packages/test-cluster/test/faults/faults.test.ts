@@ -163,7 +163,7 @@ describe('errors', () => {
   });
 });
 
-describe('§12.1 slow and broken connections', () => {
+describe('slow and broken connections', () => {
   it('latency delays a request, not the others', async () => {
     const server = await cluster();
     server.faults.add({
