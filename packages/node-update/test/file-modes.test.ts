@@ -27,10 +27,13 @@ describe('a file mode that was probably meant as octal', () => {
     memory.setSecret(secretWith(textFile('/opt/a', 'a', 755)));
     const { files } = memory.ports;
     let failures = 2;
-    const write: typeof files.write = (path, ...rest) =>
-      path === '/opt/a' && failures-- > 0
-        ? Promise.reject(new Error('disk full'))
-        : files.write(path, ...rest);
+    const write: typeof files.write = (path, ...rest) => {
+      if (path === '/opt/a' && failures > 0) {
+        failures -= 1;
+        return Promise.reject(new Error('disk full'));
+      }
+      return files.write(path, ...rest);
+    };
     await runUntilIdle({ ...memory, ports: { ...memory.ports, files: { ...files, write } } });
     expect(memory.files.get('/opt/a')?.content).toBe('a');
     expect(warningsIn(memory.log)).toHaveLength(1);

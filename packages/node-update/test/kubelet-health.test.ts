@@ -125,7 +125,10 @@ describe.each(['await-kubelet-after-boot', 'record-applied', 'restart-pods'])(
       let restarts = 0;
       const memory = await settledNode(config(), {
         command: (__, node) => reboots(node),
-        kubeletProcess: () => ({ mainPID: (mainPID += restarts), restartMilliseconds: 5000 }),
+        kubeletProcess: () => {
+          mainPID += restarts;
+          return { mainPID, restartMilliseconds: 5000 };
+        },
       });
       memory.setSecret(secretOf(config({ os: '1.1.0' })));
       makeReady(memory);

@@ -35,7 +35,9 @@ const files = [
 const osc = config({ files });
 
 async function bootAnew(memory: MemoryNode, version: string): Promise<void> {
-  for (const path of [...memory.files.keys()]) {
+  // A copy, because the loop removes files.
+  const pathsBeforeBoot = [...memory.files.keys()];
+  for (const path of pathsBeforeBoot) {
     if (path.startsWith('/etc/')) await memory.ports.files.remove(path);
   }
   memory.setOsRelease(osRelease(version));

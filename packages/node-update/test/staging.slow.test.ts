@@ -232,7 +232,10 @@ describe('the images of a held-back config', () => {
   it('stay after a revert if the node had them before', async () => {
     const { memory, world, run } = await stagingNode();
     world.images.add('kubelet:1.32.0');
-    for (const each of [next, config()]) await (memory.setSecret(secretOf(each)), run());
+    for (const osc of [next, config()]) {
+      memory.setSecret(secretOf(osc));
+      await run();
+    }
     expect([...world.images]).toEqual(['kubelet:1.31.1', 'kubelet:1.32.0']);
   });
 
@@ -260,7 +263,10 @@ describe('the images of a held-back config', () => {
   it('are not fetched again for a newer config that has the same', async () => {
     const { memory, run, report, pulled } = await stagingNode();
     const newer = config({ kubelet: '1.32.0', reserved: '2Gi' });
-    for (const each of [next, newer]) await (memory.setSecret(secretOf(each)), run());
+    for (const osc of [next, newer]) {
+      memory.setSecret(secretOf(osc));
+      await run();
+    }
     expect([pulled(), report()]).toMatchObject([
       ['kubelet:1.32.0'],
       { state: 'staged', checksum: checksumOf(newer) },
@@ -300,7 +306,8 @@ describe('the images of a held-back config', () => {
       let left = Infinity;
       let stop = new AbortController();
       const beforeEffect = (): void => {
-        if ((left -= 1) > 0) return;
+        left -= 1;
+        if (left > 0) return;
         stop.abort();
         throw new Error('killed');
       };
@@ -445,7 +452,10 @@ describe('osStageCommand', () => {
     const killed = new AbortController();
     const commands: Ports['commands'] = {
       isRunning: async (attempt) => alive.has(attempt),
-      stop: async (attempt) => void (alive.delete(attempt) && events.push('stop')),
+      stop: async (attempt) => {
+        const wasAlive = alive.delete(attempt);
+        if (wasAlive) events.push('stop');
+      },
       run: async ({ command, attempt }) => {
         if (events.push(`run ${command}`) > 1) {
           memory.setOsRelease(osRelease('1.1.0'));

@@ -110,7 +110,10 @@ describe('units', () => {
     let errors = 0;
     const logger = {
       ...memory.ports.logger,
-      error: () => void ((errors += 1) === 3 && stop.abort()),
+      error: () => {
+        errors += 1;
+        if (errors === 3) stop.abort();
+      },
     };
     await runUntilIdle(
       withPorts(memory, () => ({ logger })),
@@ -221,10 +224,11 @@ describe('trouble', () => {
     await runUntilIdle(
       withPorts(memory, ({ images }) => ({
         images: {
-          extract: (file, signal) =>
-            (calls += 1) < 4
-              ? Promise.reject(new Error('away'))
-              : (images?.extract(file, signal) ?? Promise.resolve()),
+          extract: (file, signal) => {
+            calls += 1;
+            if (calls < 4) return Promise.reject(new Error('away'));
+            return images?.extract(file, signal) ?? Promise.resolve();
+          },
         },
       })),
     );

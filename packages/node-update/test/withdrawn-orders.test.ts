@@ -34,7 +34,9 @@ describe('a worker of an InPlacePool', () => {
     disturb: (host: Host) => unknown,
   ): Promise<Host> {
     const host = createHost(rebooting, {
-      [during]: (self: Host) => void (self.done.length <= 2 && disturb(self)),
+      [during]: (self: Host) => {
+        if (self.done.length <= 2) disturb(self);
+      },
     });
     host.drain();
     await host.pass(2);
@@ -89,7 +91,12 @@ describe('a worker of an InPlacePool', () => {
 
   it.each<[string, (host: Host) => unknown]>([
     ['its Node is gone', ({ memory }) => memory.setNode(() => undefined)],
-    ['the API server stays away', ({ state }) => (state.isAway = true)],
+    [
+      'the API server stays away',
+      ({ state }) => {
+        state.isAway = true;
+      },
+    ],
     [
       'its deadline has passed',
       ({ memory }) =>

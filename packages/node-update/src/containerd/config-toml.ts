@@ -65,7 +65,8 @@ export function withSettings(
 ): Table {
   const { sandboxImage, cgroupDriver, plugins = [], registries = [] } = settings;
   const isSplit = versionOf(config, release) >= 3;
-  const [images, runtime] = isSplit ? [imagesPlugin, runtimePlugin] : [criPlugin, criPlugin];
+  const images = isSplit ? imagesPlugin : criPlugin;
+  const runtime = isSplit ? runtimePlugin : criPlugin;
   const isSystemd = cgroupDriver ? cgroupDriver === 'systemd' : undefined;
   const pluginEdits = plugins.map((plugin) => pluginEdit(plugin, runtime));
   const edits: readonly Edit[] = [

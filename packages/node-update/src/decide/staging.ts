@@ -37,6 +37,11 @@ export interface StagingDecision extends Pick<StagingReport, 'state' | 'detail'>
   readonly requeueAfter?: number;
 }
 
+function chooseDownload({ image, os }: Pick<StagingFacts, 'image' | 'os'>): StagingDecision['do'] {
+  if (image !== undefined) return 'image';
+  return os === 'wanted' || os === 'begun' ? 'os' : undefined;
+}
+
 /**
  * Decides what the Node reports about staging, and what the agent fetches next. Images come first.
  */
@@ -51,7 +56,7 @@ export function decideStaging({
   seenAt,
   now,
 }: StagingFacts): StagingDecision {
-  const next = image !== undefined ? 'image' : os === 'wanted' || os === 'begun' ? 'os' : undefined;
+  const next = chooseDownload({ image, os });
   if (next === undefined && missed !== undefined) {
     return { state: 'skipped', detail: `cannot pull the sandbox image: ${missed}` };
   }

@@ -37,7 +37,7 @@ export function createMemoryFiles(
     },
     removeTree: async (path) => {
       effect(`remove ${path}`);
-      for (const name of [...files.keys()]) {
+      for (const name of files.keys()) {
         if (name === path || name.startsWith(`${path}/`)) files.delete(name);
       }
     },

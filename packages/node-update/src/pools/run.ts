@@ -296,22 +296,32 @@ function afterApply({ isRebootRequired }: PoolFacts, { work, request }: PoolRun)
 export const wasKilled = ({ exitCode = 0, problem = '' }: CommandResult): boolean =>
   problem.startsWith('ended by') || [129, 137, 143].includes(exitCode);
 
+/** Puts a signal down to the reboot or to the timeout, if either has happened. */
+function interpretEnd(
+  result: CommandResult | 'lost',
+  { hasBooted, elapsed, timeout }: { hasBooted: boolean; elapsed: number; timeout: number },
+): CommandResult {
+  if (result === 'lost' || (result.wasSignalled === true && hasBooted)) {
+    return { exitCode: undefined, output: '', problem: 'ended by a reboot or a signal' };
+  }
+  if (result.wasSignalled === true && elapsed >= timeout) {
+    return { ...result, exitCode: undefined, problem: `stopped after ${timeout / 1000} s` };
+  }
+  return result;
+}
+
 /** Waits for the journal's command, whichever process started it, and records its end. */
 export function followCommand(
   facts: PoolFacts,
   { name, work, bootID, since }: Command,
 ): PoolAction {
   const { command = 'lost', now } = facts;
+  const elapsed = facts.since - since;
   if (command === 'running') {
-    return facts.since - since >= work.timeout ? { do: 'stop' } : wait(facts.timeouts.poll);
+    return elapsed >= work.timeout ? { do: 'stop' } : wait(facts.timeouts.poll);
   }
   const hasBooted = bootID !== facts.bootID;
-  const end: CommandResult =
-    command === 'lost' || (command.wasSignalled === true && hasBooted)
-      ? { exitCode: undefined, output: '', problem: 'ended by a reboot or a signal' }
-      : command.wasSignalled === true && facts.since - since >= work.timeout
-        ? { ...command, exitCode: undefined, problem: `stopped after ${work.timeout / 1000} s` }
-        : command;
+  const end = interpretEnd(command, { hasBooted, elapsed, timeout: work.timeout });
   const detail = end.exitCode === 0 ? undefined : describeEnd(name, end);
   const { run, staged: before } = facts.journal;
   if (run === undefined) {
@@ -328,11 +338,8 @@ export function followCommand(
       : before;
   const ended = { ...facts, journal: { ...facts.journal, command: undefined, staged } };
   if (detail === undefined) {
-    return goTo(
-      ended,
-      run,
-      name === 'prepare' ? 'apply' : hasBooted ? 'verify' : afterApply(facts, run),
-    );
+    if (name === 'prepare') return goTo(ended, run, 'apply');
+    return goTo(ended, run, hasBooted ? 'verify' : afterApply(facts, run));
   }
   if (!wasKilled(end) && !hasBooted) return fail(ended, run, `${prefixes[name]}_FAILED: ${detail}`);
   return hasBooted && name === 'apply' ? afterCut(ended, run) : goTo(ended, run, name);

@@ -86,7 +86,7 @@ export function requestOf(
   name: 'upToDate' | 'prepare' | 'apply',
   attempt: string,
 ): CommandRequest {
-  const [words = [], { environment }] = [work[name], work];
+  const { [name]: words = [], environment } = work;
   const script = scriptIndex(words);
   const [command = '', ...args] = words.map((word, at) =>
     at === 0 || at === script ? word : replaceVariables(word, (key) => environment[key]),

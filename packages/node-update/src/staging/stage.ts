@@ -9,6 +9,7 @@ import {
   diskShortage,
   type Setback,
   stagingBackoff,
+  type StagingDecision,
   type StagingFacts,
 } from '../decide/staging.js';
 import { exists } from '../journal/files.js';
@@ -66,12 +67,13 @@ export async function nextStaging(
   });
   const now = monotonic(ports.clock);
   const isFirstLook = memory.staging === undefined;
-  const remembered = (memory.staging ??= {
+  memory.staging ??= {
     checksum,
     seenAt: now,
     failures: 0,
     setback: earlierFailure(node, checksum, now),
-  });
+  };
+  const remembered = memory.staging;
   const file = await missingFile(needs, ports.files, remembered);
   const sandboxImage =
     ports.images?.pull === undefined || staged.sandboxImage === needs.sandboxImage
@@ -102,7 +104,8 @@ export async function nextStaging(
     if (kind === 'os') return stageOs(own, staged, needs.osVersion!);
     if (file === undefined) return fetchSandboxImage(own, staged, sandboxImage!);
     await fetchFile(own, staged, file);
-    (remembered.fetched ??= new Set()).add(stagedPath(file));
+    remembered.fetched ??= new Set();
+    remembered.fetched.add(stagedPath(file));
   };
   const mayFail = kind === 'image' && needs.changesRegistries;
   return {
@@ -110,12 +113,7 @@ export async function nextStaging(
       ...said,
       checksum,
       applied: node.metadata?.annotations?.[marks.appliedChecksum],
-      os:
-        os === undefined || os === 'no-command'
-          ? undefined
-          : os === 'wanted' && kind !== 'os'
-            ? 'wanted'
-            : 'begun',
+      os: describeOsProgress(os, kind),
     },
     // After the first look the Secret is watched, so that a newer config can end the download.
     ...(kind && {
@@ -164,7 +162,17 @@ function osStateOf(
 ): StagingFacts['os'] {
   if (osVersion === undefined) return undefined;
   if (command === undefined) return 'no-command';
-  return os === undefined ? 'wanted' : os.isDone ? 'staged' : 'begun';
+  if (os === undefined) return 'wanted';
+  return os.isDone ? 'staged' : 'begun';
+}
+
+/** The report is written before the command runs, so it says `begun` as soon as that is next. */
+function describeOsProgress(
+  os: StagingFacts['os'],
+  next: StagingDecision['do'],
+): StagingReport['os'] {
+  if (os === undefined || os === 'no-command') return undefined;
+  return os === 'wanted' && next !== 'os' ? 'wanted' : 'begun';
 }
 
 async function shortageOf(files: FileSystem): Promise<string | undefined> {

@@ -6,7 +6,8 @@ it('syncs of tokens that meet take turns, also after one that failed', async () 
   const events: string[] = [];
   let reads = 0;
   const getSecret = async () => {
-    const read = (reads += 1);
+    reads += 1;
+    const read = reads;
     events.push(`begin ${read}`);
     await new Promise((resolve) => setImmediate(resolve));
     events.push(`end ${read}`);

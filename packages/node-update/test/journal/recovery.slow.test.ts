@@ -110,7 +110,8 @@ describe('a step of an update', () => {
   ])('reports %s while it is retried', async (code, expected) => {
     let failures = 2;
     const beforeEffect = (effect: string): void => {
-      if (effect === 'write /etc/x' && failures-- > 0) {
+      if (effect === 'write /etc/x' && failures > 0) {
+        failures -= 1;
         throw Object.assign(new Error(code), { code });
       }
     };

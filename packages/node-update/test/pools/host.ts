@@ -107,7 +107,8 @@ export function createHost(first: InPlacePool, behaviour: Behaviour = {}) {
     drain: (one = first, round?: string) =>
       memory.setNode((now) => drained(now!, one, memory.now(), round)),
     boot: (): void => {
-      memory.reboot(`boot-${(boots += 1)}`);
+      boots += 1;
+      memory.reboot(`boot-${boots}`);
       process.abort();
     },
     /**

@@ -53,8 +53,10 @@ describe('a success waits for life of the kubelet', () => {
     'a boot before the last apply proves nothing, so a %s Lease ends as %s',
     async (lease, result) => {
       const host = createHost(pool(), {
-        apply: (self) =>
-          self.done.length === 1 ? self.boot() : void (self.state.isCurrent = true),
+        apply: (self) => {
+          if (self.done.length === 1) self.boot();
+          else self.state.isCurrent = true;
+        },
       });
       host.drain();
       setKubelet(host, { lease, boot: 'boot-2' });

@@ -7,7 +7,9 @@ const rebooting = pool({ reboot: 'Always' });
 const noteOf = (host: Host) => host.node().metadata?.annotations?.[marks.reboot];
 const write = (value: string | null) => (host: Host) =>
   host.change((node) => annotated(node, { [marks.reboot]: value }));
-const agree = (host: Host): void => void (noteOf(host) === 'asked' && write('agreed')(host));
+const agree = (host: Host): void => {
+  if (noteOf(host) === 'asked') write('agreed')(host);
+};
 
 function orderedHost(behaviour?: Behaviour, one = rebooting): Host {
   const host = createHost(one, behaviour);
@@ -117,7 +119,11 @@ describe('an order that says to ask before the reboot', () => {
   it('asks before each repetition of a refused reboot, and gives up in the end', async () => {
     const host = orderedHost({ reboot: () => ({ exitCode: 1, output: 'inhibited' }) });
     let agreements = 0;
-    await host.pass(10, () => void (noteOf(host) === 'asked' && ((agreements += 1), agree(host))));
+    await host.pass(10, () => {
+      if (noteOf(host) !== 'asked') return;
+      agreements += 1;
+      agree(host);
+    });
     expect(host.result()).toMatch(/^NOT_REBOOTED.*inhibited/);
     expect(agreements).toBeGreaterThan(1);
     expect(host.done.length - 1).toBeLessThanOrEqual(agreements);

@@ -209,7 +209,8 @@ it('does not spin on a pause that is too short for its clock', async () => {
   host.state.bootedAt = host.memory.now();
   let pauses = 0;
   await host.pass(2, () => {
-    if ((pauses += 1) >= 1000) {
+    pauses += 1;
+    if (pauses >= 1000) {
       void host.memory.ports.clock.sleep(60_000, new AbortController().signal);
     }
   });

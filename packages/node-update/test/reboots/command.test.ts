@@ -177,10 +177,10 @@ describe('a command', () => {
   it('that left its reboot running is not waited for, and the reboot is not stopped', async () => {
     let hasEnded = false;
     const memory = await orderedNode({ exitCode: 0, output: '' });
-    const [killed, signal] = dying(
-      memory,
-      () => hasEnded || (hasEnded = memory.commands.length > 0),
-    );
+    const [killed, signal] = dying(memory, () => {
+      hasEnded ||= memory.commands.length > 0;
+      return hasEnded;
+    });
     await runUntilIdle(killed, { signal });
     const stopped: string[] = [];
     const commands = {

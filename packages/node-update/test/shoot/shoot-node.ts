@@ -70,7 +70,8 @@ export async function settle(
   let left = errors;
   const error = (fields: object, message: string): void => {
     memory.ports.logger.error({ ...fields }, message);
-    if (--left === 0) stop.abort();
+    left -= 1;
+    if (left === 0) stop.abort();
   };
   const watched = withPorts(memory, { logger: { ...memory.ports.logger, error } });
   for (

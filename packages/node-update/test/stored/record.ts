@@ -70,7 +70,10 @@ async function record({
     lines.push(JSON.stringify({ now: memory.now(), ...changes }));
     last = state;
   };
-  const replace = (next: Secret): void => memory.setSecret((secret = next));
+  const replace = (next: Secret): void => {
+    secret = next;
+    memory.setSecret(secret);
+  };
   const memory: MemoryNode = createMemoryNode({
     node: firstNode,
     secrets: [secret],
@@ -97,8 +100,10 @@ async function record({
       const result = trouble[runs] ?? installed;
       runs += 1;
       if (result !== installed) return result;
-      node.setOsRelease((release = osRelease('1.1.0')));
-      node.reboot((bootID = 'boot-2'));
+      release = osRelease('1.1.0');
+      node.setOsRelease(release);
+      bootID = 'boot-2';
+      node.reboot(bootID);
       return result;
     },
   });
