@@ -188,7 +188,12 @@ it('gives back a node that has asked again in the round in which it was updated'
 });
 
 it.each<[string, (pool: Rollout) => unknown]>([
-  ['an invalid policy', (pool) => (pool.policy = { soak: 'long' })],
+  [
+    'an invalid policy',
+    (pool) => {
+      pool.policy = { soak: 'long' };
+    },
+  ],
   ['a damaged record', (pool) => pool.setRecord('{')],
 ])('gives the node back in a pool with %s', (_, damage) => {
   const pool = stuckPool('InPlacePool');

@@ -202,7 +202,8 @@ test.each(cases)('exactly the listed purposes are blocked when $when', (given) =
   const blocked: Record<string, Purpose[]> = {};
   for (const purpose of purposes) {
     const blocker = blockerFor(purpose, seen);
-    if (blocker !== undefined) (blocked[blocker.code] ??= []).push(purpose);
+    if (blocker === undefined) continue;
+    blocked[blocker.code] = [...(blocked[blocker.code] ?? []), purpose];
   }
 
   expect(blocked).toEqual(given.blocked);

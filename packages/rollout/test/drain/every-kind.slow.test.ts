@@ -175,13 +175,26 @@ describe.each(matrix(draining))('%s', (kind, it) => {
   });
 
   it.each<[string, (pool: Rollout) => unknown]>([
-    ['a node joins', (pool) => (pool.otherNodes = [...pool.otherNodes!, spare()])],
+    [
+      'a node joins',
+      (pool) => {
+        pool.otherNodes = [...pool.otherNodes!, spare()];
+      },
+    ],
     ['another pod ends', (pool) => leave(pool, 'batch')],
     [
       'a new pod takes the place of another',
-      (pool) => (leave(pool, 'batch').pods = [...pool.pods, landed(pool, 'small', second)]),
+      (pool) => {
+        leave(pool, 'batch');
+        pool.pods = [...pool.pods, landed(pool, 'small', second)];
+      },
     ],
-    ['a taint is lifted', (pool) => (pool.otherNodes = [spare({ metadata: { name: 'db' } })])],
+    [
+      'a taint is lifted',
+      (pool) => {
+        pool.otherNodes = [spare({ metadata: { name: 'db' } })];
+      },
+    ],
     ['the node turns read-only', (pool) => pool.change(first, readOnly)],
     [
       'a person asks',

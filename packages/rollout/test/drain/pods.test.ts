@@ -10,7 +10,7 @@ const made = (
   tolerations: NonNullable<Pod['spec']>['tolerations'],
 ): Pod => ({
   metadata: { name: 'operator', namespace: 'kube-system', creationTimestamp },
-  spec: { ...(tolerations === undefined ? {} : { tolerations }) },
+  spec: tolerations === undefined ? {} : { tolerations },
   status: { phase: 'Running' },
 });
 const everything = [{ operator: 'Exists' }];

@@ -36,7 +36,10 @@ it('checks an object only once', () => {
   const counted = <T extends { readonly metadata?: object }>(object: T): T => ({
     ...object,
     metadata: Object.defineProperty({ ...object.metadata }, 'generation', {
-      get: () => (checks += 1),
+      get: () => {
+        checks += 1;
+        return checks;
+      },
     }),
   });
   const pool = drive(objects);

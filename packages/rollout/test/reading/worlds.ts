@@ -160,8 +160,9 @@ function underController(start: Start, policy: PoolPolicy, steps: number, curren
 function underConductor(start: Start, policy: PoolPolicy, steps: number) {
   let { nodes } = start;
   let lease: Pick<Node, 'metadata'> | undefined;
-  const change = (isChanged: (node: Node) => boolean, patch: object) =>
-    (nodes = nodes.map((each) => (isChanged(each) ? (mergePatch(each, patch) as Node) : each)));
+  const change = (isChanged: (node: Node) => boolean, patch: object) => {
+    nodes = nodes.map((each) => (isChanged(each) ? (mergePatch(each, patch) as Node) : each));
+  };
   for (let step = 0; step < steps; step += 1) {
     const time = new Date(Date.parse(now) - minutesAgo(steps, step) * 60_000).toISOString();
     if (step % 2 === 1) {

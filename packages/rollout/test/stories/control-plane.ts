@@ -86,7 +86,9 @@ export const controlPlanes: readonly Story[] = [
     ],
   },
   ...Object.entries({
-    'is deleted': (pool: Rollout) => (pool.otherNodes = []),
+    'is deleted': (pool: Rollout) => {
+      pool.otherNodes = [];
+    },
     'loses its role': joins('pod', { ...notReady, ...labelled({ [marks.controlPlane]: null }) }),
   }).map(([what, happens]): Story => ({
     title: `two etcd members still wait after a dead third ${what}`,

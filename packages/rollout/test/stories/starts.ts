@@ -13,14 +13,15 @@ const asControlPlane = { metadata: { labels: controlPlane } };
 
 const markedPod = (mark: string, spec: Pod['spec'] = {}) => {
   const pod = podOf('ReplicaSet', 'trainer', first);
-  return (pool: Rollout) =>
-    (pool.pods = [
+  return (pool: Rollout) => {
+    pool.pods = [
       {
         ...pod,
         metadata: { ...pod.metadata, annotations: { [mark]: 'true' } },
         spec: { ...pod.spec, ...spec },
       },
-    ]);
+    ];
+  };
 };
 
 /** Of two replicas, one is on the first node, and one must stay. */
@@ -283,15 +284,31 @@ export const starts: readonly Story[] = [
         { markedPods: '1 2 3 → done' },
       ],
       [minutesPass(179), '→ waiting: 1 HELD_BY_POD', { markedPods: '→ done' }],
-      [(pool) => (pool.pods = []), '1 → done', { markedPods: '→ done' }],
+      [
+        (pool) => {
+          pool.pods = [];
+        },
+        '1 → done',
+        { markedPods: '→ done' },
+      ],
     ],
   },
   {
     title: "a node waits while the caller's gate refuses it",
     notFor: 'gates',
     steps: [
-      [(pool) => (pool.blockers = { [first]: 'a backup is running' }), '2 3 → waiting: 1 BLOCKED'],
-      [(pool) => (pool.blockers = {}), '1 → done'],
+      [
+        (pool) => {
+          pool.blockers = { [first]: 'a backup is running' };
+        },
+        '2 3 → waiting: 1 BLOCKED',
+      ],
+      [
+        (pool) => {
+          pool.blockers = {};
+        },
+        '1 → done',
+      ],
     ],
   },
 ];

@@ -82,7 +82,9 @@ describe('once a failing workload needs manual action, a conductor', () => {
   it.each<[string, (pool: Rollout) => unknown, RegExp]>([
     [
       'the window',
-      (pool) => (pool.policy = { window: '22:00-23:00', timeZone: 'UTC' }),
+      (pool) => {
+        pool.policy = { window: '22:00-23:00', timeZone: 'UTC' };
+      },
       /^the fix waits, because .*window/,
     ],
     [

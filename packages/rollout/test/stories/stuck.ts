@@ -18,12 +18,15 @@ const flaps = (pool: Rollout) => {
   pool.change(first, gpus('8')).after(0);
 };
 
-const spareNode = (pool: Rollout) => (pool.otherNodes = [{ metadata: { name: 'spare' } }]);
+const spareNode = (pool: Rollout) => {
+  pool.otherNodes = [{ metadata: { name: 'spare' } }];
+};
 
 const podsOnFirst =
   (...apps: readonly string[]) =>
-  (pool: Rollout) =>
-    (pool.pods = apps.map((app) => podOf('ReplicaSet', app, first)));
+  (pool: Rollout) => {
+    pool.pods = apps.map((app) => podOf('ReplicaSet', app, first));
+  };
 
 export const stuck: readonly Story[] = [
   {
@@ -102,9 +105,21 @@ export const stuck: readonly Story[] = [
     title: 'a manual pool waits for its selection for as long as it takes',
     size: 1,
     steps: [
-      [(pool) => (pool.isAttended = false), '1 → done', { schedule: '→ held: 1 MANUAL' }],
+      [
+        (pool) => {
+          pool.isAttended = false;
+        },
+        '1 → done',
+        { schedule: '→ held: 1 MANUAL' },
+      ],
       [minutesPass(600), '→ done', { schedule: '→ held: 1 MANUAL' }],
-      [(pool) => (pool.isAttended = true), '→ done', { schedule: '1 → done' }],
+      [
+        (pool) => {
+          pool.isAttended = true;
+        },
+        '→ done',
+        { schedule: '1 → done' },
+      ],
     ],
   },
   {

@@ -18,8 +18,9 @@ export const callsPass =
   };
 
 /** The first node is back, and the two applications that land on it have this status. */
-const newPods = (status: object) => (pool: Rollout) =>
-  (pool.pods = ['web', 'api'].map((app) => podOf('ReplicaSet', app, first, status)));
+const newPods = (status: object) => (pool: Rollout) => {
+  pool.pods = ['web', 'api'].map((app) => podOf('ReplicaSet', app, first, status));
+};
 
 const firstSucceeds = (pool: Rollout) => pool.release(first);
 
@@ -206,10 +207,18 @@ export const trouble: readonly Story[] = [
     notFor: 'schedule',
     steps: [
       [
-        (pool) => ([pool.pods, pool.replicas] = [[podOf('ReplicaSet', 'web', first)], { web: 1 }]),
+        (pool) => {
+          pool.pods = [podOf('ReplicaSet', 'web', first)];
+          pool.replicas = { web: 1 };
+        },
         '1 → waiting: 2 PODS_NOT_READY',
       ],
-      [(pool) => (pool.pods = [podOf('ReplicaSet', 'web', first)]), '2 3 → done'],
+      [
+        (pool) => {
+          pool.pods = [podOf('ReplicaSet', 'web', first)];
+        },
+        '2 3 → done',
+      ],
     ],
   },
   {

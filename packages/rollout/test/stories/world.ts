@@ -326,8 +326,9 @@ export abstract class Rollout {
           hasWritten ||= this.evictions !== undefined;
           continue;
         }
+        this.writesLeft -= 1;
         if (
-          (this.writesLeft -= 1) < 0 ||
+          this.writesLeft < 0 ||
           !this.admits(write) ||
           !(this.store(write) ?? server.perform(write, this.time()))
         ) {
@@ -338,11 +339,13 @@ export abstract class Rollout {
     }
     const { deployments, machineSets, machines, nodes, pods = [] } = server.snapshot();
     // Each rehearsal counts its versions from the start, and an API server never repeats one.
-    const versioned = (node: Node): Node =>
-      /^[1-9]\d*$/.test(node.metadata?.resourceVersion ?? '')
-        ? { ...node, metadata: { ...node.metadata, resourceVersion: `v${(lastVersion += 1)}` } }
-        : node;
-    [this.control, this.nodes] = [{ deployments, machineSets, machines }, nodes.map(versioned)];
+    const versioned = (node: Node): Node => {
+      if (!/^[1-9]\d*$/.test(node.metadata?.resourceVersion ?? '')) return node;
+      lastVersion += 1;
+      return { ...node, metadata: { ...node.metadata, resourceVersion: `v${lastVersion}` } };
+    };
+    this.control = { deployments, machineSets, machines };
+    this.nodes = nodes.map(versioned);
     this.pods = this.pods.filter((pod) => pods.some((each) => nameOf(each) === nameOf(pod)));
     return hasWritten;
   }

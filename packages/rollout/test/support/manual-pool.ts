@@ -52,7 +52,8 @@ export class ManualPool {
   }
 
   set(name: string, facts: NodeFacts): this {
-    this.nodes.set(name, { since: at(this.minute), ...facts, version: String(++this.version) });
+    this.version += 1;
+    this.nodes.set(name, { since: at(this.minute), ...facts, version: String(this.version) });
     return this;
   }
 
@@ -90,7 +91,8 @@ export class ManualPool {
         return false;
       }
       if (resource.kind === 'Lease') {
-        this.lease = { metadata: { ...metadata, resourceVersion: String(++this.version) } };
+        this.version += 1;
+        this.lease = { metadata: { ...metadata, resourceVersion: String(this.version) } };
       } else if (metadata.labels === undefined) {
         this.set(object.name, {
           ...node,

@@ -36,7 +36,9 @@ function casesOf(kind: Kind, among: readonly Kind[]): Cases {
     const rows = table.filter((_, row) => runs(title, row));
     if (rows.length > 0) it.each(rows)(title, body);
   };
-  const one = (title: string, body: () => void): void => void (runs(title) && it(title, body));
+  const one = (title: string, body: () => void): void => {
+    if (runs(title)) it(title, body);
+  };
   return Object.assign(one, { each }) as Cases;
 }
 

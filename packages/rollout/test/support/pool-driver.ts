@@ -69,7 +69,10 @@ export function drive(start: PoolSnapshot, policy: PoolPolicy = {}): PoolDriver 
     writeOnly: (count) => {
       let left = count;
       for (const decision of planPool(world.snapshot(), policy, now())) {
-        decision.writes.every((write) => (left -= 1) >= 0 && perform(write));
+        decision.writes.every((write) => {
+          left -= 1;
+          return left >= 0 && perform(write);
+        });
       }
     },
     report: (name, result, target) => {

@@ -32,11 +32,8 @@ function stepAfter(seconds: number, { policy = {}, machine = {}, ...facts }: Dra
   const now = new Date(Date.parse(begun) + seconds * 1000).toISOString();
   const plan = planNodeDrain(askedUntil(snapshot, now), policy, now, 'node-01')!;
   if (plan.givenUp !== undefined) return 'given back';
-  return plan.end.length + plan.remove.length > 0
-    ? 'deleted'
-    : plan.evict.length > 0
-      ? 'evicted'
-      : 'waits';
+  if (plan.end.length + plan.remove.length > 0) return 'deleted';
+  return plan.evict.length > 0 ? 'evicted' : 'waits';
 }
 
 describe.each<[string, (drainTimeout: string) => Drain]>([

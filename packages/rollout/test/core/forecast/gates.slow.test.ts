@@ -62,8 +62,9 @@ const apartForAnHour: Gate = (node, facts) => {
 describe("the caller's gates", () => {
   const use =
     (...gates: readonly Gate[]) =>
-    (pool: Rollout) =>
-      (pool.gates = gates);
+    (pool: Rollout) => {
+      pool.gates = gates;
+    };
 
   it.each<Story>([
     {

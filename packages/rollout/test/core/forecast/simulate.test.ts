@@ -150,11 +150,9 @@ describe('planRollout', () => {
     running.pass(4);
     running.patchNode('node-02', {
       status: {
-        conditions: [
-          ...(running.world.snapshot().nodes[1]?.status?.conditions ?? []).filter(
-            ({ type }) => type !== 'Ready',
-          ),
-        ],
+        conditions: (running.world.snapshot().nodes[1]?.status?.conditions ?? []).filter(
+          ({ type }) => type !== 'Ready',
+        ),
       },
     });
     const forecast = planRollout(running.world.snapshot(), {}, { now: running.now() });

@@ -110,7 +110,12 @@ describe.each(planners)('under %s', (_, Rollout) => {
   });
 
   it.each<[string, (pool: InstanceType<typeof Rollout>, isIll: boolean) => unknown]>([
-    ['a crash loop', (pool, isIll) => (pool.pods = [app(isIll ? backedOff(1) : {})])],
+    [
+      'a crash loop',
+      (pool, isIll) => {
+        pool.pods = [app(isIll ? backedOff(1) : {})];
+      },
+    ],
     ['lost GPUs', (pool, isIll) => pool.change(first, gpus(isIll ? '0' : '8'))],
   ])(
     'after the soak, %s on the canary holds back new starts, and then one more node soaks',
@@ -216,8 +221,18 @@ it.each([
 );
 
 it.each<[string, (pool: Conducted, isFirst: boolean) => unknown]>([
-  ['soaks', (pool, isFirst) => (pool.policy = { ...pool.policy, soak: isFirst ? '1h' : '1s' })],
-  ['rights', (pool, isFirst) => (pool.replicas = isFirst ? { app: 1 } : {})],
+  [
+    'soaks',
+    (pool, isFirst) => {
+      pool.policy = { ...pool.policy, soak: isFirst ? '1h' : '1s' };
+    },
+  ],
+  [
+    'rights',
+    (pool, isFirst) => {
+      pool.replicas = isFirst ? { app: 1 } : {};
+    },
+  ],
 ])("conductors with different %s do not undo each other's writes", (_, become) => {
   const pool = new Conducted({ ...policy, waitForPods: true });
   pool.pods = [app({})];

@@ -50,10 +50,18 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   const later = (pool: Rollout): number => [0, 1, 10].map((minutes) => pool.after(minutes)).at(-1)!;
 
   it.each<[string, (pool: Rollout) => unknown]>([
-    ['the workload is deleted', (pool) => (pool.pods = [])],
+    [
+      'the workload is deleted',
+      (pool) => {
+        pool.pods = [];
+      },
+    ],
     [
       'the node is drained',
-      (pool) => (pool.change(first, cordon(true)).pods = [app('web', second)]),
+      (pool) => {
+        pool.change(first, cordon(true));
+        pool.pods = [app('web', second)];
+      },
     ],
     ['the node is removed', (pool) => pool.scaleDown(first).setAside(first, { as: 'gone' })],
     ['the node is set aside for repair', (pool) => pool.setAside(first, { as: 'repair' })],
@@ -73,7 +81,12 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
 
   it.each<[string, (pool: Rollout) => unknown]>([
     ['runs on the node', (pool) => becomes(pool, app('web', first))],
-    ['may change', (pool) => (pool.policy = { ...pool.policy, mayChange: ['apps/web'] })],
+    [
+      'may change',
+      (pool) => {
+        pool.policy = { ...pool.policy, mayChange: ['apps/web'] };
+      },
+    ],
     ['is on a node that is accepted', (pool) => pool.setAside(first, { as: 'accepted' })],
   ])('it ends when the workload %s', (_, end) => {
     const pool = withVerdict(kind, policy);

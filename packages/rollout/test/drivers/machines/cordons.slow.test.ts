@@ -169,10 +169,13 @@ describe('cordons', () => {
     pool.settle();
     exit(pool);
     let failures = 0;
-    const perform = (write: Write): boolean =>
-      isUncordon(write) && failures < 3
-        ? (failures += 1) < 0
-        : pool.world.perform(write, pool.now());
+    const perform = (write: Write): boolean => {
+      if (isUncordon(write) && failures < 3) {
+        failures += 1;
+        return false;
+      }
+      return pool.world.perform(write, pool.now());
+    };
     for (let round = 0; round < 20; round += 1) {
       for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now())) {
         writes.every(perform);

@@ -38,8 +38,10 @@ describe('slots of a pool of several deployments', () => {
       for (let seed = 0; seed < (isFullMatrix ? 40 : 10); seed += 1) {
         const pool = drive(poolBeforeUpdate({ nodes, zones: 2, maxUnavailable: 0, maxSurge: 1 }));
         let state = seed;
-        const isLucky = (): boolean =>
-          (state = (state * 1_103_515_245 + 12_345) % 2_147_483_648) % 3 === 0;
+        const isLucky = (): boolean => {
+          state = (state * 1_103_515_245 + 12_345) % 2_147_483_648;
+          return state % 3 === 0;
+        };
         let planned = '';
         for (let round = 0; round < 100; round += 1) {
           const written = pool.writes.length;

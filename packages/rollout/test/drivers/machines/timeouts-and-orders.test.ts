@@ -218,9 +218,11 @@ describe('deletions', () => {
     let failures = 0;
     for (let round = 0; round < 4; round += 1) {
       for (const { writes } of planPool(pool.world.snapshot(), {}, pool.now())) {
-        writes.every((write) =>
-          failing(write) ? (failures += 1) < 0 : pool.world.perform(write, pool.now()),
-        );
+        writes.every((write) => {
+          if (!failing(write)) return pool.world.perform(write, pool.now());
+          failures += 1;
+          return false;
+        });
       }
     }
     expect(failures).toBeGreaterThan(1);

@@ -156,11 +156,20 @@ describe('a failed node', () => {
   const changed = (cluster: Cluster, spec: object = {}) =>
     cluster.apply({ target: '2', ...spec }).report('ab', 'outdated');
   it.each<[string, string, (cluster: Cluster) => unknown]>([
-    ['its version is refused', 'API_SERVER_BEHIND', (cluster) => (cluster.review = behind)],
+    [
+      'its version is refused',
+      'API_SERVER_BEHIND',
+      (cluster) => {
+        cluster.review = behind;
+      },
+    ],
     [
       'its new version is refused',
       'API_SERVER_BEHIND',
-      (cluster) => (changed(cluster).review = behind),
+      (cluster) => {
+        changed(cluster);
+        cluster.review = behind;
+      },
     ],
     [
       'its new upToDate is broken',

@@ -101,7 +101,10 @@ describe('a node without an answer', () => {
     ],
     [
       'answered two days ago',
-      (cluster) => (cluster.report('a', 'up-to-date').minute += 48 * 60),
+      (cluster) => {
+        cluster.report('a', 'up-to-date');
+        cluster.minute += 48 * 60;
+      },
       'NoReport Blocked=False',
     ],
     [

@@ -175,9 +175,10 @@ export class Cluster {
 
   private send(decisions: readonly Decision[], writes: number): this {
     for (const decision of decisions) {
-      decision.writes.every(
-        (write) => (writes -= 1) >= 0 && this.server.perform(write, this.now()),
-      );
+      decision.writes.every((write) => {
+        writes -= 1;
+        return writes >= 0 && this.server.perform(write, this.now());
+      });
     }
     return this;
   }

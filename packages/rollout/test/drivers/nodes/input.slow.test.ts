@@ -202,7 +202,8 @@ describe('the record', () => {
     ['damaged in its progress', changed({ progress: { canaries: 'a' } })],
   ])('stops the rollout and is kept if it is %s', (_, damage) => {
     const pool = new Pool('ab', { canary: 1 }).settle().event('a', 'update-succeeded');
-    const record = (pool.record = damage(pool.record!));
+    const record = damage(pool.record!);
+    pool.record = record;
     expect(pool.plan()).toMatchObject({
       record,
       decisions: [],

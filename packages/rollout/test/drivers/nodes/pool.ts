@@ -90,7 +90,10 @@ export class Pool {
     const before = [this.record, ...this.all(), this.evicted.length];
     this.record = record;
     for (const decision of decisions) {
-      decision.writes.every((write) => (writes -= 1) >= 0 && this.send(write));
+      decision.writes.every((write) => {
+        writes -= 1;
+        return writes >= 0 && this.send(write);
+      });
     }
     return [this.record, ...this.all(), this.evicted.length].some(
       (each, index) => each !== before[index],

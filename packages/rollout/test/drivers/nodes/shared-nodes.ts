@@ -69,7 +69,13 @@ export class Shared extends Cluster {
     for (let idle = 0; idle < 3 && this.done.length < most;) {
       const [next] = this.settle().inPhase('Ready');
       away = Math.max(away, this.away().length);
-      idle = next === undefined ? (this.settle(6), idle + 1) : (this.run(next), 0);
+      if (next === undefined) {
+        this.settle(6);
+        idle += 1;
+      } else {
+        this.run(next);
+        idle = 0;
+      }
     }
     return away;
   }

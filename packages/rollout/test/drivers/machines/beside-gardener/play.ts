@@ -36,7 +36,8 @@ export function round(
     ? ourController(stage, isRunning, drained)
     : machineControllerManager(stage)) {
     log.push(`${leader}: ${step}`);
-    if ((left.writes -= 1) === 0) return true;
+    left.writes -= 1;
+    if (left.writes === 0) return true;
   }
   if (isRunning) all(machineController(stage, drained));
   all(play.agents === 'ours' ? ourAgents(stage, updated) : originalAgents(stage, updated));
