@@ -29,7 +29,7 @@ const roll = (pool: PoolDriver): void => {
   }
 };
 
-describe('§6.3 the generation that a status has seen', () => {
+describe('the generation that a status has seen', () => {
   it('is told with what was counted of that generation, and with nothing that was counted of the one before', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     roll(pool);
