@@ -104,7 +104,9 @@ export const runCommand = async (
   });
 
   /** @param {NodeJS.Signals} name */
-  const killGroup = (name) => child.pid !== undefined && kill(-child.pid, name);
+  const killGroup = (name) => {
+    if (child.pid !== undefined) kill(-child.pid, name);
+  };
   /** @type {NodeJS.Timeout[]} */
   const timers = [];
   const stop = () => {

@@ -14,7 +14,8 @@ afterEach(() => rmSync(folder, { recursive: true }));
 
 /** A stage that runs a shell script. */
 function stage(script: string, more: Partial<Stage> = {}): Stage {
-  const file = join(folder, `${(scripts += 1)}.sh`);
+  scripts += 1;
+  const file = join(folder, `${scripts}.sh`);
   writeFileSync(file, script);
   return { title: 'stage', command: `sh ${file}`, minutes: 10, ...more };
 }
@@ -149,7 +150,9 @@ describe('a stage in the background', () => {
 
   it('ends when the run is interrupted', async () => {
     const stopping = new AbortController();
-    const write = (text: string) => void (text.includes('ready') && stopping.abort());
+    const write = (text: string) => {
+      if (text.includes('ready')) stopping.abort();
+    };
     const stages = [
       stage('sleep 900', { title: 'a', inBackground: true }),
       stage('echo ready; sleep 900'),

@@ -140,7 +140,9 @@ async function run(): Promise<Record<'passed' | 'failed' | 'skipped', number>> {
   const count = { passed: 0, failed: 0, skipped: 0 };
   for await (const row of rows()) {
     const isUnjudged = !values.smoke && row.goal !== undefined && row.met === undefined;
-    count[row.met === false ? 'failed' : isUnjudged ? 'skipped' : 'passed'] += 1;
+    if (row.met === false) count.failed += 1;
+    else if (isUnjudged) count.skipped += 1;
+    else count.passed += 1;
     console.log(values.json ? JSON.stringify(row) : readable(row));
   }
   return count;

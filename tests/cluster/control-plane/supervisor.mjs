@@ -11,7 +11,9 @@ const [logFolder] = process.argv.slice(2);
 const running = new Map();
 let ending = false;
 
-const tell = (message) => process.connected && process.send(message, () => undefined);
+const tell = (message) => {
+  if (process.connected) process.send(message, () => undefined);
+};
 
 const start = ({ name, file, args }) =>
   new Promise((resolve, reject) => {
@@ -20,7 +22,9 @@ const start = ({ name, file, args }) =>
     closeSync(log);
     const ended = new Promise((over) => {
       child.once('exit', (code, signal) => over({ code, signal }));
-      child.once('error', () => child.pid === undefined && over({}));
+      child.once('error', () => {
+        if (child.pid === undefined) over({});
+      });
     });
     running.set(name, { child, ended });
     child.once('spawn', resolve);
@@ -72,5 +76,10 @@ for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) {
   });
 }
 // Whoever called may be gone already.
-if (process.connected) process.send({ folder }, (error) => void (error && end()));
-else void end();
+if (process.connected) {
+  process.send({ folder }, (error) => {
+    if (error) void end();
+  });
+} else {
+  void end();
+}

@@ -79,7 +79,8 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
 
 /** Without surge one node may be away, of three nodes two. */
 function configurationOf(size: Size, kind: Kind): Configuration {
-  const maxUnavailable = kind.maxSurge > 0 ? 0 : size.nodes > 2 ? 2 : 1;
+  const limitWithoutSurge = size.nodes > 2 ? 2 : 1;
+  const maxUnavailable = kind.maxSurge > 0 ? 0 : limitWithoutSurge;
   const configuration = { ...size, ...kind, maxUnavailable };
   return { ...configuration, name: named(configuration) };
 }

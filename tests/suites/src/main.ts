@@ -10,7 +10,8 @@ const jestFlag = /^(-t|--(testNamePattern|verbose|json|outputFile|reporters))(=|
 
 async function main([name = '', ...args]: readonly string[]): Promise<number> {
   const first = args.findIndex((arg) => jestFlag.test(arg));
-  const [own, forJest] = first === -1 ? [args, []] : [args.slice(0, first), args.slice(first)];
+  const own = first === -1 ? args : args.slice(0, first);
+  const forJest = args.slice(own.length);
   const argv = await buildArgv(['--selectProjects', name, '--config', config, ...forJest]).catch(
     (error: Error) => {
       throw new Error(`${error.message}\nPut the options of ${name} before ${forJest[0]}.`);

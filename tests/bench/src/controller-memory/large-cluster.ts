@@ -152,9 +152,10 @@ export async function startLargeCluster(
           { type: 'Ready', status: 'False', lastTransitionTime: new Date().toISOString() },
         ],
       };
+      version += 1;
       const changed = {
         ...pod,
-        metadata: { ...pod.metadata, resourceVersion: String((version += 1)) },
+        metadata: { ...pod.metadata, resourceVersion: String(version) },
         status,
       };
       if (send('MODIFIED', changed) === false) await once(watches.at(-1)!, 'drain');

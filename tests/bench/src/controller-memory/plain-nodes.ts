@@ -168,7 +168,9 @@ export async function* plainNodes(
       const outdated = Math.min(most, nodes / 2);
       const before = agents.writes();
       const { metadata, spec } = stored();
-      for (const node of all().slice(first, (first += outdated))) agents.report(node, 'outdated');
+      const outdatedNodes = all().slice(first, first + outdated);
+      first += outdated;
+      for (const node of outdatedNodes) agents.report(node, 'outdated');
       const generation = (metadata?.generation ?? 0) + 1;
       store.put(resources.inPlacePools, {
         ...stored(),

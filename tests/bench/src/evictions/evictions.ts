@@ -98,9 +98,10 @@ export async function* realEvictions(): AsyncGenerator<Row> {
   let pools = 0;
   try {
     for (const { schedulerName } of profiles) {
-      yield await rowOf(`${evictionRows.real}, ${schedulerName}`, 5, (variant) =>
-        evictionsPerPod(client, `pool-${(pools += 1)}`, variant, schedulerName),
-      );
+      yield await rowOf(`${evictionRows.real}, ${schedulerName}`, 5, (variant) => {
+        pools += 1;
+        return evictionsPerPod(client, `pool-${pools}`, variant, schedulerName);
+      });
     }
   } finally {
     await client.close();

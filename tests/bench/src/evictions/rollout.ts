@@ -122,7 +122,10 @@ export async function evictionsPerPod(
           labels: { pool },
           lease,
           target: 'v2',
-          isFinal: (plan) => (isComplete = plan.isComplete),
+          isFinal: (plan) => {
+            isComplete = plan.isComplete;
+            return isComplete;
+          },
         },
         signal,
       ),

@@ -123,10 +123,9 @@ async function idleBytes(cluster: TestCluster): Promise<number> {
   const agent = startAgent(root, `http://127.0.0.1:${(meter.address() as AddressInfo).port}`);
   const exited = once(agent, 'exit');
   const receivedAtList: number[] = [];
-  cluster.onRequest(
-    ({ verb, resource }) =>
-      verb === 'list' && resource === 'inplacepools' && receivedAtList.push(received),
-  );
+  cluster.onRequest(({ verb, resource }) => {
+    if (verb === 'list' && resource === 'inplacepools') receivedAtList.push(received);
+  });
   try {
     // The first lists belong to the start.
     await until('the lists of the agent', () => receivedAtList.length > measuredLists + 3);

@@ -135,10 +135,16 @@ const measureLatencies = async ({ nodes }: Caches): Promise<readonly number[]> =
   return latencies.sort((a, b) => a - b);
 };
 
+const load = (): Promise<Caches | readonly object[] | undefined> => {
+  if (way === 'informer') return asInformers();
+  if (way === 'array') return asArray();
+  return parseOnly();
+};
+
 const before = heap();
 const began = performance.now();
 const cpu = process.cpuUsage();
-const kept = await (way === 'informer' ? asInformers() : way === 'array' ? asArray() : parseOnly());
+const kept = await load();
 const wallMilliseconds = performance.now() - began;
 const { user, system } = process.cpuUsage(cpu);
 const heapBytes = heap() - before;

@@ -44,7 +44,9 @@ export async function runPlugin(command: string, server?: string): Promise<Usage
     stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
   });
   const isWatch = words.includes('--watch');
-  child.stdout?.resume().once('data', () => isWatch && child.kill('SIGINT'));
+  child.stdout?.resume().once('data', () => {
+    if (isWatch) child.kill('SIGINT');
+  });
   const [[code], errors, report] = await Promise.all([
     once(child, 'close'),
     text(child.stderr!),

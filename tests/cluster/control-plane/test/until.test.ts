@@ -37,7 +37,8 @@ it.each<[string, readonly (boolean | Error)[], Patience, object]>([
   let asked = 0;
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
   const holds = async (): Promise<boolean> => {
-    const answer = answers[asked++];
+    const answer = answers[asked];
+    asked += 1;
     jest.advanceTimersByTime(1_000);
     if (answer instanceof Error) throw answer;
     return answer === true;

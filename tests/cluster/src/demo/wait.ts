@@ -164,8 +164,16 @@ export function createWaits(
       let hasEnded = false;
       const interrupt = new AbortController();
       const running = start({
-        stdout: { write: (text) => (output += text) },
-        stderr: { write: (text) => (errors += text) },
+        stdout: {
+          write: (text) => {
+            output += text;
+          },
+        },
+        stderr: {
+          write: (text) => {
+            errors += text;
+          },
+        },
         env: {},
         signal: interrupt.signal,
       }).finally(() => {

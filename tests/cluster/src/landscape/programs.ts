@@ -109,7 +109,9 @@ export function createPrograms(onLine?: (log: string, line: string) => void): Pr
     const ended = new Promise<void>((resolve) => {
       child.once('close', () => resolve());
       // Also told when a kill fails; then the process is still there.
-      child.on('error', () => child.pid === undefined && resolve());
+      child.on('error', () => {
+        if (child.pid === undefined) resolve();
+      });
     });
     const program: Program = {
       pid: child.pid,

@@ -61,7 +61,9 @@ export async function startWebhook(
 /** The address that the process logs once it listens. */
 async function startedURL({ ended }: Program, log: string): Promise<string> {
   let hasEnded = false;
-  void ended.then(() => (hasEnded = true));
+  void ended.then(() => {
+    hasEnded = true;
+  });
   let url: string | undefined;
   const isOver = async (): Promise<boolean> => {
     url = /"url":"(https:[^"]+)"/.exec(await readFile(log, 'utf8').catch(() => ''))?.[1];

@@ -52,7 +52,9 @@ export function startQuickstart(...args: readonly string[]): QuickstartProcess {
     child.once('close', (code) => resolve({ code, output, errors })),
   );
   let hasEnded = false;
-  void ended.then(() => (hasEnded = true));
+  void ended.then(() => {
+    hasEnded = true;
+  });
   return {
     child,
     ended,

@@ -38,7 +38,8 @@ it.each<[string, (minute: number) => string, string[]]>([
   const condition = (): boolean => {
     setImmediate(() => writes.emit('write'));
     jest.advanceTimersByTime(60_000);
-    return ++minute >= 30;
+    minute += 1;
+    return minute >= 30;
   };
   const lines: string[] = [];
   const display = {

@@ -30,11 +30,11 @@ const anyObjects = fc
   )
   .map(([stage, shifts]) => {
     let count = 0;
-    const moved = (_: string, time: string): string =>
-      JSON.stringify(new Date(Date.parse(time) + 1000 * shifts[count++ % shifts.length]!)).replace(
-        '.000Z',
-        'Z',
-      );
+    const moved = (_: string, time: string): string => {
+      const shift = shifts[count % shifts.length]!;
+      count += 1;
+      return JSON.stringify(new Date(Date.parse(time) + 1000 * shift)).replace('.000Z', 'Z');
+    };
     return JSON.parse(JSON.stringify(stage).replace(quotedTime, moved)) as Objects;
   });
 

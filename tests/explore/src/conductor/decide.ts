@@ -156,11 +156,8 @@ function nodeObject(node: ModelNode, index: number): Node | [] {
   if (stage === 'gone') return [];
   const name = nodeName(index);
   const isUpdated = stage === 'returning' || stage === 'done';
-  const reason = isUpdated
-    ? successes > 0
-      ? 'UpdateSuccessful'
-      : reasons.candidate
-    : reasons[stage];
+  const reasonAfterUpdate = successes > 0 ? 'UpdateSuccessful' : reasons.candidate;
+  const reason = isUpdated ? reasonAfterUpdate : reasons[stage];
   const labels = {
     [marks.pool]: 'pool',
     ...(!isUpdated && { [marks.candidate]: 'true' }),

@@ -55,8 +55,16 @@ export const isClean = (node: ModelNode): boolean =>
   !isInUpdate(node) && node.stage !== 'candidate' && node.annotations === undefined;
 
 /** Of a node that this rollout has updated. Only a canary's pods crash. */
-export const healthOf = ({ stage, role, isDown, isCrashing }: ModelNode): Health | null =>
-  stage !== 'done' || role === undefined ? null : isDown || isCrashing ? 'ill' : 'well';
+export const healthOf = ({ stage, role, isDown, isCrashing }: ModelNode): Health | null => {
+  if (stage !== 'done' || role === undefined) return null;
+  return isDown || isCrashing ? 'ill' : 'well';
+};
+
+function describeCanaryProblem(canary: ModelNode): string | undefined {
+  if (healthOf(canary) === 'ill') return 'is ill';
+  if (!canary.hasSoaked) return 'has not soaked';
+  return undefined;
+}
 
 /**
  * What a deletion means. A node that falls ill and disappears between two reads cannot be told from
@@ -154,9 +162,7 @@ export function judgeEvidence(
   }
 
   const canary = nodes.find(({ role, name }) => role === 'canary' && !chosen.includes(name));
-  const doubt =
-    canary &&
-    (healthOf(canary) === 'ill' ? 'is ill' : canary.hasSoaked ? undefined : 'has not soaked');
+  const doubt = canary && describeCanaryProblem(canary);
   if (doubt !== undefined && chosen.length > 0) {
     return `canary: ${chosen.join(', ')} is chosen although the canary ${doubt}`;
   }

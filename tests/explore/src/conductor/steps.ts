@@ -191,11 +191,9 @@ function arrive(
     const isOwn = cordons
       ? !node.isCordoned
       : node.isCordonedByConductor && node.stage !== 'draining' && node.stage !== 'failed';
-    const problem = !isOwn
-      ? 'cordon: it is not for a conductor to change'
-      : cordons
-        ? judgeSelection(next, index, configuration)
-        : undefined;
+    let problem: string | undefined;
+    if (!isOwn) problem = 'cordon: it is not for a conductor to change';
+    else if (cordons) problem = judgeSelection(next, index, configuration);
     return { words: `${who} ${cordons ? 'cordons' : 'uncordons'} ${object}`, next, problem };
   }
   if (selects === undefined) {

@@ -51,6 +51,9 @@ export const nodeFacts = once(({ object }: Content): NodeFacts => {
   const hasSucceeded =
     labels[`${prefix}/update-result`] === 'successful' ||
     labels[`${prefix}/update-successful`] !== undefined;
+  let result: NodeFacts['result'];
+  if (hasFailed) result = 'failed';
+  else if (hasSucceeded) result = 'successful';
   return {
     name,
     target,
@@ -65,7 +68,7 @@ export const nodeFacts = once(({ object }: Content): NodeFacts => {
       ({ key }) => key === softTaint.key,
     ),
     taintOwner: annotations[`${ours}/tainted-by`],
-    result: hasFailed ? 'failed' : hasSucceeded ? 'successful' : undefined,
+    result,
     lastUpdate: annotations[`${ours}/last-update`],
     reached: annotations[`${ours}/reached-target`],
     kubeletVersion: (object.status?.['nodeInfo'] as { kubeletVersion?: string } | undefined)

@@ -183,12 +183,8 @@ function report(
 }
 
 const plainResult = ({ vocabulary, result }: Run): object => {
-  const label =
-    vocabulary === 'shipped'
-      ? 'update-result'
-      : result === 'failed'
-        ? 'update-failed'
-        : 'update-successful';
+  const labelForResult = result === 'failed' ? 'update-failed' : 'update-successful';
+  const label = vocabulary === 'shipped' ? 'update-result' : labelForResult;
   return {
     metadata: {
       labels: { [`node.machine.sapcloud.io/${label}`]: vocabulary === 'shipped' ? result : 'true' },

@@ -42,16 +42,19 @@ export function initialState({ subject, configuration }: Model): State {
 const numbersOf = ({ nodes }: Configuration): readonly number[] =>
   Array.from({ length: nodes }, (_, index) => index + 1);
 
+function initialPods(configuration: Configuration): readonly Stored[] {
+  if (configuration.soak === true) {
+    return numbersOf(configuration).map((number) => driver(`n${number}`));
+  }
+  if (configuration.nodes > 2) return [];
+  return [pod('web', 'n1')];
+}
+
 /** Nodes that run `v1`, their pods, and these objects in the control cluster. */
 export function stateWith(configuration: Configuration, control: readonly Stored[]): State {
   const { nodes, maxSurge, deployments = 1 } = configuration;
   const numbers = numbersOf(configuration);
-  const pods =
-    configuration.soak === true
-      ? numbers.map((number) => driver(`n${number}`))
-      : nodes > 2
-        ? []
-        : [pod('web', 'n1')];
+  const pods = initialPods(configuration);
   const target = [...numbers.map(node), ...pods];
   const hosts = Object.fromEntries(numbers.map((number) => [`n${number}`, { system: 'v1' }]));
   return {

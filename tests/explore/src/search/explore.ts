@@ -114,8 +114,12 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
 export const brokenBy = (model: Model, before: State, step: Step): readonly string[] =>
   model.world.invariants.flatMap((invariant) => invariant(before, step, model));
 
-export const lineOf = ({ actor, words, faults = 0 }: Step): string =>
-  `${actor} ${words()}${faults === 0 ? '' : faults === 1 ? ' [fault]' : ` [${faults} faults]`}`;
+export const lineOf = ({ actor, words, faults = 0 }: Step): string => {
+  const line = `${actor} ${words()}`;
+  if (faults === 0) return line;
+  if (faults === 1) return `${line} [fault]`;
+  return `${line} [${faults} faults]`;
+};
 
 /** Takes the same steps again, this time in words. */
 function traceOf(

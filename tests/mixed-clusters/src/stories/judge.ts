@@ -132,7 +132,8 @@ export class Judge {
     const { world, story, deeds } = this;
     if (deeds.endedAt !== undefined && story.person?.ending !== 'repairs') return;
     if (hasIllNode(world, story)) this.harm = this.now();
-    const [next, second] = this.harm === undefined ? [] : this.updatesAfter(this.harm);
+    if (this.harm === undefined) return;
+    const [next, second] = this.updatesAfter(this.harm);
     if (next === undefined) return;
     const aloneUntil = next.minute + story.reboot + (story.hasCanary ? soakMinutes : 0);
     const promise = story.hasCanary

@@ -235,7 +235,8 @@ export function guardedJobs(world: World, app: string, homes: Homes, duration: n
       if (job && world.minute < job.readyAt + duration) return;
       if (job) world.stop(job);
       const name = `${app}-${world.budgets.length}`;
-      const pod = (job = world.createPod({ app: name, kind: 'Job', runsOnce: true }, home));
+      const pod = world.createPod({ app: name, kind: 'Job', runsOnce: true }, home);
+      job = pod;
       world.budgets.push({
         name,
         selector: { app: name },

@@ -318,9 +318,14 @@ const inPlacePool =
       pools: [pool],
       review: { errors: [], refusals: {} },
     });
-    const patchPool = (body: object) => (pool = mergePatch(pool, body) as InPlacePool);
-    const sendToPool = (writes: readonly Write[]) =>
-      writes.map((write) => 'body' in write && patchPool(write.body));
+    const patchPool = (body: object) => {
+      pool = mergePatch(pool, body) as InPlacePool;
+    };
+    const sendToPool = (writes: readonly Write[]) => {
+      for (const write of writes) {
+        if ('body' in write) patchPool(write.body);
+      }
+    };
     return {
       act() {
         const hasChanged = target !== world.target;

@@ -67,8 +67,11 @@ export class InPlacePools {
     const refusals = [...this.pools.keys()].map((pool) =>
       decide(
         () => setAsideWrite(this.snapshotOf(pool), name, decision, { now: this.world.time() }),
-        (writes: readonly Write[]) =>
-          writes.map((write) => 'body' in write && this.patch(pool, write.body)),
+        (writes: readonly Write[]) => {
+          for (const write of writes) {
+            if ('body' in write) this.patch(pool, write.body);
+          }
+        },
       ),
     );
     return refusals.find(Boolean);

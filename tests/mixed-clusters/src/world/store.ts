@@ -48,8 +48,9 @@ export class Store {
         each,
       ]),
     );
+    this.version += 1;
     const byServer = {
-      metadata: { resourceVersion: String((this.version += 1)) },
+      metadata: { resourceVersion: String(this.version) },
       ...(type === 'strategic' && { status: { conditions: [...conditions.values()] } }),
     };
     this.table(plural).set(name, mergePatch(mergePatch(old, body), byServer) as Stored);

@@ -157,7 +157,8 @@ export class World {
 
   /** Before the rollout, a pod starts at its home. Later the scheduler decides. */
   createPod(template: PodTemplate, home: string, name?: string): ModelPod {
-    const uid = `${template.app}-p${(this.created += 1)}`;
+    this.created += 1;
+    const uid = `${template.app}-p${this.created}`;
     const place = this.minute < 0 ? { node: home, readyAt: this.minute } : { readyAt: Infinity };
     const pod = {
       ...template,

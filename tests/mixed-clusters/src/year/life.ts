@@ -95,8 +95,9 @@ export class Life {
   private planRelease(at: number): void {
     const name = this.pick('shop', 'api');
     const spec = this.specs.get(name)!;
-    const switchRevision = () =>
-      (spec.revision = spec.revision === revisions.first ? revisions.next : revisions.first);
+    const switchRevision = () => {
+      spec.revision = spec.revision === revisions.first ? revisions.next : revisions.first;
+    };
     this.calendar.add(at, switchRevision);
     if (this.pick(true, true, true, false)) return;
     this.planFault(name, at, at + hour, ({ revision }) =>

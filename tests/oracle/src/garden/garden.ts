@@ -152,7 +152,11 @@ function store(program: string, { created = manifest(), status = {} }: Case): Sh
 
 async function impact(...words: readonly string[]) {
   let printed = '';
-  const output = { write: (text: string) => (printed += text) };
+  const output = {
+    write: (text: string) => {
+      printed += text;
+    },
+  };
   const code = await run(['impact', '-o', 'wide', ...words], {
     stdout: output,
     stderr: output,

@@ -138,7 +138,10 @@ const poolCase = (
     const bare = { ...setup, image: bareImage };
     const { problems } = await playWith(
       bare,
-      (machine) => (rollout = new PoolRollout(machine, twist)),
+      (machine) => {
+        rollout = new PoolRollout(machine, twist);
+        return rollout;
+      },
       { ending, point },
     );
     const found = rollout?.events.join(' ');

@@ -156,7 +156,9 @@ export class Rollout {
 
   #order(): 'changed' {
     this.commandRuns = 0;
-    this.#hasCommandEnded = this.#hasInstalled = this.#hasFallenBack = false;
+    this.#hasCommandEnded = false;
+    this.#hasInstalled = false;
+    this.#hasFallenBack = false;
     this.#machine.cluster.order();
     return 'changed';
   }

@@ -18,8 +18,9 @@ export async function dashboardProblems(
   { width, colorScheme }: (typeof dashboardWindows)[number],
 ): Promise<readonly string[]> {
   const problems: string[] = [];
-  const claim: Claim = (what, holds) =>
-    void (holds || problems.push(`it is not true that ${what}`));
+  const claim: Claim = (what, holds) => {
+    if (!holds) problems.push(`it is not true that ${what}`);
+  };
   page.on('pageerror', ({ message }) => problems.push(message));
   page.on('console', (message) => problems.push(`the console says: ${message.text()}`));
   const site = await serveDashboard();

@@ -16,8 +16,10 @@ export interface Site {
 /** Serves a page with one script on loopback, under that policy. */
 export const serve = async (script: string): Promise<Site> => {
   const server = createServer(({ url }, response) => {
-    const [type, body] = url === '/page.js' ? ['text/javascript', script] : ['text/html', html];
-    response.writeHead(url === '/' || url === '/page.js' ? 200 : 404, {
+    const isScript = url === '/page.js';
+    const type = isScript ? 'text/javascript' : 'text/html';
+    const body = isScript ? script : html;
+    response.writeHead(url === '/' || isScript ? 200 : 404, {
       'content-type': `${type}; charset=utf-8`,
       'content-security-policy': policy,
     });

@@ -93,8 +93,16 @@ export async function samplePage(
     stdin: Readable.from([
       JSON.stringify({ apiVersion: 'v1', kind: 'List', items: [shootInfo, ...nodes, ...pods] }),
     ]),
-    stdout: { write: (text) => (page += text) },
-    stderr: { write: (text) => (errors += text) },
+    stdout: {
+      write: (text) => {
+        page += text;
+      },
+    },
+    stderr: {
+      write: (text) => {
+        errors += text;
+      },
+    },
     env: {},
     now: () => new Date('2027-03-01T21:45:00Z'),
   });

@@ -15,8 +15,10 @@ export async function eventually(
   pauseMilliseconds = 200,
 ): Promise<Check> {
   let finding: Finding = { problems: [] };
-  const isFine = async (): Promise<boolean> =>
-    (finding = await look().catch(refusalOf)).problems.length === 0;
+  const isFine = async (): Promise<boolean> => {
+    finding = await look().catch(refusalOf);
+    return finding.problems.length === 0;
+  };
   const isInTime = await until(title, isFine, { seconds, pauseMilliseconds }).then(
     () => true,
     falseIfLate,

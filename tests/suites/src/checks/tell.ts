@@ -47,7 +47,9 @@ export async function tell(name: string, story: Story): Promise<void> {
     } catch (error) {
       errors.push(error);
     }
-    await undo.run().catch((error: unknown) => errors.includes(error) || errors.push(error));
+    await undo.run().catch((error: unknown) => {
+      if (!errors.includes(error)) errors.push(error);
+    });
     return (
       errors.every((error) => error instanceof Unavailable) &&
       checks.every(({ problems }) => problems.length === 0)

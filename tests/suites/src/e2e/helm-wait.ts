@@ -50,11 +50,9 @@ interface Host {
 async function actAsAgent(client: KubeClient, host: Host): Promise<void> {
   const { items: pools } = await client.list<InPlacePool>(resources.inPlacePools);
   const node = await client.get<Node>(resources.nodes, { name });
-  const [{ phase }, { revision }, target = ''] = [
-    decodeNode(node),
-    assignmentOf(node, pools),
-    pools[0]?.spec.target,
-  ];
+  const { phase } = decodeNode(node);
+  const { revision } = assignmentOf(node, pools);
+  const target = pools[0]?.spec.target ?? '';
   const state = host.runs === target ? 'up-to-date' : 'outdated';
   if (
     revision !== undefined &&
@@ -67,12 +65,8 @@ async function actAsAgent(client: KubeClient, host: Host): Promise<void> {
       { type: 'merge', body: { metadata: { annotations } } },
     );
   } else if (phase === 'Ready' || phase === 'Updating') {
-    const event =
-      phase === 'Ready'
-        ? 'attempt-started'
-        : target === 'broken'
-          ? 'update-failed'
-          : 'update-succeeded';
+    const outcome = target === 'broken' ? 'update-failed' : 'update-succeeded';
+    const event = phase === 'Ready' ? 'attempt-started' : outcome;
     const next = transitionNode(node, event, {
       now: new Date(),
       ...(event === 'update-failed' && { message: 'the disk is full' }),

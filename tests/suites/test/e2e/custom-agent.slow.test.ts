@@ -77,7 +77,9 @@ async function runUntil(isOver: () => boolean): Promise<void> {
       env: { ...process.env, PAUSE_MILLISECONDS: '10' },
       stdio: 'ignore',
     });
-    cluster.onRequest(() => void (isOver() && agent.kill('SIGKILL')));
+    cluster.onRequest(() => {
+      if (isOver()) agent.kill('SIGKILL');
+    });
     await once(agent, 'close');
   }
 }

@@ -25,8 +25,10 @@ export const buildBinaries = async (
   let downloaded = 0;
   let compiled = 0;
   let total = 0;
-  const count = (line: string): void =>
-    void (line.startsWith('go: downloading') ? (downloaded += 1) : (compiled += 1));
+  const count = (line: string): void => {
+    if (line.startsWith('go: downloading')) downloaded += 1;
+    else compiled += 1;
+  };
   const progress = setInterval(
     () =>
       tell(

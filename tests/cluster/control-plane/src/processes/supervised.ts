@@ -75,9 +75,12 @@ export async function startSupervisor(): Promise<Supervised> {
     hold(child);
     try {
       await new Promise<void>((resolve, reject) => {
-        const id = (lastId += 1);
+        lastId += 1;
+        const id = lastId;
         waiting.set(id, { resolve, reject });
-        child.send({ id, order, ...rest }, (error) => error && reject(error));
+        child.send({ id, order, ...rest }, (error) => {
+          if (error) reject(error);
+        });
       });
     } finally {
       release(child);

@@ -23,15 +23,12 @@ interface Kubeconfig {
 export async function clusterOfFile(file: string): Promise<ControlPlane> {
   const read = readFile(file, 'utf8').catch((cause: NodeJS.ErrnoException) => {
     const isList = file.includes(delimiter);
-    const [detail, help] = isList
-      ? [
-          'this is a list of files',
-          'name one; `kubectl config view --flatten --raw` makes one of several',
-        ]
-      : [
-          `it can't be read: ${cause.code ?? cause.message}`,
-          'name a file that can be read, or unset KUBECONFIG',
-        ];
+    const detail = isList
+      ? 'this is a list of files'
+      : `it can't be read: ${cause.code ?? cause.message}`;
+    const help = isList
+      ? 'name one; `kubectl config view --flatten --raw` makes one of several'
+      : 'name a file that can be read, or unset KUBECONFIG';
     throw new ControlPlaneProblem(
       'KUBECONFIG_UNREADABLE',
       { where: `KUBECONFIG=${file}`, detail, help },

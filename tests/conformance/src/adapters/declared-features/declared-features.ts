@@ -105,7 +105,8 @@ const matching: Readonly<Record<string, Answer>> = {
     };
   },
   sets: ({ size, a, b }) => {
-    const [sizeOfA, sizeOfB] = typeof size === 'number' ? [size, size] : size;
+    const sizeOfA = typeof size === 'number' ? size : size[0];
+    const sizeOfB = typeof size === 'number' ? size : size[1];
     const first = featureSet(sizeOfA, a);
     const second = featureSet(sizeOfB, b);
     return {

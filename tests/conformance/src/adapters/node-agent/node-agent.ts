@@ -153,7 +153,11 @@ async function runCommand(input: CommandFields) {
     ...(osUpdateFlag && {
       run: { plan: planOf({ operatingSystem: true }), order, done: ['record-attempt'] },
     }),
-    command: () => resultOf(runs[at++] ?? runsForever ?? { exit: 0 }),
+    command: () => {
+      const commandRun = runs[at] ?? runsForever ?? { exit: 0 };
+      at += 1;
+      return resultOf(commandRun);
+    },
     until: ({ run }) => run?.osUpdate?.state === 'installed',
   });
   const error = errorOf(journal);

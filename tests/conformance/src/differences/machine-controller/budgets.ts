@@ -152,7 +152,9 @@ const isSelected = ({ labels = {} }: Nodes): boolean =>
 
 const nodesAsked = (test: CaseInput): readonly Nodes[] => {
   const { oldSetNodes = [], nodes = [] } = fieldsOf(test);
-  return test.area === 'in-flight' ? oldSetNodes : test.area === 'candidate-pick' ? nodes : [];
+  if (test.area === 'in-flight') return oldSetNodes;
+  if (test.area === 'candidate-pick') return nodes;
+  return [];
 };
 
 const isBareNumber = (value: unknown): boolean =>

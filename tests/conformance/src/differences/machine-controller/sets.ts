@@ -109,7 +109,8 @@ const byPlace = (a: Machines, b: Machines): number => {
   const x = place(a);
   const y = place(b);
   const at = x.findIndex((value, index) => value !== y[index]);
-  return at < 0 ? (a.name < b.name ? -1 : 1) : x[at]! - y[at]!;
+  if (at < 0) return a.name < b.name ? -1 : 1;
+  return x[at]! - y[at]!;
 };
 
 /**

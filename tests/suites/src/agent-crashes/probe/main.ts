@@ -29,10 +29,11 @@ if (process.argv[1] === settings.probeFile) {
     spawn: (command: string, args: string[]) =>
       spawn('/bin/sh', [command, ...args], { stdio: [0, 1, 2, ownChannel] }),
     // Without the named pipe, the output goes straight to its file.
-    spawnSync: (command: string) =>
-      command === 'sync'
-        ? (ask({ when: 'after', verb: 'sync', args: [] }), { status: 0 })
-        : { status: 1 },
+    spawnSync: (command: string) => {
+      if (command !== 'sync') return { status: 1 };
+      ask({ when: 'after', verb: 'sync', args: [] });
+      return { status: 0 };
+    },
   });
   process.on('exit', () => ask({ when: 'after', verb: 'exit', args: ['supervisor'] }));
 }

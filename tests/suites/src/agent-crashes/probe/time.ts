@@ -24,7 +24,9 @@ export function useVirtualTime(): void {
   // Keeps the process alive like a real sleep would, and asks again if an expected event did not
   // wake the agent.
   const keepAlive = setInterval(checkSoon, 5000).unref();
-  process.on('beforeExit', () => sleepers.size > 0 && keepAlive.ref());
+  process.on('beforeExit', () => {
+    if (sleepers.size > 0) keepAlive.ref();
+  });
   const { subtle } = crypto;
   for (const name of ['generateKey', 'exportKey', 'importKey', 'sign', 'digest'] as const) {
     const original = subtle[name].bind(subtle) as (...args: unknown[]) => Promise<unknown>;

@@ -57,7 +57,11 @@ function objectsIn(text: string, reviver?: typeof comparable): ReadonlyMap<strin
 
 async function printed(...args: string[]): Promise<string> {
   let text = '';
-  const stdout = { write: (part: string) => (text += part) };
+  const stdout = {
+    write: (part: string) => {
+      text += part;
+    },
+  };
   await runPlugin(
     ['manifests', ...args, '--in-place-pools', `--image=${image}`, `--namespace=${namespace}`],
     {

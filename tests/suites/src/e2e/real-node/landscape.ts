@@ -209,7 +209,8 @@ async function createPool(client: KubeClient, first: PoolState, replicas: number
   let state = first;
   let generation = 0;
   const nextDeployment = async (): Promise<MachineDeployment> => {
-    const metadata = { name: `${poolName}-${(generation += 1)}`, namespace };
+    generation += 1;
+    const metadata = { name: `${poolName}-${generation}`, namespace };
     const secretRef = { name: 'none', namespace };
     await client.create(resources.machineClasses, {
       metadata,

@@ -44,7 +44,8 @@ export async function gardenerMode(stage: Stage, { undo }: StoryContext): Promis
   let generation = 0;
   const publish = async (kernel: string): Promise<void> => {
     const secret = secretOf(kernel, stage.kubeletVersion);
-    const metadata = { name: `${poolName}-${(generation += 1)}`, namespace };
+    generation += 1;
+    const metadata = { name: `${poolName}-${generation}`, namespace };
     await client.create(resources.machineClasses, {
       metadata,
       provider: 'test',

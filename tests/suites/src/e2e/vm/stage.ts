@@ -175,12 +175,13 @@ export async function createStage(
         'etc',
         'opt',
       ]);
-      const started = (machine = await startMachine({
+      const started = await startMachine({
         disk,
         folder,
         supplies,
         apiPort: new URL(controlPlane.url).port,
-      }));
+      });
+      machine = started;
       await undo.add(started.stop);
       await check('GRUB boots Debian with cgroup v2', async () =>
         same('cgroups', await started.run('stat -fc %T /sys/fs/cgroup'), 'cgroup2fs'),

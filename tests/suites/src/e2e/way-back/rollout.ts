@@ -39,8 +39,9 @@ export function createRollout(
         target: 'bad',
         policy: { maxUnavailable },
         clock: { ...systemClock, now: () => Date.now() - behind },
-        update: (node, target) =>
-          void (versions.has(nameOf(node)) || versions.set(nameOf(node), target)),
+        update: (node, target) => {
+          if (!versions.has(nameOf(node))) versions.set(nameOf(node), target);
+        },
         onApplied({ poolStatus }) {
           status = poolStatus;
           plans += 1;

@@ -9,8 +9,16 @@ export async function plugin(
   ...words: readonly string[]
 ): Promise<{ readonly code: number; readonly stdout: string; readonly stderr: string }> {
   const printed = { stdout: '', stderr: '' };
-  const stdout = { write: (text: string) => (printed.stdout += text) };
-  const stderr = { write: (text: string) => (printed.stderr += text) };
+  const stdout = {
+    write: (text: string) => {
+      printed.stdout += text;
+    },
+  };
+  const stderr = {
+    write: (text: string) => {
+      printed.stderr += text;
+    },
+  };
   const code = await run([...words], { stdout, stderr, env: {} });
   return { code, ...printed };
 }

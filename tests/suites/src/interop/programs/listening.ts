@@ -15,7 +15,9 @@ export async function untilListening(
   log: string,
 ): Promise<Program> {
   let hasEnded = false;
-  void program.ended.then(() => (hasEnded = true));
+  void program.ended.then(() => {
+    hasEnded = true;
+  });
   const answers = (): Promise<boolean> =>
     fetch(`http://127.0.0.1:${port}/healthz`, { signal: AbortSignal.timeout(5_000) }).then(
       (answer) => answer.text().then(() => true),

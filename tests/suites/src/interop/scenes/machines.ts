@@ -138,8 +138,10 @@ const preservedCheck = (
       } = deployments[0]?.status ?? {};
       const stateOf = ({ status }: Machine): string =>
         `${status?.currentStatus?.phase}${status?.currentStatus?.preserveExpiryTime ? ' and preserved' : ''}`;
-      const wanted = (name = ''): string =>
-        name === gone ? 'gone' : preserved.includes(name) ? 'Failed and preserved' : 'Running';
+      const wanted = (name = ''): string => {
+        if (name === gone) return 'gone';
+        return preserved.includes(name) ? 'Failed and preserved' : 'Running';
+      };
       const numbers = [preservedFailedReplicas, unavailableReplicas, failedMachines.length].join(
         ', ',
       );

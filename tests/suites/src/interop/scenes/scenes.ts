@@ -51,6 +51,8 @@ const endings: Readonly<Record<Ending, string>> = { SIGTERM: 'stopped', SIGKILL:
 /** Played when nothing is asked for: one each way, at the point where most is under way. */
 const usual: readonly string[] = ['to-us-ready-killed', 'from-us-ready-stopped'];
 
+const controllerNames = { ours: 'our controller', original: 'machine-controller-manager' };
+
 /** The leader changes in the middle of a rollout; the next rollout shows what was left behind. */
 const handOvers: readonly Scene[] = (['original', 'ours'] as const).flatMap((leader) =>
   moments
@@ -58,10 +60,8 @@ const handOvers: readonly Scene[] = (['original', 'ours'] as const).flatMap((lea
     .flatMap((at) =>
       (['SIGTERM', 'SIGKILL'] as const).map((ending) => {
         const name = `${directions[leader]}-${at.name}-${endings[ending]}`;
-        const [from, to] =
-          leader === 'ours'
-            ? ['our controller', 'machine-controller-manager']
-            : ['machine-controller-manager', 'our controller'];
+        const from = controllerNames[leader];
+        const to = controllerNames[other(leader)];
         return {
           name,
           title: `${from} is ${endings[ending]} while a node is ${at.name}, and ${to} takes over`,

@@ -51,7 +51,8 @@ export async function connect(
   let rows = 0;
   return {
     compare: async (row) => {
-      const name = `conformance-${run}-${rows++}`;
+      const name = `conformance-${run}-${rows}`;
+      rows += 1;
       const asked = sides.map(({ server, http, kubectl }) =>
         seenBy(new Session(server, http, name, kubectl.run), row),
       );

@@ -208,7 +208,9 @@ export const kubectl: readonly Row[] = [
         },
       );
       let isOver = false;
-      void watching.then(() => (isOver = true));
+      void watching.then(() => {
+        isOver = true;
+      });
       const printed = (count: number): Promise<void> =>
         until(`${count} events`, () => lines().length >= count || isOver);
       await printed(1);

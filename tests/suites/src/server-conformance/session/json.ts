@@ -11,14 +11,8 @@ export const isObject = (value: unknown): value is JsonObject =>
  * when there is none.
  */
 export const at = (value: unknown, path: string): Json | undefined =>
-  path
-    .split('.')
-    .reduce<unknown>(
-      (current, step) =>
-        Array.isArray(current)
-          ? current[Number(step)]
-          : isObject(current)
-            ? current[step]
-            : undefined,
-      value,
-    ) as Json | undefined;
+  path.split('.').reduce<unknown>((current, step) => {
+    if (Array.isArray(current)) return current[Number(step)];
+    if (isObject(current)) return current[step];
+    return undefined;
+  }, value) as Json | undefined;

@@ -152,14 +152,12 @@ export class Session {
   ): Promise<Answer> {
     let answer!: Answer;
     const patience = { seconds: longestWait / 1_000, pauseMilliseconds: 100 };
-    if (
-      await until(path, async () => isWanted((answer = await ask())), patience).then(
-        () => true,
-        falseIfLate,
-      )
-    ) {
-      return answer;
-    }
+    const hasWantedAnswer = async (): Promise<boolean> => {
+      answer = await ask();
+      return isWanted(answer);
+    };
+    const isInTime = await until(path, hasWantedAnswer, patience).then(() => true, falseIfLate);
+    if (isInTime) return answer;
     throw new Error(
       `${path} never became as wanted: ${answer.code} ${JSON.stringify(answer.body).slice(0, 400)}`,
     );
@@ -169,11 +167,7 @@ export class Session {
   async kubectl(args: readonly string[], options: KubectlRun = {}): Promise<Ran> {
     const ran = await this.kubectlQuietly(args, options);
     const isYaml = args.includes('yaml') && ran.code === 0;
-    const said = isYaml
-      ? (parseYaml(ran.stdout) as Json)
-      : ran.stdout.startsWith('{')
-        ? parsed(ran.stdout)
-        : linesIn(ran.stdout);
+    const said = isYaml ? (parseYaml(ran.stdout) as Json) : parseJsonOrLines(ran.stdout);
     this.record(`kubectl ${args.join(' ')}`, {
       code: ran.code,
       said,
@@ -280,5 +274,8 @@ const parsed = (text: string): Json => {
     return text;
   }
 };
+
+const parseJsonOrLines = (output: string) =>
+  output.startsWith('{') ? parsed(output) : linesIn(output);
 
 export const httpTo = (server: Server): Http => createHttp(accessOf(server.kubeconfig));

@@ -46,10 +46,11 @@ type Labels = Readonly<Record<string, string>>;
 /** Two labels change places: one of the case's own stands for the candidate label. */
 const exchanged = (labels: Labels, one: string, other: string): Labels =>
   Object.fromEntries(
-    Object.entries(labels).map(([key, value]) => [
-      key === one ? other : key === other ? one : key,
-      value,
-    ]),
+    Object.entries(labels).map(([key, value]) => {
+      if (key === one) return [other, value];
+      if (key === other) return [one, value];
+      return [key, value];
+    }),
   );
 
 export function labelNodes({

@@ -1,4 +1,4 @@
-import { marks } from '@gardener-inplace/api';
+import { type MachinePhase, marks } from '@gardener-inplace/api';
 import type { PoolSnapshot } from '@gardener-inplace/rollout';
 import type { DeploymentForm, MachineForm, NodeForm, SetForm } from './forms.js';
 import { sceneOf, setName } from './scene.js';
@@ -15,6 +15,15 @@ export interface Summary {
 }
 
 type Standing = 'idle' | 'candidate' | 'draining' | 'updating' | 'down' | 'done';
+
+const machinePhases: Readonly<Record<Standing, MachinePhase>> = {
+  idle: 'Running',
+  candidate: 'Running',
+  draining: 'Running',
+  updating: 'InPlaceUpdating',
+  down: 'Unknown',
+  done: 'Running',
+};
 
 /**
  * The pool that counts tell of: machines in flight are the first that are not available, the rest
@@ -41,13 +50,7 @@ export function sceneOfCounts({
       const node = `${name}-node-${String(each).padStart(3, '0')}`;
       const isPreserved = standing === 'down' && toPreserve > 0;
       if (isPreserved) toPreserve -= 1;
-      const phase = isPreserved
-        ? 'Failed'
-        : standing === 'down'
-          ? 'Unknown'
-          : standing === 'updating'
-            ? 'InPlaceUpdating'
-            : 'Running';
+      const phase = isPreserved ? 'Failed' : machinePhases[standing];
       machines.push({
         name: `${name}-${String(each).padStart(3, '0')}`,
         ownerSet: name,

@@ -104,7 +104,8 @@ export function compareAnswer(expected: unknown, actual: unknown): readonly stri
   } = expected as Expected;
   const given = actual as Given;
   const wantsError = errorContains ?? errorKind ?? null;
-  const code = wantsError === null ? null : errorContains ? codeOf(errorContains) : given.error;
+  const wantedCode = errorContains ? codeOf(errorContains) : given.error;
+  const code = wantsError === null ? null : wantedCode;
   const contained = Object.keys(annotationContains);
   const reasons = Object.entries(annotationContains).filter(
     ([key, phrase]) => !(given.annotations?.[key] ?? '').startsWith(codeOf(phrase)),

@@ -94,7 +94,8 @@ export async function startLoadBalancer(): Promise<void> {
     const inState = (state: ServerState) =>
       controlPlaneNodes.filter((node) => states.get(node) === state);
     const choice = inState('ready').length > 0 ? inState('ready') : inState('unready');
-    const node = choice[(turn += 1) % choice.length];
+    turn += 1;
+    const node = choice[turn % choice.length];
     if (node === undefined) {
       client.destroy();
       return;

@@ -133,7 +133,10 @@ export async function startRegistry(
     tag: (image, name) => {
       manifests.set(name, manifests.get(image) ?? '');
     },
-    stallNextLayer: () => (stall = { isStalled: false }),
+    stallNextLayer: () => {
+      stall = { isStalled: false };
+      return stall;
+    },
   };
 }
 

@@ -20,9 +20,9 @@ export const update: Scene = async (stage) => {
   let fewest = pods.length;
   let isOver = false;
   await Promise.all([
-    settles(stage, `both nodes reach operating system ${os} and kubelet ${kubelet}`).then(
-      () => (isOver = true),
-    ),
+    settles(stage, `both nodes reach operating system ${os} and kubelet ${kubelet}`).then(() => {
+      isOver = true;
+    }),
     stage.until('the rollout ends', async () => {
       fewest = Math.min(fewest, (await readyPods(client, 'web')).length);
       return isOver;
