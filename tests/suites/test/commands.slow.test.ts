@@ -30,7 +30,7 @@ describe('the arguments of a suite', () => {
       { pattern: '^(?:manifests|life|rollout)$', options: { isRequired: true } },
     ],
     ['e2e cut-download', { pattern: '^(?:real-node)$', options: { scenes: ['cut-download'] } }],
-    ['server-conformance --only §7.d', { pattern: '§7\\.d' }],
+    ['server-conformance --only metadata.name', { pattern: 'metadata\\.name' }],
     [
       'agent-crashes --trace --every-point ca',
       { atOnce: 1, options: { names: ['ca'], everyPoint: true, trace: true } },

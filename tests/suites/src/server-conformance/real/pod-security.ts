@@ -56,7 +56,7 @@ interface PodOf extends KubeObject {
 /** Only the real server has this admission. */
 export const podSecurity: Check = {
   title:
-    '§7.d the manifests of the controller are taken as they are, and restricted pod security admits its pods',
+    'the manifests of the controller are taken as they are, and restricted pod security admits its pods',
   run: (plane) =>
     withNamespace(plane, 'restricted', async (client, namespace) => {
       const labels = { 'pod-security.kubernetes.io/enforce': 'restricted' };

@@ -16,7 +16,7 @@ const wrongShapes: readonly (readonly [string, Resource, object])[] = [
 
 /** test-cluster reads no schemas. */
 export const shapes: Check = {
-  title: '§8.6 a wrong shape is refused by the schema, with its field, where no webhook is asked',
+  title: 'a wrong shape is refused by the schema, with its field, where no webhook is asked',
   run: (plane) =>
     withNamespace(plane, 'shapes', async (client, namespace) => {
       for (const [field, resource, spec] of wrongShapes) {
