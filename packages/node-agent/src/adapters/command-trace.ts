@@ -47,12 +47,17 @@ const note = (what) => {
   renameSync(file + '.new', file);
   synced(dirname(file), 'r', () => {});
 };
-let [size, tail] = [0, Buffer.alloc(0)];
+let size = 0;
+let tail = Buffer.alloc(0);
 const keep = (chunk) => {
   tail = Buffer.concat([tail, chunk]).subarray(-${outputBytes.kept});
   try {
-    const isFull = (size += chunk.length) > ${outputBytes.most};
-    if (isFull) ftruncateSync(1), (size = tail.length);
+    size += chunk.length;
+    const isFull = size > ${outputBytes.most};
+    if (isFull) {
+      ftruncateSync(1);
+      size = tail.length;
+    }
     writeSync(1, isFull ? tail : chunk);
   } catch {
     // On a full disk, the journal needs the space more.
@@ -61,10 +66,12 @@ const keep = (chunk) => {
 };
 const pipe = file + '.pipe';
 rmSync(pipe, { force: true });
-const reader = spawnSync('mkfifo', ['-m', '600', pipe], { env }).status === 0 && openSync(pipe, constants.O_RDONLY | constants.O_NONBLOCK);
+const hasPipe = spawnSync('mkfifo', ['-m', '600', pipe], { env }).status === 0;
+const reader = hasPipe && openSync(pipe, constants.O_RDONLY | constants.O_NONBLOCK);
 const output = reader ? openSync(pipe, 'w') : 1;
 rmSync(pipe, { force: true });
-const stream = reader && new Socket({ fd: reader, writable: false }).on('data', keep).on('error', () => {});
+const stream = reader && new Socket({ fd: reader, writable: false });
+if (stream) stream.on('data', keep).on('error', () => {});
 const finishOutput = () => {
   try {
     for (let round = 0; round < 32; round += 1) {
@@ -74,16 +81,21 @@ const finishOutput = () => {
       keep(chunk.subarray(0, length));
     }
   } catch {}
-  spawn('cat', [], { env, detached: true, stdio: [reader, 'ignore', 'ignore'] }).on('error', () => {});
+  const cat = spawn('cat', [], { env, detached: true, stdio: [reader, 'ignore', 'ignore'] });
+  cat.on('error', () => {});
 };
 const sync = (tries) => {
-  const { status, signal } = spawnSync('sync', root !== '/' && existsSync('/proc/sys') ? ['-f', root] : [], { env });
+  const scope = root !== '/' && existsSync('/proc/sys') ? ['-f', root] : [];
+  const { status, signal } = spawnSync('sync', scope, { env });
   return status === 0 || (signal !== null && tries > 1 && sync(tries - 1));
 };
 // If the disk is full, the agent still sees the exit status.
 const end = (what, status) => {
   if (stream && !stream.destroyed) finishOutput();
-  if (!sync(3) && status === 0) [what, status] = [{ problem: '${notSynced}' }, 74];
+  if (!sync(3) && status === 0) {
+    what = { problem: '${notSynced}' };
+    status = 74;
+  }
   try {
     note(what);
   } catch (error) {
@@ -92,12 +104,19 @@ const end = (what, status) => {
   process.exit(status);
 };
 let wasSignalled;
-for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => (wasSignalled = true));
+for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) {
+  process.on(signal, () => {
+    wasSignalled = true;
+  });
+}
 note({});
 const child = spawn(command, args, { stdio: ['ignore', output, output] });
 if (reader) closeSync(output);
 child.once('error', ({ message }) => end({ problem: message }, 127));
-child.once('exit', (code, signal) => (signal === null ? end({ exitCode: code, wasSignalled }, code) : end({ problem: 'ended by ' + signal }, 128)));
+child.once('exit', (code, signal) => {
+  if (signal === null) end({ exitCode: code, wasSignalled }, code);
+  else end({ problem: 'ended by ' + signal }, 128);
+});
 `;
 
 const supervisorCommand = 'supervise-os-update';
