@@ -8,6 +8,8 @@ const global = 'no-restricted-globals';
 const property = 'no-restricted-properties';
 const clock = 'no-clock-or-randomness';
 const declared = 'no-declared-globals';
+const packed = 'no-packed-declaration';
+const assignment = 'no-assignment-as-value';
 const impureNames = [
   'admission',
   'cli',
@@ -85,6 +87,39 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
       'no-restricted-imports',
     ],
     ['packages/rollout/src/drivers', "export type { Machine } from '@gardener-inplace/api';"],
+  ],
+  'no line does several things to save space': [
+    [impure, 'export const [a, b] = [1, 2];', packed],
+    [impure, 'export const [a, b] = [1, 2] as const;', packed],
+    [impure, 'export const { a } = { a: 1 };', packed],
+    [impure, 'export let a = 1; export let b = 2; [a, b] = [b, a];', packed],
+    [impure, "export const [a, b] = 'a b'.split(' ');"],
+    [impure, 'export const [first] = [...new Set([1])];'],
+    [impure, 'export const a = 1, b = 2;', 'one-var'],
+    [
+      impure,
+      'export const sign = (a: number) => (a > 0 ? 1 : a < 0 ? -1 : 0);',
+      'no-nested-ternary',
+    ],
+    [impure, 'export const drop = (a: number[]) => void a.pop();', 'no-void'],
+    [impure, 'void Promise.resolve();'],
+    [impure, 'export const drop = (a: number[]) => (a.pop(), a);', 'no-sequences'],
+    [impure, 'export const list = [...[1, 2], 3];', 'no-useless-spread'],
+    [impure, 'export let a = 1; export const set = () => (a = 2);', 'no-return-assign'],
+    [impure, 'export let a = 1; export const b = (a = 2);', 'no-multi-assign'],
+    [impure, 'export let a = 1; Math.abs((a += 1));', assignment],
+    [impure, 'export let a = 1; export const b = a++;', assignment],
+    [impure, 'export let a = 1; for (let b = 0; b < 3; b++) a += b;'],
+    ['packages/api/test', 'export const [a, b] = [1, 2];', packed],
+    ['packages/api/test', 'if (process.pid)\n  process.cwd();', 'curly'],
+    ['packages/api/test', 'if (process.pid) process.cwd();'],
+  ],
+  'a comment has at most 100 columns': [
+    [impure, `// ${'a'.repeat(97)}\nprocess.cwd();`],
+    [impure, `// ${'a'.repeat(98)}\nprocess.cwd();`, 'comment-width'],
+    [impure, `/**\n * ${'a'.repeat(98)}\n */\nprocess.cwd();`, 'comment-width'],
+    [impure, `process.cwd(); // ${'a'.repeat(90)}`, 'comment-width'],
+    [impure, `// https://example.org/${'a'.repeat(98)}\nprocess.cwd();`],
   ],
 };
 

@@ -30,6 +30,7 @@ const configuration = [
   '.oxlintrc.json',
   'docs/architecture.md',
   'docs/maintainers/dependencies.md',
+  'scripts/lint-plain.mjs',
   'scripts/lint-purity.mjs',
 ];
 
@@ -60,8 +61,9 @@ export function runOnFaults(
     symlinkSync(join(root, 'node_modules'), join(scratch, 'node_modules'));
     write('package.json', '{}');
     for (const name of packageNames) addWorkspace(`packages/${name}`, `@gardener-inplace/${name}`);
-    for (const path of ['tests/conformance', 'tools/docs', 'examples/quickstart'])
+    for (const path of ['tests/conformance', 'tools/docs', 'examples/quickstart']) {
       addWorkspace(path, `@gardener-inplace-${path}`);
+    }
     faults.forEach((fault, index) => write(fileOf(fault, index), fault[1]));
     const { status, stdout, stderr } = spawnSync(process.execPath, [join(root, program), ...args], {
       cwd: folder,

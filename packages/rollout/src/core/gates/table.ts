@@ -66,6 +66,7 @@ const _ = false;
  */
 // oxfmt-ignore
 const rows: readonly Row[] = [
+  // oxlint-disable-next-line plain/comment-width -- the head of a grid cannot be wrapped
   //                  next  fix  retrial  chosen  chosenFix  again  fixAgain    drain  retrialDrain  update    end  rest
   [tooManyFailures,   X,    X,   X,       _,      _,         X,     X,          X,     X,            _,        _,   _],
   [canaryFailed,      X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
