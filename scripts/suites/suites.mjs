@@ -112,7 +112,7 @@ export const suites = [
   },
   {
     name: 'years',
-    after: 'verdicts, canaries or rounds in `rollout`',
+    after: 'stops, canaries or rounds in `rollout`',
     command: 'npm run check -- years',
   },
   {

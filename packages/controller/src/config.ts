@@ -66,7 +66,7 @@ export const controllerFields: Readonly<Record<keyof ControllerConfig, ConfigSch
   leaderElection: boolean(
     'Elect one active replica. Turn this off only if no second process can ever run. Default: true.',
   ),
-  // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same verdict
+  // Its content is left to `checkPolicy`, so that `kubectl inplace --policy` gives the same result
   // in the same words.
   policy: { type: 'object', description: 'How and when nodes are updated.' },
 };

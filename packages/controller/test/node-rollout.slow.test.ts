@@ -295,16 +295,16 @@ it.each<[string, () => unknown]>([
     policy: { canary: 1, soak: '1h' },
     clock: { ...systemClock, now: () => Date.now() + ahead },
   });
-  const verdict = () => rollout.plan?.nodes.find(({ waitsFor }) => waitsFor === code)?.blocker;
+  const blocker = () => rollout.plan?.nodes.find(({ waitsFor }) => waitsFor === code)?.blocker;
   const warnings = () =>
     rollout.events.filter(({ type }) => type === 'Warning').map(({ reason }) => reason);
   await until(() => rollout.plan?.nodes[0]?.isUpdated === true);
   harm();
-  await until(() => verdict()?.until !== undefined);
+  await until(() => blocker()?.until !== undefined);
   expect(warnings()).toEqual([]);
   ahead = 24 * 3_600_000;
   putNode('e');
-  await until(() => verdict() !== undefined && verdict()?.until === undefined);
+  await until(() => blocker() !== undefined && blocker()?.until === undefined);
   expect(warnings()).toEqual(['UpdateFailed', 'RolloutStopped']);
 });
 

@@ -9,16 +9,16 @@ const { STOP_SEED: first, STOP_SEEDS: count } = process.env;
 const isShort = first === undefined && count === undefined;
 
 const fixedSeeds = [
-  2005, // An outage must not erase the verdict.
+  2005, // An outage must not erase the stop.
   2014, // An outage that is over must not excuse the version.
-  // An overload must not erase the verdict, and a failure on updated nodes alone must not lapse.
+  // An overload must not erase the stop, and a failure on updated nodes alone must not lapse.
   2017,
   2024, // The autoscaler takes the canary.
   2036, // A retrial must not take the last ready pod.
-  2044, // The way back must not delete ready pods, and those must not end the verdict.
+  2044, // The way back must not delete ready pods, and those must not end the stop.
   2055, // A second pool must not spread the version.
   2058, // A deleted canary must not stop all later versions.
-  2067, // The verdict lapses after a week of failure on old nodes.
+  2067, // The stop lapses after a week of failure on old nodes.
 ];
 const seeds = isShort
   ? fixedSeeds

@@ -2,7 +2,7 @@ interface FlagRow {
   readonly type: 'string' | 'boolean';
   readonly short?: string;
   readonly multiple?: boolean;
-  /** What stands for the value in help texts. */
+  /** The placeholder for the value in help texts. */
   readonly value?: string;
   /** Every value that it takes, where `value` does not list them. */
   readonly values?: readonly string[];

@@ -105,7 +105,10 @@ function stayingPods(targets: readonly Target[], { objects: { pods = [] } }: Loa
     : ` drainPodSelector leaves ${staying} of ${counted(all.length, 'pod')} in place, unchecked; a reboot stops them.`;
 }
 
-/** The notes on stderr are easy to miss, and the verdict alone would pass for an all-clear. */
+/**
+ * The notes on stderr are easy to miss, and "No problems found" alone would look like a complete
+ * check.
+ */
 function noProblems(
   { flags }: Call,
   { objects: { budgets = [], gaps = [] } }: LoadedPools,

@@ -208,7 +208,7 @@ async function fromServer(
     { old: answer.old, shoot: answer.shoot, cloudProfile: answer.cloudProfile },
     { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 },
   );
-  // The server's verdict counts; only what --strict asks for is added.
+  // The server decides whether the change is allowed. Only the errors of --strict are added.
   return changeOf(review, [
     ...answer.errors,
     ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-')),

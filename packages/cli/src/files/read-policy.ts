@@ -97,8 +97,8 @@ async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
   if (!Object.keys(controllerConfigSchema.properties ?? {}).some((key) => key in value)) {
     return checked(value, where);
   }
-  // The controller's own parser gives the verdict. Only the namespace is optional, because -n
-  // provides it.
+  // The controller's own parser decides whether the file is valid. Only the namespace is optional,
+  // because -n provides it.
   const text =
     'namespace' in value
       ? (files[0]?.text ?? '')

@@ -14,8 +14,8 @@ export interface ShootChange extends ShootImpact {
 }
 
 /**
- * The review's impact, with the features that each pool loses. `errors` is a server's verdict, in
- * place of the review's.
+ * The review's impact, with the features that each pool loses. `errors` are those of an API server,
+ * and replace the review's own.
  */
 export function changeOf(review: ShootReview, errors?: readonly FieldError[]): ShootChange {
   const found = review.impact(errors);

@@ -76,7 +76,7 @@ export function earlierShoot(
   });
 }
 
-/** What a verdict without a CloudProfile leaves open. */
+/** Says what a check without a CloudProfile cannot decide. */
 export function withoutProfile(unresolved: readonly string[]): string {
   const fields = listed(unresolved, 3);
   const filled =

@@ -417,7 +417,7 @@ it('finds no advice in the source that bypasses the table of commands', () => {
           /(?<!(where|object)[: =]+(subject \?\? )?['`])kubectl inplace [a-z$]\S*( \w+){0,3}/g,
         ) ?? [],
     );
-  // These speak of a command without asking to run it as it stands.
+  // These mention a command, but do not ask the user to run it as written.
   expect(found.sort()).toEqual([
     'kubectl inplace manifests" for pool',
     'kubectl inplace roll in a terminal',

@@ -40,9 +40,9 @@ function objectsOf(size: number) {
   const old = plainNode('old', pool, 'outdated');
   const names = Array.from({ length: size }, (_, index) => `os-${index}`);
   const exposed = names.map((name) => fnv32a(name).toString(36));
-  const [verdict] = failedWorkload.failedWorkloads;
+  const [workload] = failedWorkload.failedWorkloads;
   const failedWorkloads = ['apps/shop', 'lab/shop'].map((name) => ({
-    ...verdict,
+    ...workload,
     kind: 'StatefulSet',
     name,
     nodes: ['os-0'],

@@ -19,7 +19,7 @@ export const inPlacePool = (policy: PoolPolicy) => ({
 });
 
 /** What the stored status says, and whether that is success. */
-export function verdictOf(pool: InPlacePool | undefined): readonly [string, boolean] {
+export function describeOutcome(pool: InPlacePool | undefined): readonly [string, boolean] {
   const { status, reason = 'no status' } = findCondition(pool, 'Complete') ?? {};
   return [`${reason}; ${pool?.status?.failedNodes ?? 0} failed`, status === 'True'];
 }

@@ -15,7 +15,7 @@ import {
   setAsideWrite,
 } from '@gardener-inplace/rollout';
 import { startEndpoint } from './endpoint.js';
-import { inPlacePool, plainLabels, verdictOf } from './in-place-pool.js';
+import { inPlacePool, plainLabels, describeOutcome } from './in-place-pool.js';
 import { createJudge, type Judge } from './judge.js';
 import { deployment, namespace, type Planner, type Pool, poolName, startPool } from './pool.js';
 import {
@@ -283,7 +283,7 @@ export async function play(
     if (planner === 'conductor' || state === explained) return;
     explained = state;
     if (planner === 'InPlacePool') {
-      return report(...verdictOf(pool.list<InPlacePool>(resources.inPlacePools)[0]));
+      return report(...describeOutcome(pool.list<InPlacePool>(resources.inPlacePools)[0]));
     }
     const { isComplete, selection, failed } = explain(
       objectsOf(pool),
@@ -302,8 +302,8 @@ export async function play(
   };
 
   try {
-    // In a manual pool the controller stands in for machine-controller-manager, and has no
-    // troubles.
+    // In a manual pool the controller replaces machine-controller-manager, and no faults are
+    // injected into it.
     const first =
       planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
     let troubles = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);

@@ -30,7 +30,7 @@ describe('explain', () => {
     );
   });
 
-  it('tells where a pool stands and what is decided now', async () => {
+  it('shows the state of a pool and what is decided now', async () => {
     const { stdout } = await landscape.inplace('explain', 'auto');
     expect(stdout.split('\n').slice(0, 5)).toEqual([
       'pool auto (Auto): 0 of 3 nodes updated, 0 failed',

@@ -185,7 +185,7 @@ describe('drain-check without a finding', () => {
       'incomplete: parts of the files were skipped.',
     ],
     [{ 'pdb.yaml': budget, 'large.yaml': largePod }, 'incomplete: some pods were not checked.'],
-  ])('says in its verdict what it has not seen (%#)', async (files, end) => {
+  ])('says in its summary what it has not seen (%#)', async (files, end) => {
     const result = await runCommand([
       'drain-check',
       '-f',

@@ -1,5 +1,5 @@
-// A verdict outlives its workload and its node, so the record is all that `explain` and `set-aside`
-// have to go by.
+// A stop outlives its workload and its node, so `explain` and `set-aside` have only the record to
+// work from.
 import { marks, type Node, resources } from '@gardener-inplace/api';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
@@ -108,7 +108,7 @@ async function startWithNodeRollout(): Promise<Landscape> {
   return started;
 }
 
-const verdict = `Deployment apps/shop failed at ${seenAt}`;
+const stopMessage = `Deployment apps/shop failed at ${seenAt}`;
 const accept = 'set-aside apps/shop --because accepted';
 const printed = (line: string): Outcome => ({
   code: 0,
@@ -133,14 +133,14 @@ describe.each([
   ["a conductor's pool", startWithConductor],
   ['an InPlacePool', startWithInPlacePool],
   ['a pool under runNodeRollout', startWithNodeRollout],
-])('in %s, a verdict on a workload that no longer exists', (_, start) => {
+])('in %s, a stop caused by a workload that no longer exists', (_, start) => {
   beforeEach(async () => {
     landscape = await start();
   });
 
   it('ends with the command that explain prints, and returns with --undo', async () => {
     const before = await explain();
-    expect(before).toContain(verdict);
+    expect(before).toContain(stopMessage);
     const [, command = ''] = /run kubectl inplace (set-aside .+)/.exec(before) ?? [];
 
     expect(await run(command)).toEqual(printed('set aside as accepted'));
@@ -154,7 +154,7 @@ describe.each([
     expect(await run('set-aside apps/shop --undo')).toEqual(printed('unchanged'));
   });
 
-  it('stands after bad input and dry runs', async () => {
+  it('stays active after bad input and dry runs', async () => {
     const cases = [
       ['set-aside apps/shpo --because accepted', 1, '(NODE_UNKNOWN)'],
       ['set-aside deployment/shop --because accepted', 1, '(NODE_UNKNOWN)'],
@@ -177,6 +177,6 @@ describe.each([
       ]);
     }
     expect(landscape.cluster.save()).toBe(stored);
-    expect(await explain()).toContain(verdict);
+    expect(await explain()).toContain(stopMessage);
   });
 });

@@ -115,7 +115,10 @@ export interface PoolView {
     readonly cause?: string | undefined;
     readonly areFailuresKnown?: boolean;
   };
-  /** Whether another program returns the nodes to service, so that no decision stands for that. */
+  /**
+   * Whether another program returns the nodes to service, so that the plan has no decision for
+   * that.
+   */
   readonly isReleasedByOthers?: boolean;
 }
 

@@ -52,7 +52,7 @@ const wordings: Partial<
   completed: { reason: 'RolloutCompleted', action: 'Updating' },
 };
 
-/** The messages in the log, for the Events that no decision stands for. */
+/** The messages in the log, for the Events that do not come from a decision. */
 const headlines = {
   doubtful: 'Pool settings have a warning',
   started: 'Rollout started',

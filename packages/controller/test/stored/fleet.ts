@@ -61,7 +61,7 @@ export interface Fleet {
   readonly stop: () => Promise<void>;
 }
 
-/** Starts the pool: from nothing, or where a saved cluster stands. */
+/** Starts the pool, either from nothing or from the state of a saved cluster. */
 export async function startFleet({
   policy,
   servers,

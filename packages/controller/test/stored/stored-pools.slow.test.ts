@@ -95,7 +95,7 @@ describe.each([
 });
 
 describe.each(['0d44562', '91cee8a', 'f2acea1'])(
-  'an InPlacePool that %s left with a verdict',
+  'an InPlacePool that %s left with an active stop',
   (release) => {
     it('stays stopped although the failing pod is gone, until the failure is accepted', async () => {
       const { seen, pool, accept, pass, finish } = await goOnFrom(
@@ -115,7 +115,7 @@ describe.each(['0d44562', '91cee8a', 'f2acea1'])(
 );
 
 describe.each(['91cee8a', 'f2acea1'])(
-  'an InPlacePool that %s left with a verdict on v2 that has lapsed for v3',
+  'an InPlacePool that %s left with a stop on v2 that has lapsed for v3',
   (release) => {
     const soaking = statesOf(release, 'lapsed').at(-1)!;
     const lapsedAt = /"lapsedAt":"[^"]+"/.exec(poolOf(soaking).status!.record!)![0];
@@ -131,7 +131,7 @@ describe.each(['91cee8a', 'f2acea1'])(
       expect(plan.warnings).toMatchObject([warning]);
     });
 
-    it('finishes v3 after the soak, and the verdict stays lapsed', async () => {
+    it('finishes v3 after the soak, and the stop stays lapsed', async () => {
       const { seen, nodes, pool, now, pass, finish } = await goOnFrom(later(soaking, 57));
       await pass(2 * minute);
       expect(seen.started).toEqual([]);
@@ -142,9 +142,9 @@ describe.each(['91cee8a', 'f2acea1'])(
     });
 
     it.each([
-      { target: 'v2', verdict: 'stands again', stands: true },
+      { target: 'v2', verdict: 'is active again', stands: true },
       { target: 'v4', verdict: 'stays lapsed', stands: false },
-    ])('when the target becomes $target, the verdict $verdict', async ({ target, stands }) => {
+    ])('when the target becomes $target, the stop $verdict', async ({ target, stands }) => {
       const { seen, pool, setTarget, pass } = await goOnFrom(soaking);
       setTarget(target);
       await pass(10 * minute);

@@ -95,7 +95,7 @@ describe('errors', () => {
       reason: 'Unknown',
       message: 'PATCH /api/v1/nodes/a failed with status 502',
     });
-    // Of the headers the User-Agent stands for all.
+    // The User-Agent represents all headers here.
     expect(inspect(error, { depth: Infinity, showHidden: true })).not.toMatch(
       /hunter|spec\/1\.0\.0/,
     );

@@ -15,7 +15,7 @@ const usual = [
   '/var/lib/kubelet/kubeconfig',
 ];
 
-/** The default stands for all the usual places. Any other path means itself. */
+/** The default path means any of the usual locations. Any other path is used as it is. */
 export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly string[] => {
   if (inPlacePools === true && kubeconfig === kubeadmKubeconfig) return usual;
   return kubeconfig === undefined ? [] : [kubeconfig];

@@ -199,7 +199,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
     if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node)) {
-      draft.condition = verdict(draft, found, now);
+      draft.condition = conditionForResult(draft, found, now);
     }
   },
   'start over': (draft, found, { now, keepsSelection = false }, node) => {
@@ -310,7 +310,7 @@ const conditionAt = (reason: InPlaceReason, now: string, detail?: string): Condi
  * is never `SelectedForUpdate`: a provider's machine controller drains every node with that reason,
  * whatever its labels (`inPlaceUpdate`, machine_util.go).
  */
-function verdict(
+function conditionForResult(
   { labels, annotations }: Draft,
   { results, failureMessage }: NodeMarks,
   now: string,

@@ -64,7 +64,10 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
   return wait(Math.min(...pools.flatMap(({ untilAsking, dueIn }) => [untilAsking, dueIn])));
 }
 
-/** Where the host stands with one pool that it has answered. Times are in milliseconds from now. */
+/**
+ * The host's state for one pool whose `upToDate` check has a result. Times are in milliseconds from
+ * now.
+ */
 function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, request }: Duty) {
   const answer = facts.answers.get(poolOf(work))!;
   const report = shownReport(facts, answer.report, request);

@@ -82,7 +82,7 @@ export function observe(given: StartContext): Observation {
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
   const exposed = followExposed(given, base, [
-    ...health.verdicts,
+    ...health.stops,
     ...health.failedWorkloads.filter((each) => each.failingSince),
   ]);
   const observed = {

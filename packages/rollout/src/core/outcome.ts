@@ -61,7 +61,7 @@ export type BlockerOfPolicy = Blocker<
 >;
 
 /**
- * The `PoolWarning` about nodes that fit no window. Those about an idle canary and a lapsed verdict
+ * The `PoolWarning` about nodes that fit no window. Those about an idle canary and a lapsed stop
  * have the same fields.
  */
 export interface WindowWarning {
@@ -80,7 +80,7 @@ export interface DrainOrders {
   /** The nodes that go on all the same, because their update may be the fix. */
   readonly fixes: readonly string[];
   /**
-   * The node whose drain goes on in spite of `harm`, to try a workload that stands against the
+   * The node whose drain goes on in spite of `cancelReason`, to try a workload that blocks the
    * version.
    */
   readonly retrial?: string | undefined;
@@ -147,14 +147,14 @@ export interface Starts {
   readonly requeueAt: string | undefined;
   readonly warnings?: readonly WindowWarning[];
   readonly drains: DrainOrders;
-  /** A verdict on the version that has stood for long enough to call a person. */
+  /** A stop of the version that has been active for long enough to raise an alert. */
   readonly alarm?: Blocker | undefined;
   /** Only with an `alarm`, during a rollout. */
   readonly recovery?: Recovery | undefined;
   readonly wayBack?: WayBackSteps | undefined;
   /**
    * To store while there is no `progress`. It lasts for a day after the last update, and while a
-   * node is ill or a verdict stands.
+   * node is unhealthy or a workload blocks the version.
    */
   readonly memory?: PoolMemory | undefined;
   /**

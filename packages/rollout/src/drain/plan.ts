@@ -95,7 +95,9 @@ const leftForLast = 'is critical, so it stays until the other pods and their vol
 export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
   waiting.some((each) => each.why === leftForLast && each.pod === podName(pod));
 
-/** How a drain has gone so far. One that stands still gives up its order. */
+/**
+ * How a drain has gone so far. One that makes no progress relaxes the order in which pods leave.
+ */
 interface Course {
   /** Pods that may be waiting for the critical ones, which therefore do not wait for them. */
   readonly passed: readonly Pod[];

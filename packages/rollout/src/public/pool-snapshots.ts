@@ -21,7 +21,7 @@ import {
   readableSet,
 } from '../objects/read.js';
 import { indexTwins } from '../core/status/evidence.js';
-import { namespacesWithVerdicts } from '../core/record/failed-workload.js';
+import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { workloadOf } from '../core/observe/pods.js';
 import { isAwayForUpdate, poolNameOf, poolRecordOf, recordedNodes } from './machines.js';
 
@@ -139,7 +139,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const evicted = progress?.workloads.map(([uid]) => uid) ?? [];
       const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
       const awayElsewhere = away.filter((node) => !names.has(node));
-      const awaited = namespacesWithVerdicts(progress?.failedWorkloads).flatMap((each) =>
+      const awaited = namespacesWithStops(progress?.failedWorkloads).flatMap((each) =>
         pods.filter((pod) => pod.namespace === each),
       );
       const related = [

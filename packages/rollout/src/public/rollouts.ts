@@ -28,7 +28,7 @@ import { readablePod } from '../objects/read.js';
 import { timestamp } from '../objects/time.js';
 import type { Write } from '../objects/write.js';
 import { type AwaitedWorkload, workloadsToRead } from '../core/observe/workloads.js';
-import { namespacesWithVerdicts } from '../core/record/failed-workload.js';
+import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { noProgress, parseProgress, type RolloutProgress } from '../core/record/progress.js';
 import * as aside from '../core/record/set-aside.js';
 import { poolRecordOf } from './machines.js';
@@ -72,13 +72,13 @@ export function awaitedNamespaces(
     | { readonly deployments: readonly ObjectInput<MachineDeployment>[] },
 ): readonly string[] {
   if ('deployments' in pool) {
-    return namespacesWithVerdicts(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
+    return namespacesWithStops(poolRecordOf(pool.deployments)?.progress?.failedWorkloads);
   }
   if ('lease' in pool) {
-    return namespacesWithVerdicts(conductorProgress(pool.lease)?.failedWorkloads);
+    return namespacesWithStops(conductorProgress(pool.lease)?.failedWorkloads);
   }
   const { memory, progress } = parseNodesRecord(pool.record ?? '') ?? {};
-  return namespacesWithVerdicts((progress ?? memory)?.failedWorkloads);
+  return namespacesWithStops((progress ?? memory)?.failedWorkloads);
 }
 
 /**

@@ -8,7 +8,7 @@ import {
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { readableNode } from '@gardener-inplace/node-state/internal';
 import { untriedCanaries } from '../core/proof/state.js';
-import { namespacesWithVerdicts } from '../core/record/failed-workload.js';
+import { namespacesWithStops } from '../core/record/failed-workload.js';
 import { followedNodes } from '../core/record/record.js';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
@@ -140,7 +140,7 @@ export async function readNeededPods(
   if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0)) {
     await readUnplaced(lists);
   }
-  const awaited = namespacesWithVerdicts(
+  const awaited = namespacesWithStops(
     progress.flatMap(({ failedWorkloads = [] }) => failedWorkloads),
   );
   await lists.read(

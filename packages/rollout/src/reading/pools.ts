@@ -53,7 +53,7 @@ export const poolsOf = (
         answerOf(poolView(node, nameOf(pool)).node, wanted, now) !== 'up-to-date',
     );
     const record = parseNodesRecord(pool.status?.record ?? '');
-    // A verdict also stands between two rounds.
+    // A failed workload also blocks the version between two rounds.
     const progress =
       record?.progress ?? (record?.memory?.failedWorkloads && { ...noProgress, ...record.memory });
     return {

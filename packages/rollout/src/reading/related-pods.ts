@@ -32,8 +32,8 @@ const withoutVarying = ({ matchLabels = {}, ...rest }: LabelSelector): LabelSele
 });
 
 /**
- * The pods of these workloads, named as by `ownerOf`. Where the selector cannot be read, the
- * namespace stands in for it.
+ * The pods of these workloads, named as by `ownerOf`. Where the selector cannot be read, the whole
+ * namespace is listed.
  *
  * @param fields by workload, a field selector for the pods that are still needed
  */

@@ -16,7 +16,7 @@ function block<Pool extends Rollout>(pool: Pool): Pool {
   return pool;
 }
 
-/** The drain of the first node stands still. */
+/** The drain of the first node makes no progress. */
 function stuck<Pool extends Rollout>(pool: Pool): Pool {
   block(pool).after(0);
   expect(pool.state()).toBe('away 1');

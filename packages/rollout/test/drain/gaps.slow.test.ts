@@ -132,7 +132,7 @@ describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s
     expect(pool.node(first).metadata?.annotations?.[marks.drain]?.length).toBeLessThan(800);
   });
 
-  it('writes nothing to a node whose drain stands still and cannot end by force', () => {
+  it('writes nothing to a node whose drain makes no progress and cannot end by force', () => {
     const pool = cordoned(kind, {});
     up(pool, 1);
     const before = pool.node(first).metadata?.annotations;

@@ -149,12 +149,12 @@ const sizesIn = (snapshot: CheckedSnapshot): readonly number[] =>
   );
 
 describe.each(Object.entries(states))('a pool %s', (_, state) => {
-  // What stands in the later states only differs in marks, which have a test of their own.
+  // The later states differ only in their marks, which have a test of their own.
   const values =
     state === start
       ? hostile
       : hostile.filter((value) => typeof value === 'object' || typeof value === 'string');
-  it('ends no question with an exception, whatever stands in one place, and is given no size that is none', () => {
+  it('never throws and never gets an invalid size, whatever value one field has', () => {
     const found = new Set<string>();
     for (const [place, path] of formsOf(state)
       .filter(({ length }) => length > 0)

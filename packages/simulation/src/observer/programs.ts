@@ -1,4 +1,4 @@
-/** The program behind a user agent: what stands before its version. */
+/** The program name in a user agent: the part before its version. */
 export const programOf = (userAgent: string): string => userAgent.split(/[/ ]/)[0] ?? '';
 
 /** The user agents, without version, of the programs whose writes are checked. */

@@ -165,7 +165,7 @@ const isMidUpdate = ({ status }: Machine): boolean => {
   return condition !== undefined && condition.reason !== 'CandidateForUpdate';
 };
 
-/** The verdict of `machineDeploymentHealth`, with its reasons. */
+/** The result of `machineDeploymentHealth`, with its reasons. */
 export interface DeploymentHealth {
   readonly healthy: boolean;
   /** What is wrong, one sentence each. */

@@ -6,9 +6,8 @@ import { poolsOf } from './pools.js';
 const annotationOf = (pool: string): string => `quickstart.example.com/budget-${pool}`;
 
 /**
- * What the observer expects of every pool. The budget stands in the manifest as a number that a
- * person wrote: were it computed from maxUnavailable here, a mistake in the arithmetic would excuse
- * itself.
+ * What the observer expects of every pool. The budget is a number written by hand in the manifest:
+ * if it were computed from maxUnavailable here, a mistake in the arithmetic would go unnoticed.
  */
 export const expectationsOf = (manifests: Pick<Manifests, 'shoot'>): readonly PoolExpectation[] =>
   poolsOf(manifests).map(({ name, updateStrategy }) => ({

@@ -171,7 +171,7 @@ function setAside(
 
 export function* personSteps(world: World, subject: Subject): Iterable<Step> {
   yield* lossSteps(world, subject);
-  yield* verdictSteps(world, subject);
+  yield* acceptanceSteps(world, subject);
 }
 
 /**
@@ -199,7 +199,7 @@ function* lossSteps(world: World, subject: Subject): Iterable<Step> {
  * A person accepts a workload only when no updated node is left on which it could run again. Its
  * crashes then no longer count.
  */
-function* verdictSteps(world: World, subject: Subject): Iterable<Step> {
+function* acceptanceSteps(world: World, subject: Subject): Iterable<Step> {
   if (world.nodes.some((node) => healthOf(node) !== null)) return;
   for (const { name, stands } of recordIn(world.lease).failedWorkloads ?? []) {
     const next = stands === true ? setAside(world, name, 'accepted', subject) : undefined;

@@ -12,8 +12,8 @@ export interface Stores {
 }
 
 /**
- * Stands in a write for the version that the object has now: writes on older versions are dropped
- * before they are performed.
+ * A placeholder in a write for the version that the object has now: writes on older versions are
+ * dropped before they are performed.
  */
 export const currentVersion = 'current';
 

@@ -3,10 +3,10 @@
 import type { PoolStatus } from '@gardener-inplace/rollout';
 import { noCircle } from '../world/circles.js';
 import type { ModelPod } from '../world/world.js';
-import { type Setting, Suspicion, type Verdict } from './verdict.js';
+import { type Setting, Suspicion, type ExpectedStop } from './expected-stop.js';
 
 /** Ten minutes, and two to spare because the world moves by the minute. */
-const callAfterVerdict = 12;
+const minutesFromStopToAlert = 12;
 const keepsCalling = 'a stopped pool keeps calling a person';
 
 export class StopJudge {
@@ -14,9 +14,9 @@ export class StopJudge {
   readonly breaches = new Map<string, string>();
   /** The promises that have been put to the test. */
   readonly tested = new Set<string>();
-  /** The verdict that has to stand now. */
-  verdict: Verdict | undefined;
-  /** How many there have been. */
+  /** The stop that has to be active now. */
+  expectedStop: ExpectedStop | undefined;
+  /** How many stops have been expected so far. */
   verdicts = 0;
   private readonly setting: Setting;
   private readonly suspicion: Suspicion;
@@ -47,12 +47,12 @@ export class StopJudge {
     const circle = this.setting.world.circles.found;
     this.hold(noCircle, circle === undefined, circle);
     this.watchWayBack(status);
-    if (this.verdict?.follow() === false) this.verdict = undefined;
-    if (this.verdict !== undefined) return this.watchStop(this.verdict, status);
-    this.verdict = this.suspicion.follow(
+    if (this.expectedStop?.follow() === false) this.expectedStop = undefined;
+    if (this.expectedStop !== undefined) return this.watchStop(this.expectedStop, status);
+    this.expectedStop = this.suspicion.follow(
       status.needsPerson?.action?.workload === `apps/${this.setting.app.name}`,
     );
-    if (this.verdict === undefined) return;
+    if (this.expectedStop === undefined) return;
     this.verdicts += 1;
     this.happening = undefined;
   }
@@ -64,22 +64,22 @@ export class StopJudge {
     }
   }
 
-  private watchStop(verdict: Verdict, { state, needsPerson }: PoolStatus): void {
+  private watchStop(stop: ExpectedStop, { state, needsPerson }: PoolStatus): void {
     const { world } = this.setting;
     const started = world.updates.slice(this.updatesBefore).map(({ node }) => node);
-    const forbidden = started.filter((node) => !verdict.admit(node));
+    const forbidden = started.filter((node) => !stop.admit(node));
     this.hold(
       this.promiseOfStop(),
       forbidden.length === 0,
-      `${forbidden.join(', ')} updated, verdict since minute ${verdict.at}`,
+      `${forbidden.join(', ')} updated, verdict since minute ${stop.at}`,
     );
-    if (verdict.hasLaterVersion) return;
+    if (stop.hasLaterVersion) return;
     // Once a pool has gone on, its drains are no retrials.
     if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsCalling)) {
-      this.watchLastPods(verdict);
+      this.watchLastPods(stop);
     }
     this.hold('a stopped pool is not complete', state !== 'done');
-    if (world.minute >= verdict.at + callAfterVerdict) {
+    if (world.minute >= stop.at + minutesFromStopToAlert) {
       this.hold(keepsCalling, needsPerson !== undefined);
     }
   }
@@ -91,10 +91,10 @@ export class StopJudge {
       : 'no node is updated after a verdict';
   }
 
-  private watchLastPods(verdict: Verdict): void {
+  private watchLastPods(stop: ExpectedStop): void {
     const { world, app, ordered } = this.setting;
     const [first] = this.readyBefore;
-    if (first === undefined || verdict.isOnVersion(first) || ordered().includes(first.node!)) {
+    if (first === undefined || stop.isOnVersion(first) || ordered().includes(first.node!)) {
       return;
     }
     if (this.readyBefore.some(({ node }) => node !== first.node)) return;

@@ -9,7 +9,7 @@ import { isByHand, type Story } from './story.js';
 /**
  * Minutes of failure until the version is held to be bad. A pod that shows no error may be loading.
  */
-export const verdictAfter = { crashes: 5, unready: 30 } as const;
+export const minutesUntilStop = { crashes: 5, unready: 30 } as const;
 /** Two hours, and ten minutes to spare. */
 const provenAfter = 130;
 
@@ -26,7 +26,8 @@ export const victims = (world: World, story: Story): ModelPod[] =>
  */
 export function hasIllNode(world: World, story: Story): boolean {
   function hasFailed({ node, container, landedAt = -Infinity }: ModelPod): boolean {
-    const allowed = container?.trouble === 'crashes' ? verdictAfter.crashes : verdictAfter.unready;
+    const allowed =
+      container?.trouble === 'crashes' ? minutesUntilStop.crashes : minutesUntilStop.unready;
     return world.minute - Math.max(landedAt, world.bootsAt.get(node!)!) >= allowed;
   }
   const withFailedPod = victims(world, story).flatMap((pod) => (hasFailed(pod) ? pod.node! : []));

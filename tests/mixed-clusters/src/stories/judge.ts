@@ -2,7 +2,7 @@
 // and never its record.
 import { noCircle } from '../world/circles.js';
 import type { ModelPod, World } from '../world/world.js';
-import { hasIllNode, hasShopRunLong, orderedNodes, verdictAfter, victims } from './harm.js';
+import { hasIllNode, hasShopRunLong, orderedNodes, minutesUntilStop, victims } from './harm.js';
 import { firstTarget } from './hosts.js';
 import type { Deeds } from './people.js';
 import { applicationFaults, isOneOf, nodeFaults, soakMinutes, type Story } from './story.js';
@@ -23,7 +23,7 @@ interface Moment {
 }
 
 /** Ten minutes, and two to spare because the world moves by the minute. */
-const callAfterVerdict = 12;
+const minutesFromStopToAlert = 12;
 /** Enough to replace a pod and start it. */
 const rescueMinutes = 8;
 
@@ -34,7 +34,7 @@ export class Judge {
   readonly tested = new Set<string>();
   private failingSince: number | undefined;
   /** When the application had failed for long enough. */
-  private verdict: Moment | undefined;
+  private expectedStop: Moment | undefined;
   /** When an updated node was last ill. */
   private harm: Moment | undefined;
   private isShopProven = false;
@@ -66,7 +66,7 @@ export class Judge {
     this.watchHarm();
     if (this.deeds.endedAt !== undefined) return this.watchFix();
     this.watchCanary();
-    this.watchVerdict();
+    this.watchExpectedStop();
     if (!this.isFaultHidden()) this.hold('a bad version is not complete', !told.isComplete);
     this.watchRescue();
   }
@@ -93,7 +93,7 @@ export class Judge {
    */
   private isFaultHidden(): boolean {
     const { world, story } = this;
-    const hasShown = this.verdict !== undefined || victims(world, story).length > 0;
+    const hasShown = this.expectedStop !== undefined || victims(world, story).length > 0;
     return isOneOf(applicationFaults, story.fault) && world.spared.size > 0 && !hasShown;
   }
 
@@ -148,23 +148,23 @@ export class Judge {
     this.hold('after harm, the next node has a trial', !isFailing, detail);
   }
 
-  private watchVerdict(): void {
+  private watchExpectedStop(): void {
     const { world, story, deeds } = this;
-    // A mended host ends the verdict. A failure elsewhere brings a new one, however long the
+    // A repaired host ends the stop. A failure elsewhere brings a new one, however long the
     // application has run on that host.
     if (deeds.mended !== undefined && deeds.reactedAt === world.minute - 1) {
       this.failingSince = undefined;
-      this.verdict = undefined;
+      this.expectedStop = undefined;
       this.hasCalled = false;
     }
-    this.verdict ??= this.newVerdict();
-    if (this.verdict === undefined) return;
-    const { at } = this.verdict;
-    if (world.minute >= at + callAfterVerdict) {
+    this.expectedStop ??= this.findDueStop();
+    if (this.expectedStop === undefined) return;
+    const { at } = this.expectedStop;
+    if (world.minute >= at + minutesFromStopToAlert) {
       this.hold('a person is called in time', this.hasCalled, `failed long enough at ${at}`);
     }
     if (!isOneOf(applicationFaults, story.fault)) return;
-    const late = this.updatesAfter(this.verdict).filter(({ node }) => node !== deeds.mended);
+    const late = this.updatesAfter(this.expectedStop).filter(({ node }) => node !== deeds.mended);
     this.hold(
       'no node is updated after a verdict',
       late.length === 0,
@@ -172,7 +172,9 @@ export class Judge {
     );
   }
 
-  /** A node that joined up to date may have a stale image, so no verdict is owed for its pods. */
+  /**
+   * A node that joined up to date may have a stale image, so its pods do not have to cause a stop.
+   */
   private failingPods(): ModelPod[] {
     const { world, story } = this;
     return victims(world, story).filter(
@@ -180,7 +182,7 @@ export class Judge {
     );
   }
 
-  private newVerdict(): Moment | undefined {
+  private findDueStop(): Moment | undefined {
     const { world, story } = this;
     const trouble = story.fault === 'shop is never ready' ? 'unready' : 'crashes';
     const failing = this.failingPods();
@@ -193,7 +195,7 @@ export class Judge {
       ),
     );
     this.failingSince = failing.length > 0 ? since : undefined;
-    return world.minute - (this.failingSince ?? Infinity) < verdictAfter[trouble]
+    return world.minute - (this.failingSince ?? Infinity) < minutesUntilStop[trouble]
       ? undefined
       : this.now();
   }
@@ -210,7 +212,7 @@ export class Judge {
     const { world, story, deeds } = this;
     if (story.person?.reaction !== 'follows the message' || deeds.reactedAt === undefined) return;
     const hasOldNode = world.names.some(
-      (name) => world.versionOf(name) < firstTarget && !this.verdict?.ordered.includes(name),
+      (name) => world.versionOf(name) < firstTarget && !this.expectedStop?.ordered.includes(name),
     );
     if (!hasOldNode || world.minute < deeds.reactedAt + rescueMinutes) return;
     const ready = world.healthy('shop').length;

@@ -18,7 +18,7 @@ import { runWorkloads } from './workloads.js';
 
 /** Enough to stop a pool, or to finish its rollout. */
 const longestRollout = 10 * hour;
-/** Long enough for a verdict to lapse twice. */
+/** Long enough for a stop to lapse twice. */
 const afterBadFix = 15 * day;
 
 /** A pod that shows no error fails after half an hour, and the pool calls ten minutes later. */
@@ -94,7 +94,7 @@ class Performance {
       judge.hold('no pod is deleted', world.killed.length === 0, world.killed.join(', '));
       if (world.circles.found !== undefined) return outcomeOf(judge, this.chronicle);
       const isOver =
-        status.state === 'done' && !person.hasNodesToReturn && judge.verdict === undefined;
+        status.state === 'done' && !person.hasNodesToReturn && judge.expectedStop === undefined;
       if (isOver || world.minute >= this.deadline) return this.close(status);
       this.consultPerson(status);
     }
@@ -154,7 +154,7 @@ class Performance {
     this.deadline = world.minute + longestRollout;
     if (needsLapse(this.story)) {
       this.promiseToFinish = 'a later version finishes once the verdict has lapsed';
-    } else if (judge.verdict?.lacksHost === true) {
+    } else if (judge.expectedStop?.lacksHost === true) {
       this.promiseToFinish = 'a fix finishes although no host with the bad version is left';
     } else {
       return;

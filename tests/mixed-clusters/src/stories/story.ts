@@ -1,5 +1,5 @@
-// What a seed stands for: a cluster, what goes wrong in it, and what a person does about that.
-// Times are minutes.
+// What a seed describes: a cluster, what goes wrong in it, and what a user does about that. Times
+// are minutes.
 import { kinds } from '../world/drivers.js';
 import { type Picker, picker } from '../world/picker.js';
 import type { Trouble } from '../world/world.js';

@@ -14,7 +14,7 @@ const policies: readonly Policy[] = [
   {},
 ];
 
-/** After an event the cluster runs for this long, which is enough for a verdict and its alarm. */
+/** After an event the cluster runs for this long, which is enough for a stop and its alert. */
 const aftermath = 21;
 
 export interface Year {

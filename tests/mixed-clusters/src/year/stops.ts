@@ -68,7 +68,7 @@ export class Stops {
   /** After each plan. The episode begins with the first call about a kernel. */
   watch(status: PoolStatus): void {
     this.judge.watch(status);
-    const kernel = this.judge.verdict?.version;
+    const kernel = this.judge.expectedStop?.version;
     const isCalled = status.needsPerson?.action?.workload === 'apps/search';
     if (kernel === undefined || !isCalled || this.answeredKernels.has(kernel)) return;
     const episode = episodes[(this.seed + this.answeredKernels.size) % episodes.length]!;

@@ -196,7 +196,7 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
   const warnings = report.warnings.map(
     (warning) => latest.find(({ detail }) => detail === warning.detail) ?? warning,
   );
-  // Either record may have the verdict.
+  // Either record may have the stop, and with it the way back.
   const waysBack = [report, conducted].flatMap((each) => each.poolStatus.wayBack ?? []);
   const wayBack =
     waysBack.find(({ cordon, pods }) => cordon.length + pods.length > 0) ?? waysBack[0];

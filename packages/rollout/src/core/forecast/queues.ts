@@ -133,8 +133,8 @@ export class Queues {
   }
 
   /**
-   * Enough nodes of each queue to fill the room in its group. If none of a queue can start, its
-   * first stands in, marked as blocked.
+   * Enough nodes of each queue to fill the free slots of its group. If no node of a queue can
+   * start, its first node is returned instead, marked as blocked.
    */
   heads(
     roomIn: (group: ForecastGroup) => number,

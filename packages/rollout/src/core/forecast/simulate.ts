@@ -162,10 +162,10 @@ function startingPoint(input: ForecastInput, now: string) {
     return canaries.includes(track.name) ? track : [];
   });
   const proof = proofInForecast(seen.progress, input.isNewRollout ? undefined : input.progress);
-  // A verdict outlasts its pods, so only a fix is assumed to end it.
+  // A stop outlasts the pods that failed, so only a fix is assumed to end it.
   const mayBeFixed = (name: string): boolean =>
     (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
-  const failedWorkloads = seen.verdicts.filter(
+  const failedWorkloads = seen.stops.filter(
     (each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed),
   );
   const recovered = { workloads: [], ill: undefined, failedWorkloads };

@@ -15,14 +15,14 @@ import { isLeftOut } from '../record/set-aside.js';
  * that has the version, or else of another host.
  */
 export function takesFix(seen: Observation, each: RolloutNode): boolean {
-  const { context, progress, ill, verdicts } = seen;
+  const { context, progress, ill, stops } = seen;
   if (each.isOnRequest === true) return false;
   if (mayBringLaterVersion(seen, each)) return true;
-  if (ill !== undefined || verdicts.length === 0) return own(ill, each.name) !== undefined;
+  if (ill !== undefined || stops.length === 0) return own(ill, each.name) !== undefined;
   const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
   const isDue =
     isNextReboot ||
-    verdicts.every(({ hasNewTarget }) => hasNewTarget) ||
+    stops.every(({ hasNewTarget }) => hasNewTarget) ||
     context.time >= otherHostAt(seen);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
     name !== each.name &&
@@ -40,19 +40,19 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
  * No other pool gets such a host. Its version changes only when a user changes it, and a Shoot
  * cannot go back to its old image.
  */
-export function otherHostAt({ context, progress, verdicts }: Observation): number {
+export function otherHostAt({ context, progress, stops }: Observation): number {
   const { isStanding, statedVersion, nodes, setAside } = context;
   const hostsChooseVersion = isStanding === true && statedVersion === undefined;
-  if (!hostsChooseVersion || verdicts.length === 0) return Infinity;
+  if (!hostsChooseVersion || stops.length === 0) return Infinity;
   const isExposed = exposedIn(progress);
   if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
   // That host may go too, and the next one waits for a week again. The pool may know only one of
   // the two times.
   const lastUpdate = Math.max(
     timeOf(progress.lastEndedAt) ?? 0,
-    ...verdicts.map(({ accused }) => accused?.until ?? 0),
+    ...stops.map(({ accused }) => accused?.until ?? 0),
   );
-  return Math.max(lastUpdate, ...verdicts.map(({ seenAt }) => Date.parse(seenAt))) + week;
+  return Math.max(lastUpdate, ...stops.map(({ seenAt }) => Date.parse(seenAt))) + week;
 }
 
 /**
@@ -69,8 +69,8 @@ export function cannotNoticeFix(
 }
 
 /** Whether all that stops a standing pool would lapse if it had a later version. */
-function awaitsLaterVersion({ context, verdicts, findings }: Observation): boolean {
-  const areGone = verdicts.length > 0 && verdicts.every((each) => context.time >= lapsesAt(each));
+function awaitsLaterVersion({ context, stops, findings }: Observation): boolean {
+  const areGone = stops.length > 0 && stops.every((each) => context.time >= lapsesAt(each));
   return (
     context.isStanding === true && areGone && findings.every(({ stage }) => stage === 'starting')
   );
@@ -81,11 +81,8 @@ function awaitsLaterVersion({ context, verdicts, findings }: Observation): boole
  * go, one at a time.
  */
 function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
-  const { context, progress, verdicts } = seen;
-  if (
-    !awaitsLaterVersion(seen) ||
-    !verdicts.every((verdict) => mayHaveAccusedKernel(verdict, each))
-  ) {
+  const { context, progress, stops } = seen;
+  if (!awaitsLaterVersion(seen) || !stops.every((stop) => mayHaveAccusedKernel(stop, each))) {
     return false;
   }
   return (
@@ -96,7 +93,7 @@ function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
 
 /** Only ill nodes take a fix together. */
 export function roomForFix(seen: Observation): number {
-  return (seen.verdicts.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen)
+  return (seen.stops.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen)
     ? 1
     : Infinity;
 }

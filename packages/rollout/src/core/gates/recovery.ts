@@ -10,7 +10,7 @@ import { dueRetrial } from '../proof/trial.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { takesFix } from './fixes.js';
 import { blockerFor } from './table.js';
-import { overdueStops } from './version-verdict.js';
+import { overdueStops } from './version-stop.js';
 
 export const findRecovery = (observation: Observation): Recovery => ({
   areWorkloadsRecovering: overdueStops(observation).every((workload) =>

@@ -141,8 +141,8 @@ function chosen(queue: Queue, seen: Observation) {
 }
 
 /**
- * A node is drained alone to try a workload. It is not updated, so it waits neither for a verdict
- * nor for a soak.
+ * A node is drained alone to try a workload. It is not updated, so it waits neither for the end of
+ * a stop nor for a soak.
  */
 function retrial({ nodes, free, room }: Queue, seen: Observation) {
   const isTrial = room <= 0 && free > 0 ? dueRetrial(seen.context, seen.progress, seen) : undefined;

@@ -28,7 +28,7 @@ import { nextNodes } from './next-nodes.js';
 import { firstKeptSlot, pauseBetweenWaves } from './policy.js';
 import { findRecovery } from './recovery.js';
 import { blockerFor } from './table.js';
-import { alarmOf, lapsedVerdicts, verdictTimes } from './version-verdict.js';
+import { alarmOf, lapsedStops, stopChangeTimes } from './version-stop.js';
 import { wayBackSteps } from './way-back.js';
 import { graceOn, windowWarnings } from './window.js';
 
@@ -80,8 +80,8 @@ function betweenRollouts(seen: Observation): Starts {
     wayBack: wayBackSteps(seen),
     calls,
     memory,
-    warnings: lapsedVerdicts(seen),
-    requeueAt: firstTime(verdictTimes(seen)),
+    warnings: lapsedStops(seen),
+    requeueAt: firstTime(stopChangeTimes(seen)),
   };
 }
 
@@ -133,7 +133,7 @@ export function decideStarts(given: StartContext): Starts {
   const ends = [blocker, ...skipped.values(), ...keptSlots.values()].flatMap(
     (each) => each?.until ?? [],
   );
-  const times = [...closingTimes(progress, context.time), ...verdictTimes(seen)];
+  const times = [...closingTimes(progress, context.time), ...stopChangeTimes(seen)];
   const changes = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const requeueAt = changes[0];
   const isTrial = dueTrial(context, progress, seen);
@@ -159,11 +159,7 @@ export function decideStarts(given: StartContext): Starts {
       (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ??
       next.blocker,
     toStage: next.toStage,
-    warnings: [
-      ...windowWarnings(context, observed),
-      ...idleCanary(observed),
-      ...lapsedVerdicts(seen),
-    ],
+    warnings: [...windowWarnings(context, observed), ...idleCanary(observed), ...lapsedStops(seen)],
     memory:
       given.isStanding && given.progress === undefined
         ? lastingMemory(seen, failedWorkloads)
@@ -183,7 +179,7 @@ function lastingMemory(
     members.length === 0 ||
     members.some((each) => isOfLastDay(seen.context, seen.context.memory, successTime(each.marks)));
   const isKept =
-    isOpen || seen.verdicts.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
+    isOpen || seen.stops.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
   if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
   // The other hosts may ask for the same version days later.
   const harms = unanswered(memory.harms);

@@ -20,7 +20,7 @@ import {
   waveUpdating,
   windowClosed,
 } from './policy.js';
-import { calmingWorkload, versionVerdict } from './version-verdict.js';
+import { calmingWorkload, versionStop } from './version-stop.js';
 
 /** The columns of the table, from left to right. */
 export const purposes = [
@@ -72,7 +72,7 @@ const rows: readonly Row[] = [
   [canaryFailed,      X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
   [canaryAway,        X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [failedUnderLoad,   _,    _,   _,       _,      _,         _,     _,          X,     X,            _,        _,   _],
-  [versionVerdict,    X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
+  [versionStop,       X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
   [canariesUnproven,  X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [trialsSpent,       X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
   [trialRunning,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
@@ -103,4 +103,4 @@ export function blockerFor(purpose: Purpose, seen: Observation): BlockerOfPolicy
 
 /** Whether there is anything that a fix could end. */
 export const showsHarm = (seen: Observation): boolean =>
-  (versionVerdict(seen) ?? illNodes(seen) ?? calmingWorkload(seen)) !== undefined;
+  (versionStop(seen) ?? illNodes(seen) ?? calmingWorkload(seen)) !== undefined;

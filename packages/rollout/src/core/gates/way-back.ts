@@ -109,7 +109,7 @@ const noteOn = (text: string, names: readonly string[]): readonly string[] =>
  * that is under way.
  */
 export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
-  const unattended = seen.verdicts.filter(({ unattendedSince }) => unattendedSince !== undefined);
+  const unattended = seen.stops.filter(({ unattendedSince }) => unattendedSince !== undefined);
   if (unattended.length === 0) return undefined;
   const suspects = suspectNodes(seen);
   const moves = unattended.flatMap((workload) => moveOf(seen, workload, suspects) ?? []);
@@ -144,7 +144,7 @@ export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
   };
 }
 
-/** The undo is read from the nodes, so it outlasts the pods, the verdict and the rollout. */
+/** The undo is read from the nodes, so it outlasts the pods, the stop and the rollout. */
 export function wayBackOf(
   nodes: readonly RolloutNode[],
   steps: WayBackSteps | undefined,

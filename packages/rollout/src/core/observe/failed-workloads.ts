@@ -1,5 +1,5 @@
-// The verdict on a version. It is kept by workload, and not by pod or node, so that taking those
-// away ends nothing.
+// The failed workloads that block a version. A stop is stored by workload, and not by pod or node,
+// so that removing pods or nodes does not end it.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
@@ -12,7 +12,7 @@ import { followBystanders, hasFailed, isBystander } from './bystanders.js';
 import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
 import { followAccused, hasLaterVersion } from './later-versions.js';
 import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js';
-import { endOf, isAccepted } from './verdict-ends.js';
+import { endOf, isAccepted } from './stop-ends.js';
 import { type Finding, type Testimony, witnessKey, type Witnesses } from './witnesses.js';
 import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
 
@@ -37,7 +37,8 @@ export const failureTime = (
 ): number => failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
 
 /**
- * A failure that does not stand yet may be the beginning of an outage. Once it stands, one on old
+ * Whether the workload fails on old nodes too, so that the version is not at fault. A failure that
+ * does not block the version yet may be the beginning of an outage. Once it does, a failure on old
  * nodes may be a second fault.
  */
 export const isExplainedByOldNodes = (witnesses: Witnesses, workload: FailedWorkload): boolean =>
@@ -45,8 +46,8 @@ export const isExplainedByOldNodes = (witnesses: Witnesses, workload: FailedWork
   !hasLapsed(workload) &&
   witnesses.failsOnOldNodes(workload.witness, workload.trouble);
 
-/** The workloads that stand against the version. */
-export const verdictsAmong = (
+/** The workloads that block the version. */
+export const activeStops = (
   context: Pick<StartContext, 'setAside'>,
   workloads: readonly FailedWorkload[] = [],
 ): readonly FailedWorkload[] =>
@@ -143,7 +144,7 @@ export function followFailedWorkloads(
   );
   const stored = earlier.filter((each) => !isWarningOver(context, each, facts.harms));
   const added = [...sightings].flatMap(([title, found]) => {
-    // A lapsed verdict is about other versions, so a new failure gets an entry of its own.
+    // A lapsed stop is about other versions, so a new failure gets an entry of its own.
     const first = stored.some((each) => titleOf(each) === title && !hasLapsed(each))
       ? undefined
       : found.find(isFailing);
@@ -254,8 +255,8 @@ function follow(
 }
 
 /**
- * A verdict that has lapsed stands again if an accused version comes back. A workload that returns
- * is judged like any other.
+ * A lapsed stop becomes active again if a version on which the workload failed comes back. A
+ * workload that returns is judged like any other.
  */
 function followWarning(
   context: StartContext,
@@ -278,7 +279,7 @@ function followFailure(
   const failing = evidence.sightings.filter(isFailing);
   const wellSince = seemsWell(before, evidence, facts) ? (before.wellSince ?? now) : undefined;
   const failedFor = failureTime(before, time);
-  const stands =
+  const blocksVersion =
     before.stands === true ||
     failing.some(({ stage }) => stage === 'failed' || failedFor >= startupAllowance);
   const hasNewTarget =
@@ -296,8 +297,8 @@ function followFailure(
     wellSince,
     hasNewTarget: hasNewTarget || undefined,
   };
-  if (!stands && failing.length === 0) return { ...common, failedFor };
-  if (!stands) {
+  if (!blocksVersion && failing.length === 0) return { ...common, failedFor };
+  if (!blocksVersion) {
     return { ...common, failedFor: before.failedFor, failingSince: before.failingSince ?? now };
   }
 
@@ -319,7 +320,7 @@ function followFailure(
   const failingPods = failing.map(({ pod }) => pod);
   return {
     ...common,
-    stands,
+    stands: blocksVersion,
     ...unattended,
     accused,
     goneSince: cannotClearVersion(before, evidence.all, isOld, time) ? goneSince : undefined,

@@ -12,7 +12,7 @@ import { failureTime, isExplainedByOldNodes } from './failed-workloads.js';
 import { isJustBack } from './kept-slots.js';
 import { isNodeDown } from './known-versions.js';
 import { startupAllowance } from './pods.js';
-import { isAccepted, isAllowed } from './verdict-ends.js';
+import { isAccepted, isAllowed } from './stop-ends.js';
 import type { Finding, Witnesses } from './witnesses.js';
 import { namedWorkloadOf } from './workload-names.js';
 
@@ -32,7 +32,8 @@ function signsIn({ node, pod, subjects = [] }: Finding): readonly Sign[] {
 
 interface Facts {
   readonly findings: readonly Finding[];
-  readonly verdicts: readonly FailedWorkload[];
+  /** The active stops: the failed workloads that block the version. */
+  readonly stops: readonly FailedWorkload[];
   readonly failedWorkloads: readonly FailedWorkload[];
   readonly updated: readonly RolloutNode[];
 }
@@ -53,8 +54,8 @@ function failingChecks(
 }
 
 /**
- * No pod has cleared the version for which a verdict lapses. So it begins with a canary, and so
- * does each rollout under the warning.
+ * When a stop lapses, no pod has shown that the later version works. So that version begins with a
+ * canary, and so does each rollout while the warning lasts.
  */
 function lapses(
   { isNewRollout }: StartContext,
@@ -91,7 +92,7 @@ export function signsOfHarm(
   const lasting = failedWorkloads.filter(
     (each) => each.failingSince !== undefined && failureTime(each, time) >= startupAllowance,
   );
-  const ofThisTarget = [...facts.verdicts, ...lasting].filter(
+  const ofThisTarget = [...facts.stops, ...lasting].filter(
     ({ hasNewTarget }) => hasNewTarget !== true,
   );
   const signs = [

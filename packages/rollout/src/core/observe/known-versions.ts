@@ -9,7 +9,7 @@ import { awaitsVersion, kernelOf, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { exposedIn } from './exposed.js';
-import { verdictsAmong } from './failed-workloads.js';
+import { activeStops } from './failed-workloads.js';
 import type { KnownVersions } from './witnesses.js';
 
 /** Whether the node was updated in the running rollout or in the last 24 hours. */
@@ -22,14 +22,17 @@ export function isRecent(context: StartContext, each: RolloutNode): boolean {
   );
 }
 
-/** Whether an update lies in the last 24 hours. While a verdict stands, no update grows old. */
+/**
+ * Whether an update lies in the last 24 hours. During an active stop, updates do not age: the clock
+ * stays at the time when the workload first failed.
+ */
 export function isOfLastDay(
   context: StartContext,
   memory: PoolMemory | undefined,
   updatedAt: number | undefined,
 ): boolean {
   if (updatedAt === undefined) return false;
-  const [oldest] = verdictsAmong(context, memory?.failedWorkloads);
+  const [oldest] = activeStops(context, memory?.failedWorkloads);
   return (oldest === undefined ? context.time : Date.parse(oldest.seenAt)) - updatedAt < day;
 }
 

@@ -1,5 +1,5 @@
-// A workload that is gone, or fails everywhere, can never clear a version. So after a week its
-// verdict lapses: for later versions it is only a warning.
+// A workload that is gone, or fails everywhere, can never show that a version works. So after a
+// week its stop lapses: for later versions it is only a warning.
 import type { Pod } from '@gardener-inplace/api';
 import { countOf } from '../../objects/helpers.js';
 import { day, timeOf } from '../../objects/time.js';
@@ -15,7 +15,7 @@ import { witnessKey } from './witnesses.js';
  */
 export const week = 7 * day;
 
-/** From when the verdict holds back no later version, in milliseconds. */
+/** From when the stop no longer blocks later versions, in milliseconds. */
 export const lapsesAt = ({ goneSince }: FailedWorkload): number =>
   (timeOf(goneSince) ?? Infinity) + week;
 
@@ -40,14 +40,14 @@ export function cannotClearVersion(
   );
 }
 
-/** Turns a verdict into a warning. */
-export const lapsed = (verdict: FailedWorkload, now: string): FailedWorkload => ({
-  ...verdict,
+/** Turns a stop into a warning. */
+export const lapsed = (workload: FailedWorkload, now: string): FailedWorkload => ({
+  ...workload,
   stands: undefined,
   unattendedSince: undefined,
   trials: undefined,
   notified: undefined,
-  lapsedAt: verdict.lapsedAt ?? now,
+  lapsedAt: workload.lapsedAt ?? now,
 });
 
 /** The warning lasts for a week, and until the later version has had its canary and its rollout. */

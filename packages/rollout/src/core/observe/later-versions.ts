@@ -1,4 +1,4 @@
-// Which versions a verdict is about, and whether the pool has gone on to a later one.
+// Which versions a stop is about, and whether the pool has gone on to a later one.
 import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes, successTime } from '../../node/history.js';
 import { timeOf } from '../../objects/time.js';
@@ -82,7 +82,7 @@ function accuse(
 }
 
 /**
- * Brings the versions that a verdict is about up to date.
+ * Brings the versions that a stop is about up to date.
  *
  * @param failing the nodes on which the workload fails now
  * @param wasExposed whether the last plan knew that a node has got the version
@@ -94,7 +94,7 @@ export function followAccused(
   wasExposed: (node: string) => boolean,
 ): Accused {
   const exposed = context.nodes.filter(({ name }) => wasExposed(name));
-  // Earlier releases stored no versions with a verdict.
+  // Earlier releases stored no versions with a stop.
   const accused = accuse(
     context,
     workload,
@@ -121,7 +121,7 @@ export function followAccused(
     : { ...accused, until };
 }
 
-/** Whether the pool's updates now bring a version that the verdict is not about. */
+/** Whether the pool's updates now bring a version that the stop is not about. */
 export function hasLaterVersion(
   context: StartContext,
   { accused, hasNewTarget }: FailedWorkload,

@@ -9,7 +9,7 @@ import { harmsSince, hasShownHarm, kernelOf, type RolloutNode } from '../node.js
 import { unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { verdictsAmong } from './failed-workloads.js';
+import { activeStops } from './failed-workloads.js';
 import { isRecent } from './known-versions.js';
 import { containersOf, crashedWithin, longestBackoff, provingTime, shouldBeReady } from './pods.js';
 import { witnessKey } from './witnesses.js';
@@ -87,7 +87,7 @@ export function provenWorkloads(
   const coverOf = new Map(updates.map(({ endedAt, covers }) => [endedAt, covers]));
   const lasting = Object.entries(proven).filter(([, covered]) => covered >= earliest);
   const found = new Map(lasting.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]));
-  for (const { witness } of verdictsAmong(context, failedWorkloads)) found.delete(witness);
+  for (const { witness } of activeStops(context, failedWorkloads)) found.delete(witness);
   // The record does not say where a workload has proved itself. If that was on another node, it is
   // added again below.
   for (const pod of unanswered(harms).flatMap(({ node }) =>

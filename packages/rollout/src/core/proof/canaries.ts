@@ -189,13 +189,9 @@ export function withRoles(
   };
 }
 
-function withRetrial(
-  { verdicts }: Health,
-  progress: RolloutProgress,
-  node: string,
-): RolloutProgress {
+function withRetrial({ stops }: Health, progress: RolloutProgress, node: string): RolloutProgress {
   const trial = { node, givesBack: true };
-  if (verdicts.length === 0) return { ...progress, trial, hasTriedRelease: true };
+  if (stops.length === 0) return { ...progress, trial, hasTriedRelease: true };
   const counted = (each: FailedWorkload): FailedWorkload =>
     each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each;
   return { ...progress, trial, failedWorkloads: progress.failedWorkloads?.map(counted) };

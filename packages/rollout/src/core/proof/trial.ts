@@ -1,5 +1,5 @@
 // A canary soaks nearly empty. So the next node with pods goes alone, and is updated only once
-// those that have landed on updated nodes run. A workload that stands against the version, or may,
+// those that have landed on updated nodes run. A workload that blocks the version, or may come to,
 // is tried in the same way, but its node is given back.
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
@@ -160,16 +160,14 @@ export function dueRetrial(
   progress: RolloutProgress,
   seen: Tracking & Health,
 ) {
-  const { verdicts, updated } = seen;
+  const { stops, updated } = seen;
   const isFree =
     context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
   if (!isFree || updated.length === 0 || arePodsToStay(context, seen)) return undefined;
   const wanted =
-    verdicts.length > 0
-      ? absentWorkloads(context, seen)
-      : crashingReleases(context, progress, seen);
+    stops.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
   if (wanted.length === 0) return undefined;
-  const isSpared = lastReadyPods(context, verdicts);
+  const isSpared = lastReadyPods(context, stops);
   return (name: string): boolean =>
     !isSpared(name) &&
     witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
@@ -181,9 +179,9 @@ export function dueRetrial(
  */
 function lastReadyPods(
   context: StartContext,
-  verdicts: readonly FailedWorkload[],
+  stops: readonly FailedWorkload[],
 ): (name: string) => boolean {
-  const atRisk = verdicts.filter((each) => !hasLaterVersion(context, each));
+  const atRisk = stops.filter((each) => !hasLaterVersion(context, each));
   const nodesOf = (workload: FailedWorkload): ReadonlySet<string | undefined> =>
     new Set(
       context.pods
@@ -198,7 +196,7 @@ function lastReadyPods(
  * The workloads that stand against the version, unless one of them is on an updated node and so is
  * being tried already.
  */
-function absentWorkloads(context: StartContext, { verdicts, updated, harms = [] }: Health) {
+function absentWorkloads(context: StartContext, { stops, updated, harms = [] }: Health) {
   // Beside a pod that the version has spared, one more that runs would prove nothing. But that pod
   // does not try a later version.
   const isTrying = (pod: Pod, workload: FailedWorkload): boolean =>
@@ -208,8 +206,8 @@ function absentWorkloads(context: StartContext, { verdicts, updated, harms = [] 
   const isTriedOn = (node: RolloutNode, workload: FailedWorkload): boolean =>
     context.podsOn(node.name).some((pod) => isTrying(pod, workload)) &&
     !hasRecoveredThere(harms, workload, node);
-  const isBeingTried = updated.some((node) => verdicts.some((each) => isTriedOn(node, each)));
-  return isBeingTried ? [] : verdicts.filter(({ trials = 0 }) => trials < mostTrials);
+  const isBeingTried = updated.some((node) => stops.some((each) => isTriedOn(node, each)));
+  return isBeingTried ? [] : stops.filter(({ trials = 0 }) => trials < mostTrials);
 }
 
 /**
@@ -237,7 +235,7 @@ function crashingReleases(
 
 /**
  * Brings the trial up to date, and counts those that a canary does not survive. A workload's
- * failure gives a verdict instead.
+ * failure leads to a stop instead.
  */
 export function observeTrials(context: StartContext, progress: RolloutProgress, health: Health) {
   const { trial: before, failedTrials = 0 } = progress;

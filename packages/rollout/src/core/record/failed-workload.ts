@@ -13,9 +13,8 @@ export interface Accused {
 }
 
 /**
- * A workload that was well before, has failed on updated nodes, and has not run on one since. After
- * five minutes of that it stands against the version: see docs/control/health.md. Times are
- * RFC 3339.
+ * A workload that was healthy before, has failed on updated nodes, and has not run on one since.
+ * After five minutes of that it blocks the version: see docs/control/health.md. Times are RFC 3339.
  */
 export interface FailedWorkload {
   /** As people name it, such as `Deployment` and `apps/shop`. */
@@ -35,12 +34,14 @@ export interface FailedWorkload {
   readonly seen: string;
   readonly seenAt: string;
   /**
-   * Until it stands: since when it fails now, and for how many milliseconds it failed before that.
+   * Until it blocks the version: since when it fails now, and for how many milliseconds it failed
+   * before that.
    */
   readonly failingSince?: string | undefined;
   readonly failedFor?: number | undefined;
   /** Since when it runs on an updated node, and fails on none. */
   readonly wellSince?: string | undefined;
+  /** The stop is active: the workload blocks the version. */
   readonly stands?: boolean | undefined;
   /** The pool has a target on which it has not failed. */
   readonly hasNewTarget?: boolean | undefined;
@@ -50,10 +51,7 @@ export interface FailedWorkload {
   readonly trials?: number | undefined;
   /** The notifications that have been sent since the last fix. */
   readonly notified?: readonly string[] | undefined;
-  /**
-   * Once it stands: against which versions, and since when it has had no pod, or has failed on old
-   * nodes too.
-   */
+  /** The versions on which it has failed. Only once it blocks the version. */
   readonly accused?: Accused | undefined;
   readonly goneSince?: string | undefined;
   /**
@@ -62,7 +60,10 @@ export interface FailedWorkload {
    */
   readonly failedPods?: readonly string[] | undefined;
   readonly bystandersUntil?: number | undefined;
-  /** Since when its verdict is only a warning. It stands again if an accused version comes back. */
+  /**
+   * Since when its stop is only a warning. The stop becomes active again if a version on which it
+   * failed comes back.
+   */
   readonly lapsedAt?: string | undefined;
 }
 
@@ -105,7 +106,7 @@ export const namespaceOf = ({ name }: FailedWorkload): string => name.split('/')
  * Whether a workload is gone shows only in all pods of its namespace: a new release may run
  * anywhere, or have no node.
  */
-export const namespacesWithVerdicts = (
+export const namespacesWithStops = (
   workloads: readonly FailedWorkload[] = [],
 ): readonly string[] => [
   ...new Set(workloads.filter(({ stands }) => stands === true).map(namespaceOf)),

@@ -6,7 +6,8 @@ import { flag, moment, object, text } from '@gardener-inplace/node-state/interna
  */
 export interface Harm {
   /**
-   * Absent if a workload has failed too briefly to make a node ill, or if its verdict has lapsed.
+   * Absent if a workload has failed too briefly to make a node unhealthy, or if its stop has
+   * lapsed.
    */
   readonly node?: string | undefined;
   /**
@@ -30,6 +31,6 @@ export const unanswered = (harms: readonly Harm[] = []): readonly Harm[] =>
 export const answered = (harms: readonly Harm[] | undefined): readonly Harm[] | undefined =>
   harms?.map((harm) => ({ ...harm, isAnswered: true }));
 
-/** One such entry stands for more than the record can hold. */
+/** One such entry replaces all faults when the record cannot hold them. */
 export const isAboutAll = ({ node, subject }: Harm): boolean =>
   node === undefined && subject === undefined;

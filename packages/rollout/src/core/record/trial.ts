@@ -12,7 +12,7 @@ export interface Trial {
   /** `idle`: no evicted pod has run on an updated node. */
   readonly outcome?: 'ran' | 'idle' | undefined;
   /**
-   * It tries a workload that stands against the version, or may, so the node is given back whatever
+   * It tries a workload that blocks the version, or may come to, so the node is given back whatever
    * happens.
    */
   readonly givesBack?: boolean | undefined;

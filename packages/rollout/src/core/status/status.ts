@@ -13,7 +13,7 @@ import { evidenceOf } from './evidence.js';
 import { nodeReasons } from './node-reasons.js';
 import { activityOf, isAboutNodes, type Line, type StatusInput, waitOf } from './wait.js';
 
-/** Where a pool stands. It has the same meaning for every kind of pool. */
+/** The state of a pool. It has the same meaning for every kind of pool. */
 export interface PoolStatus {
   /**
    * `done`: every node is updated and has passed all checks. `rolling`: nodes are being updated.

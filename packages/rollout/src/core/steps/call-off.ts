@@ -53,11 +53,14 @@ export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocke
       )
     );
   }
-  return awaitedVerdict(rollout, each);
+  return waitForSuspectedFailure(rollout, each);
 }
 
 /** Why a node is not updated yet: a workload has begun to fail on an updated node. */
-export function awaitedVerdict({ starts }: RolloutContext, each: RolloutNode): Blocker | undefined {
+export function waitForSuspectedFailure(
+  { starts }: RolloutContext,
+  each: RolloutNode,
+): Blocker | undefined {
   const { doubt, fixes } = starts().drains;
   return mayBeCalledOff(each) && !fixes.includes(each.name) ? doubt : undefined;
 }

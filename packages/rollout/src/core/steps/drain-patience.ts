@@ -1,5 +1,5 @@
-// When a drain that stands still waits longer than the default timeout, because giving the node
-// back would only repeat the disruption.
+// When a drain without progress waits longer than the default timeout, because giving the node back
+// would only repeat the disruption.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal';
 import { covers } from '../../drain/budgets.js';

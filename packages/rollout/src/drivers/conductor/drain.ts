@@ -16,7 +16,7 @@ import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../core/gates/control-plane.js';
 import { requestGate } from '../../core/gates/gates.js';
-import { awaitedTrial, awaitedVerdict, whyCalledOff } from '../../core/steps/call-off.js';
+import { awaitedTrial, waitForSuspectedFailure, whyCalledOff } from '../../core/steps/call-off.js';
 import { drainOf } from '../../core/steps/drain.js';
 import { exclusionWrites } from '../../core/steps/load-balancers.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
@@ -151,7 +151,7 @@ export function drainStep(
   const isForced =
     !isGuarded &&
     plan.end.length + plan.remove.length > 0 &&
-    awaitedVerdict(rollout, each) === undefined;
+    waitForSuspectedFailure(rollout, each) === undefined;
   if (
     !(plan.isDrained ? awaitedTrial(rollout, each) === undefined : isForced) ||
     each.isBeingRemoved ||

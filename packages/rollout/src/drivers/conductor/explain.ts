@@ -60,7 +60,7 @@ export interface NodePoolReport {
    * conductor's checks.
    */
   readonly isComplete: boolean;
-  /** Where the pool stands, and whether it needs a person. */
+  /** The pool's status, and whether it needs manual action. */
   readonly poolStatus: PoolStatus;
   /** From which versions to which the pool is updated. Absent if none is known. */
   readonly versions?: PoolVersions;

@@ -99,8 +99,8 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
 }
 
 /**
- * Gardener records a timeout on the Machine only, so the policy's timeout stands in for that of the
- * pool.
+ * Gardener records a timeout on the Machine only, so the policy's timeout is used in place of the
+ * pool's.
  */
 export const isTimedOut = (
   { name, phase, marks: found }: PoolNode,

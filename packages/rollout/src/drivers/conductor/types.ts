@@ -172,7 +172,7 @@ export interface ConductorPlan {
    * without a failure is never `stopped`; `poolStatus` says when it has lasted too long.
    */
   readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
-  /** Where the pool stands, and whether it needs a person. */
+  /** The state of the pool, and whether it needs manual action. */
   readonly poolStatus: PoolStatus;
   /** Apply in order. If one fails, drop the rest, read again and plan again. */
   readonly writes: readonly ConductorWrite[];

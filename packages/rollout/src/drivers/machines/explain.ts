@@ -44,7 +44,7 @@ export interface PoolReport {
    * passed.
    */
   readonly isComplete: boolean;
-  /** Where the pool stands, and whether it needs a person. */
+  /** The state of the pool, and whether it needs manual action. */
   readonly poolStatus: PoolStatus;
   /** From which versions to which the pool is updated. Absent if none is known. */
   readonly versions?: PoolVersions;

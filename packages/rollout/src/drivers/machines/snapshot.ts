@@ -88,7 +88,7 @@ export interface PoolSnapshot {
    * waits for these volumes to detach.
    */
   readonly attachedNames?: Readonly<Record<string, string>>;
-  /** By node name: why it must not be selected now, for example a preflight's verdict. */
+  /** By node name: why it must not be selected now, for example the result of a preflight check. */
   readonly blockers?: Readonly<Record<string, string>>;
   /**
    * Nodes whose writes keep failing, by name, each with the cause. The plan writes nothing to them

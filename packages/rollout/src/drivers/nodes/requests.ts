@@ -15,7 +15,7 @@ import {
   requestOn,
 } from '@gardener-inplace/node-state/internal';
 import type { NodeFacts } from '../../core/node.js';
-import { verdictsAmong } from '../../core/observe/failed-workloads.js';
+import { activeStops } from '../../core/observe/failed-workloads.js';
 import { stageOfSoak, wereCanariesTried } from '../../core/proof/state.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import type { SetAsideNodes } from '../../core/record/set-aside.js';
@@ -132,8 +132,8 @@ function delayOf(facts: Facts, node: Node): string | undefined {
     return isRequestTarget(found.claim.target) ? undefined : 'its current update has ended';
   }
   if (setAside.has(name)) return 'the node is no longer set aside';
-  const [verdict] = verdictsAmong(facts, stored.failedWorkloads);
-  if (verdict !== undefined) return `the failure of ${verdict.name} no longer stops the pool`;
+  const [stop] = activeStops(facts, stored.failedWorkloads);
+  if (stop !== undefined) return `the failure of ${stop.name} no longer stops the pool`;
   const state = stored.tracked?.find((track) => track.name === name)?.state ?? 'back';
   const isUnsettled =
     state === 'updating' ? phase === 'Idle' : state !== 'back' && state !== 'waiting';

@@ -11,7 +11,7 @@ import {
   readMarks,
   stagingOf,
 } from '@gardener-inplace/node-state/internal';
-import { verdictsAmong } from '../../core/observe/failed-workloads.js';
+import { activeStops } from '../../core/observe/failed-workloads.js';
 import { runningTrial, stageOfSoak, untriedCanaries } from '../../core/proof/state.js';
 import { startingTaint } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -118,10 +118,10 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     canaries = [],
     failedWorkloads,
   } = { ...record?.memory, ...record?.progress };
-  const verdicts =
+  const stops =
     failedWorkloads === undefined
       ? []
-      : verdictsAmong({ setAside: setAsideOf(pool, all) }, failedWorkloads);
+      : activeStops({ setAside: setAsideOf(pool, all) }, failedWorkloads);
   const unwell = new Set([
     ...Object.keys(ill),
     ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : [])),
@@ -142,8 +142,8 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   for (const each of unsettled) {
     used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
   }
-  // A verdict keeps its pool stopped wherever the node is, so the pool need not keep the node.
-  const suspects = verdicts.flatMap((each) => each.nodes);
+  // A failed workload stops its pool wherever the node is, so the pool need not keep the node.
+  const suspects = stops.flatMap((each) => each.nodes);
   // That also holds for a canary, whose track is `unhealthy` because of its failing pods.
   const isFailingCanary = (node: string): boolean =>
     isInService(nodes.get(node)) &&
@@ -176,7 +176,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     limit,
     ill: Object.keys(ill),
     /** The workload whose failure stops the pool. */
-    stoppedBy: verdicts[0]?.name,
+    stoppedBy: stops[0]?.name,
     suspects,
     // Limits go by names across pools, so here any Node with the name of one that is gone counts.
     setAside: setAsideNodes([pool.metadata], all, record?.progress ?? record?.memory),
@@ -209,7 +209,7 @@ const waitFor = (cause: string, isPlanned = true): Blocker =>
         help: 'retry or repair the nodes that are named, or set them aside',
       });
 
-const waitForVerdict = ({ name, stoppedBy }: Sharer): Blocker =>
+const waitForStop = ({ name, stoppedBy }: Sharer): Blocker =>
   blocked(
     'OTHER_POOL_FIRST',
     `the failure of ${stoppedBy} has stopped pool ${name}, and any update may bring the same version`,
@@ -400,7 +400,7 @@ export function sharingOf(
       const stopped = rivalsOn(name).find(
         (each) => each.stoppedBy !== undefined && stopsUs(each) && !each.suspects.includes(name),
       );
-      if (stopped !== undefined) return waitForVerdict(stopped);
+      if (stopped !== undefined) return waitForStop(stopped);
       const first = ill.find((each) => !self.ill.includes(each.name) && stopsUs(each.by));
       if (first !== undefined) {
         return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);

@@ -1,4 +1,4 @@
-// Where a pool of nodes without Machines stands: what each node waits for, and whether the rollout
+// The state of a pool of nodes without Machines: what each node waits for, and whether the rollout
 // is complete.
 import type { Node } from '@gardener-inplace/api';
 import { isAtWork } from '@gardener-inplace/node-state/internal';

@@ -133,7 +133,7 @@ export interface NodesPlan {
    * Why no further node starts, or why the rollout is not complete although none is left to start.
    */
   readonly blocker: Blocker | undefined;
-  /** Where the pool stands, and whether it needs a person. */
+  /** The state of the pool, and whether it needs manual action. */
   readonly poolStatus: PoolStatus;
   /** What each node waits for, sorted by name. Includes nodes that were lost. */
   readonly nodes: readonly NodeReport[];

@@ -80,7 +80,7 @@ export const budget = ({
 });
 
 /** What a planner makes of a pool whose only node is `node-01`. */
-interface Verdict {
+interface PlannerOutcome {
   readonly starts: boolean;
   readonly detail: string;
   /** Whether the forecast ends with the node updated. */
@@ -90,7 +90,7 @@ interface Verdict {
 const later = '2026-11-30T13:00:00.000Z';
 
 /** The rollout began an hour ago, but the node was held until now. */
-function byController(workloads: Workloads, policy: PoolPolicy = {}): Verdict {
+function byController(workloads: Workloads, policy: PoolPolicy = {}): PlannerOutcome {
   const start = drive({ ...poolBeforeUpdate({ nodes: 1 }), blockers: { 'node-01': 'not yet' } });
   start.settle();
   const snapshot = { ...start.world.snapshot(), blockers: {}, ...workloads };
@@ -109,7 +109,7 @@ function byController(workloads: Workloads, policy: PoolPolicy = {}): Verdict {
   };
 }
 
-function byConductor(workloads: Workloads, policy: PoolPolicy = {}): Verdict {
+function byConductor(workloads: Workloads, policy: PoolPolicy = {}): PlannerOutcome {
   const pool = new ManualPool({ 'node-01': { ...candidate, held: true } });
   pool.apply(planConductor(pool.snapshot(), {}, begun).writes);
   const snapshot = { ...pool.set('node-01', candidate).snapshot(), ...workloads };

@@ -117,7 +117,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     expect(startsAfter(allow(harmed(kind, policy, crash), 'apps/other'), recover)).toBe(1);
   });
 
-  it('three hours on a downgraded host prove nothing, and that host ends no further verdict', () => {
+  it('three hours on a downgraded host prove nothing, and that host ends no further stop', () => {
     const pool = harmed(kind, policy, crash);
     expect(startsAfter(pool, recover, 180)).toBe(1);
     land(pool.release(second), app('web', second, crashing)).after(0);

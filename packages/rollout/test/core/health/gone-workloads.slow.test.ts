@@ -157,7 +157,7 @@ describe.each([{}, withCanary])(
       expect([finishes(pool), isWarned(pool), pool.started]).toEqual([false, false, [first]]);
     });
 
-    it('nor is a host whose first update ends after the verdict', () => {
+    it('nor is a host whose first update ends after the stop began', () => {
       const pool = new WithoutTarget({ maxUnavailable: 2 }, 4);
       afterDeletion(pool).update(second);
       pool.after(2 * week);
@@ -202,7 +202,7 @@ describe.each([{}, withCanary])(
       expect(pool.record()).not.toContain('apps/web');
     });
 
-    it('a verdict of an earlier release gets its week, and its kernel, from the upgrade', () => {
+    it('a stop recorded by an earlier release gets its week, and its kernel, from the upgrade', () => {
       const pool = aWeekLater('6.1');
       const withoutNewFields = (key: string, value: unknown) =>
         ['accused', 'goneSince'].includes(key) ? undefined : value;

@@ -42,7 +42,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     expect(finishes(pool)).toBe(isDone);
   });
 
-  it('taking a namespace off the list ends its verdict', () => {
+  it('taking a namespace off the list ends its stop', () => {
     const pool = withTrouble({}, app('web', first, crashing));
     expect(finishes(pool)).toBe(false);
     pool.policy = { ...pool.policy, ...none };

@@ -51,19 +51,16 @@ describe.each([...matrixWith(every, {}), ...matrixWith(automatic, withCanary)])(
     it.each([
       ['crash', crashing],
       ['are unready', unready],
-    ])(
-      'a verdict outlasts an outage in which all pods %s, and ends with the repair',
-      (_, status) => {
-        const pool = stopped();
-        for (const name of [first, fourth]) becomes(pool, app('web', name, status));
-        expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
-        becomes(pool, app('web', first, crashing));
-        becomes(pool, app('web', fourth));
-        expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
-        becomes(pool, app('web', first));
-        expect(finishes(pool)).toBe(true);
-      },
-    );
+    ])('a stop outlasts an outage in which all pods %s, and ends with the repair', (_, status) => {
+      const pool = stopped();
+      for (const name of [first, fourth]) becomes(pool, app('web', name, status));
+      expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
+      becomes(pool, app('web', first, crashing));
+      becomes(pool, app('web', fourth));
+      expect([pool.run(20).started, blamed(pool)]).toEqual([[first], 'apps/web']);
+      becomes(pool, app('web', first));
+      expect(finishes(pool)).toBe(true);
+    });
 
     it('after a week of failure on old nodes too, a later version begins with one node, and finishes', () => {
       const pool = stopped();
@@ -148,7 +145,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
       return pool.run(6);
     }
 
-    it('an outage on old nodes does not let the first one end the verdict', () => {
+    it('an outage on old nodes does not let the first one end the stop', () => {
       const pool = stopped(daemon);
       becomes(pool, daemon(fourth, crashing));
       expect([pool.run(12).started, blamed(pool)]).toEqual([[first, second], 'apps/logs']);

@@ -84,14 +84,14 @@ describe.each(matrix(every))('%s', (kind, it) => {
       ]);
     });
 
-    it(`a new pod that runs on ${node} ends the verdict`, () => {
+    it(`a new pod that runs on ${node} ends the stop`, () => {
       expect(finishes(land(afterUndo(), podOf('ReplicaSet', 'web', node, {}, 'web-new')))).toBe(
         true,
       );
     });
   });
 
-  it('the failing pod ends the verdict when it recovers beside one that stayed ready', () => {
+  it('the failing pod ends the stop when it recovers beside one that stayed ready', () => {
     const pool = failing(halfway(kind), app('web', first, crashing), app('web', second));
     becomes(pool, app('web', first));
     expect(finishes(pool)).toBe(true);
@@ -128,7 +128,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
     expect([wayBackIn(pool), cordonedIn(pool)]).toEqual([undefined, []]);
   });
 
-  it("the undo outlasts the verdict, and leaves a person's cordon alone", () => {
+  it("the undo outlasts the stop, and leaves a user's cordon alone", () => {
     const pool = failing(halfway(kind), app('web', first, crashing)).change(second, byPerson);
     follow(pool);
     pool.setAside('apps/web', { as: 'accepted' });

@@ -325,7 +325,7 @@ describe('after a workload has failed', () => {
     return { ...record?.memory, ...record?.progress };
   };
 
-  it.each([first, second])('a request for %s leaves the verdict as it is', (name) => {
+  it.each([first, second])('a request for %s leaves the stop as it is', (name) => {
     const pool = stopped();
     const before = storedIn(pool);
     request(pool, name);

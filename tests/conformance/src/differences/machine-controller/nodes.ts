@@ -41,8 +41,8 @@ const reasons = [
   'UpdateFailed',
 ];
 
-/** A condition with a reason that nobody gives. */
-const standsOddly = (test: CaseInput): boolean =>
+/** A condition with an unknown reason. */
+const hasUnknownReason = (test: CaseInput): boolean =>
   isUnreported(test) && !reasons.includes(reasonIn(test) ?? 'CandidateForUpdate');
 
 const carriesOldResult = (test: CaseInput): boolean => {
@@ -100,7 +100,7 @@ const autoscaler = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
 export const nodeDifferences: readonly Difference[] = [
   {
     mark: 'labels-tell-at-once',
-    when: (test) => selectedWith(test, [undefined, 'UpdateSuccessful']) || standsOddly(test),
+    when: (test) => selectedWith(test, [undefined, 'UpdateSuccessful']) || hasUnknownReason(test),
     expected: (test) => (marksOf(test).has('selected-for-update') ? selected : candidate),
   },
   {

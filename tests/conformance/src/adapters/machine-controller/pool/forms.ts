@@ -1,6 +1,6 @@
 import type { Machine, MachineDeploymentStrategy, MachinePhase } from '@gardener-inplace/api';
 
-/** The short forms in which the cases tell what stands in a cluster. */
+/** The short forms in which the cases describe the objects of a cluster. */
 export interface ConditionForm {
   readonly type: string;
   readonly status: 'True' | 'False' | 'Unknown';

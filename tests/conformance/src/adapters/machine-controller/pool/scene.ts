@@ -45,7 +45,7 @@ export const setName = ({ name, role }: SetForm, index: number): string =>
 function setOf(form: SetForm, index: number, all: readonly SetForm[]): MachineSet {
   const name = setName(form, index);
   const matchLabels = form.spec?.selector?.matchLabels;
-  // A new set stands only after growth of the old ones was turned off.
+  // A new set exists only after growth of the old ones was turned off.
   const growth =
     form.role === 'old' && all.some(({ role }) => role === 'new')
       ? { [marks.scaleUpDisabled]: 'true' }
@@ -127,7 +127,7 @@ function machineOf(form: MachineForm, set: MachineSet): Machine {
   };
 }
 
-/** The hash of the wanted template: that of the set with role `new`, where one stands. */
+/** The hash of the wanted template: that of the set with role `new`, if there is one. */
 const targetOf = ({ deployments: [deployment], machineSets }: PoolSnapshot): string =>
   machineSets.find(({ spec }) => spec.template?.spec.class.name === 'wanted')?.metadata?.labels?.[
     marks.templateHash

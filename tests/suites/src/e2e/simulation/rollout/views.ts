@@ -1,7 +1,7 @@
 import { createViews, viewedKinds, type Views } from '@gardener-inplace-tests/cluster';
 import { type KubeClient, listAll } from '@gardener-inplace/kube-runtime';
 
-/** What stands in the cluster now. */
+/** What is in the cluster now. */
 export async function look(client: KubeClient): Promise<Views> {
   const lists = new Map(
     await Promise.all(

@@ -1,5 +1,5 @@
-// What follows while a workload stands against the version: only a fix starts a node, and after ten
-// minutes a person is called.
+// What follows while a failed workload blocks the version: only a fix starts a node, and after ten
+// minutes an alert is raised.
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, own } from '../../objects/helpers.js';
@@ -10,7 +10,7 @@ import { hasRecoveredThere, isFailing } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
 import { isActive } from '../observe/pods.js';
-import { shortestRun } from '../observe/verdict-ends.js';
+import { shortestRun } from '../observe/stop-ends.js';
 import type { Observation } from '../observation.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
@@ -29,8 +29,8 @@ const mostNames = 5;
 const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
 
 /** The gate. */
-export const versionVerdict = (seen: Observation): BlockerOfPolicy | undefined =>
-  clearestBlocker(seen, seen.verdicts);
+export const versionStop = (seen: Observation): BlockerOfPolicy | undefined =>
+  clearestBlocker(seen, seen.stops);
 
 /** A workload whose pods still fail says the most. */
 function clearestBlocker(
@@ -39,11 +39,11 @@ function clearestBlocker(
 ): BlockerOfPolicy | undefined {
   const workload =
     workloads.find((each) => seen.findings.some(({ pod }) => isPodOf(each, pod))) ?? workloads[0];
-  return workload && verdictBlockerOf(seen, workload);
+  return workload && describeStop(seen, workload);
 }
 
 /** Says what was seen, and not who is at fault. */
-function verdictBlockerOf(seen: Observation, workload: FailedWorkload): BlockerOfPolicy {
+function describeStop(seen: Observation, workload: FailedWorkload): BlockerOfPolicy {
   const { name, nodes, seenAt, wellSince } = workload;
   const failing = seen.findings.filter((each) => isPodOf(workload, each.pod) && isFailing(each));
   const node = failing[0]?.node.name ?? nodes[0];
@@ -203,13 +203,10 @@ export function calmingWorkload({
   );
 }
 
-/** While a verdict stands, it would be wrong to say that later versions go on. */
-export const lapsedVerdicts = ({
-  failedWorkloads,
-  verdicts,
-}: Observation): readonly WindowWarning[] =>
+/** While a stop is active, it would be wrong to say that later versions go on. */
+export const lapsedStops = ({ failedWorkloads, stops }: Observation): readonly WindowWarning[] =>
   failedWorkloads
-    .filter((each) => hasLapsed(each) && verdicts.length === 0)
+    .filter((each) => hasLapsed(each) && stops.length === 0)
     .map((workload) => {
       const { seen, seenAt, goneSince, nodes } = workload;
       const warning = {
@@ -227,13 +224,13 @@ export const lapsedVerdicts = ({
 const dueAt = ({ unattendedSince }: FailedWorkload): number =>
   (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
 
-/** When a verdict begins, ends or calls a person even if no object changes, in milliseconds. */
-export function verdictTimes(seen: Observation): readonly number[] {
-  const { findings, failedWorkloads, verdicts, context } = seen;
+/** When a stop begins, ends or raises an alert even if no object changes, in milliseconds. */
+export function stopChangeTimes(seen: Observation): readonly number[] {
+  const { findings, failedWorkloads, stops, context } = seen;
   return [
     ...findings.flatMap(({ until }) => until ?? []),
-    ...verdicts.map(dueAt),
-    ...verdicts.filter((each) => hasLaterVersion(context, each)).map(lapsesAt),
+    ...stops.map(dueAt),
+    ...stops.filter((each) => hasLaterVersion(context, each)).map(lapsesAt),
     otherHostAt(seen),
     // The time of a failure that is under way is added up at each plan.
     ...failedWorkloads
@@ -243,8 +240,8 @@ export function verdictTimes(seen: Observation): readonly number[] {
 }
 
 /** A workload that began to run in time is only waited for. */
-export const overdueStops = ({ context, verdicts }: Observation): readonly FailedWorkload[] =>
-  verdicts.filter(
+export const overdueStops = ({ context, stops }: Observation): readonly FailedWorkload[] =>
+  stops.filter(
     (each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each),
   );
 

@@ -1,4 +1,4 @@
-// What ends a verdict that stands. docs/control/health.md has the same list.
+// What ends an active stop. docs/control/health.md has the same list.
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
 import { minute, timeOf } from '../../objects/time.js';

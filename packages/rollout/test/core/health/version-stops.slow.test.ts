@@ -35,7 +35,7 @@ function released(hash: string, node: string, status?: object): Pod {
  * The first node is updated, and the only pod of `web` has crashed on it for five minutes. From now
  * on three nodes could start.
  */
-function withVerdict(kind: Kind, policy: PoolPolicy = {}): Rollout {
+function withActiveStop(kind: Kind, policy: PoolPolicy = {}): Rollout {
   const pool = afterFirst(kind, [app('web', first)], policy);
   land(pool, app('web', first, crashing)).after(0);
   pool.after(5);
@@ -65,8 +65,8 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     ],
     ['the node is removed', (pool) => pool.scaleDown(first).setAside(first, { as: 'gone' })],
     ['the node is set aside for repair', (pool) => pool.setAside(first, { as: 'repair' })],
-  ])('a verdict stands for days after %s, until a person accepts it', (_, takeAway) => {
-    const pool = withVerdict(kind, policy);
+  ])('a stop stays active for days after %s, until a user accepts the failure', (_, takeAway) => {
+    const pool = withActiveStop(kind, policy);
     takeAway(pool);
     expect([later(pool), pool.after(3 * 1440), pool.report().isComplete]).toEqual([1, 1, false]);
     expect(needOf(pool)?.action).toMatchObject({
@@ -89,14 +89,14 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     ],
     ['is on a node that is accepted', (pool) => pool.setAside(first, { as: 'accepted' })],
   ])('it ends when the workload %s', (_, end) => {
-    const pool = withVerdict(kind, policy);
+    const pool = withActiveStop(kind, policy);
     expect(pool.after(0)).toBe(1);
     end(pool);
     expect(later(pool)).toBeGreaterThan(1);
   });
 
   it('a person is called after ten minutes, and not before', () => {
-    const pool = withVerdict(kind, policy);
+    const pool = withActiveStop(kind, policy);
     pool.after(9);
     expect(needOf(pool)).toBeUndefined();
     pool.after(1);
@@ -106,7 +106,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   });
 
   it('a fix goes to the ill node alone, although its pods have left', () => {
-    const pool = withVerdict(kind, policy).change(first, cordon(true));
+    const pool = withActiveStop(kind, policy).change(first, cordon(true));
     pool.pods = [];
     pool.after(10);
     expect(needOf(pool)?.help).toContain(`uncordon ${first}`);
@@ -118,7 +118,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   });
 
   it('without an ill node, it goes to one canary', () => {
-    const pool = withVerdict(kind, policy);
+    const pool = withActiveStop(kind, policy);
     pool.setAside(first, { as: 'repair' });
     pool.pods = [];
     pool.after(0);
@@ -130,7 +130,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
 });
 
 describe.each(matrix(every))('%s', (kind, it) => {
-  it('a failure of less than five minutes gives no verdict', () => {
+  it('a failure of less than five minutes does not block the version', () => {
     const pool = afterFirst(kind, [app('web', first)]);
     expect([land(pool, app('web', first, crashing)).after(0), pool.after(4)]).toEqual([1, 1]);
     pool.pods = [];
@@ -185,7 +185,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it('an acceptance outlasts a good minute', () => {
-    const pool = withVerdict(kind);
+    const pool = withActiveStop(kind);
     pool.setAside('apps/web', { as: 'accepted' });
     becomes(pool, app('web', first));
     for (const minutes of [0, 2]) pool.after(minutes);
@@ -194,7 +194,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it('a pod that is ready for a moment ends nothing', () => {
-    const pool = withVerdict(kind);
+    const pool = withActiveStop(kind);
     becomes(pool, app('web', first));
     pool.after(0);
     pool.pods = [];
@@ -202,7 +202,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it('an acceptance can be taken back, and does not hold for the next target', () => {
-    const pool = withVerdict(kind);
+    const pool = withActiveStop(kind);
     pool.policy = { maxUnavailable: 1, manualMaximumParallel: 1 };
     pool.setAside('apps/web', { as: 'accepted' });
     expect(pool.after(0)).toBe(2);
@@ -242,7 +242,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
     }
   });
 
-  it('a repaired release ends the verdict on the one before', () => {
+  it('a repaired release ends the stop caused by the one before', () => {
     const pool = land(
       afterFirst(kind, [released('6d4b9', first)]),
       released('6d4b9', first, crashing),
@@ -313,7 +313,7 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
 
   it.each<[string, PoolPolicy, (pool: Rollout) => unknown, boolean]>([
     [
-      'are called off by a verdict',
+      'are canceled when a workload blocks the version',
       {},
       (pool) => land(pool.release(first), app('web', first, crashing)),
       true,
@@ -371,7 +371,7 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
   );
 
   it('force neither a pod nor an update for a trial', () => {
-    const pool = withVerdict(kind, { drainTimeout: '2m', onDrainTimeout: 'force' });
+    const pool = withActiveStop(kind, { drainTimeout: '2m', onDrainTimeout: 'force' });
     Object.assign(pool, {
       pods: [app('web', third), spare],
       evictions: {},
@@ -383,7 +383,7 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
 
   describe.each([{}, withCanary])('with %j', (policy) => {
     it('try a workload that has left the updated nodes, and give its node back', () => {
-      const pool = withVerdict(kind, policy);
+      const pool = withActiveStop(kind, policy);
       pool.pods = [app('api', second), app('web', third), spare];
       pool.after(0);
       land(pool, app('web', first)).after(0);
@@ -400,7 +400,7 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
       ['fails again', app('web', first, crashing)],
       ['lands on an old node', app('web', second)],
     ])('update no node, and stop after three trials, if it %s', (_, landed) => {
-      const pool = withVerdict(kind, policy);
+      const pool = withActiveStop(kind, policy);
       for (let round = 0; round < 5; round += 1) {
         pool.pods = [app('web', fourth), spare];
         pool.after(0);
@@ -477,7 +477,7 @@ describe('an InPlacePool between rollouts', () => {
     expect(pool.started).toEqual([first, first]);
   });
 
-  it('pods on the hosts of an earlier round do not end the verdict', () => {
+  it('pods on the hosts of an earlier round do not end the stop', () => {
     const pool = afterRunning(60);
     pool.updated.delete(second);
     crashes(pool.release(second), second).pods = [app('web', first)];
@@ -488,7 +488,7 @@ describe('an InPlacePool between rollouts', () => {
     expect([pool.after(0), needOf(pool)?.action?.workload]).toEqual([2, 'apps/web']);
   });
 
-  it('a person can accept the verdict', () => {
+  it('a user can accept the failed workload', () => {
     const pool = crashes(afterRunning(30), first);
     pool.setAside('apps/web', { as: 'accepted' });
     pool.after(0);

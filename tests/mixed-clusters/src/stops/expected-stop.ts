@@ -1,6 +1,6 @@
-// When a verdict has to stand, and which updates it allows. This follows the page on health, and
+// When a stop has to be active, and which updates it allows. This follows the page on health, and
 // reads only pods and hosts.
-import { verdictAfter } from '../stories/harm.js';
+import { minutesUntilStop } from '../stories/harm.js';
 import { hour, week } from '../world/calendar.js';
 import type { ModelPod, World } from '../world/world.js';
 import type { AffectedApp } from './affected-app.js';
@@ -44,8 +44,10 @@ export class Suspicion {
     this.setting = setting;
   }
 
-  /** Returns the verdict once it is due. The pool may be quicker, and is then taken at its word. */
-  follow(isPersonCalled: boolean): Verdict | undefined {
+  /**
+   * Returns the stop once it is due. If the pool raises its alert earlier, the stop begins then.
+   */
+  follow(isPersonCalled: boolean): ExpectedStop | undefined {
     const { world, app } = this.setting;
     const [victim] = watchedVictims(this.setting);
     const others = app.pods.filter(({ node }) => !app.badVersions.has(world.versionOf(node!)));
@@ -55,14 +57,15 @@ export class Suspicion {
     this.failingSince =
       victim === undefined || isExcused ? undefined : (this.failingSince ?? world.minute);
     const isDue =
-      world.minute - (this.failingSince ?? Infinity) >= verdictAfter[app.symptom] + spareMinutes;
+      world.minute - (this.failingSince ?? Infinity) >=
+      minutesUntilStop[app.symptom] + spareMinutes;
     if (victim === undefined || !(isDue || isPersonCalled)) return undefined;
     this.failingSince = undefined;
-    return new Verdict(this.setting, world.versionOf(victim.node!));
+    return new ExpectedStop(this.setting, world.versionOf(victim.node!));
   }
 }
 
-export class Verdict {
+export class ExpectedStop {
   readonly at: number;
   /** The first version that it is about. */
   readonly version: number;
@@ -72,7 +75,7 @@ export class Verdict {
   /** The versions that have been tried on an old node. */
   private readonly tried: Set<number>;
   private readonly failedPods = new Set<ModelPod>();
-  /** When the verdict began, or an old node was last updated in spite of it. */
+  /** When the stop began, or an old node was last updated in spite of it. */
   private lastTryAt: number;
   private lastFailureAt: number;
   private lastFailedVersion: number;
@@ -106,7 +109,7 @@ export class Verdict {
     return !seesVersion() && !world.names.some(isLeft);
   }
 
-  /** Once a minute. Returns whether the verdict still stands. */
+  /** Once a minute. Returns whether the stop is still active. */
   follow(): boolean {
     const { world, app } = this.setting;
     const victims = watchedVictims(this.setting);
@@ -136,7 +139,7 @@ export class Verdict {
     return !hasLapsed && !runsOnVersion && !runsOnFix;
   }
 
-  /** Notes that a node's update has begun, and returns whether the verdict allows that. */
+  /** Notes that a node's update has begun, and returns whether the stop allows that. */
   admit(node: string): boolean {
     if (this.exposed.has(node)) return true;
     const { world, triesOtherHost } = this.setting;
