@@ -25,7 +25,7 @@ import { observeHealth } from './observe/illness.js';
 import { shouldBeReady } from './observe/pods.js';
 import { provenWorkloads } from './observe/proven.js';
 import { type Tracking, trackNodes } from './observe/tracks.js';
-import { type Witnesses, witnessesOf } from './observe/witnesses.js';
+import { type WorkloadHealth, createWorkloadHealth } from './observe/workload-health.js';
 import { type RecoveryProblem, recoveryProblem } from './observe/workloads.js';
 
 /**
@@ -76,8 +76,8 @@ export function observe(given: StartContext): Observation {
   const roles = rolesOf(carried, rules);
   const base = { ...carried, proven: provenWorkloads(given, carried, roles.soaking) };
   const earlier = isNew ? withoutKeptSlots(given, stored) : tracksOf(stored);
-  const witnesses = witnessesOf(given, base, knownVersions(given, base, earlier));
-  const tracking = trackNodes(given, base, earlier, { witnesses, roles });
+  const workloadHealth = createWorkloadHealth(given, base, knownVersions(given, base, earlier));
+  const tracking = trackNodes(given, base, earlier, { workloadHealth, roles });
   const context = withKeptSlots(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
@@ -104,14 +104,14 @@ export function observe(given: StartContext): Observation {
     wave.flatMap((name) =>
       given.setAside?.has(name)
         ? []
-        : witnesses.against(name, tracks.get(name)).map(({ pod }) => pod),
+        : workloadHealth.against(name, tracks.get(name)).map(({ pod }) => pod),
     );
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each
   // other.
   const unseenSince =
     recovery?.missing && (since ?? (recovery.missing === 'unseen' ? now : undefined));
-  const unplaced = unplacedPod(context, witnesses);
+  const unplaced = unplacedPod(context, workloadHealth);
   return Object.assign(new Unedited(), tracking, health, {
     tracks,
     context,
@@ -128,11 +128,11 @@ export function observe(given: StartContext): Observation {
 
 function unplacedPod(
   { progress, nodes, pods = [] }: StartContext,
-  witnesses: Witnesses,
+  workloadHealth: WorkloadHealth,
 ): Pod | undefined {
   if (progress === undefined || nodes.some(({ state }) => state !== 'done')) return undefined;
   return inOrder(pods.filter((pod) => !pod.spec?.nodeName && shouldBeReady(pod))).find(
-    (pod) => witnesses.isMissed(pod) && !witnesses.isExcused(pod, 'fails'),
+    (pod) => workloadHealth.isMissed(pod) && !workloadHealth.isExcused(pod, 'fails'),
   );
 }
 

@@ -4,7 +4,7 @@ import { startContext } from '../../src/core/gates/starts.js';
 import { blockerFor, type Purpose, purposes } from '../../src/core/gates/table.js';
 import { nodeInState, type RolloutNode } from '../../src/core/node.js';
 import { observe } from '../../src/core/observation.js';
-import { witnessKey } from '../../src/core/observe/witnesses.js';
+import { templateKey } from '../../src/core/observe/workload-health.js';
 import { namedWorkloadOf } from '../../src/core/observe/workload-names.js';
 import type { FailedWorkload } from '../../src/core/record/failed-workload.js';
 import { noProgress, type RolloutProgress } from '../../src/core/record/progress.js';
@@ -37,7 +37,7 @@ const crashing = (nodeName: string, creationTimestamp: string): Pod =>
 const web: FailedWorkload = {
   ...namedWorkloadOf(ready('a')),
   lastingName: 'shop/web',
-  witness: witnessKey(ready('a')),
+  witness: templateKey(ready('a')),
   trouble: 'fails',
   nodes: ['a'],
   seen: 'pod shop/web-a is crash-looping',

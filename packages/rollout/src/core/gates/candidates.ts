@@ -177,8 +177,8 @@ const isWorseNodeDue = (pool: Pool): boolean =>
   );
 
 /**
- * Under the default policy the record stays small: it holds the tracked nodes and their witnesses,
- * and nothing while there are none.
+ * Under the default policy the record stays small: it holds the tracked nodes and the health of
+ * their workloads, and nothing while there are none.
  */
 function withoutHistory(
   progress: RolloutProgress,
@@ -186,7 +186,7 @@ function withoutHistory(
 ): RolloutProgress | undefined {
   const { tracked, baselines, podHoldSince, closed, unplacedSince } = progress;
   const memory = memoryOf({ isStanding: false }, progress);
-  // Until its first node starts, a standing pool has the witnesses in its memory.
+  // Until its first node starts, a recurring pool keeps the health of its workloads in its memory.
   const isInMemory = before.isStanding === true && before.progress === undefined;
   const isEmpty =
     (tracked ?? podHoldSince ?? closed) === undefined &&

@@ -9,7 +9,7 @@ import type { Observation } from '../observation.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
 import { runningTrial } from '../proof/state.js';
 import { objections } from '../proof/trial.js';
-import type { Finding } from '../observe/witnesses.js';
+import type { Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 
 /** How long the scheduler gets for a pod that may have been waiting for the last node. */
@@ -81,10 +81,10 @@ export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined 
 export function unsettledNodes({
   findings,
   keptSlots,
-  witnesses,
+  workloadHealth,
 }: Observation): BlockerOfPolicy | undefined {
   const isAwaited = (each: Finding): boolean =>
-    isTrouble(each) || (each.pod !== undefined && witnesses.isMissed(each.pod));
+    isTrouble(each) || (each.pod !== undefined && workloadHealth.isMissed(each.pod));
   const found = findings.find((each) => !keptSlots.has(each.node.name) && isAwaited(each));
   return found && illnessBlocker(found);
 }

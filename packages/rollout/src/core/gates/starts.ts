@@ -283,7 +283,7 @@ function recordStarts(
     ({ name }) => !known.has(name) && context.nodeNamed(name)?.isUntouched,
   );
   const disturbed = [...picked, ...adopted].map(({ name }) => name);
-  const remembered = disturbed.length === 0 ? {} : seen.witnesses.remember(disturbed);
+  const remembered = disturbed.length === 0 ? {} : seen.workloadHealth.remember(disturbed);
   if (start.length === 0) return { ...progress, ...remembered, running };
   const next = withRoles(seen, progress, start, isRetrial);
   const { canaries } = next;

@@ -11,7 +11,7 @@ import type { Observation } from '../observation.js';
 import { exposedIn } from '../observe/exposed.js';
 import { isFailing } from '../observe/failed-workloads.js';
 import { crashedWithin, isActive, isTroubled, longestBackoff, symptomOf } from '../observe/pods.js';
-import { belongsToNode } from '../observe/witnesses.js';
+import { belongsToNode } from '../observe/workload-health.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
@@ -34,7 +34,7 @@ function suspectNodes(seen: Observation): readonly RolloutNode[] {
   return membersOf(seen).filter((each) => {
     if (isExposed(each.name) || own(seen.ill, each.name) !== undefined) return true;
     if (each.state === 'updating') return each.isUntouched !== true || !mayBeCalledOff(each);
-    return each.state !== 'waiting' && !seen.witnesses.isOld(each.name);
+    return each.state !== 'waiting' && !seen.workloadHealth.isOld(each.name);
   });
 }
 

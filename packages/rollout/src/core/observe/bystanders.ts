@@ -6,7 +6,7 @@ import { timeOf } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { shortHash } from './exposed.js';
 import { isTroubled } from './pods.js';
-import { belongsToNode, witnessKey } from './witnesses.js';
+import { belongsToNode, templateKey } from './workload-health.js';
 
 /** This keeps the record small. One pod that recovers is enough. */
 const maximumFailedPods = 10;
@@ -49,8 +49,8 @@ export function followBystanders(
   );
   const failed = new Set([...recovering, ...failing].map(keyOf).sort());
   // A new release starts while the one before still fails, and may be the repair.
-  const templates = new Set(failing.map(witnessKey));
-  const others = pods.filter((pod) => templates.has(witnessKey(pod)) && !failed.has(keyOf(pod)));
+  const templates = new Set(failing.map(templateKey));
+  const others = pods.filter((pod) => templates.has(templateKey(pod)) && !failed.has(keyOf(pod)));
   const newest = others.reduce(
     (latest, pod) => Math.max(latest, createdAt(pod)),
     bystandersUntil ?? -Infinity,

@@ -13,7 +13,12 @@ import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
 import { followAccused, hasLaterVersion } from './later-versions.js';
 import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js';
 import { endOf, isAccepted } from './stop-ends.js';
-import { type Finding, type Testimony, witnessKey, type Witnesses } from './witnesses.js';
+import {
+  type Finding,
+  type Testimony,
+  templateKey,
+  type WorkloadHealth,
+} from './workload-health.js';
 import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
 
 /** An outage must not fill the record. */
@@ -41,10 +46,13 @@ export const failureTime = (
  * does not block the version yet may be the beginning of an outage. Once it does, a failure on old
  * nodes may be a second fault.
  */
-export const isExplainedByOldNodes = (witnesses: Witnesses, workload: FailedWorkload): boolean =>
+export const isExplainedByOldNodes = (
+  workloadHealth: WorkloadHealth,
+  workload: FailedWorkload,
+): boolean =>
   workload.stands !== true &&
   !hasLapsed(workload) &&
-  witnesses.failsOnOldNodes(workload.witness, workload.trouble);
+  workloadHealth.failsOnOldNodes(workload.witness, workload.trouble);
 
 /** The workloads that block the version. */
 export const activeStops = (
@@ -82,7 +90,7 @@ export function storedWorkloads(
   progress: RolloutProgress,
 ): readonly FailedWorkload[] {
   const { failedWorkloads = [], unproven, canaries } = progress;
-  const pod = unproven && pods.find((each) => witnessKey(each) === unproven.witness);
+  const pod = unproven && pods.find((each) => templateKey(each) === unproven.witness);
   if (pod === undefined || failedWorkloads.some((each) => isPodOf(each, pod))) {
     return failedWorkloads;
   }
@@ -104,7 +112,7 @@ const firstSeen = (
 ): FailedWorkload => ({
   ...namedWorkloadOf(pod),
   lastingName: lastingNameOf(pod),
-  witness: witnessKey(pod),
+  witness: templateKey(pod),
   trouble,
   nodes: [],
   seen: seen.slice(0, longestSighting),
@@ -113,7 +121,7 @@ const firstSeen = (
 
 interface Facts {
   readonly findings: readonly Finding[];
-  readonly witnesses: Witnesses;
+  readonly workloadHealth: WorkloadHealth;
   /** The recently updated nodes that are back in service. */
   readonly updated: readonly RolloutNode[];
   readonly isExposed: (node: string) => boolean;
@@ -218,7 +226,7 @@ function runsOnTarget(
   const isReplaced =
     hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
   const hasVersion = (each: RolloutNode): boolean =>
-    stands === true ? facts.isExposed(each.name) : facts.witnesses.isNew(each);
+    stands === true ? facts.isExposed(each.name) : facts.workloadHealth.isNew(each);
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
     if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) {
@@ -240,7 +248,7 @@ function follow(
   const failing = evidence.sightings.filter(isFailing);
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
-  if (failing.length === 0 && isExplainedByOldNodes(facts.witnesses, before)) return undefined;
+  if (failing.length === 0 && isExplainedByOldNodes(facts.workloadHealth, before)) return undefined;
 
   const followed = hasLapsed(before)
     ? followWarning(context, before, facts)
@@ -313,7 +321,7 @@ function followFailure(
   const unattended = isBeingFixed(context, common, evidence, facts.roles)
     ? {}
     : { unattendedSince, trials, notified };
-  const isOld = ({ spec }: Pod): boolean => facts.witnesses.isOld(spec?.nodeName ?? '');
+  const isOld = ({ spec }: Pod): boolean => facts.workloadHealth.isOld(spec?.nodeName ?? '');
   const onOtherNodes = evidence.all.filter(
     (pod) => pod.spec?.nodeName !== undefined && !isOld(pod),
   );

@@ -13,7 +13,7 @@ import { isJustBack } from './kept-slots.js';
 import { isNodeDown } from './known-versions.js';
 import { startupAllowance } from './pods.js';
 import { isAccepted, isAllowed } from './stop-ends.js';
-import type { Finding, Witnesses } from './witnesses.js';
+import type { Finding, WorkloadHealth } from './workload-health.js';
 import { namedWorkloadOf } from './workload-names.js';
 
 /** An outage must not fill the record. */
@@ -151,11 +151,11 @@ export function followHarms(
   context: StartContext,
   { harms = [], failedWorkloads = [] }: RolloutProgress,
   signs: readonly Sign[],
-  witnesses: Witnesses,
+  workloadHealth: WorkloadHealth,
 ): RolloutProgress['harms'] {
   const { rules, now } = context;
   const cleared = failedWorkloads.filter(
-    (each) => isAllowed(context, each) || isExplainedByOldNodes(witnesses, each),
+    (each) => isAllowed(context, each) || isExplainedByOldNodes(workloadHealth, each),
   );
   const isExplained = ({ subject }: Sign): boolean =>
     subject !== undefined &&

@@ -10,7 +10,7 @@ import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { exposedIn } from './exposed.js';
 import { activeStops } from './failed-workloads.js';
-import type { KnownVersions } from './witnesses.js';
+import type { KnownVersions } from './workload-health.js';
 
 /** Whether the node was updated in the running rollout or in the last 24 hours. */
 export function isRecent(context: StartContext, each: RolloutNode): boolean {

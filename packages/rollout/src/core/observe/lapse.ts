@@ -7,7 +7,7 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import { type Harm, unanswered } from '../record/harm.js';
 import type { StartContext } from '../types.js';
 import { isTroubled } from './pods.js';
-import { witnessKey } from './witnesses.js';
+import { templateKey } from './workload-health.js';
 
 /**
  * Long enough for a workload that was scaled to zero over a weekend, or runs once a week, to come
@@ -30,7 +30,7 @@ export function cannotClearVersion(
   time: number,
 ): boolean {
   const old = pods.filter(isOld);
-  const ofRelease = old.filter((pod) => witnessKey(pod) === witness);
+  const ofRelease = old.filter((pod) => templateKey(pod) === witness);
   const compared = ofRelease.length > 0 ? ofRelease : old;
   if (compared.length === 0) return pods.length === 0;
   // Some pods that are not ready may be standbys, but not all.

@@ -12,7 +12,7 @@ import type { StartContext } from '../types.js';
 import { activeStops } from './failed-workloads.js';
 import { isRecent } from './known-versions.js';
 import { containersOf, crashedWithin, longestBackoff, provingTime, shouldBeReady } from './pods.js';
-import { witnessKey } from './witnesses.js';
+import { templateKey } from './workload-health.js';
 import { namedWorkloadOf } from './workload-names.js';
 
 /**
@@ -93,7 +93,7 @@ export function provenWorkloads(
   for (const pod of unanswered(harms).flatMap(({ node }) =>
     node === undefined ? [] : podsOn(node),
   )) {
-    found.delete(witnessKey(pod));
+    found.delete(templateKey(pod));
   }
 
   const failing = new Set(
@@ -116,7 +116,7 @@ export function provenWorkloads(
     // A person who takes the version off one host may do so on all that had it then.
     const harmed = harmsSince(harms, node).map(({ subject }) => subject);
     for (const pod of podsOn(node.name).filter(shouldBeReady)) {
-      const key = witnessKey(pod);
+      const key = templateKey(pod);
       if (
         (found.get(key) ?? 0) >= covers ||
         failing.has(key) ||

@@ -8,7 +8,7 @@ import { checkBlocker, firstUnpassed } from '../calls/checks.js';
 import { failureTime, isFailing } from '../observe/failed-workloads.js';
 import { illnessBlocker } from '../observe/illness.js';
 import { startupAllowance } from '../observe/pods.js';
-import { belongsToNode, type Finding } from '../observe/witnesses.js';
+import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import { unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';

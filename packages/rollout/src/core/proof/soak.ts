@@ -10,7 +10,7 @@ import { type Health, illnessBlocker } from '../observe/illness.js';
 import { type Trouble, troublesOf } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { probesAfter } from '../observe/kept-slots.js';
-import { belongsToNode, type Finding } from '../observe/witnesses.js';
+import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import { hasSoaked, withoutSoak } from './state.js';
 
 const longestCause = 500;
@@ -121,7 +121,7 @@ export const startingPods = ({ findings }: Health, time: number): readonly Findi
 function followTroubles(
   context: StartContext,
   progress: RolloutProgress,
-  { tracks, witnesses }: Tracking,
+  { tracks, workloadHealth }: Tracking,
 ) {
   const { time, now, nodeNamed } = context;
   const { canaries, soakingSince = now, traces: before } = progress;
@@ -129,13 +129,13 @@ function followTroubles(
   const found = canaries.map((name) => {
     const track = tracks.get(name)!;
     const counts = (pod: Pod): boolean =>
-      !witnesses.isExcused(pod, 'fails') &&
-      witnesses.comparison(pod, 'restarts', track) !== undefined;
+      !workloadHealth.isExcused(pod, 'fails') &&
+      workloadHealth.comparison(pod, 'restarts', track) !== undefined;
     return {
       name,
       ...troublesOf(
         nodeNamed(name)!.node,
-        witnesses.judged(name, track),
+        workloadHealth.judged(name, track),
         Date.parse(track.startedAt),
         counts,
       ),

@@ -28,7 +28,7 @@ import {
   startupAllowance,
 } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
-import { belongsToNode, type Finding, witnessKey } from '../observe/witnesses.js';
+import { belongsToNode, type Finding, templateKey } from '../observe/workload-health.js';
 import { isPodOf, type NamedWorkload, namedWorkloadOf } from '../observe/workload-names.js';
 import { hasSoaked } from './state.js';
 
@@ -46,7 +46,7 @@ const longestTrial = loadingAllowance + startupAllowance;
 export const mostTrials = 3;
 
 /** The ready pods that a drain moves to other nodes. */
-const witnessesOn = ({ podsOn, podSelector }: StartContext, name: string): readonly Pod[] =>
+const podsMovedByDrain = ({ podsOn, podSelector }: StartContext, name: string): readonly Pod[] =>
   podsToDrain(selectedPods(podsOn(name), podSelector)).filter(
     (pod) => shouldBeReady(pod) && isReady(pod) && controllerOf(pod),
   );
@@ -68,8 +68,8 @@ const triedWorkloads = (
 ): ReadonlySet<string> =>
   new Set(
     provingNodes(progress, health)
-      .flatMap(({ name }) => witnessesOn(context, name))
-      .map(witnessKey),
+      .flatMap(({ name }) => podsMovedByDrain(context, name))
+      .map(templateKey),
   );
 
 /**
@@ -122,7 +122,7 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
   }
   const tried = lazy(() => triedWorkloads(context, progress, health));
   const untriedOn = (name: string): readonly Pod[] =>
-    witnessesOn(context, name).filter((pod) => !tried().has(witnessKey(pod)));
+    podsMovedByDrain(context, name).filter((pod) => !tried().has(templateKey(pod)));
   // Pods that cannot stop the rollout only put load on the canary, so they must not use up the
   // trial of those that can.
   const mayObject = ({ metadata }: Pod): boolean =>
@@ -146,7 +146,7 @@ export const movesHarmedPods = (
   name: string,
 ): boolean =>
   harms.length > 0 &&
-  witnessesOn(context, name).some((pod) =>
+  podsMovedByDrain(context, name).some((pod) =>
     harms.some(({ subject }) => subject === namedWorkloadOf(pod).name),
   );
 
@@ -170,7 +170,7 @@ export function dueRetrial(
   const isSpared = lastReadyPods(context, stops);
   return (name: string): boolean =>
     !isSpared(name) &&
-    witnessesOn(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
+    podsMovedByDrain(context, name).some((pod) => wanted.some((each) => isPodOf(each, pod)));
 }
 
 /**
@@ -217,7 +217,7 @@ function absentWorkloads(context: StartContext, { stops, updated, harms = [] }: 
 function crashingReleases(
   { podsOn, rules }: StartContext,
   progress: RolloutProgress,
-  { witnesses }: Tracking,
+  { workloadHealth }: Tracking,
 ): readonly NamedWorkload[] {
   if (
     progress.soakingSince === undefined ||
@@ -228,7 +228,7 @@ function crashingReleases(
   }
   const pods = progress.canaries.flatMap(podsOn);
   const crashing = pods
-    .filter((pod) => isCrashLooping(pod) && !witnesses.isExcused(pod, 'fails'))
+    .filter((pod) => isCrashLooping(pod) && !workloadHealth.isExcused(pod, 'fails'))
     .map(namedWorkloadOf);
   return crashing.filter((workload) => !pods.some((pod) => isReady(pod) && isPodOf(workload, pod)));
 }

@@ -24,7 +24,7 @@ export interface FailedWorkload {
    * The other name that `mayChange` takes: that of its ReplicaSet, or of the pod of a StatefulSet.
    */
   readonly lastingName: string;
-  /** A hash of the template that failed. */
+  /** The template key: a hash of the template that failed. */
   readonly witness: string;
   /** `fails`: it crashed or did not start. `unready`: it ran. */
   readonly trouble: 'fails' | 'unready';

@@ -184,6 +184,7 @@ export interface RolloutProgress {
   /** @deprecated Earlier releases wrote it, and it is read as one of `failedWorkloads`. */
   readonly unproven?:
     | {
+        /** The template key: a hash of the template that failed. */
         readonly witness: string;
         readonly missingSince?: string | undefined;
         readonly tries?: number | undefined;

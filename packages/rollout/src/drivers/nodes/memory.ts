@@ -1,17 +1,17 @@
-// What outlasts an InPlacePool's record: the mark on an ill node, as `pool:NAME:KEY=READY,…` with
-// the witnesses that were on it.
+// What outlasts an InPlacePool's record: the mark on an unhealthy node, as `pool:NAME:KEY=READY,…`
+// with the template keys of the pods that were on it.
 import { marks, type Node, type Pod } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { isReady, nameOf, own } from '../../objects/helpers.js';
-import { witnessKey } from '../../core/observe/witnesses.js';
+import { templateKey } from '../../core/observe/workload-health.js';
 import type { PoolMemory } from '../../core/record/progress.js';
 
-const mostWitnesses = 20;
+const maximumTemplateKeys = 20;
 const longestMark = 1000;
 
 /**
- * `POOL:WITNESS=READY,…`, failing witnesses first. It outlasts the pool's record, so a pool that is
- * created again can still compare.
+ * `POOL:KEY=READY,…`, with the template keys of failing pods first. It outlasts the pool's record,
+ * so a pool that is created again can still compare the numbers of ready pods.
  */
 export function illMark(
   pool: string,
@@ -19,12 +19,12 @@ export function illMark(
   wasReady: PoolMemory['wasReady'],
 ): string {
   const keys = [
-    ...new Set(pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b))).map(witnessKey)),
+    ...new Set(pods.toSorted((a, b) => Number(isReady(a)) - Number(isReady(b))).map(templateKey)),
   ];
   const known = keys
     .filter((key) => own(wasReady, key) !== undefined)
     .map((key) => `${key}=${own(wasReady, key)}`);
-  return known.length === 0 ? pool : `${pool}:${known.slice(0, mostWitnesses).join()}`;
+  return known.length === 0 ? pool : `${pool}:${known.slice(0, maximumTemplateKeys).join()}`;
 }
 
 /** For a pool without a record. */

@@ -71,7 +71,7 @@ export interface KnownVersions {
   readonly mayBeNew: (node: RolloutNode) => boolean;
 }
 
-export interface Witnesses extends KnownVersions {
+export interface WorkloadHealth extends KnownVersions {
   /**
    * Whether the pod had such trouble before, its workload has it on old nodes too or has proved
    * itself, or a person has allowed it.
@@ -79,7 +79,10 @@ export interface Witnesses extends KnownVersions {
   isExcused(pod: Pod, kind: Kind, track?: Track): boolean;
   /** Why such trouble of the pod would be the version's fault. Undefined if it would not. */
   comparison(pod: Pod, kind: Kind, track?: Track): string | undefined;
-  /** Whether half of a witness's pods on old nodes have had such trouble for minutes. */
+  /**
+   * Whether half of the pods with this template key on old nodes have had such a problem for
+   * minutes.
+   */
   failsOnOldNodes(key: string, kind: Symptom['kind']): boolean;
   /** Whether a drain has moved the pod's workload, which now has fewer ready pods than before. */
   isMissed(pod: Pod): boolean;
@@ -102,7 +105,7 @@ const revisionOf = ({ metadata }: Pod): string =>
   metadata?.labels?.['controller-revision-hash'] ?? '';
 
 /**
- * A StatefulSet keeps its name when its template changes, but another template is another witness.
+ * A StatefulSet keeps its name when its template changes, but each template is judged separately.
  */
 function templateName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
@@ -112,7 +115,7 @@ function templateName(pod: Pod): string {
 }
 
 /** Letters first, so that no key is an integer and the order of the keys is kept. */
-export const witnessKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).toString(36)}`;
+export const templateKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).toString(36)}`;
 
 /**
  * The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that
@@ -138,11 +141,11 @@ const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
 
 const seriousness = { failed: 0, slow: 1, starting: 2 } as const;
 
-export function witnessesOf(
+export function createWorkloadHealth(
   context: StartContext,
   memory: PoolMemory,
   versions: KnownVersions,
-): Witnesses {
+): WorkloadHealth {
   const { wasReady, broken = [], proven, ill, harms = [] } = memory;
   const { isOld } = versions;
   const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, setAside, time } = context;
@@ -210,7 +213,7 @@ export function witnessesOf(
   }
 
   function isProven(pod: Pod): boolean {
-    const covered = proven && own(proven, witnessKey(pod));
+    const covered = proven && own(proven, templateKey(pod));
     const each = covered === undefined ? undefined : nodeNamed(nodeOf(pod));
     if (
       covered === undefined ||
@@ -240,7 +243,7 @@ export function witnessesOf(
   const oldPods = lazy(() =>
     groupBy(
       pods.filter((pod) => isActive(pod) && isOld(nodeOf(pod))),
-      witnessKey,
+      templateKey,
     ),
   );
 
@@ -298,7 +301,7 @@ export function witnessesOf(
   }
 
   const isMissed = (pod: Pod): boolean =>
-    factsOf(peersOf(pod)).ready < (own(wasReady, witnessKey(pod)) ?? 0);
+    factsOf(peersOf(pod)).ready < (own(wasReady, templateKey(pod)) ?? 0);
   const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || isMissed(pod);
 
   function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
@@ -312,7 +315,7 @@ export function witnessesOf(
       return undefined;
     }
     const { ready, well } = factsOf(peersOf(pod));
-    const before = own(wasReady, witnessKey(pod));
+    const before = own(wasReady, templateKey(pod));
     const workload = titleOf(namedWorkloadOf(pod));
     if (well.length > 0 && well[0] !== pod) {
       return `${workload} is healthy on nodes without the update`;
@@ -332,7 +335,7 @@ export function witnessesOf(
   function testsNode(pod: Pod): boolean {
     const { hasRun, ready } = factsOf(peersOf(pod));
     if (isProven(pod)) return hasRun && isUntested(nodeOf(pod));
-    const hasWorked = ready > 0 || own(wasReady, witnessKey(pod)) !== undefined;
+    const hasWorked = ready > 0 || own(wasReady, templateKey(pod)) !== undefined;
     return (
       hasWorked ||
       (mayTestify(pod) && !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true))
@@ -386,15 +389,15 @@ export function witnessesOf(
     for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
       const here = [pod!, ...others];
       const peers = peersOf(pod!);
-      const key = witnessKey(pod!);
-      const isWitness =
+      const key = templateKey(pod!);
+      const isCounted =
         here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
       const count = Math.max(
         peers.every(isServing) ? 0 : (counts.get(key) ?? 0),
         factsOf(peers).ready,
       );
-      if (isWitness) counts.delete(key);
-      if (isWitness) counts.set(key, count);
+      if (isCounted) counts.delete(key);
+      if (isCounted) counts.set(key, count);
       for (const kind of kinds) {
         if (!peers.some((peer) => has(peer, kind) || has(peer, 'fails'))) {
           entries.delete(workloadEntry(pod!, kind));
@@ -411,7 +414,7 @@ export function witnessesOf(
         if (has(each, 'restarts')) entries.set(workloadEntry(each, 'restarts'), 0);
       }
       // This drain lowers the number of ready pods, which must not make a standby testify.
-      for (const peer of isWitness && old.length > 0 ? peers : []) {
+      for (const peer of isCounted && old.length > 0 ? peers : []) {
         if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') {
           entries.set(`${podName(peer)} unready`, 0);
         }

@@ -154,7 +154,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
     expect([pool.started.length, pool.report().isComplete]).toEqual([4, true]);
   });
 
-  it('the report of the ill node itself names the witness', () => {
+  it('the report of the unhealthy node itself names the failing pod', () => {
     const pool = judged([app('web', first)], [app('web', first, crashing)]);
     pool.after(0);
     expect(pool.said()).toContain(
@@ -442,7 +442,7 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
   });
 });
 
-it('a conductor stores its witnesses where the first conductors leave them alone', () => {
+it('a conductor stores workload health where the first conductors leave it alone', () => {
   const pool = afterFirst('conductor', [app('web', first)]);
   land(pool, app('web', first, crashing)).minute += 5;
   pool.after(0);
@@ -456,7 +456,7 @@ it('a conductor stores its witnesses where the first conductors leave them alone
   ]);
 });
 
-it('an InPlacePool that is created again knows the witnesses of an ill node', () => {
+it('an InPlacePool that is created again knows the failing pods of an unhealthy node', () => {
   const pool = afterFirst('InPlacePool', [app('web', first)]);
   land(pool, app('web', first, crashing)).after(5);
   expect(pool.setRecord(undefined).after(10)).toBe(1);
