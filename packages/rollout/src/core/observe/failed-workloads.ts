@@ -15,7 +15,7 @@ import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js'
 import { endOf, isAccepted } from './stop-ends.js';
 import {
   type Finding,
-  type Testimony,
+  type PodRegression,
   templateKey,
   type WorkloadHealth,
 } from './workload-health.js';
@@ -26,8 +26,8 @@ const maximumWorkloads = 20;
 const maximumNodes = 10;
 const longestSighting = 200;
 
-/** A testimony on an updated node. */
-type Sighting = Testimony & { readonly node: RolloutNode };
+/** A pod's regression, with the updated node on which it was observed. */
+type Sighting = PodRegression & { readonly node: RolloutNode };
 
 const isSighting = (finding: Finding): finding is Sighting => finding.wasWell === true;
 

@@ -1,5 +1,5 @@
-// Applications break for reasons of their own. So one that has run well on the version for long
-// enough no longer testifies against it.
+// Applications break for reasons of their own. So once a workload has been healthy on the version
+// for long enough, it is proven: its failures no longer count against the version.
 import type { Pod } from '@gardener-inplace/api';
 import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady, own } from '../../objects/helpers.js';

@@ -1,6 +1,6 @@
-// Whether a pod's trouble is the version's fault. A workload testifies against an updated node if
-// it fails there, and was well before or is well on the pool's nodes without the update. Nothing
-// shows which version other nodes have, so their pods are only counted.
+// Whether a pod's problem is the version's fault. A workload has a regression on an updated node if
+// it fails there, and was healthy before or is healthy on the pool's nodes without the update.
+// Nothing shows which version other nodes have, so their pods are only counted.
 import type { Pod } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { staysBecause } from '../../drain/pods.js';
@@ -36,8 +36,8 @@ import {
 } from './pods.js';
 import { mayChange, namedWorkloadOf, titleOf } from './workload-names.js';
 
-/** What a pod holds against its node. */
-export interface Testimony extends Symptom {
+/** A pod's problem that the update of its node may have caused. */
+export interface PodRegression extends Symptom {
   readonly pod: Pod;
   /** The pod and its trouble. */
   readonly sighting: string;
@@ -49,7 +49,7 @@ export interface Testimony extends Symptom {
 
 /** What is held against a recently updated node. Only the stage `failed` is an illness. */
 export interface Finding
-  extends Partial<Omit<Testimony, 'stage' | 'cause'>>, Pick<Testimony, 'stage' | 'cause'> {
+  extends Partial<Omit<PodRegression, 'stage' | 'cause'>>, Pick<PodRegression, 'stage' | 'cause'> {
   readonly node: RolloutNode;
   /** What has got worse, if it is not a pod. */
   readonly subjects?: readonly string[] | undefined;
@@ -86,8 +86,8 @@ export interface WorkloadHealth extends KnownVersions {
   failsOnOldNodes(key: string, kind: Symptom['kind']): boolean;
   /** Whether a drain has moved the pod's workload, which now has fewer ready pods than before. */
   isMissed(pod: Pod): boolean;
-  /** The most serious first. */
-  against(node: string, track?: Track): readonly Testimony[];
+  /** The regressions of the node's pods, the most serious first. */
+  against(node: string, track?: Track): readonly PodRegression[];
   /** The pods on a node, without rejected ones that are excused. */
   judged(node: string, track?: Track): readonly Pod[];
   /** What to remember when these nodes begin their updates. */
@@ -255,7 +255,7 @@ export function createWorkloadHealth(
     );
   }
 
-  const mayTestify = (pod: Pod): boolean =>
+  const canShowRegression = (pod: Pod): boolean =>
     rules.countsWorkloadsIn(pod.metadata?.namespace) || belongsToNode(pod);
   const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean =>
     isProven(pod) || isUnrelated(pod, kind, track);
@@ -271,7 +271,7 @@ export function createWorkloadHealth(
   }
 
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
-    if (!mayTestify(pod) && !speaksOfNode(pod)) return true;
+    if (!canShowRegression(pod) && !speaksOfNode(pod)) return true;
     if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') {
       return true;
     }
@@ -305,7 +305,7 @@ export function createWorkloadHealth(
   const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || isMissed(pod);
 
   function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
-    if (!mayTestify(pod)) return undefined;
+    if (!canShowRegression(pod)) return undefined;
     // Jobs fail for many reasons, and are over before they can be compared.
     if (
       controllerOf(pod)?.kind === 'Job' ||
@@ -338,11 +338,11 @@ export function createWorkloadHealth(
     const hasWorked = ready > 0 || own(wasReady, templateKey(pod)) !== undefined;
     return (
       hasWorked ||
-      (mayTestify(pod) && !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true))
+      (canShowRegression(pod) && !carriesPods(nodeNamed(nodeOf(pod))?.isOfThisRollout === true))
     );
   }
 
-  function against(name: string, track?: Track): readonly Testimony[] {
+  function against(name: string, track?: Track): readonly PodRegression[] {
     const suspects = podsOn(name).flatMap((pod) => {
       const found = symptom(pod);
       return found === undefined || isUnrelated(pod, found.kind, track) ? [] : { ...found, pod };
@@ -413,7 +413,8 @@ export function createWorkloadHealth(
         else entries.delete(podEntry(each));
         if (has(each, 'restarts')) entries.set(workloadEntry(each, 'restarts'), 0);
       }
-      // This drain lowers the number of ready pods, which must not make a standby testify.
+      // This drain lowers the number of ready pods, which must not make a standby look like a
+      // regression.
       for (const peer of isCounted && old.length > 0 ? peers : []) {
         if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') {
           entries.set(`${podName(peer)} unready`, 0);
