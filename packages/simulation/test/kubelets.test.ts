@@ -3,7 +3,7 @@ import { type Node, type Pod, resources } from '@gardener-inplace/api';
 import { silentLogger } from '@gardener-inplace/kube-runtime';
 import { type Kubelets, memoryHost, startKubelets } from '../src/index.js';
 import { nodeStatus } from '../src/kubelets/node-status.js';
-import { createSightings } from '../src/kubelets/run-pods.js';
+import { createFirstSeenTimes } from '../src/kubelets/run-pods.js';
 import { nodeNamed, type SimulatedWorld, startWorld } from './world.js';
 
 let world: SimulatedWorld;
@@ -170,7 +170,7 @@ describe('a simulated kubelet', () => {
   });
 
   it('forgets the pods that are no more', () => {
-    const sightings = createSightings();
+    const sightings = createFirstSeenTimes();
     expect([
       sightings.firstSeen('a', 'arriving', 1),
       sightings.firstSeen('a', 'arriving', 5),

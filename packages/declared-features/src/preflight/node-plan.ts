@@ -4,10 +4,10 @@ import type { Registry } from '../registry/registry.js';
 import {
   outlookAfter,
   outlookBefore,
-  sightingOf,
+  observeNode,
   type NodeChange,
   type Outlook,
-  type Sighting,
+  type NodeObservation,
 } from './outlook.js';
 
 /** The effect of a change, shared by all nodes with the same version and features. @internal */
@@ -45,11 +45,11 @@ const lacking = (names: ReadonlySet<string>, among: ReadonlySet<string>): readon
   [...among].filter((name) => !names.has(name));
 
 const prospectOf = (
-  sighting: Sighting,
+  observation: NodeObservation,
   change: NodeChange | undefined,
   registry: Registry | undefined,
 ): Prospect => {
-  const before = outlookBefore(sighting);
+  const before = outlookBefore(observation);
   const after = change ? outlookAfter(before, change, registry) : before;
   return {
     before,
@@ -72,11 +72,11 @@ export const planNodes = (
     const name = nameOf(node);
     if (name === undefined) continue;
     const change = changeOf(name);
-    const sighting = sightingOf(node);
+    const observation = observeNode(node);
     const known = prospects.get(change) ?? new Map<string, Prospect>();
     prospects.set(change, known);
-    const key = JSON.stringify([sighting.version, sighting.list]);
-    const prospect = known.get(key) ?? prospectOf(sighting, change, registry);
+    const key = JSON.stringify([observation.version, observation.list]);
+    const prospect = known.get(key) ?? prospectOf(observation, change, registry);
     known.set(key, prospect);
     plans.set(name, {
       name,

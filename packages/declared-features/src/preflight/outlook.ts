@@ -29,7 +29,7 @@ export interface NodeChange {
 }
 
 /** The parts of a node's status that its outlook depends on. */
-export interface Sighting {
+export interface NodeObservation {
   /** Undefined if the version is missing or invalid. */
   readonly version: string | undefined;
   /** Distinct, in byte order. */
@@ -49,7 +49,7 @@ export interface Outlook {
 }
 
 /** @internal */
-export const sightingOf = (node: Input<Node>): Sighting => {
+export const observeNode = (node: Input<Node>): NodeObservation => {
   const version: unknown = readable(() => node.status?.nodeInfo?.kubeletVersion);
   return {
     version: typeof version === 'string' && readVersion(version) ? version : undefined,
@@ -58,7 +58,7 @@ export const sightingOf = (node: Input<Node>): Sighting => {
 };
 
 /** A kubelet that predates the field leaves a stale list on the Node. @internal */
-export const outlookBefore = ({ version, list }: Sighting): Outlook => {
+export const outlookBefore = ({ version, list }: NodeObservation): Outlook => {
   const release = releaseOf(version);
   const declared = new Set(release === 'none' ? [] : list);
   return { version, declared, isChecking: declared.size > 0 || isMechanismOn(release) };

@@ -19,7 +19,7 @@ import {
 import type { Host, HostFacts } from './host.js';
 import { type LeaseTimes, renewLeases, usualLeaseTimes } from './leases.js';
 import { nodeStatus, nodeTaints, registration } from './node-status.js';
-import { createSightings, runPods, type Sightings } from './run-pods.js';
+import { createFirstSeenTimes, runPods, type FirstSeenTimes } from './run-pods.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
 /** How fast the kubelets of `startKubelets` run pods, and how a host that is down gets noticed. */
@@ -69,7 +69,7 @@ type StartedKubelets = Kubelets & {
 interface Seat {
   readonly manifest: Node;
   readonly host: Host;
-  readonly sightings: Sightings;
+  readonly firstSeenTimes: FirstSeenTimes;
   readonly unhook: (() => void) | undefined;
   hasRegistered: boolean;
   /** The host's taints as last seen on the Node, so that they can be removed again. */
@@ -128,7 +128,7 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
     }
     if (!facts.isUp || hasLeft()) return;
     seat.taints = facts.taints ?? [];
-    const { sightings } = seat;
+    const { firstSeenTimes } = seat;
     return runPods(
       {
         client,
@@ -137,7 +137,7 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
         podStartMilliseconds,
         podStopMilliseconds,
         now: clock.now(),
-        sightings,
+        firstSeenTimes,
       },
       abort,
     );
@@ -234,7 +234,7 @@ export function startKubelets(options: KubeletsOptions, signal: AbortSignal): St
       seats.set(name, {
         manifest,
         host,
-        sightings: createSightings(),
+        firstSeenTimes: createFirstSeenTimes(),
         unhook,
         hasRegistered: false,
         taints: [],

@@ -16,14 +16,14 @@ export interface RunPods {
   /** Milliseconds since 1970. */
   readonly now: number;
   /** Of this node alone. */
-  readonly sightings: Sightings;
+  readonly firstSeenTimes: FirstSeenTimes;
 }
 
 /**
  * When a kubelet first saw its pods arriving or leaving: timestamps of the API have whole seconds
  * only.
  */
-export interface Sightings {
+export interface FirstSeenTimes {
   firstSeen(uid: string, what: 'arriving' | 'leaving', now: number): number;
   /** Forgets all pods but these. */
   keepOnly(uids: readonly string[]): void;
@@ -31,7 +31,7 @@ export interface Sightings {
   readonly size: number;
 }
 
-export function createSightings(): Sightings {
+export function createFirstSeenTimes(): FirstSeenTimes {
   const known = new Map<string, { arriving?: number; leaving?: number }>();
   return {
     firstSeen: (uid, what, now) => {
@@ -52,7 +52,7 @@ export function createSightings(): Sightings {
 
 /** Lets pods start and end as a kubelet does; says when to look again. */
 export async function runPods(options: RunPods, signal: AbortSignal): Promise<ReconcileResult> {
-  options.sightings.keepOnly(options.pods.map(({ metadata }) => metadata?.uid ?? ''));
+  options.firstSeenTimes.keepOnly(options.pods.map(({ metadata }) => metadata?.uid ?? ''));
   const waits = await Promise.all(options.pods.map((pod) => runPod(pod, options, signal)));
   const pending = waits.filter((wait): wait is number => wait !== undefined);
   return pending.length === 0
@@ -63,13 +63,13 @@ export async function runPods(options: RunPods, signal: AbortSignal): Promise<Re
 /** Milliseconds until the pod needs another look. */
 async function runPod(
   pod: Pod,
-  { client, facts, podStartMilliseconds, podStopMilliseconds, now, sightings }: RunPods,
+  { client, facts, podStartMilliseconds, podStopMilliseconds, now, firstSeenTimes }: RunPods,
   signal: AbortSignal,
 ): Promise<number | undefined> {
   const at = { namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' };
   const { deletionTimestamp, uid = '' } = pod.metadata ?? {};
   if (deletionTimestamp !== undefined) {
-    const rest = podStopMilliseconds - (now - sightings.firstSeen(uid, 'leaving', now));
+    const rest = podStopMilliseconds - (now - firstSeenTimes.firstSeen(uid, 'leaving', now));
     if (rest > 0) return rest;
     await unlessGone(
       client.delete(resources.pods, at, { signal, preconditions: { uid }, gracePeriodSeconds: 0 }),
@@ -103,7 +103,7 @@ async function runPod(
   }
   const { status, dueMilliseconds } = runningStatus(pod, behavior, now);
   if (status === undefined) return dueMilliseconds;
-  const rest = podStartMilliseconds - (now - sightings.firstSeen(uid, 'arriving', now));
+  const rest = podStartMilliseconds - (now - firstSeenTimes.firstSeen(uid, 'arriving', now));
   if (rest > 0) return rest;
   await report('strategic', status);
   return undefined;

@@ -24,12 +24,13 @@ import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
 /** An outage must not fill the record. */
 const maximumWorkloads = 20;
 const maximumNodes = 10;
-const longestSighting = 200;
+const maximumDescriptionLength = 200;
 
 /** A pod's regression, with the updated node on which it was observed. */
-type Sighting = PodRegression & { readonly node: RolloutNode };
+type ObservedRegression = PodRegression & { readonly node: RolloutNode };
 
-const isSighting = (finding: Finding): finding is Sighting => finding.wasWell === true;
+const isObservedRegression = (finding: Finding): finding is ObservedRegression =>
+  finding.wasWell === true;
 
 /** A pod that is only slow has not failed yet. */
 export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean =>
@@ -115,7 +116,7 @@ const firstSeen = (
   witness: templateKey(pod),
   trouble,
   nodes: [],
-  seen: seen.slice(0, longestSighting),
+  seen: seen.slice(0, maximumDescriptionLength),
   seenAt: now,
 });
 
@@ -131,7 +132,7 @@ interface Facts {
 
 /** What the pods show about one workload. */
 interface Evidence {
-  readonly sightings: readonly Sighting[];
+  readonly regressions: readonly ObservedRegression[];
   /** Those that can show that it runs on the version. */
   readonly pods: readonly Pod[];
   /** On any node, or on none. */
@@ -147,16 +148,18 @@ export function followFailedWorkloads(
   earlier: readonly FailedWorkload[],
   facts: Facts,
 ): readonly FailedWorkload[] {
-  const sightings = groupBy(facts.findings.filter(isSighting), ({ pod }) =>
+  const regressionsByWorkload = groupBy(facts.findings.filter(isObservedRegression), ({ pod }) =>
     titleOf(namedWorkloadOf(pod)),
   );
   const stored = earlier.filter((each) => !isWarningOver(context, each, facts.harms));
-  const added = [...sightings].flatMap(([title, found]) => {
+  const added = [...regressionsByWorkload].flatMap(([title, found]) => {
     // A lapsed stop is about other versions, so a new failure gets an entry of its own.
     const first = stored.some((each) => titleOf(each) === title && !hasLapsed(each))
       ? undefined
       : found.find(isFailing);
-    return first === undefined ? [] : firstSeen(first.pod, first.kind, first.sighting, context.now);
+    return first === undefined
+      ? []
+      : firstSeen(first.pod, first.kind, first.description, context.now);
   });
   const podsOf = podsByWorkload(context);
   const accepted = stored.filter(({ name }) => isAccepted(context, name));
@@ -172,7 +175,7 @@ export function followFailedWorkloads(
       follow(
         context,
         workload,
-        { sightings: sightings.get(titleOf(workload)) ?? [], pods, all },
+        { regressions: regressionsByWorkload.get(titleOf(workload)) ?? [], pods, all },
         facts,
       ) ?? []
     );
@@ -245,7 +248,7 @@ function follow(
   evidence: Evidence,
   facts: Facts,
 ): FailedWorkload | undefined {
-  const failing = evidence.sightings.filter(isFailing);
+  const failing = evidence.regressions.filter(isFailing);
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
   if (failing.length === 0 && isExplainedByOldNodes(facts.workloadHealth, before)) return undefined;
@@ -284,7 +287,7 @@ function followFailure(
   facts: Facts,
 ): FailedWorkload {
   const { time, now } = context;
-  const failing = evidence.sightings.filter(isFailing);
+  const failing = evidence.regressions.filter(isFailing);
   const wellSince = seemsWell(before, evidence, facts) ? (before.wellSince ?? now) : undefined;
   const failedFor = failureTime(before, time);
   const blocksVersion =
@@ -342,14 +345,14 @@ function followFailure(
  */
 function seemsWell(
   workload: FailedWorkload,
-  { sightings, pods }: Evidence,
+  { regressions, pods }: Evidence,
   { updated }: Facts,
 ): boolean {
   const stillFails = (pod: Pod): boolean =>
     !isReady(pod) &&
     hasFailed(workload, pod) &&
     updated.some(({ name }) => name === pod.spec?.nodeName);
-  const isSeen = sightings.some(
+  const isSeen = regressions.some(
     (each) => isFailing(each) || workload.nodes.includes(each.node.name),
   );
   return pods.some(isReady) && !isSeen && !pods.some(stillFails);

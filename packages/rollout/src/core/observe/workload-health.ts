@@ -40,7 +40,7 @@ import { mayChange, namedWorkloadOf, titleOf } from './workload-names.js';
 export interface PodRegression extends Symptom {
   readonly pod: Pod;
   /** The pod and its trouble. */
-  readonly sighting: string;
+  readonly description: string;
   /** The same with the comparison. */
   readonly cause: string;
   /** Its workload is known to have run without the update. */
@@ -366,7 +366,7 @@ export function createWorkloadHealth(
           (found.stage === 'slow' && hasFewerReady(pod));
         const stageBeforeTimeout = isSlow ? 'slow' : 'starting';
         const stage = found.stage === 'failed' ? found.stage : stageBeforeTimeout;
-        const sighting = `pod ${podName(pod)} ${found.text}`;
+        const description = `pod ${podName(pod)} ${found.text}`;
         const wasWell = compared !== undefined;
         return why === undefined
           ? []
@@ -374,8 +374,8 @@ export function createWorkloadHealth(
               ...found,
               pod,
               stage,
-              sighting,
-              cause: `${sighting}, while ${why}`,
+              description,
+              cause: `${description}, while ${why}`,
               wasWell,
             } as const);
       })
