@@ -1,5 +1,5 @@
 // A release cannot remove an annotation that it does not know. After a rollback, the observer
-// excuses that and nothing else.
+// ignores that and nothing else.
 import { spawnSync } from 'node:child_process';
 import { root } from '../stages/root.mjs';
 
@@ -24,7 +24,7 @@ const isNewer = (mark, revision) => {
 };
 
 /** @type {(conclusion: Conclusion, revision: string) => Conclusion} */
-export const excuseNewerAnnotations = (conclusion, revision) => {
+export const ignoreNewerAnnotations = (conclusion, revision) => {
   const violations = conclusion.violations.filter(({ detail }) => {
     const marks = /^left behind: (.+)$/.exec(detail)?.[1]?.split(', ');
     return !marks?.every((mark) => isNewer(mark, revision));

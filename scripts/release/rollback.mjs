@@ -101,13 +101,13 @@ await import(isRolledBack ? ${JSON.stringify(pathToFileURL(previous).href)} : '.
  * Takes the place of the simulation, to give the quickstart an observer that knows of the rollback.
  */
 const simulation = (revision) => `
-import { excuseNewerAnnotations } from ${JSON.stringify(new URL('leftovers.mjs', import.meta.url).href)};
+import { ignoreNewerAnnotations } from ${JSON.stringify(new URL('leftovers.mjs', import.meta.url).href)};
 import * as current from './current.js';
 export * from './current.js';
 export const createObserver = (...args) => {
   const observer = current.createObserver(...args);
   const { conclude } = observer;
-  return Object.assign(observer, { conclude: (now) => excuseNewerAnnotations(conclude(now), ${JSON.stringify(revision)}) });
+  return Object.assign(observer, { conclude: (now) => ignoreNewerAnnotations(conclude(now), ${JSON.stringify(revision)}) });
 };
 `;
 

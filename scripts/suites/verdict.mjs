@@ -1,5 +1,5 @@
-// Decides whether a stage passed. Whatever it left out counts against it, unless the list names an
-// excuse that holds.
+// Decides whether a stage passed. A skipped check fails the stage, unless the list of stages allows
+// a reason for skipping, and that reason applies.
 import { stripVTControlCharacters } from 'node:util';
 import { formatDuration } from '../stages/duration.mjs';
 

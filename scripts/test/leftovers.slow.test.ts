@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { excuseNewerAnnotations } from '../release/leftovers.mjs';
+import { ignoreNewerAnnotations } from '../release/leftovers.mjs';
 
 const newer = 'left behind: inplace.gardener.cloud/not-invented-yet';
 const concluded = (...details: string[]) => ({
@@ -13,9 +13,9 @@ it.each([
   'left behind: node.machine.sapcloud.io/not-invented-yet',
   'nodes still selected in the stored state: worker-1',
 ])('a release may leave behind an annotation that it does not know, but not: %s', (detail) => {
-  expect(excuseNewerAnnotations(concluded(newer, detail), 'HEAD')).toEqual(concluded(detail));
+  expect(ignoreNewerAnnotations(concluded(newer, detail), 'HEAD')).toEqual(concluded(detail));
 });
 
 it('a revision that cannot be searched excuses nothing', () => {
-  expect(excuseNewerAnnotations(concluded(newer), 'no-such-revision')).toEqual(concluded(newer));
+  expect(ignoreNewerAnnotations(concluded(newer), 'no-such-revision')).toEqual(concluded(newer));
 });

@@ -118,8 +118,8 @@ const bareSelector = (text = 'none'): readonly string[] =>
 const decisiveRules = ['STRUCTURE-01', 'V-POOL-01'];
 
 /**
- * The errors that the stored pool has too. Each stored error excuses only one, so a copy of a bad
- * entry is new.
+ * The errors that the stored pool has too. Each stored error matches only one of them, so a copy of
+ * a bad entry counts as a new error.
  */
 function keptErrors(
   errors: readonly FieldError[],

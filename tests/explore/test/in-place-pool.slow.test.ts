@@ -20,7 +20,7 @@ const withPolicy =
 
 const ignoresCrashes = withPolicy({ mayChange: ['apps/shop'] });
 
-/** Excuses the application as soon as it has recovered. */
+/** Ignores the application's crashes as soon as it has recovered. */
 const missesHarm: Edit = (snapshot) =>
   JSON.stringify(snapshot.pods).includes('CrashLoopBackOff') ? snapshot : ignoresCrashes(snapshot);
 

@@ -10,7 +10,7 @@ const isShort = first === undefined && count === undefined;
 
 const fixedSeeds = [
   2005, // An outage must not erase the stop.
-  2014, // An outage that is over must not excuse the version.
+  2014, // An outage that is over must not keep the workload from blocking the version.
   // An overload must not erase the stop, and a failure on updated nodes alone must not lapse.
   2017,
   2024, // The autoscaler takes the canary.

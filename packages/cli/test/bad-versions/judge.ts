@@ -28,7 +28,7 @@ export interface Judge {
   /** Whether a node was started, for the first time, after this minute. */
   hasStartedAfter(minutes: number): boolean;
   /** The node was removed on purpose or set aside, so the next one is a canary again. */
-  excuse(node: string): void;
+  ignoreNode(node: string): void;
   /**
    * For how many minutes the node's host has been down or has shown the fault. Undefined if it is
    * well.
@@ -76,7 +76,7 @@ export function createJudge(
 ): Judge {
   const log: string[] = [];
   const started: string[] = [];
-  const excused = new Set<string>();
+  const ignored = new Set<string>();
   const lives = new Map<string, Life>();
   /** Nodes whose last hook was the one before them. */
   const announced = new Set<string>();
@@ -88,8 +88,8 @@ export function createJudge(
   /** Nodes that have registered again after their start. */
   const registered = new Set<string>();
   /**
-   * Limit: the nodes that a deleted pool has updated count as old for the next one, so their faults
-   * can excuse those of others.
+   * Limit: the nodes that a deleted pool has updated count as old for the next pool, so their
+   * faults can cause those of other nodes to be ignored.
    */
   let isForgotten = false;
   /**
@@ -119,7 +119,7 @@ export function createJudge(
     return hasSoaked;
   };
   const demandProof = (what: string, earlier: readonly string[]): void => {
-    if (violation !== undefined || isProven() || earlier.every((node) => excused.has(node))) return;
+    if (violation !== undefined || isProven() || earlier.every((node) => ignored.has(node))) return;
     fail(
       `${what} ${version.isBad && !version.needsLoad ? 'with a bad version' : 'before any node had passed the soak'}`,
     );
@@ -131,7 +131,7 @@ export function createJudge(
     return version.needsLoad ? Math.max(shows, landings.get(node) ?? Infinity, countedAt) : shows;
   };
   const counted = (nodes: Iterable<string>): readonly string[] =>
-    [...nodes].filter((node) => !excused.has(node));
+    [...nodes].filter((node) => !ignored.has(node));
   /**
    * Limit: nothing can be known of an application's fault until one of its pods has landed on an
    * updated node.
@@ -203,13 +203,13 @@ export function createJudge(
         registered.add(name);
         // Limit: only its Node shows that a host was updated in an earlier round, or with other
         // commands.
-        if (hasFlag || (version.needsLoad && asksAt.length > 0)) excused.add(name);
+        if (hasFlag || (version.needsLoad && asksAt.length > 0)) ignored.add(name);
       }
       taken[isTaken(after) ? 'add' : 'delete'](name);
       if (after !== undefined && isTaken(before) && !isTaken(after)) {
         note(`${name} is released`);
         const { downSince, hasRun } = lives.get(name) ?? {};
-        if (downSince !== undefined && !hasRun && !excused.has(name)) {
+        if (downSince !== undefined && !hasRun && !ignored.has(name)) {
           fail(`${name} was released before its kubelet was back`);
         }
       }
@@ -263,10 +263,10 @@ export function createJudge(
             showsAfter === 0 &&
             (version.stopsKubelet === true || version.facts.isUp === false);
       hasFlag ||= kind === 'add a flag';
-      for (const node of started) if (!holdsBack(node)) excused.add(node);
+      for (const node of started) if (!holdsBack(node)) ignored.add(node);
       isForgotten ||=
         kind === 'delete the pool' &&
-        [...installed].some((node) => excused.has(node) && hasNode(node));
+        [...installed].some((node) => ignored.has(node) && hasNode(node));
       // Limit: the hooks that were still due are deleted with it too.
       if (kind === 'delete the pool') announced.clear();
     },
@@ -284,8 +284,8 @@ export function createJudge(
       const { bootedAt } = lives.get(node) ?? {};
       return bootedAt === undefined ? undefined : (elapsed() - bootedAt) / minute;
     },
-    excuse: (node) => {
-      excused.add(node);
+    ignoreNode: (node) => {
+      ignored.add(node);
     },
     unhealthyFor: (node) => {
       const since = lives.get(node)?.downSince ?? faultyFrom(node);

@@ -1,5 +1,5 @@
-// Trouble in the cluster that has nothing to do with the version. It must neither stop a good
-// version nor excuse a bad one.
+// Problems in the cluster that have nothing to do with the version. They must neither stop a good
+// version nor let a bad one pass.
 import { type Pod, resources } from '@gardener-inplace/api';
 import type { Clock, KubeClient } from '@gardener-inplace/kube-runtime';
 import type { HostFacts } from '@gardener-inplace/simulation';

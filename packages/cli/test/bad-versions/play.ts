@@ -75,7 +75,7 @@ async function removePlainNode({ pool, judge }: Run, name: string): Promise<bool
   ) {
     return false;
   }
-  judge.excuse(name);
+  judge.ignoreNode(name);
   const body = { spec: { taints: [...(node.spec?.taints ?? []), { key, effect: 'NoSchedule' }] } };
   await pool.client.patch(resources.nodes, { name }, { type: 'merge', body });
   pool.time.clock.startTimer(minute, () => pool.lose(name));
@@ -96,7 +96,7 @@ async function scaleDown(run: Run, node: string | undefined): Promise<boolean> {
     [marks.triggerDeletion]: `${machine}~${new Date(pool.time.clock.now()).toISOString()}`,
   };
   const body = { metadata: { annotations }, spec: { replicas: replicas - 1 } };
-  judge.excuse(node!);
+  judge.ignoreNode(node!);
   await pool.client.patch(resources.machineDeployments, deployment, { type: 'merge', body });
   return true;
 }
@@ -193,9 +193,9 @@ function stepsOf({ pool, judge }: Run, edit: Edit, policy: PoolPolicy): readonly
 }
 
 /**
- * Limit: a DaemonSet that fails on updated nodes is excused only by a node without the update. If
- * the last of those was started before the tag went wrong, the rollout rightly waits until the tag
- * is corrected.
+ * Limit: the failure of a DaemonSet on updated nodes is ignored only if a node without the update
+ * shows it too. If the last such node was started before the tag went wrong, the rollout rightly
+ * waits until the tag is corrected.
  */
 function correctBlamedTag({ pool, judge }: Run, { noise }: Story): void {
   const wrong = noise.find(({ kind }) => kind === 'wrong tag in a DaemonSet');
@@ -239,7 +239,7 @@ async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promi
       { now: new Date(pool.time.clock.now()), lease },
     );
     if (!write.ok || write.value === undefined) continue;
-    judge.excuse(node);
+    judge.ignoreNode(node);
     judge.note(`${node} is set aside as ${as}`);
     await send(pool.client, write.value).catch((error: unknown) => {
       if (!isKubeError(error, 'Conflict')) throw error;

@@ -59,7 +59,8 @@ export function observe(given: StartContext): Observation {
   const { progress: stored = { ...noProgress, ...given.memory }, rules, policy, now } = given;
   const isNew = given.isNewRollout === true || wasChangedAgain(given, stored);
   const { durations, netDurations } = stored.expected === rules.expected ? stored : noProgress;
-  // The pods that the last version took down are still missed, and excuse nothing.
+  // The pods that the last version took down are still missed, and their absence is no reason to
+  // ignore a failure.
   const { workloads, workloadFacts, unseenSince: since } = stored;
   const failed = storedWorkloads(given, stored);
   const carried = {
@@ -132,7 +133,7 @@ function unplacedPod(
 ): Pod | undefined {
   if (progress === undefined || nodes.some(({ state }) => state !== 'done')) return undefined;
   return inOrder(pods.filter((pod) => !pod.spec?.nodeName && shouldBeReady(pod))).find(
-    (pod) => workloadHealth.isMissed(pod) && !workloadHealth.isExcused(pod, 'fails'),
+    (pod) => workloadHealth.isMissed(pod) && !workloadHealth.isIgnored(pod, 'fails'),
   );
 }
 

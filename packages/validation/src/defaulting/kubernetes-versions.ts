@@ -108,7 +108,7 @@ export function completeKubernetesVersions(
     if (typeof open !== 'string' && beginsWith(own.value, open) && !isBehind) {
       return { ...own, unresolved: [path.toString()] };
     }
-    // The skew between two minors does not depend on the patch, and must not be excused by it.
+    // The skew between two minors does not depend on the patch, so an open patch must not hide it.
     const isUnchanged = own.value !== pool.pinnedVersion && controlPlane.value === old?.version;
     const prefix = prefixOf(pool.pinnedVersion);
     return isUnchanged || typeof prefix === 'string' || beginsWith(controlPlane.value, prefix)

@@ -156,9 +156,11 @@ export function judgeEvidence(
   if (lost.length > 0 && isNewStart && taken > maxUnavailable) {
     return `lost: ${chosen.join(', ')} takes the slot of ${lost[0]!.name}`;
   }
-  const excused = nodes.find(({ name, loss }) => loss === 'excused' && decided.away.includes(name));
-  if (excused !== undefined) {
-    return `excused: ${excused.name} was healthy when it was deleted, but keeps a slot`;
+  const deletedWhileHealthy = nodes.find(
+    ({ name, loss }) => loss === 'excused' && decided.away.includes(name),
+  );
+  if (deletedWhileHealthy !== undefined) {
+    return `excused: ${deletedWhileHealthy.name} was healthy when it was deleted, but keeps a slot`;
   }
 
   const canary = nodes.find(({ role, name }) => role === 'canary' && !chosen.includes(name));

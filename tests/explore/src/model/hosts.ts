@@ -11,7 +11,7 @@ export interface Host {
   /** An agent that records nothing acts once on each ready mark that it sees. */
   readonly hasSeenReady?: boolean;
   /** Its node was set aside or outside the pool at some time; for the checker. */
-  readonly isExcused?: boolean;
+  readonly isIgnored?: boolean;
   /** A person has called off its drain at some time. */
   readonly wasCalledOff?: boolean;
   /** How often its node was registered. */

@@ -77,24 +77,24 @@ function requests(state: State, { key, object: { metadata } }: Content): readonl
   return [
     toggle('annotations', holdAnnotation, ['holds', 'releases']),
     toggle('labels', backupLabel, ['starts a backup on', 'ends the backup on']),
-    toggle('labels', leftLabel, ['takes out of the pool', 'brings back'], excused(state, name)),
+    toggle('labels', leftLabel, ['takes out of the pool', 'brings back'], ignoreNode(state, name)),
     setAsideOf(state)[name] === undefined
       ? fault(`sets ${name} aside for repair`, setAside(state, name, { as: 'repair' }))
       : fault(`no longer sets ${name} aside`, setAside(state, name, null)),
   ];
 }
 
-function excused({ hosts, lost }: State, name: string): Change {
+function ignoreNode({ hosts, lost }: State, name: string): Change {
   const host = hosts.byNode[name];
   return {
-    hosts: withHost(hosts, name, host && { ...host, isExcused: true }),
+    hosts: withHost(hosts, name, host && { ...host, isIgnored: true }),
     lost: lost.filter((each) => each !== name),
   };
 }
 
 const setAside = (state: State, name: string, entry: SetAside | null): Change => ({
   control: edited(state.control, settingsKey, { spec: { setAside: { [name]: entry } } }),
-  ...excused(state, name),
+  ...ignoreNode(state, name),
 });
 
 /** What a person does about a pool that has come to rest and misses a node. */
@@ -114,7 +114,7 @@ export const remedies = (_: Model, state: State): readonly Deed[] =>
 export const isLostIfDeleted = (_: Model, state: State, name: string): boolean =>
   nodeNamed(state, name)?.target === targetOf(state) &&
   poolFacts(state).templateHash === targetOf(state) &&
-  state.hosts.byNode[name]?.isExcused !== true;
+  state.hosts.byNode[name]?.isIgnored !== true;
 
 /** It has registered again, and has a new slot or shows that it has the update. */
 export function isAccountedFor({ configuration }: Model, state: State, name: string): boolean {

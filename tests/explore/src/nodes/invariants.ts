@@ -35,7 +35,7 @@ const newlyClaimed = (before: Stores, after: Stores): readonly string[] =>
 export const limit: Invariant = (before, step, { configuration: { maxUnavailable } }) => {
   const { next, seen } = step;
   if (!isOurs(step)) return [];
-  const counts = (name: string): boolean => next.hosts.byNode[name]?.isExcused !== true;
+  const counts = (name: string): boolean => next.hosts.byNode[name]?.isIgnored !== true;
   if (newlyClaimed(before, next).some(counts)) {
     const away = claimed(next).filter(counts);
     if (away.length > maxUnavailable) {

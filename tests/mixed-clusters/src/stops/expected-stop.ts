@@ -53,9 +53,9 @@ export class Suspicion {
     const others = app.pods.filter(({ node }) => !app.badVersions.has(world.versionOf(node!)));
     this.hasHadOutage ||= others.some(isFailing);
     // Only a pod on an old node can show that an outage is over.
-    const isExcused = this.hasHadOutage && !others.some((pod) => app.isWell(pod));
+    const isIgnored = this.hasHadOutage && !others.some((pod) => app.isWell(pod));
     this.failingSince =
-      victim === undefined || isExcused ? undefined : (this.failingSince ?? world.minute);
+      victim === undefined || isIgnored ? undefined : (this.failingSince ?? world.minute);
     const isDue =
       world.minute - (this.failingSince ?? Infinity) >=
       minutesUntilStop[app.symptom] + spareMinutes;

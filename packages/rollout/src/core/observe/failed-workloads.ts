@@ -341,7 +341,7 @@ function followFailure(
 
 /**
  * A pod that restarts where the workload failed has proved nothing. One that still fails counts,
- * although an outage may excuse it now.
+ * even if its problem is now ignored because of an outage.
  */
 function seemsWell(
   workload: FailedWorkload,

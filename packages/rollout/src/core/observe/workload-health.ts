@@ -76,7 +76,7 @@ export interface WorkloadHealth extends KnownVersions {
    * Whether the pod had such trouble before, its workload has it on old nodes too or has proved
    * itself, or a person has allowed it.
    */
-  isExcused(pod: Pod, kind: Kind, track?: Track): boolean;
+  isIgnored(pod: Pod, kind: Kind, track?: Track): boolean;
   /** Why such trouble of the pod would be the version's fault. Undefined if it would not. */
   comparison(pod: Pod, kind: Kind, track?: Track): string | undefined;
   /**
@@ -88,7 +88,7 @@ export interface WorkloadHealth extends KnownVersions {
   isMissed(pod: Pod): boolean;
   /** The regressions of the node's pods, the most serious first. */
   against(node: string, track?: Track): readonly PodRegression[];
-  /** The pods on a node, without rejected ones that are excused. */
+  /** The pods on a node, without those rejected pods whose rejection is ignored. */
   judged(node: string, track?: Track): readonly Pod[];
   /** What to remember when these nodes begin their updates. */
   remember(nodes: readonly string[]): Memory;
@@ -178,7 +178,7 @@ export function createWorkloadHealth(
     const areLooping = old.every(
       (pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time),
     );
-    // One broken replica must not excuse the others.
+    // One broken replica is no reason to ignore the problems of the others.
     const troubles = kinds.filter(
       (kind) =>
         old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length),
@@ -257,7 +257,7 @@ export function createWorkloadHealth(
 
   const canShowRegression = (pod: Pod): boolean =>
     rules.countsWorkloadsIn(pod.metadata?.namespace) || belongsToNode(pod);
-  const isExcused = (pod: Pod, kind: Kind, track?: Track): boolean =>
+  const isIgnored = (pod: Pod, kind: Kind, track?: Track): boolean =>
     isProven(pod) || isUnrelated(pod, kind, track);
 
   /**
@@ -309,7 +309,7 @@ export function createWorkloadHealth(
     // Jobs fail for many reasons, and are over before they can be compared.
     if (
       controllerOf(pod)?.kind === 'Job' ||
-      isExcused(pod, kind, track) ||
+      isIgnored(pod, kind, track) ||
       (kind === 'unready' && !hasFewerReady(pod))
     ) {
       return undefined;
@@ -403,7 +403,7 @@ export function createWorkloadHealth(
           entries.delete(workloadEntry(pod!, kind));
         }
       }
-      // What an earlier version has broken excuses nothing.
+      // What an earlier version has broken is no reason to ignore a problem.
       const old = here.filter((each) => isOld(nodeOf(each)));
       for (const each of old) {
         const isDown = belongsToNode(each)
@@ -438,10 +438,10 @@ export function createWorkloadHealth(
   }
 
   const judged = (name: string, track?: Track) =>
-    podsOn(name).filter((pod) => !isRejected(pod) || !isExcused(pod, 'fails', track));
+    podsOn(name).filter((pod) => !isRejected(pod) || !isIgnored(pod, 'fails', track));
   return {
     ...versions,
-    isExcused,
+    isIgnored,
     failsOnOldNodes,
     isMissed,
     comparison,

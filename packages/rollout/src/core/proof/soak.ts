@@ -129,7 +129,7 @@ function followTroubles(
   const found = canaries.map((name) => {
     const track = tracks.get(name)!;
     const counts = (pod: Pod): boolean =>
-      !workloadHealth.isExcused(pod, 'fails') &&
+      !workloadHealth.isIgnored(pod, 'fails') &&
       workloadHealth.comparison(pod, 'restarts', track) !== undefined;
     return {
       name,

@@ -228,7 +228,7 @@ function crashingReleases(
   }
   const pods = progress.canaries.flatMap(podsOn);
   const crashing = pods
-    .filter((pod) => isCrashLooping(pod) && !workloadHealth.isExcused(pod, 'fails'))
+    .filter((pod) => isCrashLooping(pod) && !workloadHealth.isIgnored(pod, 'fails'))
     .map(namedWorkloadOf);
   return crashing.filter((workload) => !pods.some((pod) => isReady(pod) && isPodOf(workload, pod)));
 }

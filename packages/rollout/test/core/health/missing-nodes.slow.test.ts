@@ -78,7 +78,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([pool.update(second), pool.report().isComplete]).toEqual([2, true]);
   });
 
-  it('a node that was gone for good does not excuse its successor', () => {
+  it('setting a node aside as gone does not cover a new node with the same name', () => {
     const pool = new Rollout();
     pool.after(0);
     pool.removeNode(first).after(1);

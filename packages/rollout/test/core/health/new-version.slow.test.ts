@@ -26,7 +26,7 @@ const inZone = (zone: string) => ({
 });
 
 describe.each(planners)('after a bad version, under %s', (_, Rollout) => {
-  it('the pods that it broke do not excuse the next one', () => {
+  it('the pods that it broke are no reason to ignore failures on the next version', () => {
     const pool = new Rollout(soak);
     pool.pods = [web(first)];
     pool.update(first);

@@ -109,7 +109,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
       'of most pods',
       [app('web', second, crashing), app('web', third, crashing), app('web', fourth)],
     ],
-  ])('an outage %s excuses the version only while it lasts', (_, during) => {
+  ])('a failure on the new version is ignored only while an outage %s lasts', (_, during) => {
     const withOldPods = (old: readonly Pod[]): Rollout =>
       land(
         afterFirst(kind, [app('web', first, crashing), ...during]),
@@ -165,11 +165,14 @@ describe.each(matrix(every))('%s', (kind, it) => {
   it.each<[string, (node: string, status?: object) => Pod]>([
     ['StatefulSet', (node, status) => database('1', node, status)],
     ['DaemonSet', daemon],
-  ])('nor does it excuse the pod of a %s, whose name comes back', (_, podOn) => {
-    const pool = afterFirst(kind, [podOn(first, crashing), podOn(fourth, crashing)]);
-    land(pool, podOn(first, crashing), podOn(fourth));
-    expect([finishes(pool), pool.started]).toEqual([false, [first]]);
-  });
+  ])(
+    'after an outage, a failure is not ignored for the pod of a %s, whose name comes back',
+    (_, podOn) => {
+      const pool = afterFirst(kind, [podOn(first, crashing), podOn(fourth, crashing)]);
+      land(pool, podOn(first, crashing), podOn(fourth));
+      expect([finishes(pool), pool.started]).toEqual([false, [first]]);
+    },
+  );
 });
 
 describe.each(matrix(draining))('a retrial in %s', (kind, it) => {

@@ -134,7 +134,7 @@ it.each([
   expect(holdWaiting(pool, false).after(0)).toBe(started);
 });
 
-it('an agent that fell silent after its update is not excused when its node goes down days later', () => {
+it('a node whose agent fell silent after its update is not ignored when it goes down days later', () => {
   const pool = afterRunning('InPlacePool', {}, 10);
   pool.policy = { ...pool.policy, maxUnavailable: 2 };
   pool.silent.add(first);

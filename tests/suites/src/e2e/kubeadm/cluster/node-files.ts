@@ -35,8 +35,8 @@ WantedBy=multi-user.target
 `;
 
 /**
- * Comes before the package's kubeadm on the PATH. It notes each upgrade, and excuses the kernel,
- * the pod network and CoreDNS.
+ * Comes before the package's kubeadm on the PATH. It notes each upgrade, and ignores preflight
+ * errors about the kernel, the pod network and CoreDNS.
  */
 const kubeadmWrapper = `#!/bin/sh
 if [ "$1" = upgrade ]; then
