@@ -5,7 +5,7 @@ import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { exposedIn } from '../observe/exposed.js';
 import { lapsesAt, week } from '../observe/lapse.js';
-import { mayHaveAccusedKernel } from '../observe/later-versions.js';
+import { mayHaveFailedKernel } from '../observe/later-versions.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { isLeftOut } from '../record/set-aside.js';
 
@@ -82,7 +82,7 @@ function awaitsLaterVersion({ context, stops, findings }: Observation): boolean 
  */
 function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
   const { context, progress, stops } = seen;
-  if (!awaitsLaterVersion(seen) || !stops.every((stop) => mayHaveAccusedKernel(stop, each))) {
+  if (!awaitsLaterVersion(seen) || !stops.every((stop) => mayHaveFailedKernel(stop, each))) {
     return false;
   }
   return (

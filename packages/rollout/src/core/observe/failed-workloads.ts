@@ -10,7 +10,7 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { followBystanders, hasFailed, isBystander } from './bystanders.js';
 import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
-import { followAccused, hasLaterVersion } from './later-versions.js';
+import { followFailedVersions, hasLaterVersion } from './later-versions.js';
 import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js';
 import { endOf, isAccepted } from './stop-ends.js';
 import {
@@ -274,7 +274,7 @@ function followWarning(
   before: FailedWorkload,
   { isExposed }: Facts,
 ): FailedWorkload {
-  const followed = { ...before, accused: followAccused(context, before, [], isExposed) };
+  const followed = { ...before, accused: followFailedVersions(context, before, [], isExposed) };
   return hasLaterVersion(context, followed)
     ? followed
     : { ...followed, stands: true, lapsedAt: undefined };
@@ -314,12 +314,18 @@ function followFailure(
   }
 
   const culprits = failing.map(({ node }) => node);
-  const accused = followAccused(context, { ...before, hasNewTarget }, culprits, facts.isExposed);
+  const failedVersions = followFailedVersions(
+    context,
+    { ...before, hasNewTarget },
+    culprits,
+    facts.isExposed,
+  );
   const { unattendedSince = now, notified, goneSince = now } = before;
   // Any host that has been updated since may have the fix.
   const isSameUpdate =
     before.accused === undefined ||
-    (before.accused.until === accused.until && before.accused.isLeft === accused.isLeft);
+    (before.accused.until === failedVersions.until &&
+      before.accused.isLeft === failedVersions.isLeft);
   const trials = isSameUpdate ? before.trials : undefined;
   const unattended = isBeingFixed(context, common, evidence, facts.roles)
     ? {}
@@ -333,7 +339,7 @@ function followFailure(
     ...common,
     stands: blocksVersion,
     ...unattended,
-    accused,
+    accused: failedVersions,
     goneSince: cannotClearVersion(before, evidence.all, isOld, time) ? goneSince : undefined,
     ...(!hasNewTarget && followBystanders(before, onOtherNodes, failingPods, time)),
   };

@@ -3,7 +3,7 @@ import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes, successTime } from '../../node/history.js';
 import { timeOf } from '../../objects/time.js';
 import { kernelOf, type RolloutNode } from '../node.js';
-import type { Accused, FailedWorkload } from '../record/failed-workload.js';
+import type { FailedVersions, FailedWorkload } from '../record/failed-workload.js';
 import type { StartContext } from '../types.js';
 import { shortHash } from './exposed.js';
 
@@ -55,20 +55,22 @@ const latestClaimOf = (nodes: readonly RolloutNode[]): number =>
     0,
   );
 
-/** A Node that has stopped reporting its kernel may still have the accused one. */
-const hasOtherKernel = ({ kernels }: Accused, each: RolloutNode): boolean =>
+/**
+ * A Node that has stopped reporting its kernel may still have the one on which the workload failed.
+ */
+const hasOtherKernel = ({ kernels }: FailedVersions, each: RolloutNode): boolean =>
   kernels.length === 0 || (Boolean(kernelOf(each)) && !isAmong(kernels, kernelOf(each)));
 
-export const mayHaveAccusedKernel = ({ accused }: FailedWorkload, each: RolloutNode): boolean =>
+export const mayHaveFailedKernel = ({ accused }: FailedWorkload, each: RolloutNode): boolean =>
   accused !== undefined &&
   (accused.kernels.length === 0 || isAmong(accused.kernels, kernelOf(each)));
 
 /** @param culprits nodes that have a version on which the workload has failed */
-function accuse(
+function addFailedVersions(
   context: StartContext,
   { accused, hasNewTarget }: FailedWorkload,
   culprits: readonly RolloutNode[],
-): Accused {
+): FailedVersions {
   const asked =
     hasNewTarget === true
       ? []
@@ -87,38 +89,40 @@ function accuse(
  * @param failing the nodes on which the workload fails now
  * @param wasExposed whether the last plan knew that a node has got the version
  */
-export function followAccused(
+export function followFailedVersions(
   context: StartContext,
   workload: FailedWorkload,
   failing: readonly RolloutNode[],
   wasExposed: (node: string) => boolean,
-): Accused {
+): FailedVersions {
   const exposed = context.nodes.filter(({ name }) => wasExposed(name));
   // Earlier releases stored no versions with a stop.
-  const accused = accuse(
+  const failedVersions = addFailedVersions(
     context,
     workload,
     workload.accused === undefined && failing.length === 0 ? exposed : failing,
   );
   const updated = context.nodes.filter((each) => each.isOfThisRollout === true);
-  const lastAccused = latestUpdateOf(updated.filter((each) => !hasOtherKernel(accused, each)));
-  // Each host has its own version waiting, so an accused one can come back. That update stays open,
-  // since its kubelet may report late.
-  if (accused.isLeft === true) {
-    return lastAccused > accused.until
-      ? { ...accused, until: lastAccused - 1, isLeft: undefined }
-      : accused;
+  const lastUpdateToFailedVersion = latestUpdateOf(
+    updated.filter((each) => !hasOtherKernel(failedVersions, each)),
+  );
+  // Each host has its own version waiting, so a failed version can come back. That update stays
+  // open, since its kubelet may report late.
+  if (failedVersions.isLeft === true) {
+    return lastUpdateToFailedVersion > failedVersions.until
+      ? { ...failedVersions, until: lastUpdateToFailedVersion - 1, isLeft: undefined }
+      : failedVersions;
   }
 
   // A node that gets the version only now has not been updated again.
   const until = Math.max(
-    accused.until,
+    failedVersions.until,
     latestUpdateOf(context.nodes.filter(({ name }) => !wasExposed(name))),
   );
-  const last = Math.max(until, lastAccused);
+  const last = Math.max(until, lastUpdateToFailedVersion);
   return latestUpdateOf(updated) > last
-    ? { ...accused, until: last, isLeft: true }
-    : { ...accused, until };
+    ? { ...failedVersions, until: last, isLeft: true }
+    : { ...failedVersions, until };
 }
 
 /** Whether the pool's updates now bring a version that the stop is not about. */

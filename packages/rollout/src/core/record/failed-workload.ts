@@ -1,8 +1,8 @@
 import { amount, flag, list, moment, object, text } from '@gardener-inplace/node-state/internal';
 import { oneOf, recent } from './shapes.js';
 
-/** What tells the versions on which a workload has failed from later ones. */
-export interface Accused {
+/** What distinguishes the versions on which a workload has failed from later ones. */
+export interface FailedVersions {
   /** Hashes of what the pool asked for, and of the kernels that its nodes reported. */
   readonly targets: readonly string[];
   readonly kernels: readonly string[];
@@ -52,7 +52,7 @@ export interface FailedWorkload {
   /** The notifications that have been sent since the last fix. */
   readonly notified?: readonly string[] | undefined;
   /** The versions on which it has failed. Only once it blocks the version. */
-  readonly accused?: Accused | undefined;
+  readonly accused?: FailedVersions | undefined;
   readonly goneSince?: string | undefined;
   /**
    * Hashes of the pods that have failed, and when the newest pod that ran beside them was created,

@@ -20,9 +20,9 @@ const blamed = (pool: Rollout): string | undefined =>
  * The only pod of `web` has crashed on the first node, and has just been deleted. From now on three
  * nodes could start.
  */
-function afterDeletion<Pool extends Rollout>(pool: Pool, accused?: string): Pool {
+function afterDeletion<Pool extends Rollout>(pool: Pool, failedKernel?: string): Pool {
   pool.pods = [app('web', first)];
-  pool.release(first).change(first, kernel(accused));
+  pool.release(first).change(first, kernel(failedKernel));
   land(pool, app('web', first, crashing)).after(0);
   pool.after(5);
   pool.policy = { ...pool.policy, maxUnavailable: 3, manualMaximumParallel: 3 };
@@ -34,9 +34,10 @@ function afterDeletion<Pool extends Rollout>(pool: Pool, accused?: string): Pool
 const pools = [...matrixWith(every, {}), ...matrixWith(automatic, withCanary)];
 
 describe.each(pools)('%s with %j', (kind, policy, it) => {
-  const stopped = (accused?: string): Rollout => afterDeletion(kinds[kind](policy, 4), accused);
+  const stopped = (failedKernel?: string): Rollout =>
+    afterDeletion(kinds[kind](policy, 4), failedKernel);
 
-  it('the accused version stays stopped for months', () => {
+  it('the failed version stays stopped for months', () => {
     const pool = stopped();
     pool.after(90 * day);
     expect([finishes(pool), pool.started, blamed(pool), isWarned(pool)]).toEqual([
@@ -90,7 +91,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     expect([pool.after(0), pool.after(2 * week), blamed(pool)]).toEqual([2, 2, 'apps/web']);
   });
 
-  it('going back to the accused version is no later one', () => {
+  it('a return to the failed version does not count as a later version', () => {
     const pool = stopped('6.1');
     pool.newVersion().update(first, kernel('6.2'));
     pool.formerVersion().update(first, kernel('6.1'));
@@ -120,8 +121,8 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
 describe.each([{}, withCanary])(
   'an InPlacePool without a target, with %j',
   (policy: PoolPolicy) => {
-    function aWeekLater(accused?: string): WithoutTarget {
-      const pool = afterDeletion(new WithoutTarget(policy, 4), accused);
+    function aWeekLater(failedKernel?: string): WithoutTarget {
+      const pool = afterDeletion(new WithoutTarget(policy, 4), failedKernel);
       pool.after(week);
       return pool;
     }
@@ -141,8 +142,8 @@ describe.each([{}, withCanary])(
       [undefined, undefined, true],
     ])(
       'after the host has gone from kernel %p to %p, the others follow: %p',
-      (accused, next, isLater) => {
-        const pool = aWeekLater(accused).reboot(first, next);
+      (failedKernel, next, isLater) => {
+        const pool = aWeekLater(failedKernel).reboot(first, next);
         expect([isWarned(pool), othersFollow(pool)]).toEqual([isLater, isLater]);
       },
     );
@@ -168,7 +169,7 @@ describe.each([{}, withCanary])(
       ]);
     });
 
-    it('a host that still boots the accused kernel stops the pool again, until the next kernel', () => {
+    it('a host that still boots the failed kernel stops the pool again, until the next kernel', () => {
       const pool = aWeekLater('6.1').reboot(first, '6.2');
       pool.run(12).update(second, kernel('6.1'));
       expect([finishes(pool), pool.started, blamed(pool)]).toEqual([
