@@ -97,11 +97,11 @@ describe('a controller', () => {
       'Check failed',
       'Check passes again',
     ]);
-    const exposed = await metrics.text();
-    expect(exposed).toContain(
+    const metricsText = await metrics.text();
+    expect(metricsText).toContain(
       `gardener_inplace_calls_total{pool="${namespace}/pool",kind="hook",name="chat",result="success"} 4`,
     );
-    expect(JSON.stringify([shown, exposed])).not.toMatch(new RegExp(`hidden|${endpoint.url}`));
+    expect(JSON.stringify([shown, metricsText])).not.toMatch(new RegExp(`hidden|${endpoint.url}`));
   });
 
   it("fails a check about the target until the agents' Secret names the versions", async () => {

@@ -19,7 +19,7 @@ import {
 } from './record/progress.js';
 import { isLeftOut } from './record/set-aside.js';
 import type { StartContext } from './types.js';
-import { followExposed } from './observe/exposed.js';
+import { followAffectedNodes } from './observe/affected-nodes.js';
 import { inNewRollout, storedWorkloads } from './observe/failed-workloads.js';
 import { observeHealth } from './observe/illness.js';
 import { shouldBeReady } from './observe/pods.js';
@@ -82,7 +82,7 @@ export function observe(given: StartContext): Observation {
   const context = withKeptSlots(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
-  const exposed = followExposed(given, base, [
+  const affectedNodes = followAffectedNodes(given, base, [
     ...health.stops,
     ...health.failedWorkloads.filter((each) => each.failingSince),
   ]);
@@ -91,7 +91,7 @@ export function observe(given: StartContext): Observation {
     ill: health.ill,
     harms: health.harms,
     failedWorkloads,
-    exposed,
+    exposed: affectedNodes,
   };
   const progress = followProof(given, context, observed, { ...tracking, ...health });
 

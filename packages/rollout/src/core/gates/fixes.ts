@@ -3,7 +3,7 @@ import { own } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
-import { exposedIn } from '../observe/exposed.js';
+import { createAffectedNodeTest } from '../observe/affected-nodes.js';
 import { lapsesAt, week } from '../observe/lapse.js';
 import { mayHaveFailedKernel } from '../observe/later-versions.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
@@ -19,7 +19,7 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
   if (each.isOnRequest === true) return false;
   if (mayBringLaterVersion(seen, each)) return true;
   if (ill !== undefined || stops.length === 0) return own(ill, each.name) !== undefined;
-  const isNextReboot = context.isStanding === true && exposedIn(progress)(each.name);
+  const isNextReboot = context.isStanding === true && createAffectedNodeTest(progress)(each.name);
   const isDue =
     isNextReboot ||
     stops.every(({ hasNewTarget }) => hasNewTarget) ||
@@ -44,8 +44,8 @@ export function otherHostAt({ context, progress, stops }: Observation): number {
   const { isStanding, statedVersion, nodes, setAside } = context;
   const hostsChooseVersion = isStanding === true && statedVersion === undefined;
   if (!hostsChooseVersion || stops.length === 0) return Infinity;
-  const isExposed = exposedIn(progress);
-  if (nodes.some(({ name }) => isExposed(name) && !isLeftOut(setAside, name))) return Infinity;
+  const isAffected = createAffectedNodeTest(progress);
+  if (nodes.some(({ name }) => isAffected(name) && !isLeftOut(setAside, name))) return Infinity;
   // That host may go too, and the next one waits for a week again. The pool may know only one of
   // the two times.
   const lastUpdate = Math.max(
@@ -86,7 +86,7 @@ function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
     return false;
   }
   return (
-    exposedIn(progress)(each.name) &&
+    createAffectedNodeTest(progress)(each.name) &&
     !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating')
   );
 }

@@ -76,7 +76,7 @@ const limitOf = ({ nodes }: StartContext, freeSlots: number): number =>
 export const isAsked = (node: Node): boolean => askedAt(stagingOf(node)) !== undefined;
 
 /** Whether the command that stages the operating system has run there, or may at any moment. */
-function isExposed(node: Node): boolean {
+function mayHaveStagedOs(node: Node): boolean {
   const { os } = stagingOf(node).report ?? {};
   return os === 'begun' || (os === 'wanted' && isAsked(node));
 }
@@ -96,7 +96,7 @@ export function canaryPlaces(
 ) {
   const unproven = waiting.filter(
     ({ node }) =>
-      isExposed(node) &&
+      mayHaveStagedOs(node) &&
       stagingOf(node).report?.state !== 'staged' &&
       !isUnanswered(node, context.now),
   );
@@ -107,11 +107,13 @@ export function canaryPlaces(
     return {
       left: 0,
       gate: (node: Node) =>
-        stagingOf(node).report?.os === undefined || isExposed(node) ? undefined : stop,
+        stagingOf(node).report?.os === undefined || mayHaveStagedOs(node) ? undefined : stop,
     };
   }
   const chosen =
-    missing === undefined || missing <= 0 ? [] : waiting.map(({ node }) => node).filter(isExposed);
+    missing === undefined || missing <= 0
+      ? []
+      : waiting.map(({ node }) => node).filter(mayHaveStagedOs);
   const left = (missing ?? Infinity) - chosen.length;
   const blocker =
     chosen.length === 0 || left > 0
@@ -128,7 +130,7 @@ export function canaryPlaces(
   const room = Math.max(mostFailures, 2 * limitOf(context, context.freeSlots)) - unproven.length;
   return {
     left: Math.min(left, room),
-    gate: (node: Node) => (blocker && isExposed(node) ? undefined : blocker),
+    gate: (node: Node) => (blocker && mayHaveStagedOs(node) ? undefined : blocker),
   };
 }
 
@@ -159,7 +161,7 @@ export function stageFirst(context: StartContext, turn: Turn) {
   let left = places;
   for (const track of picked) {
     const { node } = context.nodeNamed(track.name)!;
-    if (!isExposed(node)) {
+    if (!mayHaveStagedOs(node)) {
       left -= 1;
       if (left < 0) continue;
     }
@@ -192,7 +194,7 @@ function nextToStage(
       ? [node]
       : [];
   });
-  const unasked = open.filter((node) => !isExposed(node) && !names.has(nameOf(node)));
+  const unasked = open.filter((node) => !mayHaveStagedOs(node) && !names.has(nameOf(node)));
   if (unasked.length === 0) return [];
   return inOrder(unasked).slice(
     0,

@@ -8,7 +8,7 @@ import { controllerOf, isReady, nameOf, own, podName } from '../../objects/helpe
 import { inOrder } from '../../objects/read.js';
 import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
-import { exposedIn } from '../observe/exposed.js';
+import { createAffectedNodeTest } from '../observe/affected-nodes.js';
 import { isFailing } from '../observe/failed-workloads.js';
 import { crashedWithin, isActive, isTroubled, longestBackoff, symptomOf } from '../observe/pods.js';
 import { belongsToNode } from '../observe/workload-health.js';
@@ -30,9 +30,9 @@ const membersOf = ({ context }: Observation): readonly RolloutNode[] => context.
 
 /** The nodes that have the version, may have it, or will have it when they next take pods. */
 function suspectNodes(seen: Observation): readonly RolloutNode[] {
-  const isExposed = exposedIn(seen.progress);
+  const isAffected = createAffectedNodeTest(seen.progress);
   return membersOf(seen).filter((each) => {
-    if (isExposed(each.name) || own(seen.ill, each.name) !== undefined) return true;
+    if (isAffected(each.name) || own(seen.ill, each.name) !== undefined) return true;
     if (each.state === 'updating') return each.isUntouched !== true || !mayBeCalledOff(each);
     return each.state !== 'waiting' && !seen.workloadHealth.isOld(each.name);
   });

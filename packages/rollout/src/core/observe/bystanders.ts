@@ -4,7 +4,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { podName } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { shortHash } from './exposed.js';
+import { shortHash } from './affected-nodes.js';
 import { isTroubled } from './pods.js';
 import { belongsToNode, templateKey } from './workload-health.js';
 

@@ -125,7 +125,7 @@ interface Facts {
   readonly workloadHealth: WorkloadHealth;
   /** The recently updated nodes that are back in service. */
   readonly updated: readonly RolloutNode[];
-  readonly isExposed: (node: string) => boolean;
+  readonly isAffected: (node: string) => boolean;
   readonly harms: readonly Harm[];
   readonly roles: Roles;
 }
@@ -229,7 +229,7 @@ function runsOnTarget(
   const isReplaced =
     hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
   const hasVersion = (each: RolloutNode): boolean =>
-    stands === true ? facts.isExposed(each.name) : facts.workloadHealth.isNew(each);
+    stands === true ? facts.isAffected(each.name) : facts.workloadHealth.isNew(each);
   return ({ spec }: Pod): boolean => {
     const each = nodeNamed(spec?.nodeName ?? '');
     if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) {
@@ -272,9 +272,9 @@ function follow(
 function followWarning(
   context: StartContext,
   before: FailedWorkload,
-  { isExposed }: Facts,
+  { isAffected }: Facts,
 ): FailedWorkload {
-  const followed = { ...before, accused: followFailedVersions(context, before, [], isExposed) };
+  const followed = { ...before, accused: followFailedVersions(context, before, [], isAffected) };
   return hasLaterVersion(context, followed)
     ? followed
     : { ...followed, stands: true, lapsedAt: undefined };
@@ -318,7 +318,7 @@ function followFailure(
     context,
     { ...before, hasNewTarget },
     culprits,
-    facts.isExposed,
+    facts.isAffected,
   );
   const { unattendedSince = now, notified, goneSince = now } = before;
   // Any host that has been updated since may have the fix.

@@ -8,7 +8,7 @@ import { day, timeOf } from '../../objects/time.js';
 import { awaitsVersion, kernelOf, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { exposedIn } from './exposed.js';
+import { createAffectedNodeTest } from './affected-nodes.js';
 import { activeStops } from './failed-workloads.js';
 import type { KnownVersions } from './workload-health.js';
 
@@ -72,7 +72,7 @@ export function knownVersions(
   tracks: readonly Track[],
 ): KnownVersions {
   const { members = context.nodes, isStanding = false, statedVersion } = context;
-  const isExposed = exposedIn(progress);
+  const isAffected = createAffectedNodeTest(progress);
   const touched = new Set(
     tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name),
   );
@@ -107,7 +107,7 @@ export function knownVersions(
     isReady(node) &&
     !touched.has(name) &&
     own(progress.ill, name) === undefined &&
-    !isExposed(name);
+    !isAffected(name);
 
   function isOld(name: string): boolean {
     const each = byName().get(name);

@@ -5,7 +5,7 @@ import { timeOf } from '../../objects/time.js';
 import { kernelOf, type RolloutNode } from '../node.js';
 import type { FailedVersions, FailedWorkload } from '../record/failed-workload.js';
 import type { StartContext } from '../types.js';
-import { shortHash } from './exposed.js';
+import { shortHash } from './affected-nodes.js';
 
 /** This keeps the record small. The latest ones stay. */
 const maximumVersions = 20;
@@ -87,20 +87,20 @@ function addFailedVersions(
  * Brings the versions that a stop is about up to date.
  *
  * @param failing the nodes on which the workload fails now
- * @param wasExposed whether the last plan knew that a node has got the version
+ * @param wasAffected whether the last plan knew that a node has got the version
  */
 export function followFailedVersions(
   context: StartContext,
   workload: FailedWorkload,
   failing: readonly RolloutNode[],
-  wasExposed: (node: string) => boolean,
+  wasAffected: (node: string) => boolean,
 ): FailedVersions {
-  const exposed = context.nodes.filter(({ name }) => wasExposed(name));
+  const affectedNodes = context.nodes.filter(({ name }) => wasAffected(name));
   // Earlier releases stored no versions with a stop.
   const failedVersions = addFailedVersions(
     context,
     workload,
-    workload.accused === undefined && failing.length === 0 ? exposed : failing,
+    workload.accused === undefined && failing.length === 0 ? affectedNodes : failing,
   );
   const updated = context.nodes.filter((each) => each.isOfThisRollout === true);
   const lastUpdateToFailedVersion = latestUpdateOf(
@@ -117,7 +117,7 @@ export function followFailedVersions(
   // A node that gets the version only now has not been updated again.
   const until = Math.max(
     failedVersions.until,
-    latestUpdateOf(context.nodes.filter(({ name }) => !wasExposed(name))),
+    latestUpdateOf(context.nodes.filter(({ name }) => !wasAffected(name))),
   );
   const last = Math.max(until, lastUpdateToFailedVersion);
   return latestUpdateOf(updated) > last

@@ -163,7 +163,8 @@ export interface RolloutProgress {
   readonly ill?: Readonly<Record<string, string>> | undefined;
   readonly failedWorkloads?: readonly FailedWorkload[] | undefined;
   /**
-   * Hashes of the names of the nodes that have the version on which they failed, or a later one.
+   * The affected nodes, as hashes of their names: those that have the version on which the
+   * `failedWorkloads` failed, or a later one.
    */
   readonly exposed?: readonly string[] | undefined;
   /**

@@ -8,20 +8,20 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 
 /** This keeps the record small. */
-const maximumExposed = 1000;
+const maximumAffected = 1000;
 
 export const shortHash = (name: string): string => fnv32a(name).toString(36);
 
-/** Returns a function that says whether a node is one of them. */
-export function exposedIn({
+/** Returns a function that says whether a node is affected. */
+export function createAffectedNodeTest({
   exposed = [],
 }: Pick<RolloutProgress, 'exposed'>): (name: string) => boolean {
   const keys = new Set(exposed);
   return (name) => keys.size > 0 && keys.has(shortHash(name));
 }
 
-/** @param accusing the workloads that stand against the version, or are about to */
-export function followExposed(
+/** @param failedWorkloads the workloads that block the version, or are about to */
+export function followAffectedNodes(
   context: StartContext,
   { exposed = [] }: RolloutProgress,
   accusing: readonly FailedWorkload[],
@@ -37,5 +37,5 @@ export function followExposed(
       each.isOfThisRollout === true ||
       (updatedAt(each) ?? 0) >= earliest);
   const names = [...ill, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
-  return [...new Set([...exposed, ...names.map(shortHash)])].slice(0, maximumExposed).sort();
+  return [...new Set([...exposed, ...names.map(shortHash)])].slice(0, maximumAffected).sort();
 }
