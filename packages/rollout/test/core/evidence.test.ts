@@ -281,13 +281,13 @@ it('looks at a pod no more often if many budgets of its namespace lack pods', ()
       spec: { selector: { matchLabels: { app } } },
     }));
     let looks = 0;
-    const bystander = Object.defineProperty(pod('elsewhere'), 'status', {
+    const unrelatedPod = Object.defineProperty(pod('elsewhere'), 'status', {
       get: () => {
         looks += 1;
         return { phase: 'Running' };
       },
     });
-    const plan = explain({ ...pool, nodes, pods: [...pods, bystander], budgets }, {}, now);
+    const plan = explain({ ...pool, nodes, pods: [...pods, unrelatedPod], budgets }, {}, now);
     expect(plan.nodes.at(-1)?.blocker.cause).toContain('and lacks');
     return looks;
   };

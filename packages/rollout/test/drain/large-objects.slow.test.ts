@@ -167,10 +167,10 @@ it('a pod whose rules concern every other pod leaves time for the other nodes', 
   const spec: object = avoiding(
     many(20, () => ({ topologyKey: 'rack', labelSelector: {}, namespaceSelector: {} })),
   );
-  const bystanders = many(10_000, (name) =>
+  const unrelatedPods = many(10_000, (name) =>
     replica('idle', 0, '', '0', { metadata: { name, namespace: 'idle' } }),
   );
-  const pods = [...web, ...bystanders, replica('shy', 0, 'a', '0', { spec })];
+  const pods = [...web, ...unrelatedPods, replica('shy', 0, 'a', '0', { spec })];
   expect(check(pods, [budgetOf('web')])).toEqual({
     hanging: ['b'],
     unchecked: [expect.stringContaining('room for the pods of a, whose')],
@@ -182,8 +182,8 @@ it('a budget with a long selector is checked like any other', () => {
   const selector = {
     matchExpressions: [...absent, ...oneOf([...names(20_000), 'web']).matchExpressions],
   };
-  const bystanders = many(10_000, (_, index) => replica('idle', index, '', '0'));
-  expect(check([...web, ...bystanders], [budgetOf('web', selector)])).toEqual({
+  const unrelatedPods = many(10_000, (_, index) => replica('idle', index, '', '0'));
+  expect(check([...web, ...unrelatedPods], [budgetOf('web', selector)])).toEqual({
     hanging: ['a', 'b'],
     unchecked: [],
   });

@@ -217,7 +217,7 @@ it.each(['a b', 'a,b', '-a', 'a.', 'a'.repeat(64)])(
 );
 
 describe('a waiting node depends on an updated one', () => {
-  const bystanders = Array.from({ length: 100 }, (_, index): Node => ({
+  const unrelatedNodes = Array.from({ length: 100 }, (_, index): Node => ({
     metadata: { name: `other-${index}` },
   }));
 
@@ -236,7 +236,7 @@ describe('a waiting node depends on an updated one', () => {
       deployments,
       machineSets,
       machines,
-      nodes: [...nodes, ...bystanders],
+      nodes: [...nodes, ...unrelatedNodes],
       budgets: [],
     };
     await readNeededPods(

@@ -124,7 +124,7 @@ const tiedVolume = (host: string) => ({
   },
 });
 /** Reading all pods is cheaper in a small cluster. */
-const bystanders = Array.from({ length: 150 }, (_, index): Node => ({
+const unrelatedNodes = Array.from({ length: 150 }, (_, index): Node => ({
   metadata: { name: `other-${index}` },
 }));
 
@@ -295,7 +295,7 @@ export const worlds = fc
     );
     const objects = {
       ...after,
-      nodes: [...after.nodes, ...others, ...bystanders],
+      nodes: [...after.nodes, ...others, ...unrelatedNodes],
       budgets,
       volumes: given.hosts.map(tiedVolume),
     };

@@ -8,7 +8,7 @@ import { type FailedWorkload, hasLapsed, namespaceOf } from '../record/failed-wo
 import type { Harm } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { followBystanders, hasFailed, isBystander } from './bystanders.js';
+import { followUnaffectedPods, hasFailed, isUnaffectedPod } from './unaffected-pods.js';
 import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
 import { followFailedVersions, hasLaterVersion } from './later-versions.js';
 import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js';
@@ -170,7 +170,7 @@ export function followFailedWorkloads(
     const all = podsOf(workload);
     const pods = all
       .filter(runsOnTarget(context, workload, facts))
-      .filter((pod) => !isBystander(workload, pod));
+      .filter((pod) => !isUnaffectedPod(workload, pod));
     return (
       follow(
         context,
@@ -341,7 +341,7 @@ function followFailure(
     ...unattended,
     accused: failedVersions,
     goneSince: cannotClearVersion(before, evidence.all, isOld, time) ? goneSince : undefined,
-    ...(!hasNewTarget && followBystanders(before, onOtherNodes, failingPods, time)),
+    ...(!hasNewTarget && followUnaffectedPods(before, onOtherNodes, failingPods, time)),
   };
 }
 

@@ -10,7 +10,7 @@ import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
-import { isBystander } from '../observe/bystanders.js';
+import { isUnaffectedPod } from '../observe/unaffected-pods.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
@@ -202,7 +202,7 @@ function absentWorkloads(context: StartContext, { stops, updated, harms = [] }: 
   const isTrying = (pod: Pod, workload: FailedWorkload): boolean =>
     isActive(pod) &&
     isPodOf(workload, pod) &&
-    !(isBystander(workload, pod) && hasLaterVersion(context, workload));
+    !(isUnaffectedPod(workload, pod) && hasLaterVersion(context, workload));
   const isTriedOn = (node: RolloutNode, workload: FailedWorkload): boolean =>
     context.podsOn(node.name).some((pod) => isTrying(pod, workload)) &&
     !hasRecoveredThere(harms, workload, node);

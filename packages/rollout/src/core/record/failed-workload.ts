@@ -59,6 +59,10 @@ export interface FailedWorkload {
    * in milliseconds.
    */
   readonly failedPods?: readonly string[] | undefined;
+  /**
+   * When the newest unaffected pod, one that ran beside the failed pods, was created, in
+   * milliseconds.
+   */
   readonly bystandersUntil?: number | undefined;
   /**
    * Since when its stop is only a warning. The stop becomes active again if a version on which it

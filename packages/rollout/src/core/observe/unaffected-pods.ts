@@ -22,19 +22,19 @@ export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolea
  * Whether the pod was there when the workload last failed, and has not failed itself. A pod that
  * belongs to its node is never replaced.
  */
-export function isBystander(workload: FailedWorkload, pod: Pod): boolean {
+export function isUnaffectedPod(workload: FailedWorkload, pod: Pod): boolean {
   const { bystandersUntil, hasNewTarget } = workload;
   if (bystandersUntil === undefined || hasNewTarget === true || belongsToNode(pod)) return false;
   return createdAt(pod) <= bystandersUntil && !hasFailed(workload, pod);
 }
 
 /**
- * Brings up to date what `isBystander` reads.
+ * Brings up to date what `isUnaffectedPod` reads.
  *
  * @param pods the workload's pods on nodes that may have the version
  * @param failing those of them that fail now
  */
-export function followBystanders(
+export function followUnaffectedPods(
   before: FailedWorkload,
   pods: readonly Pod[],
   failing: readonly Pod[],
@@ -42,8 +42,8 @@ export function followBystanders(
 ): Pick<FailedWorkload, 'bystandersUntil' | 'failedPods'> {
   const { bystandersUntil, failedPods } = before;
   if (failing.length === 0) return { bystandersUntil, failedPods };
-  // Pods recover one after the other. But one that has been well for a while beside a failing one
-  // is a bystander again.
+  // Pods recover one after the other. But one that has been healthy for a while beside a failing
+  // one counts as unaffected again.
   const recovering = pods.filter(
     (pod) => hasFailed(before, pod) && isTroubled(pod, before.trouble, time),
   );
