@@ -131,10 +131,10 @@ describe('the series of a status', () => {
     ]);
   });
 
-  it('tells an ill node from one that is only unavailable, and leaves other pools alone', async () => {
+  it('distinguishes an unhealthy node from one that is only unavailable, and leaves other pools alone', async () => {
     const metrics = open();
     const pools = createPoolMetrics(metrics, createManualClock());
-    const ill = {
+    const unhealthy = {
       name: 'a',
       phase: 'Idle',
       state: 'done',
@@ -143,7 +143,7 @@ describe('the series of a status', () => {
     } as const;
     const down = { name: 'b', phase: 'Candidate', state: 'waiting', reason: 'NOT_READY' } as const;
     for (const pool of ['gpu', 'storage']) {
-      pools.setStatus(pool, waitingFor('PODS_NOT_STARTING', [ill, down]));
+      pools.setStatus(pool, waitingFor('PODS_NOT_STARTING', [unhealthy, down]));
     }
     pools.remove('storage');
     expect(await linesOf(metrics, 'gardener_inplace_node_reason')).toEqual([

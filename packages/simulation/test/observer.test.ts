@@ -390,10 +390,10 @@ describe('the observer', () => {
   });
 
   it('8: sees a foreign mark changed', () => {
-    const ill = node('n1', {
+    const notReady = node('n1', {
       conditions: [{ type: 'Ready', status: 'False', reason: 'KubeletNotReady' }],
     });
-    expect(broken(write('nodes', 'n1', ill), write('nodes', 'n1', node('n1')))).toEqual([8]);
+    expect(broken(write('nodes', 'n1', notReady), write('nodes', 'n1', node('n1')))).toEqual([8]);
   });
 
   it('sees a pod placed where what it needs is not declared', () => {

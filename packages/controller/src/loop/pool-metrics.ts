@@ -52,8 +52,13 @@ const labelOf = (code: Blocker['code']): string =>
 
 function sampleOf({ name, state, reason, isIll }: NodeStatus): readonly Sample[] {
   if (reason === undefined) return [];
-  const unlessIll = state === 'failed' || state === 'updating' ? state : 'unavailable';
-  return [[1, { node: name, state: isIll === true ? 'ill' : unlessIll, reason: labelOf(reason) }]];
+  const stateUnlessUnhealthy = state === 'failed' || state === 'updating' ? state : 'unavailable';
+  return [
+    [
+      1,
+      { node: name, state: isIll === true ? 'ill' : stateUnlessUnhealthy, reason: labelOf(reason) },
+    ],
+  ];
 }
 
 export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {

@@ -21,7 +21,7 @@ import { isLeftOut } from './record/set-aside.js';
 import type { StartContext } from './types.js';
 import { followAffectedNodes } from './observe/affected-nodes.js';
 import { inNewRollout, storedWorkloads } from './observe/failed-workloads.js';
-import { observeHealth } from './observe/illness.js';
+import { observeHealth } from './observe/unhealthy-nodes.js';
 import { shouldBeReady } from './observe/pods.js';
 import { provenWorkloads } from './observe/proven.js';
 import { type Tracking, trackNodes } from './observe/tracks.js';

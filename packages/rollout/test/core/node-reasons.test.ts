@@ -49,7 +49,7 @@ describe.each(Object.keys(kinds) as Kind[])('the status of %s', (kind) => {
     ]);
   });
 
-  it('names an ill node until its pods run again', () => {
+  it('names an unhealthy node until its pods run again', () => {
     const pool = afterFirst(kind, [app('web', first)], {});
     land(pool, app('web', first, crashing)).after(0);
     pool.after(5);

@@ -67,8 +67,8 @@ function describeCanaryProblem(canary: ModelNode): string | undefined {
 }
 
 /**
- * What a deletion means. A node that falls ill and disappears between two reads cannot be told from
- * a healthy one.
+ * What a deletion means. A node that becomes unhealthy and disappears between two reads cannot be
+ * told from a healthy one.
  */
 export function lossOf(
   node: ModelNode,

@@ -12,7 +12,7 @@ import {
   type World,
 } from './world.js';
 
-const minutesUntilIll = 5;
+const minutesUntilUnhealthy = 5;
 const minutesUntilProven = 120;
 
 /** The pods that the host's kernel crashes. */
@@ -21,13 +21,13 @@ const crashesOn = ({ replicas }: World, { name }: Host): readonly Replica[] =>
     ({ host, isCrashing, isBroken }) => host === name && isCrashing && isBroken !== true,
   );
 
-function isIll(world: World, host: Host): boolean {
+function isUnhealthy(world: World, host: Host): boolean {
   // Once a host asks for the next kernel it is an old node, and a failure there says nothing about
   // that kernel.
   if (host.updatedIn !== world.round) return false;
   return (
     host.isDown === true ||
-    crashesOn(world, host).some(({ since }) => world.time - since >= minutesUntilIll)
+    crashesOn(world, host).some(({ since }) => world.time - since >= minutesUntilUnhealthy)
   );
 }
 
@@ -56,8 +56,10 @@ function awaitedFrom({ configuration }: Model, world: World, first: Host): strin
 
 function judgeStart(model: Model, world: World, host: Host): World {
   const { doubt } = world;
-  const ill = world.hosts.find((each) => isIll(world, each));
-  if (ill !== undefined) return broken(world, `stop: ${host.name} starts while ${ill.name} is ill`);
+  const unhealthy = world.hosts.find((each) => isUnhealthy(world, each));
+  if (unhealthy !== undefined) {
+    return broken(world, `stop: ${host.name} starts while ${unhealthy.name} is ill`);
+  }
   if (doubt === undefined) return world;
   if (doubt.first === undefined || doubt.first === host.name) {
     return { ...world, doubt: { ...doubt, first: host.name } };
@@ -107,7 +109,9 @@ export function judgeCompletion(before: World, world: World): World {
 }
 
 export const noteHarm = (world: World): World =>
-  world.hosts.some((host) => isIll(world, host)) ? { ...world, doubt: { after: 'harm' } } : world;
+  world.hosts.some((host) => isUnhealthy(world, host))
+    ? { ...world, doubt: { after: 'harm' } }
+    : world;
 
 /** Without a canary, a round begins with one node only if none has started since the last harm. */
 export function noteRound({ configuration }: Model, world: World): World {

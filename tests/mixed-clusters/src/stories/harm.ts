@@ -24,7 +24,7 @@ export const victims = (world: World, story: Story): ModelPod[] =>
 /**
  * Whether a node that the pool has updated is down, or has a pod that has failed for long enough.
  */
-export function hasIllNode(world: World, story: Story): boolean {
+export function hasUnhealthyNode(world: World, story: Story): boolean {
   function hasFailed({ node, container, landedAt = -Infinity }: ModelPod): boolean {
     const allowed =
       container?.trouble === 'crashes' ? minutesUntilStop.crashes : minutesUntilStop.unready;

@@ -2,7 +2,13 @@
 // and never its record.
 import { noCircle } from '../world/circles.js';
 import type { ModelPod, World } from '../world/world.js';
-import { hasIllNode, hasShopRunLong, orderedNodes, minutesUntilStop, victims } from './harm.js';
+import {
+  hasUnhealthyNode,
+  hasShopRunLong,
+  orderedNodes,
+  minutesUntilStop,
+  victims,
+} from './harm.js';
 import { firstTarget } from './hosts.js';
 import type { Deeds } from './people.js';
 import { applicationFaults, isOneOf, nodeFaults, soakMinutes, type Story } from './story.js';
@@ -35,7 +41,7 @@ export class Judge {
   private failingSince: number | undefined;
   /** When the application had failed for long enough. */
   private expectedStop: Moment | undefined;
-  /** When an updated node was last ill. */
+  /** When an updated node was last unhealthy. */
   private harm: Moment | undefined;
   private isShopProven = false;
   private hasCalled = false;
@@ -131,7 +137,7 @@ export class Judge {
   private watchHarm(): void {
     const { world, story, deeds } = this;
     if (deeds.endedAt !== undefined && story.person?.ending !== 'repairs') return;
-    if (hasIllNode(world, story)) this.harm = this.now();
+    if (hasUnhealthyNode(world, story)) this.harm = this.now();
     if (this.harm === undefined) return;
     const [next, second] = this.updatesAfter(this.harm);
     if (next === undefined) return;

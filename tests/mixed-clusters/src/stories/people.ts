@@ -188,7 +188,7 @@ export class OnCall {
     if (needsHelp && blocker?.detail.includes('have a new pod of it start')) {
       this.restartOne(workload!.replace('apps/', ''));
     }
-    // A fix goes to the ill node first.
+    // A fix goes to the unhealthy node first.
     if (
       this.person.ending === 'fixes' &&
       isByHand(story) &&

@@ -112,7 +112,7 @@ export class Stops {
     );
   }
 
-  /** While the updated nodes are set aside, no ill node holds the second pool back. */
+  /** While the updated nodes are set aside, no unhealthy node holds the second pool back. */
   private setAsideForRepair(): void {
     const { hosts, takenAway } = this;
     const { world, calendar } = this.stage;

@@ -10,8 +10,8 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import { isLeftOut } from '../record/set-aside.js';
 
 /**
- * Whether the node's update would be a fix. An ill node has nothing to lose, so any update of it
- * counts. If none is left, one canary tries the pool's new target, or the next reboot of a host
+ * Whether the node's update would be a fix. An unhealthy node has nothing to lose, so any update of
+ * it counts. If none is left, one canary tries the pool's new target, or the next reboot of a host
  * that has the version, or else of another host.
  */
 export function takesFix(seen: Observation, each: RolloutNode): boolean {
@@ -77,8 +77,8 @@ function awaitsLaterVersion({ context, stops, findings }: Observation): boolean 
 }
 
 /**
- * The ill node may be held, or never ask again. So any host that has the version already may then
- * go, one at a time.
+ * The unhealthy node may be held, or never ask for an update again. So any host that has the
+ * version already may then go, one at a time.
  */
 function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
   const { context, progress, stops } = seen;
@@ -91,7 +91,7 @@ function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
   );
 }
 
-/** Only ill nodes take a fix together. */
+/** Only unhealthy nodes may take a fix at the same time. */
 export function roomForFix(seen: Observation): number {
   return (seen.stops.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen)
     ? 1

@@ -4,7 +4,7 @@ import { blocked } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
 import { isFailing } from '../observe/failed-workloads.js';
-import { illnessBlocker } from '../observe/illness.js';
+import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import type { Observation } from '../observation.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
 import { runningTrial } from '../proof/state.js';
@@ -18,13 +18,13 @@ const schedulingWait = minute;
 /** Pods start all the time, so that alone holds no node back. */
 const isTrouble = ({ stage }: Finding): boolean => stage !== 'starting';
 
-/** A node that is ill, or is going to be if its trouble lasts. */
-export function illNodes({ findings, keptSlots }: Observation): BlockerOfPolicy | undefined {
+/** A node that is unhealthy, or will be if its problem lasts. */
+export function unhealthyNodes({ findings, keptSlots }: Observation): BlockerOfPolicy | undefined {
   const found = findings.find(isTrouble);
   if (found === undefined) return undefined;
   const keptSlot = keptSlots.get(found.node.name);
   return keptSlot === undefined || found.pod !== undefined
-    ? illnessBlocker(found)
+    ? unhealthyNodeBlocker(found)
     : keptSlotBlocker(found.node.name, keptSlot);
 }
 
@@ -32,29 +32,29 @@ export function illNodes({ findings, keptSlots }: Observation): BlockerOfPolicy 
  * The same among the canaries that are back. Trouble there means that the pool's target may not be
  * a fix.
  */
-export function illCanaries({
+export function unhealthyCanaries({
   findings,
   progress: { canaries },
 }: Observation): BlockerOfPolicy | undefined {
   const isOnCanary = ({ node }: Finding): boolean =>
     node.state === 'done' && canaries.includes(node.name);
   const found = findings.find((each) => isTrouble(each) && isOnCanary(each));
-  return found && illnessBlocker(found, true);
+  return found && unhealthyNodeBlocker(found, true);
 }
 
 /**
  * A node whose trouble has lasted. Pods come and go, so nothing less makes a complete pool
  * incomplete.
  */
-export function confirmedIllness({ findings }: Observation): BlockerOfPolicy | undefined {
+export function confirmedUnhealthyNode({ findings }: Observation): BlockerOfPolicy | undefined {
   const found = findings.find(({ stage }) => stage === 'failed');
-  return found && illnessBlocker(found);
+  return found && unhealthyNodeBlocker(found);
 }
 
 /** A workload that was well before has begun to fail, for however short a time. */
 export function failingPods({ findings }: Observation): BlockerOfPolicy | undefined {
   const found = findings.find((each) => each.wasWell === true && isFailing(each));
-  return found && illnessBlocker(found);
+  return found && unhealthyNodeBlocker(found);
 }
 
 /**
@@ -86,7 +86,7 @@ export function unsettledNodes({
   const isAwaited = (each: Finding): boolean =>
     isTrouble(each) || (each.pod !== undefined && workloadHealth.isMissed(each.pod));
   const found = findings.find((each) => !keptSlots.has(each.node.name) && isAwaited(each));
-  return found && illnessBlocker(found);
+  return found && unhealthyNodeBlocker(found);
 }
 
 /** A pod that a drain has moved has no node yet. */

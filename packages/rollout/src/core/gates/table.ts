@@ -3,11 +3,11 @@ import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import { canariesUnproven, successorAlone, trialRunning, trialsSpent } from '../proof/blockers.js';
 import {
-  confirmedIllness,
+  confirmedUnhealthyNode,
   failedUnderLoad,
   failingPods,
-  illCanaries,
-  illNodes,
+  unhealthyCanaries,
+  unhealthyNodes,
   podUnplaced,
   unsettledNodes,
 } from './health.js';
@@ -61,33 +61,33 @@ const _ = false;
  * `X`: the gate holds. Users see the first blocker of a column, so failures come before planned
  * waits.
  *
- * The five rows from `illNodes` on ask about the same findings, more or less strictly, so a column
- * needs at most one of them.
+ * The five rows from `unhealthyNodes` on ask about the same findings, more or less strictly, so a
+ * column needs at most one of them.
  */
 // oxfmt-ignore
 const rows: readonly Row[] = [
   // oxlint-disable-next-line plain/comment-width -- the head of a grid cannot be wrapped
-  //                  next  fix  retrial  chosen  chosenFix  again  fixAgain    drain  retrialDrain  update    end  rest
-  [tooManyFailures,   X,    X,   X,       _,      _,         X,     X,          X,     X,            _,        _,   _],
-  [canaryFailed,      X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
-  [canaryAway,        X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [failedUnderLoad,   _,    _,   _,       _,      _,         _,     _,          X,     X,            _,        _,   _],
-  [versionStop,       X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
-  [canariesUnproven,  X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [trialsSpent,       X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [trialRunning,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [waveUpdating,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [podsNotReady,      X,    _,   X,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [illNodes,          X,    _,   X,       X,      _,         X,     _,          _,     _,            _,        _,   _],
-  [illCanaries,       _,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [failingPods,       _,    _,   _,       _,      _,         _,     _,          _,     _,            X,        _,   _],
-  [unsettledNodes,    _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [confirmedIllness,  _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        _,   X],
-  [calmingWorkload,   X,    _,   X,       X,      _,         X,     _,          _,     _,            X,        X,   _],
-  [successorAlone,    X,    X,   _,       X,      _,         _,     _,          _,     _,            _,        _,   _],
-  [podUnplaced,       _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [pauseBetweenWaves, X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [windowClosed,      X,    X,   X,       _,      _,         X,     X,          _,     _,            _,        _,   _],
+  //                       next  fix  retrial  chosen  chosenFix  again  fixAgain    drain  retrialDrain  update    end  rest
+  [tooManyFailures,        X,    X,   X,       _,      _,         X,     X,          X,     X,            _,        _,   _],
+  [canaryFailed,           X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
+  [canaryAway,             X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [failedUnderLoad,        _,    _,   _,       _,      _,         _,     _,          X,     X,            _,        _,   _],
+  [versionStop,            X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
+  [canariesUnproven,       X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [trialsSpent,            X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [trialRunning,           X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [waveUpdating,           X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [podsNotReady,           X,    _,   X,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [unhealthyNodes,         X,    _,   X,       X,      _,         X,     _,          _,     _,            _,        _,   _],
+  [unhealthyCanaries,      _,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [failingPods,            _,    _,   _,       _,      _,         _,     _,          _,     _,            X,        _,   _],
+  [unsettledNodes,         _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [confirmedUnhealthyNode, _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        _,   X],
+  [calmingWorkload,        X,    _,   X,       X,      _,         X,     _,          _,     _,            X,        X,   _],
+  [successorAlone,         X,    X,   _,       X,      _,         _,     _,          _,     _,            _,        _,   _],
+  [podUnplaced,            _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
+  [pauseBetweenWaves,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
+  [windowClosed,           X,    X,   X,       _,      _,         X,     X,          _,     _,            _,        _,   _],
 ];
 
 /** The first blocker in a column. */
@@ -103,4 +103,4 @@ export function blockerFor(purpose: Purpose, seen: Observation): BlockerOfPolicy
 
 /** Whether there is anything that a fix could end. */
 export const showsHarm = (seen: Observation): boolean =>
-  (versionStop(seen) ?? illNodes(seen) ?? calmingWorkload(seen)) !== undefined;
+  (versionStop(seen) ?? unhealthyNodes(seen) ?? calmingWorkload(seen)) !== undefined;

@@ -27,15 +27,17 @@ export function followAffectedNodes(
   accusing: readonly FailedWorkload[],
 ) {
   if (accusing.length === 0) return undefined;
-  const ill = accusing.flatMap(({ nodes }) => nodes);
+  const nodesWithFailures = accusing.flatMap(({ nodes }) => nodes);
   const updatedAt = (each: RolloutNode | undefined): number | undefined =>
     each && successTime(each.marks);
-  const earliest = Math.min(...ill.flatMap((name) => updatedAt(context.nodeNamed(name)) ?? []));
+  const earliest = Math.min(
+    ...nodesWithFailures.flatMap((name) => updatedAt(context.nodeNamed(name)) ?? []),
+  );
   const hasVersion = (each: RolloutNode): boolean =>
     each.state === 'done' &&
     (context.isStanding !== true ||
       each.isOfThisRollout === true ||
       (updatedAt(each) ?? 0) >= earliest);
-  const names = [...ill, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
+  const names = [...nodesWithFailures, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
   return [...new Set([...exposed, ...names.map(shortHash)])].slice(0, maximumAffected).sort();
 }

@@ -83,8 +83,8 @@ export function signsOfHarm(
     );
   const isCompared = ({ name }: RolloutNode): boolean =>
     rules.isCompared || canaries.includes(name);
-  // A node with a baseline is ill only after five minutes, which is time enough to boot the old
-  // kernel.
+  // A node with a baseline counts as unhealthy only after five minutes, which is time enough to
+  // boot the old kernel.
   const down = facts.updated.filter(
     (each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each),
   );

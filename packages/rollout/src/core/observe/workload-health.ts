@@ -47,7 +47,7 @@ export interface PodRegression extends Symptom {
   readonly wasWell: boolean;
 }
 
-/** What is held against a recently updated node. Only the stage `failed` is an illness. */
+/** What is wrong on a recently updated node. Only the stage `failed` makes the node unhealthy. */
 export interface Finding
   extends Partial<Omit<PodRegression, 'stage' | 'cause'>>, Pick<PodRegression, 'stage' | 'cause'> {
   readonly node: RolloutNode;

@@ -6,7 +6,7 @@ import { timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { checkBlocker, firstUnpassed } from '../calls/checks.js';
 import { failureTime, isFailing } from '../observe/failed-workloads.js';
-import { illnessBlocker } from '../observe/illness.js';
+import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
@@ -30,7 +30,7 @@ export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined 
     ({ node, pod }) =>
       canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
   );
-  if (starting !== undefined) return illnessBlocker(starting, true);
+  if (starting !== undefined) return unhealthyNodeBlocker(starting, true);
   if (isOver || areMoreDue(context, canaries) || canaries.length === 0) return undefined;
   if (soakingSince === undefined) {
     return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);

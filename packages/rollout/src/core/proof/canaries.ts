@@ -3,7 +3,7 @@
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
 import { automatic, awaitsVersion, isByPerson } from '../node.js';
-import type { Health } from '../observe/illness.js';
+import type { Health } from '../observe/unhealthy-nodes.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
 import type { FailedWorkload } from '../record/failed-workload.js';

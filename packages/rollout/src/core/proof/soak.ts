@@ -6,7 +6,7 @@ import { automatic, awaitsVersion, type RolloutNode } from '../node.js';
 import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { type Health, illnessBlocker } from '../observe/illness.js';
+import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { type Trouble, troublesOf } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { probesAfter } from '../observe/kept-slots.js';
@@ -187,8 +187,8 @@ export function unhealthyCanary(
       );
     }
     if (found === undefined || !isBack(found) || track === undefined) continue;
-    const illness = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
-    if (illness !== undefined) return illnessBlocker(illness, true);
+    const failure = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
+    if (failure !== undefined) return unhealthyNodeBlocker(failure, true);
     const failed = probesAfter(context, track).find(({ state }) => state === 'failed');
     const problem =
       found.node.spec?.unschedulable === true

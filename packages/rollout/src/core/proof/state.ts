@@ -3,7 +3,7 @@
 import type { Interval } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 import type { Roles } from '../node.js';
-import type { Health } from '../observe/illness.js';
+import type { Health } from '../observe/unhealthy-nodes.js';
 import type { Tracking } from '../observe/tracks.js';
 import { unanswered } from '../record/harm.js';
 import type { RolloutProgress } from '../record/progress.js';

@@ -17,7 +17,7 @@ import type { FailedWorkload } from '../record/failed-workload.js';
 import { type RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
-import type { Health } from '../observe/illness.js';
+import type { Health } from '../observe/unhealthy-nodes.js';
 import { drainStartOf, evictionStartOf } from '../observe/nodes.js';
 import {
   isActive,
@@ -73,8 +73,9 @@ const triedWorkloads = (
   );
 
 /**
- * What pods that have moved to an updated node hold against it. During a trial, any other illness
- * may be their doing too, and a canary that takes no pods can prove nothing.
+ * The problems of pods that have moved to an updated node. During a trial, those pods may also have
+ * caused anything else that makes such a node unhealthy, and a canary that takes no pods can prove
+ * nothing.
  */
 export function objections(
   { trial, canaries }: RolloutProgress,

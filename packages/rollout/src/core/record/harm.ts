@@ -1,8 +1,8 @@
 import { flag, moment, object, text } from '@gardener-inplace/node-state/internal';
 
 /**
- * An illness that an updated node has had. It is kept after its end, because nothing shows what
- * ended it: a person may have repaired that one host, or taken the version off it.
+ * A fault that an updated node has had. It is kept after its end, because nothing shows what ended
+ * it: a user may have repaired that one host, or taken the version off it.
  */
 export interface Harm {
   /**

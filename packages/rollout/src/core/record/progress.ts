@@ -159,7 +159,7 @@ export interface RolloutProgress {
   readonly broken?: readonly string[] | undefined;
   /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */
   readonly wasReady?: Readonly<Record<string, number>> | undefined;
-  /** Its keys are the nodes that have been seen ill. */
+  /** Its keys are the updated nodes that have been found unhealthy. */
   readonly ill?: Readonly<Record<string, string>> | undefined;
   readonly failedWorkloads?: readonly FailedWorkload[] | undefined;
   /**

@@ -97,8 +97,9 @@ export function recordedReason(
   // While nodes wait, their lines give the reason.
   const isLast =
     isJudged && starts.keptSlots.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
-  const isIll = each?.state === 'done' && starts?.blocker?.action?.node === name;
-  const proof = (isLast || isIll) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
+  const isUnhealthy = each?.state === 'done' && starts?.blocker?.action?.node === name;
+  const proof =
+    (isLast || isUnhealthy) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
   return setAsideBlocker(rollout.setAside, name) ?? refused ?? proof;
 }
 

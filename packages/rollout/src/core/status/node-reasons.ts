@@ -1,5 +1,5 @@
-// Which nodes a status gives a reason: those that are ill or unavailable. A node that only waits
-// has none, so that a large pool costs no more than a small one.
+// Which nodes a status gives a reason: those that are unhealthy or unavailable. A node that only
+// waits has none, so that a large pool costs no more than a small one.
 import type { Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { hasWayBackCordon } from '../node.js';
@@ -11,6 +11,7 @@ import type { Line } from './wait.js';
 
 interface NodeReason {
   readonly reason: Blocker['code'];
+  /** The node has been unhealthy since its update. */
   readonly isIll?: boolean;
 }
 
@@ -27,16 +28,16 @@ export function nodeReasons(
   lines: readonly Line[],
 ): ReadonlyMap<string, NodeReason> {
   const { ill } = starts?.progress ?? starts?.memory ?? {};
-  const isIll = ({ name }: Line): boolean => own(ill, name) !== undefined;
-  const others = lines.filter((line) => line.state !== 'failed' && !isIll(line));
+  const isUnhealthy = ({ name }: Line): boolean => own(ill, name) !== undefined;
+  const others = lines.filter((line) => line.state !== 'failed' && !isUnhealthy(line));
   const unavailable = [
     ...others.filter(({ state }) => state === 'updating'),
     ...others.filter(isOutOfService),
   ];
 
   const reasons = new Map<string, NodeReason>();
-  for (const line of lines.filter(isIll)) {
-    reasons.set(line.name, { reason: whyIll(rollout, starts, line), isIll: true });
+  for (const line of lines.filter(isUnhealthy)) {
+    reasons.set(line.name, { reason: whyUnhealthy(rollout, starts, line), isIll: true });
   }
   for (const line of unavailable.slice(0, mostUnavailable)) {
     reasons.set(line.name, { reason: whyUnavailable(rollout, line) });
@@ -72,8 +73,12 @@ function whyUnavailable(
     : shownCode(reason());
 }
 
-/** The pool's blocker names only one of its ill nodes. */
-function whyIll(rollout: RolloutContext, starts: Starts | undefined, line: Line): Blocker['code'] {
+/** The pool's blocker names only one of its unhealthy nodes. */
+function whyUnhealthy(
+  rollout: RolloutContext,
+  starts: Starts | undefined,
+  line: Line,
+): Blocker['code'] {
   const { name, state, member } = line;
   const blocker = starts?.blocker;
   if (state === 'updating' || member?.isReady !== true) return whyUnavailable(rollout, line);

@@ -214,8 +214,8 @@ export interface PoolWarning {
 }
 
 /**
- * Whether a rollout is left that a person could stop. An ill node stops it some minutes before the
- * pool calls a person.
+ * Whether a rollout is left that a user could stop. An unhealthy node stops it some minutes before
+ * the pool raises an alert.
  */
 export const isUnderWay = ({ state, blocker, nodes }: PoolStatus): boolean =>
   state !== 'done' &&

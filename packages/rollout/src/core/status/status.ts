@@ -47,9 +47,9 @@ export interface PoolStatus {
     /** Why it failed. */
     readonly detail?: string;
     /**
-     * The code, as people are shown it, of why it has failed, is ill or is unavailable.
-     * Absent for a node that only waits, and in a pool that is done. Of the
-     * nodes that have not failed and are not ill, at most 100 have it.
+     * The code, as users are shown it, of why it has failed, is unhealthy or is unavailable. Absent
+     * for a node that only waits, and in a pool that is done. Of the nodes that have not failed and
+     * are not unhealthy, at most 100 have it.
      */
     readonly reason?: Blocker['code'];
     /** It has been unhealthy since its update, so no other node starts. */

@@ -226,7 +226,7 @@ export function reasonContext(
   const { cluster, policy, setAside, now } = rollout;
   const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = policy;
   const isDone = nodes.every(({ state }) => state === 'done');
-  const ill = blocker?.action?.type === 'accept' ? [blocker.action.node ?? ''] : [];
+  const unhealthy = blocker?.action?.type === 'accept' ? [blocker.action.node ?? ''] : [];
   return {
     facts: lazy(() =>
       drainFacts(cluster as NodePool['cluster'], {
@@ -243,7 +243,7 @@ export function reasonContext(
     blocker,
     conducted: new Map(nodes.map((node) => [node.name, node])),
     unproven: new Set(
-      isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), ...ill] : [],
+      isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), ...unhealthy] : [],
     ),
     unwritable: unwritableNodes(rollout),
     setAside,

@@ -13,7 +13,7 @@ const longestMark = 1000;
  * `POOL:KEY=READY,…`, with the template keys of failing pods first. It outlasts the pool's record,
  * so a pool that is created again can still compare the numbers of ready pods.
  */
-export function illMark(
+export function formatUnhealthyMark(
   pool: string,
   pods: readonly Pod[],
   wasReady: PoolMemory['wasReady'],

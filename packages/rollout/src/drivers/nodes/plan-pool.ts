@@ -29,7 +29,7 @@ import { whyUnwanted } from '../../core/steps/call-off.js';
 import { giveBack } from '../../core/steps/release.js';
 import type { Selection } from '../../core/steps/select.js';
 import { conditionsOf, wasComplete } from './conditions.js';
-import { illMark } from './memory.js';
+import { formatUnhealthyMark } from './memory.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
 import { unheardSince } from './reports.js';
@@ -120,7 +120,7 @@ export function planInPlacePool(
       ? [
           ...callOffs(found),
           ...withoutEarlySteps(found, selection, decisions),
-          ...illMarks(found),
+          ...planUnhealthyMarks(found),
           ...cleanUps(found),
         ]
       : decisions;
@@ -251,7 +251,7 @@ function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress 
   );
 }
 
-function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
+function planUnhealthyMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
   const { ill, wasReady } = rollout.starts().progress ?? rollout.starts().memory ?? {};
   return decideEach(rollout.nodes, ({ name, node }) => {
     if (
@@ -264,7 +264,8 @@ function illMarks({ rollout, sharing }: PoolRollout): readonly Decision[] {
     const wanted =
       own(ill, name) === undefined
         ? undefined
-        : (annotationsOf(node)[marks.ill] ?? illMark(rollout.id!, rollout.podsOn(name), wasReady));
+        : (annotationsOf(node)[marks.ill] ??
+          formatUnhealthyMark(rollout.id!, rollout.podsOn(name), wasReady));
     const writes =
       annotationsOf(node)[marks.ill] === wanted
         ? []

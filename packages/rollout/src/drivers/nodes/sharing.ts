@@ -91,7 +91,7 @@ const uses = {
   claimed: 'is being updated by',
   granted: 'is about to be updated by',
   returning: 'is being returned to service by',
-  ill: 'has been unhealthy since its update by',
+  unhealthy: 'has been unhealthy since its update by',
   unwell: 'has not proved healthy since its update by',
   suspect: 'has a failed application in',
   canary: 'is a canary of',
@@ -150,7 +150,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     tracked.some((each) => each.name === node && each.state === 'unhealthy');
   for (const each of Object.keys(ill)) {
     const isReleased = !isOutOfService(used.get(each)) || isFailingCanary(each);
-    used.set(each, suspects.includes(each) && isReleased ? 'suspect' : 'ill');
+    used.set(each, suspects.includes(each) && isReleased ? 'suspect' : 'unhealthy');
   }
   const slots = slotsOf(record, (each) => nodes.get(each), []);
   for (const each of [...slots.keys(), ...closedNames(record?.progress, now)]) {
@@ -174,7 +174,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     used,
     policy,
     limit,
-    ill: Object.keys(ill),
+    unhealthy: Object.keys(ill),
     /** The workload whose failure stops the pool. */
     stoppedBy: stops[0]?.name,
     suspects,
@@ -200,7 +200,7 @@ type Hindrance = Blocker & { readonly behind?: readonly string[] };
 
 /** Whether a node comes back without a person. One that no pool uses is down. */
 const comesBack = (use: Use | undefined): boolean =>
-  use !== undefined && use !== 'failed' && use !== 'ill' && use !== 'suspect';
+  use !== undefined && use !== 'failed' && use !== 'unhealthy' && use !== 'suspect';
 
 const waitFor = (cause: string, isPlanned = true): Blocker =>
   isPlanned
@@ -285,7 +285,7 @@ export function sharingOf(
 
   /** Whether another pool holds the node only because it is unhealthy. It still runs pods. */
   const awaitsFixElsewhere = (name: string): boolean =>
-    holderOf(name)?.use === 'ill' && isInService(byName.get(name));
+    holderOf(name)?.use === 'unhealthy' && isInService(byName.get(name));
 
   /**
    * The limit of a pool that is complete, or may start no node, binds no other: it says how fast
@@ -371,8 +371,8 @@ export function sharingOf(
     const limits = limitsFor(among, () => true);
     // If unhealthy nodes counted against each other's fixes, they could use up a limit for good.
     const limitsOfFix = lazy(() => limitsFor(among, (name) => !awaitsFixElsewhere(name)));
-    const ill = among.flatMap((by) =>
-      by.ill.flatMap((name) =>
+    const unhealthy = among.flatMap((by) =>
+      by.unhealthy.flatMap((name) =>
         self.members.has(name) && !self.setAside.has(name) ? { name, by } : [],
       ),
     );
@@ -390,7 +390,8 @@ export function sharingOf(
       }
       // Only another update helps an unhealthy node, so no stop holds it back. If it is out of
       // service already, no limit does either.
-      const isUnhealthy = self.ill.includes(name) || ill.some((each) => each.name === name);
+      const isUnhealthy =
+        self.unhealthy.includes(name) || unhealthy.some((each) => each.name === name);
       if (isUnhealthy) {
         return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;
       }
@@ -401,9 +402,11 @@ export function sharingOf(
         (each) => each.stoppedBy !== undefined && stopsUs(each) && !each.suspects.includes(name),
       );
       if (stopped !== undefined) return waitForStop(stopped);
-      const first = ill.find((each) => !self.ill.includes(each.name) && stopsUs(each.by));
+      const first = unhealthy.find(
+        (each) => !self.unhealthy.includes(each.name) && stopsUs(each.by),
+      );
       if (first !== undefined) {
-        return waitFor(`${first.name} ${uses.ill} pool ${first.by.name}`, false);
+        return waitFor(`${first.name} ${uses.unhealthy} pool ${first.by.name}`, false);
       }
       const byLimit = firstOf(limits, name, away);
       if (byLimit !== undefined) return byLimit;

@@ -136,7 +136,7 @@ it('a budget that closed before the pool was changed again still counts as close
   });
 });
 
-it('no healthy node starts while one that is ill has to wait for its fix', () => {
+it('no healthy node starts while one that is unhealthy has to wait for its fix', () => {
   const pool = new Controlled({}, 8, 2).patchDeployments({
     spec: { strategy: { inPlaceUpdate: { maxUnavailable: 3 } } },
   });

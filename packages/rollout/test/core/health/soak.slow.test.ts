@@ -109,14 +109,14 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(soakEnd([app(backedOff(1))], before).minute).toBe(minute);
   });
 
-  it.each<[string, (pool: InstanceType<typeof Rollout>, isIll: boolean) => unknown]>([
+  it.each<[string, (pool: InstanceType<typeof Rollout>, isUnhealthy: boolean) => unknown]>([
     [
       'a crash loop',
-      (pool, isIll) => {
-        pool.pods = [app(isIll ? backedOff(1) : {})];
+      (pool, isUnhealthy) => {
+        pool.pods = [app(isUnhealthy ? backedOff(1) : {})];
       },
     ],
-    ['lost GPUs', (pool, isIll) => pool.change(first, gpus(isIll ? '0' : '8'))],
+    ['lost GPUs', (pool, isUnhealthy) => pool.change(first, gpus(isUnhealthy ? '0' : '8'))],
   ])(
     'after the soak, %s on the canary holds back new starts, and then one more node soaks',
     (__, befall) => {

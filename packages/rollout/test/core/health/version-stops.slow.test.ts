@@ -105,7 +105,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     );
   });
 
-  it('a fix goes to the ill node alone, although its pods have left', () => {
+  it('a fix goes to the unhealthy node alone, although its pods have left', () => {
     const pool = withActiveStop(kind, policy).change(first, cordon(true));
     pool.pods = [];
     pool.after(10);
@@ -117,7 +117,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     expect(later(land(pool, app('web', first)))).toBeGreaterThan(2);
   });
 
-  it('without an ill node, it goes to one canary', () => {
+  it('without an unhealthy node, it goes to one canary', () => {
     const pool = withActiveStop(kind, policy);
     pool.setAside(first, { as: 'repair' });
     pool.pods = [];
@@ -413,7 +413,7 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
   });
 });
 
-it.each(automatic)('%s: after an ill canary has gone, one node starts, and soaks', (kind) => {
+it.each(automatic)('%s: after an unhealthy canary has gone, one node starts, and soaks', (kind) => {
   const pool = kinds[kind](
     { ...withCanary, maxUnavailable: 3, window: '12:00-12:25', expectedNodeDuration: '20m' },
     5,
@@ -467,7 +467,7 @@ describe('an InPlacePool between rollouts', () => {
     expect(needOf(crashes(pool.release(second), second))?.action?.node).toBe(second);
   });
 
-  it('another host gets no reboot, and the ill one does', () => {
+  it('another host gets no reboot, and the unhealthy one does', () => {
     const pool = crashes(afterRunning(30), first);
     pool.pods = [];
     pool.updated.delete(second);

@@ -183,7 +183,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
     ]).toEqual([3, 4]);
   });
 
-  it('only an ill node takes a fix, and the others follow once it is well', () => {
+  it('only an unhealthy node takes a fix, and the others follow once it is healthy', () => {
     const pool = judged([app('web', first)], [app('web', first, crashing)]);
     pool.after(0);
     pool.policy = { ...pool.policy, maxUnavailable: 3, manualMaximumParallel: 3 };

@@ -142,7 +142,7 @@ describe('a node in several pools', () => {
     ]);
   });
 
-  it('that is ill stops its other pool, whatever the limits, until it is well', () => {
+  it('that is unhealthy stops its other pool, whatever the limits, until it is healthy', () => {
     const cluster = new Shared('abc', {
       boot: { nodes: 'a', ...limit(3) },
       os: { ...limit(3), paused: true },
@@ -290,7 +290,7 @@ describe('a node in several pools', () => {
     ]);
   });
 
-  it('still stops the pool that made it ill when only the other selects it', () => {
+  it('still stops the pool that made it unhealthy when only the other selects it', () => {
     const cluster = new Shared('abc', { os: {}, boot: {} });
     for (const name of 'abc') cluster.needs.delete(`boot/${name}`);
     cluster.answer().settle().run('a').settle().patch('a', notReady).settle(10).run('b').settle(10);

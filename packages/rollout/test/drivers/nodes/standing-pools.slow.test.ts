@@ -164,7 +164,7 @@ describe('when the next host asks after the round has ended', () => {
   }
 
   it.each([
-    ['waits for a node that fell ill within a day, however late it asks', 23, 1],
+    ['waits for a node that became unhealthy within a day, however late it asks', 23, 1],
     ['goes if the trouble began later', 25, 2],
   ])('it %s', (_, hours, started) => {
     const pool = afterRound();
@@ -230,7 +230,7 @@ it('a soaking canary that the selector drops still has to end its soak', () => {
   expect([cluster.settle(59).away(), cluster.settle(1).away()]).toEqual(['', 'b']);
 });
 
-it('a pool that is created again knows an ill node, until that is well', () => {
+it('a pool that is created again knows an unhealthy node, until it is healthy', () => {
   const ready = (status: string) => ({ status: { conditions: [{ type: 'Ready', status }] } });
   const cluster = outdated('abc', { policy: { soak: '1h' } })
     .update('a')

@@ -122,7 +122,10 @@ describe('volumes of a node that is emptied by force', () => {
     status: { volumesAttached: names.map((name) => ({ name })) },
   });
 
-  /** The node got its slot, fell ill, and its pod went by force; the volumes are still attached. */
+  /**
+   * The node got its slot, became not ready, and its pod was removed by force; the volumes are
+   * still attached.
+   */
   const forced = () => {
     const blocked = {
       outcome: 'blocked' as const,

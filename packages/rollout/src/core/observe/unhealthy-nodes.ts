@@ -1,5 +1,5 @@
-// Which of the recently updated nodes are ill. While one is, no other node starts and the rollout
-// does not end.
+// Which of the recently updated nodes are unhealthy. While one is, no other node starts and the
+// rollout does not end.
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
@@ -26,6 +26,7 @@ export interface Health {
   /** The recently updated nodes that are back in service. */
   readonly updated: readonly RolloutNode[];
   readonly findings: readonly Finding[];
+  /** Its keys are the names of the unhealthy nodes. */
   readonly ill: RolloutProgress['ill'];
   readonly failedWorkloads: readonly FailedWorkload[];
   /** The active stops: those of `failedWorkloads` that block the version. */
@@ -36,7 +37,7 @@ export interface Health {
 }
 
 /** An outage must not fill the record. */
-const maximumIll = 100;
+const maximumUnhealthy = 100;
 
 const takesFix = {
   stage: 'slow',
@@ -52,9 +53,9 @@ export function observeHealth(
   const { members = [], setAside, nodeNamed } = context;
   const { tracks, workloadHealth, roles } = tracking;
   const isAffected = createAffectedNodeTest(progress);
-  const wasIll = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
+  const wasUnhealthy = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
   const isWatched = (each: RolloutNode): boolean => {
-    if (wasIll(each) || tracks.has(each.name)) return true;
+    if (wasUnhealthy(each) || tracks.has(each.name)) return true;
     return (
       (isAffected(each.name) || isRecent(context, each)) &&
       !isLateOutage(context, progress, roles, each)
@@ -75,7 +76,7 @@ export function observeHealth(
     const isAway =
       (state === 'updating' || state === 'failed' || holdsSlot(phase)) &&
       !tracking.keptSlots.has(name);
-    if (isAway) return wasIll(node) ? [{ ...takesFix, node }] : [];
+    if (isAway) return wasUnhealthy(node) ? [{ ...takesFix, node }] : [];
     return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
   });
   const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
@@ -102,24 +103,24 @@ export function observeHealth(
         : each,
     )
     .sort((a, b) => Number(b.stage === 'failed') - Number(a.stage === 'failed'));
-  const ill = new Set([
+  const unhealthy = new Set([
     ...findings
-      .filter(({ node, stage }) => stage === 'failed' || (stage === 'slow' && wasIll(node)))
+      .filter(({ node, stage }) => stage === 'failed' || (stage === 'slow' && wasUnhealthy(node)))
       .map(({ node }) => node.name),
     ...stops
       .flatMap(({ nodes }) => nodes)
       .filter((name) => judged.some((each) => each.name === name)),
   ]);
-  const names = [...ill].sort().slice(0, maximumIll);
+  const names = [...unhealthy].sort().slice(0, maximumUnhealthy);
   const signs = signsOfHarm(context, progress, { findings, stops, failedWorkloads, updated });
   return {
     harms: followHarms(context, progress, signs, workloadHealth),
-    isHarmed: ill.size + stops.length > 0,
+    isHarmed: unhealthy.size + stops.length > 0,
     updated,
     findings,
     failedWorkloads,
     stops,
-    ill: ill.size > 0 ? Object.fromEntries(names.map((name) => [name, ''])) : undefined,
+    ill: unhealthy.size > 0 ? Object.fromEntries(names.map((name) => [name, ''])) : undefined,
   };
 }
 
@@ -144,7 +145,7 @@ function findingsOn(
   const { name, state } = each;
   const track = tracks.get(name);
   const keptSlot = keptSlots.get(name);
-  const wasIll = own(progress.ill, name) !== undefined;
+  const wasUnhealthy = own(progress.ill, name) !== undefined;
   const failed = (cause: string | undefined, subjects?: readonly string[]) =>
     cause === undefined ? [] : [{ stage: 'failed', cause, subjects } as const];
   const isCanary = progress.canaries.includes(name);
@@ -152,7 +153,9 @@ function findingsOn(
   // A node is often worse for a moment after its update, until its own pods have started.
   const worseFor = time - (timeOf(track?.since) ?? time);
   const isSettled =
-    wasIll || keptSlot?.isFailed === true || (!keptSlot?.isCheck && worseFor > startupAllowance);
+    wasUnhealthy ||
+    keptSlot?.isFailed === true ||
+    (!keptSlot?.isCheck && worseFor > startupAllowance);
   if (keptSlot?.code === 'NODE_LOST') return [];
   if (isNodeDown(context, each)) {
     return isCompared && (keptSlot === undefined || isSettled) ? failed(notReady.text) : [];
@@ -161,7 +164,7 @@ function findingsOn(
   if (
     state === 'waiting' &&
     track === undefined &&
-    !wasIll &&
+    !wasUnhealthy &&
     !isStanding &&
     progress.exposed === undefined
   ) {
@@ -172,10 +175,10 @@ function findingsOn(
     .filter(
       ({ pod, stage }) =>
         (isCompared || !belongsToNode(pod)) &&
-        (!awaitsVersion(each) || wasIll || stage === 'failed'),
+        (!awaitsVersion(each) || wasUnhealthy || stage === 'failed'),
     );
   const worse =
-    track?.state === 'waiting' && wasIll
+    track?.state === 'waiting' && wasUnhealthy
       ? worseIn(context, workloadHealth, track, each)[0]
       : undefined;
   const ofNode =
@@ -188,7 +191,7 @@ function findingsOn(
 }
 
 /** Reports the finding. A workload that blocks the version has a blocker of its own. */
-export function illnessBlocker(
+export function unhealthyNodeBlocker(
   { node: { name }, pod, stage, cause, until }: Finding,
   isCanary = false,
 ): BlockerOfPolicy {
