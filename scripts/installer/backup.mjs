@@ -24,7 +24,7 @@ export class Backup {
   #rememberFile(path) {
     const bytes = readFileSync(path);
     this.#undo.set(path, () => {
-      // A file that is unchanged may well be read-only.
+      // Skip an unchanged file, because it may be read-only.
       if (!existsSync(path) || !bytes.equals(readFileSync(path))) writeFileSync(path, bytes);
     });
   }

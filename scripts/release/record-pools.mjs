@@ -87,7 +87,8 @@ const crashOnCanary = async (world, until) => {
 };
 
 /**
- * As `crashOnCanary`, but a second pod of the application runs well on the canary, and stays there.
+ * As `crashOnCanary`, but a second pod of the application is healthy on the canary, and stays
+ * there.
  */
 const crashBesideHealthyPod = async (world, until) => {
   await until(() => isFirstUpdated(world));

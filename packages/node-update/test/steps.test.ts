@@ -98,7 +98,7 @@ describe('units', () => {
     expect(memory.files.has(`${paths.units}/theirs.service`)).toBe(true);
   });
 
-  it('that restarted well are left alone while another one fails', async () => {
+  it('that restarted successfully are left alone while another one fails', async () => {
     const failing = { name: 'failing.service', content: '[Service]', enable: true };
     const memory = createMemoryNode({
       node: plainNode,

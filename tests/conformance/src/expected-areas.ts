@@ -1,6 +1,6 @@
 /**
  * The areas that have an adapter, by case file. A folder or a file of adapters that gets lost would
- * otherwise only leave its cases out, and the run would end well.
+ * otherwise only leave its cases out, and the run would pass.
  */
 export const expectedAreas: Readonly<Record<string, readonly string[]>> = {
   'gardener-validation': names(`

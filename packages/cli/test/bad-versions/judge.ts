@@ -31,7 +31,7 @@ export interface Judge {
   ignoreNode(node: string): void;
   /**
    * For how many minutes the node's host has been down or has shown the fault. Undefined if it is
-   * well.
+   * healthy.
    */
   unhealthyFor(node: string): number | undefined;
   /** For how many minutes the node's host has run the new version. */

@@ -13,7 +13,7 @@ export interface Version {
   readonly bootsAgain?: true;
   /** After a quick reboot the agent reports success, but the kubelet never starts. */
   readonly stopsKubelet?: true;
-  /** Only the pods of the Deployment `web` show the fault, so an empty node looks well. */
+  /** Only the pods of the Deployment `web` show the fault, so an empty node looks healthy. */
   readonly needsLoad?: true;
   /** Those pods run, and fail only their readiness probe. */
   readonly isMerelyUnready?: true;

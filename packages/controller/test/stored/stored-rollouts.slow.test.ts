@@ -69,20 +69,23 @@ const turnOf = ({ release }: Scenario): number => releases.indexOf(release);
 const keepsMachines = ({ name }: Scenario): boolean => !name.startsWith('surge');
 
 describe('a rollout that an earlier release left half way', () => {
-  it.each(scenarios)('$release, $name: ends well from the states that were stored', (scenario) => {
-    const states = readStates(scenario);
-    expect(states.length).toBeGreaterThan(30);
-    for (const [index, state] of sampleOf([...states.entries()], turnOf(scenario))) {
-      const { snapshot, updatedTwice } = rehearseFrom(state, scenario);
-      expect({ index, ...ending(snapshot) }).toEqual({ index, ...goodEnding(snapshot) });
-      expect({ index, updatedTwice }).toEqual({ index, updatedTwice: [] });
-      if (keepsMachines(scenario)) {
-        expect(snapshot.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(
-          uidsOf(state, 'Machine').toSorted(),
-        );
+  it.each(scenarios)(
+    '$release, $name: finishes successfully from the states that were stored',
+    (scenario) => {
+      const states = readStates(scenario);
+      expect(states.length).toBeGreaterThan(30);
+      for (const [index, state] of sampleOf([...states.entries()], turnOf(scenario))) {
+        const { snapshot, updatedTwice } = rehearseFrom(state, scenario);
+        expect({ index, ...ending(snapshot) }).toEqual({ index, ...goodEnding(snapshot) });
+        expect({ index, updatedTwice }).toEqual({ index, updatedTwice: [] });
+        if (keepsMachines(scenario)) {
+          expect(snapshot.machines.map(({ metadata }) => metadata?.uid).toSorted()).toEqual(
+            uidsOf(state, 'Machine').toSorted(),
+          );
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 /**

@@ -19,7 +19,7 @@ const start = async (options: ProbeServerOptions = {}) => {
 };
 
 describe('probes', () => {
-  it('says ok while every check is well', async () => {
+  it('says ok while every check passes', async () => {
     const get = await start({
       healthz: { loop: () => undefined },
       readyz: { caches: async () => undefined },

@@ -92,7 +92,7 @@ export interface UnitJob extends UnitCommand {
  * reboot.
  */
 export interface OsUpdateRecord {
-  /** `running` is written before the command starts, `installed` when it ended well. */
+  /** `running` is written before the command starts, `installed` when it has succeeded. */
   readonly state: 'running' | 'installed' | 'interrupted' | 'retriable';
   /** Id of the boot in which the command ran. */
   readonly bootID: string;

@@ -94,8 +94,8 @@ async function fromPresentCertificate(context: StepContext): Promise<string | un
 }
 
 /**
- * Health comes second: a kubelet without a certificate may answer well, and ends every few minutes
- * to ask again.
+ * Health is checked second: a kubelet without a certificate may pass its health check, but exits
+ * every few minutes to request one again.
  */
 async function untilCertified(context: StepContext): Promise<StepOutcome> {
   const { ports, settings, signal } = context;

@@ -79,7 +79,7 @@ export interface UpdateState {
   readonly isPending?: boolean | undefined;
   /** An updating node that still runs the old version, so that a baseline can be taken. */
   readonly isUntouched?: boolean | undefined;
-  /** An updating or overdue node that has the new version, and only has to become well. */
+  /** An updating or overdue node that has the new version, and only has to become healthy. */
   readonly isReturning?: boolean | undefined;
   /** A node that is done shows that it had an update. */
   readonly hasSuccess?: boolean | undefined;

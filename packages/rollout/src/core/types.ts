@@ -226,8 +226,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** Every node of the pool that is not leaving. */
   readonly nodes: readonly RolloutNode[];
   /**
-   * The same with those that are leaving. A forecast leaves it out, and so takes updated nodes for
-   * well.
+   * The same, including those that are leaving. A forecast leaves it out, and so assumes that
+   * updated nodes are healthy.
    */
   readonly members?: readonly RolloutNode[] | undefined;
   /** What the previous call returned. It is read if there is no `progress`. */
@@ -300,8 +300,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** A drain can be called off. Default: false. */
   readonly canGiveBack?: boolean | undefined;
   /**
-   * The caller reports every new target, so a soak that has passed outlives canaries that were
-   * well.
+   * The caller reports every new target, so a soak that has passed stays valid after its healthy
+   * canaries are gone.
    */
   readonly isTargetKnown?: boolean | undefined;
   /** Default: a node that was healthy when it was last seen was removed on purpose. */

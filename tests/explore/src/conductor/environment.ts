@@ -75,7 +75,7 @@ const nodeEvents: readonly NodeEvent[] = [
   ],
 ];
 
-const isWellCanary = (node: ModelNode): boolean =>
+const isHealthyCanary = (node: ModelNode): boolean =>
   node.role === 'canary' && healthOf(node) === 'well';
 const recovered: Change = (_, period) => ({
   isCrashing: false,
@@ -88,7 +88,7 @@ const recovered: Change = (_, period) => ({
 const podEvents: readonly NodeEvent[] = [
   [
     'has a pod that starts to crash',
-    isWellCanary,
+    isHealthyCanary,
     { isCrashing: true, isCacheStale: true, seen: undefined },
     'pod crash',
   ],
@@ -225,7 +225,7 @@ export function* periodSteps(world: World): Iterable<Step> {
     return;
   }
   const nodes = world.nodes.map((node) =>
-    isWellCanary(node) ? changed(node, { hasSoaked: true }) : node,
+    isHealthyCanary(node) ? changed(node, { hasSoaked: true }) : node,
   );
   yield { words: '90 minutes pass', next: { ...world, nodes, period: world.period + 1 } };
 }

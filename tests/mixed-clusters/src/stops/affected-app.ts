@@ -45,7 +45,7 @@ export class AffectedApp {
   }
 
   /** Whether the pod is ready, and has not crashed for ten minutes. */
-  isWell(pod: ModelPod): boolean {
+  isStablyHealthy(pod: ModelPod): boolean {
     const { world } = this;
     const exit = pod.container?.lastExit;
     const hasJustCrashed =

@@ -53,7 +53,7 @@ export class Suspicion {
     const others = app.pods.filter(({ node }) => !app.badVersions.has(world.versionOf(node!)));
     this.hasHadOutage ||= others.some(isFailing);
     // Only a pod on an old node can show that an outage is over.
-    const isIgnored = this.hasHadOutage && !others.some((pod) => app.isWell(pod));
+    const isIgnored = this.hasHadOutage && !others.some((pod) => app.isStablyHealthy(pod));
     this.failingSince =
       victim === undefined || isIgnored ? undefined : (this.failingSince ?? world.minute);
     const isDue =

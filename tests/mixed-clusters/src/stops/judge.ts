@@ -107,7 +107,9 @@ export class StopJudge {
 
   private watchWayBack({ wayBack }: PoolStatus): void {
     const { world, app } = this.setting;
-    const atRisk = app.pods.filter((pod) => app.isWell(pod) && world.wasUpdatedByPool(pod.node!));
+    const atRisk = app.pods.filter(
+      (pod) => app.isStablyHealthy(pod) && world.wasUpdatedByPool(pod.node!),
+    );
     if (wayBack === undefined || wayBack.pods.length === 0 || atRisk.length === 0) return;
     const named = atRisk.filter((pod) => wayBack.pods.some(({ name }) => name === pod.name));
     this.hold(

@@ -154,7 +154,7 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
 
 /**
  * Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier
- * drain of the node may well be repeated.
+ * drain of the node is likely to end the same way again.
  */
 export function goesLast(
   { disruptions, policy, setbacks }: RolloutContext,

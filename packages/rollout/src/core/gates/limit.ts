@@ -284,8 +284,8 @@ export const minReadyWaits = (pool: Timed): readonly BlockerOfPolicy[] =>
     : [];
 
 /**
- * Updated nodes that take pods but still count as away: the record has not found them well yet, or
- * they wait for `minReadySeconds`.
+ * Updated nodes that take pods but still count as unavailable: the record does not show them as
+ * healthy yet, or they wait for `minReadySeconds`.
  */
 export function notBack(pool: Timed): ReadonlySet<string> {
   const tracked = pool.record?.progress?.tracked ?? [];

@@ -107,9 +107,9 @@ function repairs({ nodes, free, halt }: Queue, seen: Observation, { isCounted }:
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
     !isWorking && isReady(node) && node.spec?.unschedulable !== true;
-  const isUnwell = showsHarm(seen);
+  const isAnythingBroken = showsHarm(seen);
   const needsFix = (each: RolloutNode): boolean =>
-    isUnwell ? takesFix(seen, each) : isLeftBehind(seen, each.node);
+    isAnythingBroken ? takesFix(seen, each) : isLeftBehind(seen, each.node);
   const found = nodes.filter(
     (each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)),
   );

@@ -288,7 +288,9 @@ function followFailure(
 ): FailedWorkload {
   const { time, now } = context;
   const failing = evidence.regressions.filter(isFailing);
-  const wellSince = seemsWell(before, evidence, facts) ? (before.wellSince ?? now) : undefined;
+  const healthySince = seemsHealthy(before, evidence, facts)
+    ? (before.wellSince ?? now)
+    : undefined;
   const failedFor = failureTime(before, time);
   const blocksVersion =
     before.stands === true ||
@@ -305,7 +307,7 @@ function followFailure(
     nodes,
     seen,
     seenAt,
-    wellSince,
+    wellSince: healthySince,
     hasNewTarget: hasNewTarget || undefined,
   };
   if (!blocksVersion && failing.length === 0) return { ...common, failedFor };
@@ -349,7 +351,7 @@ function followFailure(
  * A pod that restarts where the workload failed has proved nothing. One that still fails counts,
  * even if its problem is now ignored because of an outage.
  */
-function seemsWell(
+function seemsHealthy(
   workload: FailedWorkload,
   { regressions, pods }: Evidence,
   { updated }: Facts,

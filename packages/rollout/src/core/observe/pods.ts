@@ -19,7 +19,10 @@ export const startupAllowance = 5 * minute;
 export const loadingAllowance = 30 * minute;
 /** The kubelet takes a container for recovered after this long without a crash. */
 export const longestBackoff = 10 * minute;
-/** How long a workload has to run well on a version, until it no longer speaks against it. */
+/**
+ * How long a workload has to be healthy on a version before its failures no longer count against
+ * that version.
+ */
 export const provingTime = ({ soak }: Rules): number => Math.max(120 * minute, soak);
 /**
  * One rejection may be a race between the scheduler and the kubelet. This many in a row are not.

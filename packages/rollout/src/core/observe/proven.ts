@@ -58,8 +58,8 @@ function recentUpdates(context: StartContext): readonly Update[] {
   }));
 }
 
-/** The last time at which the pod is known to have been well. */
-function lastWell(pod: Pod, time: number): number | undefined {
+/** The last time at which the pod is known to have been healthy. */
+function lastHealthyTime(pod: Pod, time: number): number | undefined {
   if (isReady(pod)) return crashedWithin(pod, longestBackoff, time) ? undefined : time;
   if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop)) {
     return undefined;
@@ -124,12 +124,12 @@ export function provenWorkloads(
       ) {
         continue;
       }
-      const wellUntil = lastWell(pod, time);
+      const healthyUntil = lastHealthyTime(pod, time);
       const landed = landedAt(pod);
       if (
-        wellUntil !== undefined &&
+        healthyUntil !== undefined &&
         landed !== undefined &&
-        wellUntil - Math.max(landed, endedAt) >= needed
+        healthyUntil - Math.max(landed, endedAt) >= needed
       ) {
         found.set(key, covers);
       }

@@ -126,16 +126,16 @@ const podEntry = (pod: Pod): string =>
 const workloadEntry = (pod: Pod, kind: Kind): string => `${templateName(pod)} ${kind}`;
 
 /**
- * The entry of a workload ends with the number of its pods that were well on old nodes meanwhile,
- * if any were.
+ * The entry of a workload ends with the number of its pods that were healthy on old nodes
+ * meanwhile, if any were.
  */
-function splitEntry(entry: string): readonly [entry: string, well: number] {
-  const [, trouble = entry, well = 0] = /^(.* (?:fails|unready)) (\d+)$/.exec(entry) ?? [];
-  return [trouble, Number(well)];
+function splitEntry(entry: string): readonly [entry: string, healthyCount: number] {
+  const [, trouble = entry, healthyCount = 0] = /^(.* (?:fails|unready)) (\d+)$/.exec(entry) ?? [];
+  return [trouble, Number(healthyCount)];
 }
 
-const joinEntry = ([entry, well]: readonly [string, number]): string =>
-  well === 0 ? entry : `${entry} ${well}`;
+const joinEntry = ([entry, healthyCount]: readonly [string, number]): string =>
+  healthyCount === 0 ? entry : `${entry} ${healthyCount}`;
 
 const kinds: readonly Kind[] = ['fails', 'unready', 'restarts'];
 
@@ -174,7 +174,9 @@ export function createWorkloadHealth(
   const factsOf = memoized((peers: readonly Pod[]) => {
     const old = peers.filter((pod) => isOld(nodeOf(pod)));
     // A crash loop shows as ready between two crashes.
-    const well = old.filter((pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time));
+    const healthyOnOldNodes = old.filter(
+      (pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time),
+    );
     const areLooping = old.every(
       (pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time),
     );
@@ -186,7 +188,7 @@ export function createWorkloadHealth(
     const hasRun = peers.some((pod) => isReady(pod) && isOnNewNode(pod));
     return {
       troubles,
-      well,
+      healthyOnOldNodes,
       hasRun,
       ready: countOf(peers, isServing),
       revisions: new Set(old.map(revisionOf)),
@@ -283,14 +285,15 @@ export function createWorkloadHealth(
   }
 
   /**
-   * Trouble of a whole workload is over once more of its pods are well on old nodes. Between two
-   * restarts, any pod is well.
+   * A problem of a whole workload is over once more of its pods are healthy on old nodes. Between
+   * two restarts, any pod looks healthy.
    */
   function failedBefore(pod: Pod, kind: Kind, track?: Track): boolean {
-    const wellThen = (trouble: Kind): number | undefined => known.get(workloadEntry(pod, trouble));
+    const healthyCountThen = (trouble: Kind): number | undefined =>
+      known.get(workloadEntry(pod, trouble));
     const isOver = (trouble: Kind): boolean =>
-      factsOf(peersOf(pod)).well.length > (wellThen(trouble) ?? Infinity);
-    if (wellThen(kind) !== undefined && (kind === 'restarts' || !isOver(kind))) return true;
+      factsOf(peersOf(pod)).healthyOnOldNodes.length > (healthyCountThen(trouble) ?? Infinity);
+    if (healthyCountThen(kind) !== undefined && (kind === 'restarts' || !isOver(kind))) return true;
     // A pod that was down with all the others had no trouble of its own.
     if (isOver('unready')) return false;
     return (
@@ -314,10 +317,10 @@ export function createWorkloadHealth(
     ) {
       return undefined;
     }
-    const { ready, well } = factsOf(peersOf(pod));
+    const { ready, healthyOnOldNodes } = factsOf(peersOf(pod));
     const before = own(wasReady, templateKey(pod));
     const workload = titleOf(namedWorkloadOf(pod));
-    if (well.length > 0 && well[0] !== pod) {
+    if (healthyOnOldNodes.length > 0 && healthyOnOldNodes[0] !== pod) {
       return `${workload} is healthy on nodes without the update`;
     }
     if (before !== undefined) {
@@ -424,9 +427,9 @@ export function createWorkloadHealth(
     const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
     for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
       if (hasWrongTag(pod)) entries.set(podEntry(pod), 0);
-      const { troubles, well } = factsOf(peersOf(pod));
+      const { troubles, healthyOnOldNodes } = factsOf(peersOf(pod));
       for (const kind of troubles) {
-        entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : well.length);
+        entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : healthyOnOldNodes.length);
       }
     }
     const newest = bounded([...entries].map(joinEntry).reverse(), maximumCharacters).toReversed();

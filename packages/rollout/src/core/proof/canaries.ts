@@ -46,7 +46,7 @@ export function followProof(
   const kept = tried.canaries.filter(serves);
   const gone = tried.canaries.filter((name) => !kept.includes(name));
   const isVoid = gone.some(
-    (name) => wasUnwell(context, name) || wasNeededForTrial(context, seen, name),
+    (name) => wasUnhealthy(context, name) || wasNeededForTrial(context, seen, name),
   );
   const progress = isVoid ? beginAgain(tried, kept, tried.restartedBy) : tried;
   if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) {
@@ -70,10 +70,10 @@ export function followProof(
 }
 
 /**
- * How the record last saw a canary. What such a one had passed before does not vouch for the
- * version.
+ * Whether the record last saw a canary with a problem. What such a canary had passed before does
+ * not prove the version.
  */
-function wasUnwell({ progress }: StartContext, name: string): boolean {
+function wasUnhealthy({ progress }: StartContext, name: string): boolean {
   const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
   const isWorse = tracked.some(
     (each) => each.name === name && each.state !== 'back' && each.state !== 'updating',
@@ -105,9 +105,9 @@ export const needsSuccessor = ({ harms, isHarmed }: Health): boolean =>
   !isHarmed && unanswered(harms).length > 0;
 
 /**
- * The successor takes the place of the canaries only once its own drain has tried them. Otherwise a
- * version that kills nodes under load would get a new canary after each death. Without canaries,
- * the successor has answered the harm when it is back and well.
+ * The next canary takes the place of the canaries only once its own drain has tried them. Otherwise
+ * a version that kills nodes under load would get a new canary after each death. Under a policy
+ * without canaries, it is enough that this node is back and healthy.
  */
 function followSuccessor(
   { rules, nodes, nodeNamed }: StartContext,

@@ -73,7 +73,7 @@ export function rolesOf(progress: RolloutProgress, rules: Rules): Roles {
   };
 }
 
-/** The soak begins once the canaries are back and well. */
+/** The soak begins once the canaries are back and healthy. */
 export const withoutSoak = (
   progress: RolloutProgress,
   canaries: readonly string[],

@@ -39,7 +39,7 @@ export interface FailedWorkload {
    */
   readonly failingSince?: string | undefined;
   readonly failedFor?: number | undefined;
-  /** Since when it runs on an updated node, and fails on none. */
+  /** Since when it has been healthy: it runs on an updated node, and fails on none. */
   readonly wellSince?: string | undefined;
   /** The stop is active: the workload blocks the version. */
   readonly stands?: boolean | undefined;

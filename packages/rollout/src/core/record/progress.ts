@@ -154,7 +154,7 @@ export interface RolloutProgress {
   readonly unseenSince?: string | undefined;
   /**
    * Workloads and pods that were broken on nodes of the old version: `namespace/name`, perhaps
-   * followed by a node, or by a kind of trouble and the number of pods that were well.
+   * followed by a node, or by a kind of problem and the number of pods that were healthy.
    */
   readonly broken?: readonly string[] | undefined;
   /** How many ready pods each workload had when an update disturbed it, by a hash of its name. */

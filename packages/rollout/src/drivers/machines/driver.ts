@@ -241,8 +241,8 @@ function removalsOf(view: PoolView): Driver['removalOf'] {
     if (member === undefined) {
       const orphan = view.orphanedNodes.find((node) => nameOf(node) === name);
       const shown = orphan && removalOfLeaving(orphan, decodeNode(orphan), uid);
-      // A scale-down leaves the pool short of nothing. A Node that outlasts its Machine comes from
-      // a lagging watch, and may only look well.
+      // After a scale-down, the pool is not short of nodes. A Node that outlasts its Machine comes
+      // from a lagging watch, and may only appear to be healthy.
       return shown !== 'unexplained' && missingNodes(view) > 0 ? 'unseen' : shown;
     }
     const { node, state, phase, deployment } = member;

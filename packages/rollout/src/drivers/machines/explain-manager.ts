@@ -140,8 +140,8 @@ function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext
 }
 
 /**
- * No clock of ours runs for such a pool, so the node's own reason has to show that its update is
- * going well.
+ * We keep no clock for such a pool, so the node's own reason has to show that its update is making
+ * normal progress.
  */
 function isOnItsWay(member: Member, context: StepContext): boolean {
   const each = context.nodeOf(member);

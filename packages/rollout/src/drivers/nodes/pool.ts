@@ -111,7 +111,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   } = { ...memory, ...record?.progress };
   const soak = stageOfSoak(record?.progress);
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
-  const unwell = new Set([
+  const unhealthy = new Set([
     ...tracks.filter(({ state }) => state === 'worse').map((each) => each.name),
     ...Object.keys(ill),
   ]);
@@ -180,10 +180,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         each.name === nameOf(node) &&
         (each.state !== 'updating' || readMarks(node).attempt !== undefined),
     );
-  const isUnwell = (node: Node): boolean =>
-    unwell.has(nameOf(node)) && !isNamesake({ tracked: tracks }, node);
+  const isUnhealthy = (node: Node): boolean =>
+    unhealthy.has(nameOf(node)) && !isNamesake({ tracked: tracks }, node);
   const isKept = (node: Node): boolean =>
-    (isUnwell(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
+    (isUnhealthy(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
   const members = [
     ...selected.filter((node) => !leftAlone.has(node)),
     ...(tracked.size > 0 ? all.filter(isKept) : []),

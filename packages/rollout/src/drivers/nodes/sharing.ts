@@ -1,6 +1,6 @@
 // Nodes that several InPlacePools select. The claim is the lock, and the pool that made it keeps
-// the node until that has proved well. Each pool reads the others' records, so that they stay
-// within each other's limits and take turns.
+// the node until the node has proved healthy. Each pool reads the others' records, so that they
+// stay within each other's limits and take turns.
 import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf, selectsNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
@@ -92,7 +92,7 @@ const uses = {
   granted: 'is about to be updated by',
   returning: 'is being returned to service by',
   unhealthy: 'has been unhealthy since its update by',
-  unwell: 'has not proved healthy since its update by',
+  unproven: 'has not proved healthy since its update by',
   suspect: 'has a failed application in',
   canary: 'is a canary of',
 } as const;
@@ -122,13 +122,13 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     failedWorkloads === undefined
       ? []
       : activeStops({ setAside: setAsideOf(pool, all) }, failedWorkloads);
-  const unwell = new Set([
+  const unhealthy = new Set([
     ...Object.keys(ill),
     ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : [])),
   ]);
   const members = new Map(
     all
-      .filter((node) => selectsNode(pool, node) || unwell.has(nameOf(node)))
+      .filter((node) => selectsNode(pool, node) || unhealthy.has(nameOf(node)))
       .map((node) => [nameOf(node), node]),
   );
   const isProving =
@@ -140,7 +140,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   // A node that waits for the next version only keeps its baseline.
   const unsettled = tracked.filter(({ state }) => state !== 'back' && state !== 'waiting');
   for (const each of unsettled) {
-    used.set(each.name, each.state === 'updating' ? 'returning' : 'unwell');
+    used.set(each.name, each.state === 'updating' ? 'returning' : 'unproven');
   }
   // A failed workload stops its pool wherever the node is, so the pool need not keep the node.
   const suspects = stops.flatMap((each) => each.nodes);

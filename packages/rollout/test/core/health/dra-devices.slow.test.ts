@@ -5,7 +5,7 @@ import { matrix } from '../../support/matrix.js';
 import { first } from './rollouts.js';
 
 const driver = 'gpu.example.com';
-const well = {};
+const healthy = {};
 const tainted = (effect: string, key = 'example.com/xid') => ({ taints: [{ key, effect }] });
 const failed = tainted('NoSchedule');
 const evicting = tainted('NoExecute');
@@ -31,16 +31,16 @@ describe.each(
   it.each([
     [
       'NoSchedule',
-      [well, well],
+      [healthy, healthy],
       [failed, failed],
       [],
       'fell from 2 to 0 (2 tainted, such as with example.com/xid:NoSchedule)',
     ],
-    ['NoExecute', [well, well], [well, evicting], [], 'fell from 2 to 1'],
-    ['the taint of another device', [failed, well], [failed, failed], [], 'fell from 1 to 0'],
+    ['NoExecute', [healthy, healthy], [healthy, evicting], [], 'fell from 2 to 1'],
+    ['the taint of another device', [failed, healthy], [failed, failed], [], 'fell from 1 to 0'],
     [
       'a taint that mayChange does not name',
-      [benchmark, well],
+      [benchmark, healthy],
       [benchmark, failed],
       ['example.com/benchmark'],
       'fell from 2 to 1',
@@ -56,18 +56,18 @@ describe.each(
   });
 
   it.each([
-    ['a taint was there before', [failed, well], [failed, well], []],
-    ['a device that was tainted is gone', [failed, well], [well], []],
-    ['the effect is None or unknown', [well, well], [tainted('None'), tainted('Later')], []],
-    ['mayChange names the taint', [well], [benchmark], ['example.com/bench*']],
-    ['mayChange names the driver', [well], [failed], [driver]],
+    ['a taint was there before', [failed, healthy], [failed, healthy], []],
+    ['a device that was tainted is gone', [failed, healthy], [healthy], []],
+    ['the effect is None or unknown', [healthy, healthy], [tainted('None'), tainted('Later')], []],
+    ['mayChange names the taint', [healthy], [benchmark], ['example.com/bench*']],
+    ['mayChange names the driver', [healthy], [failed], [driver]],
   ])('goes on if %s', (_, before, after, mayChange) => {
     expect(updated(before, after, mayChange).after(1)).toBe(2);
   });
 });
 
 it.each([
-  [[failed, well], []],
+  [[failed, healthy], []],
   [[failed], [`the devices of DRA driver ${driver} fell from 2 to 1`]],
 ])('only counts the devices %j against the baseline of an earlier release', (devices, lost) => {
   const before = { devices: {}, taints: [], conditions: {}, drivers: { [driver]: 2 } };

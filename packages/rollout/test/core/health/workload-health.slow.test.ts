@@ -46,7 +46,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
       'had 1 ready pods before the update',
     ],
     [
-      'crashes, and is well on an old node',
+      'crashes, and is healthy on an old node',
       [app('web', third)],
       [app('web', first, crashing)],
       'healthy on nodes without the update',
