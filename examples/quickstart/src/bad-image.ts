@@ -16,8 +16,8 @@ const policy = [
   'maxUnavailable: 2',
   // One node goes first, and the others only follow if it is healthy afterwards.
   'canary: 1',
-  // How long a node may be worse than before. The default is 30 minutes, since drivers can take
-  // long to load.
+  // How long a node may stay degraded after its update. The default is 30 minutes, since drivers
+  // can take long to load.
   'recoveryTimeout: 1s',
 ];
 

@@ -73,7 +73,7 @@ async function rebootInto(
   await wait(minute + 10_000);
 }
 
-describe('a host that comes back worse', () => {
+describe('a host that comes back degraded', () => {
   it('reports fewer devices, and keeps the other resources', async () => {
     await rebootInto({ facts: { allocatable: { 'nvidia.com/gpu': '0' } } });
     expect(node()?.status?.allocatable).toEqual({ memory: '64Gi', 'nvidia.com/gpu': '0' });

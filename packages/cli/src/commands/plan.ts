@@ -25,7 +25,7 @@ export async function execute(call: Call): Promise<void> {
     const { decisions, leader } = pool.plan!(call, policy, now);
     const { report, advice } = reports[index]!;
     if (leader !== undefined) writeLine(call.stderr, notes[leader](advice));
-    // A plan has no step for a node that is worse or lost. Only a person can take one.
+    // A plan has no step for a degraded or lost node. Such a node needs manual action.
     for (const { blocker, detail } of report.nodes) {
       if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST') {
         writeLine(call.stderr, `note: ${detail}`);

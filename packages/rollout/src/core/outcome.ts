@@ -3,8 +3,8 @@ import type { Blocker } from '../objects/blocker.js';
 import type { Call } from './record/calls.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 
-/** One respect in which a node is worse than its baseline. */
-export interface Difference {
+/** One thing that a node has lost compared with its baseline. */
+export interface Regression {
   /** The name by which `mayChange` would allow it. */
   readonly subject?: string;
   readonly text: string;
@@ -18,10 +18,10 @@ export interface KeptSlot {
   readonly code: 'NODE_WORSE' | 'NODE_LOST';
   /** A phrase that follows the node's name. */
   readonly cause: string;
-  /** What has got worse, by the names that `mayChange` takes. */
+  /** What has degraded, by the names that `mayChange` takes. */
   readonly subjects?: readonly string[];
   readonly isFailed: boolean;
-  /** It is back and no worse than before, but has not passed its checks. */
+  /** It is back and not degraded, but has not passed its checks. */
   readonly isCheck?: boolean;
   /** It has come back only just now, so nothing is wrong yet. */
   readonly isStarting?: boolean;

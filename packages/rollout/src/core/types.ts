@@ -310,7 +310,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly missingCount?: number | undefined;
   /**
    * When a node that disappeared during its update counts as failed, in milliseconds. Default: as
-   * for a node that is worse.
+   * for a degraded node.
    */
   readonly deadlineOf?: ((startedAt: string, missingSince: string) => number) | undefined;
   /**

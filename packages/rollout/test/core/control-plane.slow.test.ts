@@ -161,7 +161,7 @@ describe('control plane nodes with Machines', () => {
       ['node-04'],
     ],
     [
-      'one that is worse',
+      'one that is degraded',
       { progress: progress({ ...track, name: 'other', state: 'worse' }) },
       ['node-04'],
     ],

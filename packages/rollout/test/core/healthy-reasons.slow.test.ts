@@ -91,7 +91,7 @@ describe.each(matrix(Object.keys(kinds) as Kind[]))('%s', (kind, it) => {
   }
 
   it.each<PoolPolicy>([{}, { canary: 1 }])(
-    'gives a node five minutes to start before it is called worse, under %j',
+    'gives a node five minutes to start before it is reported as degraded, under %j',
     (policy) => {
       const pool = justBack(kinds[kind](policy, 2));
       expect([shownFor(pool)[0], pool.report().nodes[0]?.waitsFor]).toEqual([

@@ -38,7 +38,7 @@ describe.each(matrix(Object.keys(kinds) as readonly Kind[]))(
       expect(pool.report().isComplete).toBe(true);
     });
 
-    it('counts a node that is back but worse', () => {
+    it('counts a node that is back but degraded', () => {
       const pool = racked(kind);
       expect([pool.update(first, gpus('0')), pool.said()]).toEqual([
         2,

@@ -32,7 +32,7 @@ describe.each(Object.keys(kinds) as Kind[])('the status of %s', (kind) => {
     expect(problemOf(pool)).toMatchObject({ code: 'FAILED', node: first });
   });
 
-  it('names a node that is worse than before', () => {
+  it('names a degraded node', () => {
     const pool = kinds[kind]({}, 3);
     pool.update(first, gpus('0'));
     pool.after(120);

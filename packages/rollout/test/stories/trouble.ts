@@ -117,7 +117,7 @@ export const trouble: readonly Story[] = [
     ],
   },
   {
-    title: 'a pool is not complete while its last node is worse, unless that is accepted',
+    title: 'a pool is not complete while its last node is degraded, unless that is accepted',
     size: 1,
     steps: [
       [comesBack(first, gpus('7')), '1 → rolling: 1 NODE_WORSE'],
@@ -138,7 +138,7 @@ export const trouble: readonly Story[] = [
     steps: [[comesBack(first, gpus('0')), '1 2 3 → done']],
   },
   {
-    title: 'a fixed version reaches a worse node',
+    title: 'a fixed version reaches a degraded node',
     size: 1,
     steps: [
       [comesBack(first, gpus('7')), '1 → rolling: 1 NODE_WORSE'],
@@ -146,7 +146,7 @@ export const trouble: readonly Story[] = [
     ],
   },
   {
-    title: 'a fixed version goes to the worse node first',
+    title: 'a fixed version goes to the degraded node first',
     notFor: 'schedule',
     steps: [
       [inTurn(comesBack(first, {}), comesBack(second, gpus('0'))), '1 2 → rolling: 2 NODE_WORSE'],
@@ -166,7 +166,7 @@ export const trouble: readonly Story[] = [
     ],
   },
   {
-    title: 'a canary that gets worse soaks again',
+    title: 'a canary that becomes degraded soaks again',
     policy: { maxUnavailable: 2, canary: 1, soak: '20m' },
     notFor: 'schedule',
     steps: [

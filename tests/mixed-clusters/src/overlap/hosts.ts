@@ -52,7 +52,7 @@ export class Hosts {
     return version < this.offered.get(pool)!;
   };
 
-  /** Whether the Node itself shows that it is worse than before. */
+  /** Whether the Node itself shows that it is degraded. */
   isDegraded = (node: string): boolean =>
     this.showingFault.has(node) && this.story.fault !== 'applications crash';
 

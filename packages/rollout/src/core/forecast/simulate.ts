@@ -116,7 +116,7 @@ function nextTime(pool: SimulatedPool, decided: Starts): number {
 }
 
 /**
- * Pods and nodes that are worse than before are assumed to recover, unless their time is up. A lost
+ * Degraded pods and nodes are assumed to recover, unless their time is up. A lost
  * node does not come back, but one that has registered again starts in its slot once its gates are
  * open. `restarts` has that time.
  */

@@ -83,7 +83,7 @@ export function startsOf(rollout: RolloutContext): Starts {
   const isHalted =
     (halt !== undefined && halt.code !== 'NO_FREE_SLOT') ||
     changing !== undefined ||
-    isWorseNodeDue(rollout);
+    isDegradedNodeDue(rollout);
   const free = isHalted ? -1 : Math.min(driver.limit.free, halt === undefined ? Infinity : 0);
   const ours = automatic(candidates);
   const open = ours.filter((each) => groupOf(rollout, each).free > 0 || needsNoRoom(rollout, each));
@@ -160,10 +160,10 @@ const needsNoRoom = (rollout: RolloutContext, each: RolloutNode): boolean =>
   isCounted(rollout, each) || (!each.isAvailable && isTracked(rollout, each));
 
 /**
- * A node that the last version left worse goes first, but becomes a candidate one plan later than
- * those that were waiting.
+ * A node that the last version left degraded goes first, but becomes a candidate one plan later
+ * than those that were waiting.
  */
-const isWorseNodeDue = (pool: Pool): boolean =>
+const isDegradedNodeDue = (pool: Pool): boolean =>
   pool.nodes.some(
     (each) =>
       each.selection === 'ours' &&

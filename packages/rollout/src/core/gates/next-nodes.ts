@@ -21,7 +21,7 @@ export function nextNodes(
   const waiting = seen.context.nodes.filter(({ state }) => state === 'waiting');
   const ours = run(stages, { nodes: automatic(waiting), halt, free, ahead: [] }, seen, given);
   if (given.freeForPeople === undefined) return ours;
-  // A node that is worse or lost keeps its slot here too.
+  // A node that is degraded or lost keeps its slot here too.
   const judged = countOf(
     [...seen.keptSlots.keys()],
     (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),

@@ -67,7 +67,7 @@ export function tooManyFailures({
   return because('TOO_MANY_FAILURES', `${cause}: ${keptSlot.cause}`, keptSlot);
 }
 
-/** A canary whose update has failed, or that has been worse or lost for too long. */
+/** A canary whose update has failed, or that has been degraded or lost for too long. */
 export function canaryFailed({
   context,
   progress: { canaries },
@@ -83,7 +83,7 @@ export function canaryFailed({
   return because('CANARY_FAILED', `canary ${found.cause}`, found);
 }
 
-/** A canary that keeps its slot because it is worse or lost. */
+/** A canary that keeps its slot because it is degraded or lost. */
 export function canaryAway({
   context,
   progress: { canaries },

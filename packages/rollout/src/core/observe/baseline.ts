@@ -3,7 +3,7 @@ import { staysBecause } from '../../drain/pods.js';
 import { problemConditionsOf, removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
-import type { Difference } from '../outcome.js';
+import type { Regression } from '../outcome.js';
 import type { Baseline } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { draDevices, lostDevices } from './dra-devices.js';
@@ -182,15 +182,18 @@ function taintsOfPool({ metadata }: Node): unknown {
 const keysOf = (taints: unknown): readonly unknown[] =>
   Array.isArray(taints) ? taints.map((taint: Partial<Taint> | null) => taint?.key) : [];
 
-export const notReady: Difference = { text: 'the node is not ready' };
+export const notReady: Regression = { text: 'the node is not ready' };
 
-/** In what an updated node is worse than its baseline. Empty if it is not, or is not compared. */
-export function differences(
+/**
+ * Lists the regressions of an updated node. Empty if it has none, or is not compared with its
+ * baseline.
+ */
+export function compareWithBaseline(
   { node: before, unready }: Baseline,
   { name: nodeName, node, settings }: RolloutNode,
   pods: readonly Pod[],
   { rules: { isCompared, mayChange }, resourceSlices }: StartContext,
-): readonly Difference[] {
+): readonly Regression[] {
   if (before === undefined || !isCompared) return [];
   if (!isReady(node)) return [notReady];
   const amountOf = (name: string): string => String(own(node.status?.allocatable, name) ?? '0');

@@ -3,7 +3,7 @@
 import { readAs } from '@gardener-inplace/node-state/internal';
 import { own } from '../../objects/helpers.js';
 import { factShapes } from '../../objects/shapes.js';
-import type { Difference } from '../outcome.js';
+import type { Regression } from '../outcome.js';
 import type { Baseline } from '../record/progress.js';
 
 interface Slice {
@@ -79,7 +79,7 @@ export function lostDevices(
   slices: Slices,
   node: string,
   mayChange: MayChange,
-): readonly Difference[] {
+): readonly Regression[] {
   const now = before.drivers && draDevices(slices, node, mayChange);
   if (now === undefined) return [];
   return Object.entries(before.drivers ?? {}).flatMap(([driver, allBefore]) => {

@@ -17,7 +17,7 @@ import { isLateOutage } from './follow-node.js';
 import { followHarms, signsOfHarm } from './harms.js';
 import { isNodeDown, isRecent } from './known-versions.js';
 import { rejectionProblem, startupAllowance } from './pods.js';
-import { worseIn } from './regressions.js';
+import { findRegressions } from './regressions.js';
 import type { Tracking } from './tracks.js';
 import { belongsToNode, type Finding, type WorkloadHealth } from './workload-health.js';
 import { isPodOf } from './workload-names.js';
@@ -150,12 +150,12 @@ function findingsOn(
     cause === undefined ? [] : [{ stage: 'failed', cause, subjects } as const];
   const isCanary = progress.canaries.includes(name);
   const isCompared = rules.isCompared || isCanary;
-  // A node is often worse for a moment after its update, until its own pods have started.
-  const worseFor = time - (timeOf(track?.since) ?? time);
+  // A node is often degraded for a moment after its update, until its own pods have started.
+  const degradedFor = time - (timeOf(track?.since) ?? time);
   const isSettled =
     wasUnhealthy ||
     keptSlot?.isFailed === true ||
-    (!keptSlot?.isCheck && worseFor > startupAllowance);
+    (!keptSlot?.isCheck && degradedFor > startupAllowance);
   if (keptSlot?.code === 'NODE_LOST') return [];
   if (isNodeDown(context, each)) {
     return isCompared && (keptSlot === undefined || isSettled) ? failed(notReady.text) : [];
@@ -177,12 +177,14 @@ function findingsOn(
         (isCompared || !belongsToNode(pod)) &&
         (!awaitsVersion(each) || wasUnhealthy || stage === 'failed'),
     );
-  const worse =
+  const regression =
     track?.state === 'waiting' && wasUnhealthy
-      ? worseIn(context, workloadHealth, track, each)[0]
+      ? findRegressions(context, workloadHealth, track, each)[0]
       : undefined;
   const ofNode =
-    isSettled && keptSlot ? failed(`it ${keptSlot.cause}`, keptSlot.subjects) : failed(worse?.text);
+    isSettled && keptSlot
+      ? failed(`it ${keptSlot.cause}`, keptSlot.subjects)
+      : failed(regression?.text);
   const rejection =
     isCanary && track
       ? rejectionProblem(workloadHealth.judged(name, track), Date.parse(track.startedAt), time)

@@ -51,7 +51,7 @@ export interface PodRegression extends Symptom {
 export interface Finding
   extends Partial<Omit<PodRegression, 'stage' | 'cause'>>, Pick<PodRegression, 'stage' | 'cause'> {
   readonly node: RolloutNode;
-  /** What has got worse, if it is not a pod. */
+  /** What has degraded, if it is not a pod. */
   readonly subjects?: readonly string[] | undefined;
 }
 

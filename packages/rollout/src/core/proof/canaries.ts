@@ -75,11 +75,11 @@ export function followProof(
  */
 function wasUnhealthy({ progress }: StartContext, name: string): boolean {
   const { ill, tracked = [], failedWorkloads = [], failedTrials = 0 } = progress ?? {};
-  const isWorse = tracked.some(
+  const hasProblemState = tracked.some(
     (each) => each.name === name && each.state !== 'back' && each.state !== 'updating',
   );
   return (
-    isWorse ||
+    hasProblemState ||
     failedTrials > 0 ||
     own(ill, name) !== undefined ||
     failedWorkloads.some(({ nodes }) => nodes.includes(name))

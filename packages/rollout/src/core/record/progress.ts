@@ -50,15 +50,16 @@ interface TrackedNode<BaselineType = number> {
   readonly uid: string;
   readonly startedAt: string;
   /**
-   * How it was last seen. `worse`: updated, but worse than its baseline. `unhealthy`: back, but not
-   * ready or an unhealthy canary. `lost`: disappeared during its update. `lost-later`: disappeared
-   * afterwards. `waiting`: had a version that the pool has left, and needs another update.
+   * How it was last seen. `worse`: updated, but degraded compared with its baseline. `unhealthy`:
+   * back, but not ready or an unhealthy canary. `lost`: disappeared during its update.
+   * `lost-later`: disappeared afterwards. `waiting`: had a version that the pool has left, and
+   * needs another update.
    */
   readonly state: (typeof trackStates)[number];
-  /** Since when it has been worse or lost. */
+  /** Since when it has been degraded or lost. */
   readonly since?: string | undefined;
   readonly hasFailed?: boolean | undefined;
-  /** It has failed by a check, and is otherwise no worse than before. */
+  /** It has failed by a check, and is otherwise not degraded. */
   readonly hasFailedCheck?: boolean | undefined;
   /** Kept here, because it still matters when the node is lost. */
   readonly isControlPlane?: boolean | undefined;

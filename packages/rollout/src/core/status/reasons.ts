@@ -125,7 +125,7 @@ export const failureReason = (
 
 /**
  * Why the pool starts no node, as the reason of one that waits. It is not the waiting node that is
- * worse or lost.
+ * degraded or lost.
  */
 export const waitReason = (blocker: Blocker): Blocker =>
   blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST'

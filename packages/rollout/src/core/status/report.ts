@@ -286,7 +286,7 @@ export function lastingSilence(
 }
 
 /**
- * A node that is closed holds a slot. One that is worse or lost counts as down, unless it does
+ * A node that is closed holds a slot. One that is degraded or lost counts as down, unless it does
  * already.
  */
 export function budgetWith(

@@ -41,7 +41,7 @@ export interface PoolStatus {
   /** Includes nodes that were lost. One that is set aside unfinished is `waiting`. */
   readonly nodes: readonly {
     readonly name: string;
-    /** `Failed` also if the node is overdue, or has been worse or lost for too long. */
+    /** `Failed` also if the node is overdue, or has been degraded or lost for too long. */
     readonly phase: Phase;
     readonly state: 'waiting' | 'updating' | 'failed' | 'done';
     /** Why it failed. */

@@ -225,7 +225,7 @@ function noFreeSlot(
   if (away.length < limit) return undefined;
   const isDown = ({ state, detail }: ConductorNode): boolean =>
     (state === 'waiting' || state === 'done') && detail !== undefined;
-  // A retry does not help a node that is lost or worse than before.
+  // A retry does not help a node that is lost or degraded.
   const holders = away
     .filter((node) => !isDown(node))
     .map(({ name, state, detail = state, blocker }) => ({

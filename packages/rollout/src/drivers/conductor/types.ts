@@ -97,9 +97,7 @@ export type BlockerOfConductor = Blocker<
 export interface ConductorNode {
   readonly name: string;
   readonly zone: string | undefined;
-  /**
-   * `returning`: updated, but not yet taking pods, or worse than before. `done`: needs no update.
-   */
+  /** `returning`: updated, but not yet taking pods, or degraded. `done`: needs no update. */
   readonly state:
     | 'waiting'
     | 'selected'

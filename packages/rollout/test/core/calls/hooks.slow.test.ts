@@ -86,8 +86,8 @@ describe.each(planners)('under %s', (_, Rollout) => {
 
   it.each<[string, (pool: AnyRollout) => unknown, readonly string[]]>([
     ['fails', (pool) => pool.fail(first).after(0), ['failed']],
-    ['is worse for a while', (pool) => pool.update(first, gpus('0')), []],
-    ['stays worse', (pool) => [pool.update(first, gpus('0')), pool.after(30)], ['failed']],
+    ['is degraded for a while', (pool) => pool.update(first, gpus('0')), []],
+    ['stays degraded', (pool) => [pool.update(first, gpus('0')), pool.after(30)], ['failed']],
     [
       'recovers late',
       (pool) => [
@@ -178,7 +178,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(pool.calls().map(({ name }) => name)).toEqual(['ceph', 'noout']);
   });
 
-  it('a node that failed for being worse gets its hooks when it recovers, although its check waits for them', () => {
+  it('a node that failed for being degraded gets its hooks when it recovers, although its check waits for them', () => {
     const { pool, caller } = start({ maxUnavailable: 2, checks, recoveryTimeout: '5m' });
     caller.respond = ({ kind }) =>
       kind === 'hook' || caller.hooks.includes('noout updated node-01 0');

@@ -123,7 +123,7 @@ function optimistic({ view, starts }: StepContext): PoolSnapshot {
   const { snapshot, members, record, holder } = view;
   const hasFailed = (name = ''): boolean =>
     record?.progress !== undefined && starts().keptSlots.get(name)?.isFailed === true;
-  // Without a baseline, a node that is worse than before recovers.
+  // Without a baseline, a degraded node recovers.
   const tracked = record?.progress?.tracked?.map((track) =>
     hasFailed(track.name) ? track : { ...track, baseline: undefined },
   );

@@ -57,7 +57,7 @@ describe('an InPlacePool', () => {
     expect(pool.said()).not.toContain('gone for good');
   });
 
-  it('stays stopped if a node that is worse registers again outside the pool between two plans', () => {
+  it('stays stopped if a degraded node registers again outside the pool between two plans', () => {
     const pool = new InPlace({}, 2);
     pool.update(first, gpus('0'));
     moveTo(pool.removeNode(first).register(first), 'none').after(1);
@@ -68,7 +68,7 @@ describe('an InPlacePool', () => {
     expect(pool.report().isComplete).toBe(true);
   });
 
-  it('accepts a node that is worse, although it no longer selects it', () => {
+  it('accepts a degraded node, although it no longer selects it', () => {
     const pool = new InPlace({}, 2);
     pool.update(first, gpus('0'));
     pool.after(600);

@@ -44,7 +44,7 @@ interface Change {
   readonly podsAfter?: readonly Pod[];
 }
 
-const worse: readonly [difference: string, name: string, Change][] = [
+const regressions: readonly [difference: string, name: string, Change][] = [
   ['allocatable nvidia.com/gpu fell from 8 to 7', 'nvidia.com/gpu', { after: gpus('7') }],
   ['allocatable nvidia.com/gpu fell from 8 to 0', 'nvidia.com/*', { after: gpus(null) }],
   [
@@ -150,7 +150,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     return pool;
   }
 
-  it.each(worse)(
+  it.each(regressions)(
     'a node keeps its slot if %s, unless the policy lets %s change',
     (difference, name, change) => {
       const pool = updated(change);
@@ -168,7 +168,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     [{}, 30],
     [{ recoveryTimeout: '2h' }, 120],
   ])(
-    'under %j a worse node fails after %i minutes, is left alone, and counts again once it recovers',
+    'under %j a degraded node fails after %i minutes, is left alone, and counts again once it recovers',
     (policy, minutes) => {
       const pool = updated({ after: gpus('0') }, { ...policy, replaceUnhealthy: true });
       const before = pool.node(first);
@@ -210,7 +210,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     ['0', 2],
     ['8', 3],
   ])(
-    'a newer version goes to the worse node first, and with %s GPUs %i updates have started',
+    'a newer version goes to the degraded node first, and with %s GPUs %i updates have started',
     (amount, started) => {
       const pool = new Rollout().change(first, {
         metadata: { annotations: { 'inplace.gardener.cloud/hold': '{}' } },
@@ -241,7 +241,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
   });
 });
 
-it('a worse node counts against the limit of its own MachineDeployment', () => {
+it('a degraded node counts against the limit of its own MachineDeployment', () => {
   const pool = new Controlled({}, 4, 2);
   expect(pool.update(first, gpus('0'))).toBe(2);
   pool.succeed(second).after(1);
@@ -251,7 +251,7 @@ it('a worse node counts against the limit of its own MachineDeployment', () => {
 it.each([
   [0, []],
   [30, ['node-01', 'node-02', 'node-03', 'node-04']],
-])('a forecast %i minutes after a node came back worse leaves out %j', (minutes, left) => {
+])('a forecast %i minutes after a node came back degraded leaves out %j', (minutes, left) => {
   const conducted = new Conducted();
   const controlled = new Controlled();
   for (const pool of [conducted, controlled]) pool.update(first, gpus('0'));

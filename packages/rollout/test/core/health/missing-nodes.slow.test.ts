@@ -22,11 +22,11 @@ const losses: readonly [string, (pool: Pool) => unknown][] = [
   ['it is replaced during the update', (pool) => pool.remove(first)],
   ['it is replaced after it failed', (pool) => pool.fail(first).after(1) && pool.remove(first)],
   [
-    'it is replaced while it is worse',
+    'it is replaced while it is degraded',
     (pool) => pool.update(first, gpus('0')) && pool.remove(first),
   ],
   [
-    'it is scaled down while it is worse',
+    'it is scaled down while it is degraded',
     (pool) => pool.update(first, gpus('0')) && pool.scaleDown(first),
   ],
 ];
@@ -163,7 +163,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     ]);
   });
 
-  it('a worse node can be accepted as it is, for this update only', () => {
+  it('a degraded node can be accepted as it is, for this update only', () => {
     const pool = new Rollout({}, 1);
     pool.update(first, gpus('7'));
     pool.setAside(first, { as: 'accepted' });
@@ -178,7 +178,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     ]);
   });
 
-  it('a worse node is compared again when its repair is declared over', () => {
+  it('a degraded node is compared again when its repair is declared over', () => {
     const pool = new Rollout({}, 2);
     pool.update(first, gpus('0'));
     pool.setAside(first, { as: 'repair' });

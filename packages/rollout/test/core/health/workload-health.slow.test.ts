@@ -194,7 +194,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
     expect([pool.after(0), pool.after(1)]).toEqual([2, 5]);
   });
 
-  it('an update that loses DRA devices leaves the node worse, where slices can be read', () => {
+  it('an update that loses DRA devices leaves the node degraded, where slices can be read', () => {
     const slice = (generation: number, count: number) => ({
       spec: {
         nodeName: first,

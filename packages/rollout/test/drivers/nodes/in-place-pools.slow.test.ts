@@ -156,7 +156,7 @@ describe('a bad update', () => {
     ).toEqual(['a', 'bc']);
   });
 
-  it('stops at a canary that is worse than before', () => {
+  it('stops at a degraded canary', () => {
     const cluster = outdated('abc', { policy: { maxUnavailable: 3, canary: 1 } }).update(
       'a',
       gpus(7),

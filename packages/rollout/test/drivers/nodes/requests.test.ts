@@ -244,7 +244,7 @@ describe('during a round', () => {
     expect([cluster.away(), cluster.report('cd', 'outdated').settle().away()]).toEqual(['b', 'bc']);
   });
 
-  it('a node that is worse still halts the pool', () => {
+  it('a degraded node still stops the pool', () => {
     const cluster = resting({})
       .patch('a', gpus(8))
       .report('ab', 'outdated')

@@ -55,7 +55,7 @@ describe.each<[string, (cluster: Cluster) => Cluster]>([
   });
 });
 
-it('a node that is worse stays so through a typo in the selector', () => {
+it('a degraded node stays degraded through a typo in the selector', () => {
   const cluster = new Cluster('abc')
     .patch('a', gpus(8))
     .report('abc', 'outdated')
@@ -202,7 +202,7 @@ describe('an edit during the soak', () => {
     expect([cluster.finish(), cluster.settle(60).finish()]).toEqual([['b'], ['c']]);
   });
 
-  it('still sees a canary that gets worse', () => {
+  it('still sees a canary that becomes degraded', () => {
     const cluster = edited().report('bc', 'outdated').report('a', 'up-to-date').settle(1);
     expect(cluster.patch('a', gpus(0)).settle(120).away()).toBe('');
   });
