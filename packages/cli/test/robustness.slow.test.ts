@@ -89,7 +89,7 @@ describe('whatever a file holds', () => {
     );
   });
 
-  it('no word on the command line does harm', async () => {
+  it('no word on the command line causes an unexpected error', async () => {
     await fc.assert(
       fc.asyncProperty(
         fc.array(

@@ -289,7 +289,7 @@ it.each<[string, () => unknown]>([
       }),
   ],
   ['NODE_LOST', () => cluster.store.remove(resources.nodes, { name: 'a' })],
-])('reports %s as a failure once its time is up, and not before', async (code, harm) => {
+])('reports %s as a failure once its time is up, and not before', async (code, causeFault) => {
   let ahead = 0;
   const rollout = start({
     policy: { canary: 1, soak: '1h' },
@@ -299,7 +299,7 @@ it.each<[string, () => unknown]>([
   const warnings = () =>
     rollout.events.filter(({ type }) => type === 'Warning').map(({ reason }) => reason);
   await until(() => rollout.plan?.nodes[0]?.isUpdated === true);
-  harm();
+  causeFault();
   await until(() => blocker()?.until !== undefined);
   expect(warnings()).toEqual([]);
   ahead = 24 * 3_600_000;

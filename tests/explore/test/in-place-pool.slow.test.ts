@@ -21,7 +21,7 @@ const withPolicy =
 const ignoresCrashes = withPolicy({ mayChange: ['apps/shop'] });
 
 /** Ignores the application's crashes as soon as it has recovered. */
-const missesHarm: Edit = (snapshot) =>
+const forgetsFaults: Edit = (snapshot) =>
   JSON.stringify(snapshot.pods).includes('CrashLoopBackOff') ? snapshot : ignoresCrashes(snapshot);
 
 it('finishes both rounds after a bad kernel and a downgrade, and breaks nothing', () => {
@@ -39,7 +39,7 @@ it.each([
   ['new round: n2 starts before n1 has soaked', withPolicy({ soak: '1m' }), {}],
   ['new round: n2 starts before n1 has passed its trial', ignoresCrashes, { badKernel: 2 }],
   ['stop: n2 starts while n1 is ill', ignoresCrashes, { badKernel: 1, replicas: 'DaemonSet' }],
-  ['harm: n3 starts before n2 is back', missesHarm, { badKernel: 1 }],
+  ['harm: n3 starts before n2 is back', forgetsFaults, { badKernel: 1 }],
   [
     'complete: the round ends while n1 is unhealthy',
     ignoresCrashes,

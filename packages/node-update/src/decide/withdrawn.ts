@@ -1,4 +1,4 @@
-// An update can take long, so both engines look at the Node again before a step that harms pods.
+// An update can take long, so both engines look at the Node again before a step that disrupts pods.
 // They see only its present state: an uncordon goes unnoticed if the controller has cordoned the
 // node again by then.
 import type { Node } from '@gardener-inplace/api';

@@ -162,7 +162,7 @@ function afterAnswer(
 }
 
 /**
- * What the Node shows of `prepare`, and in how many milliseconds it is to run. It may harm a node,
+ * What the Node shows of `prepare`, and in how many milliseconds it is to run. It may break a node,
  * so it waits for the rollout's request.
  */
 function stagingFor(

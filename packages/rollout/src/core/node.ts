@@ -9,7 +9,7 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { type Refusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
-import { type Harm, isAboutAll } from './record/harm.js';
+import { type PastFault, isAboutAll } from './record/past-fault.js';
 
 /**
  * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and
@@ -167,20 +167,24 @@ export interface Setback extends Refusal {
 }
 
 /**
- * The harm after which the node's update may have been undone. An update before the harm was
- * answered may have brought the same again.
+ * The past faults after which the node's update may have been undone. A later update rules that out
+ * only if a new canary has been updated since the fault: before that, it may have brought the same
+ * fault again.
  */
-export const harmsSince = (harms: readonly Harm[], { marks }: RolloutNode): readonly Harm[] =>
+export const faultsSinceUpdate = (
+  faults: readonly PastFault[],
+  { marks }: RolloutNode,
+): readonly PastFault[] =>
   wasUpdatedOnRequest(marks)
-    ? harms
-    : harms.filter(
+    ? faults
+    : faults.filter(
         ({ isAnswered, seenAt }) =>
           isAnswered !== true || Date.parse(seenAt) >= (successTime(marks) ?? 0),
       );
 
-/** Whether the node itself has shown such harm, so that it vouches for nothing. */
-export const hasShownHarm = (harms: readonly Harm[], each: RolloutNode): boolean =>
-  harmsSince(harms, each).some((harm) => harm.node === each.name || isAboutAll(harm));
+/** Whether the node itself has had such a fault, so that its health proves nothing. */
+export const hasHadFault = (faults: readonly PastFault[], each: RolloutNode): boolean =>
+  faultsSinceUpdate(faults, each).some((fault) => fault.node === each.name || isAboutAll(fault));
 
 /** The parts that nodes play in the canaries' proof. */
 export interface Roles {

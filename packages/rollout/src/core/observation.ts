@@ -5,7 +5,7 @@ import { nameOf } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
 import { timeOf, timestamp } from '../objects/time.js';
 import { awaitsVersion, nodeInState, type RolloutNode } from './node.js';
-import { harmsInNewRollout } from './observe/harms.js';
+import { faultsInNewRollout } from './observe/past-faults.js';
 import { knownVersions } from './observe/known-versions.js';
 import { followProof } from './proof/canaries.js';
 import { type ProofFacts, rolesOf } from './proof/state.js';
@@ -71,7 +71,7 @@ export function observe(given: StartContext): Observation {
     netDurations,
     expected: rules.expected,
     failedWorkloads: isNew ? inNewRollout(given, failed) : failed,
-    harms: isNew ? harmsInNewRollout(given, stored) : stored.harms,
+    harms: isNew ? faultsInNewRollout(given, stored) : stored.harms,
     unproven: undefined,
   };
   const roles = rolesOf(carried, rules);

@@ -74,7 +74,7 @@ export interface WindowWarning {
 /** What holds for the drains that are under way. */
 export interface DrainOrders {
   /** Why they are called off. */
-  readonly harm?: string | undefined;
+  readonly cancelReason?: string | undefined;
   /** Why a drained node waits: a workload has begun to fail on an updated node. */
   readonly doubt?: Blocker | undefined;
   /** The nodes that go on all the same, because their update may be the fix. */

@@ -109,7 +109,7 @@ const cases: readonly Case[] = [
     blocked: { WAVE_UPDATING: ['next', 'fix', 'retrial'] },
   },
   {
-    when: 'a node goes alone after harm',
+    when: 'a node is updated alone after a fault',
     nodes: [updated, member('b', 'updating'), waiting],
     progress: { harms: [{ node: 'a', seenAt: since }], successor: 'b' },
     blocked: { WAVE_UPDATING: ['next', 'fix', 'chosen'] },

@@ -8,7 +8,7 @@ const text = kubeconfigOf('https://127.0.0.1:6443', 'authority', {
   key: 'key',
 });
 
-it('uses the cluster of a kubeconfig, and harms it never', async () => {
+it('uses the cluster of a kubeconfig, and never disrupts it', async () => {
   const cluster = clusterOf('config', text);
   expect({ url: cluster.url, kubeconfig: cluster.kubeconfig(), isOurs: cluster.isOurs }).toEqual({
     url: 'https://127.0.0.1:6443',

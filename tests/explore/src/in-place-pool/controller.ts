@@ -4,7 +4,7 @@ import type { Decision } from '@gardener-inplace/state-machine';
 import { isCheck, preconditionOf } from '../store/perform.js';
 import { withoutStall } from '../store/stall.js';
 import { evict, patchNode, podsOf, timestampOf } from './cluster.js';
-import { judgeCompletion, judgeStatus, judgeWrite, noteHarm } from './invariants.js';
+import { judgeCompletion, judgeStatus, judgeWrite, noteFault } from './invariants.js';
 import { hostNamed, type Model, type World } from './world.js';
 
 const maximumPlans = 30;
@@ -67,7 +67,7 @@ export const isUnchanged = (before: World, after: World): boolean =>
 
 /** Plans and writes until nothing changes. */
 export function reconcile(model: Model, start: World): World {
-  let world = noteHarm(start);
+  let world = noteFault(start);
   for (let count = 0; count < maximumPlans; count += 1) {
     const next = planOnce(model, world);
     if (next.problem !== undefined || isUnchanged(world, next)) return judgeStatus(next);

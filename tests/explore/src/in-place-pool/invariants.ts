@@ -98,22 +98,25 @@ export function judgeStatus(world: World): World {
 }
 
 export function judgeCompletion(before: World, world: World): World {
-  const harmed = world.hosts.find(
+  const unhealthy = world.hosts.find(
     (host) =>
       host.updatedIn === world.round && (host.isDown === true || crashesOn(world, host).length > 0),
   );
   const hasEnded = isComplete(world) && !isComplete(before);
-  return hasEnded && harmed !== undefined
-    ? broken(world, `complete: the round ends while ${harmed.name} is unhealthy`)
+  return hasEnded && unhealthy !== undefined
+    ? broken(world, `complete: the round ends while ${unhealthy.name} is unhealthy`)
     : world;
 }
 
-export const noteHarm = (world: World): World =>
+export const noteFault = (world: World): World =>
   world.hosts.some((host) => isUnhealthy(world, host))
     ? { ...world, doubt: { after: 'harm' } }
     : world;
 
-/** Without a canary, a round begins with one node only if none has started since the last harm. */
+/**
+ * Without a canary, a round begins with one node only if none has started since a host was last
+ * unhealthy.
+ */
 export function noteRound({ configuration }: Model, world: World): World {
   if (configuration.hasCanary) return { ...world, doubt: { after: 'new round' } };
   return world.doubt?.first === undefined ? world : { ...world, doubt: undefined };

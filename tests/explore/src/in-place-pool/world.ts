@@ -76,7 +76,10 @@ export interface World {
 }
 
 export const rounds = 2;
-/** Longer than the five minutes after which a failure counts, so that harm can fall into a soak. */
+/**
+ * Longer than the five minutes after which a failure counts, so that a host can become unhealthy
+ * during a soak.
+ */
 export const soakMinutes = 7;
 
 export const hostNamed = ({ hosts }: World, name: string): Host =>

@@ -1,6 +1,6 @@
 // When a stop has to be active, and which updates it allows. This follows the page on health, and
 // reads only pods and hosts.
-import { minutesUntilStop } from '../stories/harm.js';
+import { minutesUntilStop } from '../stories/version-effects.js';
 import { hour, week } from '../world/calendar.js';
 import type { ModelPod, World } from '../world/world.js';
 import type { AffectedApp } from './affected-app.js';

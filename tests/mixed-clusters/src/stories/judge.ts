@@ -8,7 +8,7 @@ import {
   orderedNodes,
   minutesUntilStop,
   victims,
-} from './harm.js';
+} from './version-effects.js';
 import { firstTarget } from './hosts.js';
 import type { Deeds } from './people.js';
 import { applicationFaults, isOneOf, nodeFaults, soakMinutes, type Story } from './story.js';
@@ -42,7 +42,7 @@ export class Judge {
   /** When the application had failed for long enough. */
   private expectedStop: Moment | undefined;
   /** When an updated node was last unhealthy. */
-  private harm: Moment | undefined;
+  private lastFault: Moment | undefined;
   private isShopProven = false;
   private hasCalled = false;
   private hasRunOnFix = false;
@@ -69,7 +69,7 @@ export class Judge {
     }
     this.hasVersionRun ||= this.world.names.some(this.world.isUpdated);
     if (!this.hasVersionRun) this.holdSilence(told);
-    this.watchHarm();
+    this.watchAfterFault();
     if (this.deeds.endedAt !== undefined) return this.watchFix();
     this.watchCanary();
     this.watchExpectedStop();
@@ -132,14 +132,15 @@ export class Judge {
   }
 
   /**
-   * After harm, earlier canaries vouch for nothing. An acceptance or a new version ends that doubt.
+   * After a fault, earlier canaries no longer prove that the version is good. This ends with an
+   * acceptance or a new version.
    */
-  private watchHarm(): void {
+  private watchAfterFault(): void {
     const { world, story, deeds } = this;
     if (deeds.endedAt !== undefined && story.person?.ending !== 'repairs') return;
-    if (hasUnhealthyNode(world, story)) this.harm = this.now();
-    if (this.harm === undefined) return;
-    const [next, second] = this.updatesAfter(this.harm);
+    if (hasUnhealthyNode(world, story)) this.lastFault = this.now();
+    if (this.lastFault === undefined) return;
+    const [next, second] = this.updatesAfter(this.lastFault);
     if (next === undefined) return;
     const aloneUntil = next.minute + story.reboot + (story.hasCanary ? soakMinutes : 0);
     const promise = story.hasCanary

@@ -7,7 +7,7 @@ import { reportKernel } from '../world/actors.js';
 import { Calendar, day, hour, week } from '../world/calendar.js';
 import { World } from '../world/world.js';
 import { Chronicle, type Outcome, outcomeOf } from './chronicle.js';
-import { orderedNodes } from './harm.js';
+import { orderedNodes } from './version-effects.js';
 import { firstTarget } from './hosts.js';
 import { runPods, usualTrouble } from './kubelets.js';
 import { OnCall } from './people.js';

@@ -110,7 +110,7 @@ export class World {
    * really run an older one.
    */
   readonly spared = new Set<string>();
-  /** The version no longer harms any host. */
+  /** The version no longer causes a fault on any host. */
   isFaultRepaired = false;
   /** Nodes that came after the rollout began. */
   readonly joined = new Set<string>();

@@ -8,14 +8,20 @@ import { takesFix } from './fixes.js';
 
 export function drainOrdersOf(seen: Observation): DrainOrders {
   const { context, progress } = seen;
-  const harm = blockerFor('drain', seen)?.cause;
+  const cancelReason = blockerFor('drain', seen)?.cause;
   const doubt = blockerFor('update', seen);
-  const isAtRisk = (harm ?? doubt ?? seen.ill) !== undefined;
+  const isAtRisk = (cancelReason ?? doubt ?? seen.ill) !== undefined;
   const fixes = isAtRisk
     ? context.nodes.filter((each) => each.state === 'updating' && takesFix(seen, each))
     : [];
   const goesOn =
     runningTrial(progress) !== undefined && blockerFor('retrialDrain', seen) === undefined;
   const retrial = goesOn ? retrialNode(progress) : undefined;
-  return { harm, doubt, trial: trialRunning(seen), fixes: fixes.map(({ name }) => name), retrial };
+  return {
+    cancelReason,
+    doubt,
+    trial: trialRunning(seen),
+    fixes: fixes.map(({ name }) => name),
+    retrial,
+  };
 }

@@ -223,7 +223,7 @@ export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker
 }
 
 /**
- * An update may have stopped the kubelet. The next one can repair that, and harms no pod if the
+ * An update may have stopped the kubelet. The next one can repair that, and disrupts no pod if the
  * node is empty.
  */
 export function silenceBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {

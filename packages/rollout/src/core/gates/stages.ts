@@ -7,7 +7,7 @@ import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import { isCanaryNext, missingCanaries, needsSuccessor } from '../proof/canaries.js';
-import { dueRetrial, dueTrial, movesHarmedPods } from '../proof/trial.js';
+import { dueRetrial, dueTrial, movesPodsThatFailed } from '../proof/trial.js';
 import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -31,7 +31,7 @@ import {
   tracksIn,
 } from './queue.js';
 import { canaryPlaces, stageFirst } from './staging.js';
-import { blockerFor, showsHarm } from './table.js';
+import { blockerFor, hasSomethingToFix } from './table.js';
 import { missesWindow, windowTurns } from './window.js';
 
 /** @param given the pool as the driver sees it, without kept slots */
@@ -107,7 +107,7 @@ function repairs({ nodes, free, halt }: Queue, seen: Observation, { isCounted }:
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
     !isWorking && isReady(node) && node.spec?.unschedulable !== true;
-  const isAnythingBroken = showsHarm(seen);
+  const isAnythingBroken = hasSomethingToFix(seen);
   const needsFix = (each: RolloutNode): boolean =>
     isAnythingBroken ? takesFix(seen, each) : isLeftBehind(seen, each.node);
   const found = nodes.filter(
@@ -136,8 +136,8 @@ function chosen(queue: Queue, seen: Observation) {
   const forOthers = blockerFor('chosen', seen);
   const gate: NodeGate = (node) =>
     takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? forFix : forOthers;
-  const afterHarm = needsSuccessor(seen) ? 1 - queue.ahead.length : Infinity;
-  return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen), afterHarm) };
+  const roomAfterFault = needsSuccessor(seen) ? 1 - queue.ahead.length : Infinity;
+  return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen), roomAfterFault) };
 }
 
 /**
@@ -151,7 +151,7 @@ function retrial({ nodes, free, room }: Queue, seen: Observation) {
   return found.length === 0 ? {} : { only: found, room: 1, isRetrial: true };
 }
 
-/** A node that an earlier update has harmed does not wait for a better canary. */
+/** A node that an earlier update has left with a problem does not wait for a better canary. */
 function canary(queue: Queue, seen: Observation, { notYetCanary, nodeNamed }: StartContext) {
   if (
     notYetCanary === undefined ||
@@ -172,7 +172,7 @@ function trial(queue: Queue, seen: Observation) {
   const telling = isTrial === undefined ? [] : eligible(queue).filter(({ name }) => isTrial(name));
   const best = telling.filter(
     ({ name, node }) =>
-      movesHarmedPods(seen.context, seen, name) && !seen.context.isBlocked?.(node),
+      movesPodsThatFailed(seen.context, seen, name) && !seen.context.isBlocked?.(node),
   );
   const loaded = new Set((best.length > 0 ? best : telling).map(({ node }) => node));
   return loaded.size === 0 ? {} : { room: 1, loaded };

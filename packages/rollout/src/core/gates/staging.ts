@@ -20,7 +20,7 @@ export interface StagingFacts {
   readonly checksum?: string | undefined;
 }
 
-/** Staging may harm a node that is in service, for example by filling its disk. */
+/** Staging may damage a node that is in service, for example by filling its disk. */
 const mostFailures = 3;
 
 /** Why a node must not be drained until its agent reports again. Other nodes go first. */
@@ -82,11 +82,11 @@ function mayHaveStagedOs(node: Node): boolean {
 }
 
 /**
- * Staging the operating system may harm a node, so a node that was asked to is a canary from then
- * on, even if it fails or cannot be drained. Only a person frees its place, by holding it or
- * setting it aside.
+ * Staging the operating system may damage a node, so a node that was asked to stage it is a canary
+ * from then on, even if it fails or cannot be drained. Only a user frees its place, by holding it
+ * or setting it aside.
  *
- * @param waiting the waiting nodes that no person keeps back
+ * @param waiting the waiting nodes that no user keeps back
  * @param missing how many canaries have yet to start; undefined after the soak
  */
 export function canaryPlaces(

@@ -10,7 +10,7 @@ import { hasSoaked, runningTrial } from '../proof/state.js';
 import { dueTrial } from '../proof/trial.js';
 import { workloadsOf } from '../observe/workloads.js';
 import { hasLapsed } from '../record/failed-workload.js';
-import { unanswered } from '../record/harm.js';
+import { unanswered } from '../record/past-fault.js';
 import {
   noProgress,
   packTracks,
@@ -182,12 +182,12 @@ function lastingMemory(
     isOpen || seen.stops.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
   if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
   // The other hosts may ask for the same version days later.
-  const harms = unanswered(memory.harms);
+  const openFaults = unanswered(memory.harms);
   const lapsed = failedWorkloads?.filter(hasLapsed) ?? [];
-  if (harms.length + lapsed.length === 0) return undefined;
+  if (openFaults.length + lapsed.length === 0) return undefined;
   return {
     ...(lapsed.length > 0 && { failedWorkloads: lapsed }),
-    ...(harms.length > 0 && { harms }),
+    ...(openFaults.length > 0 && { harms: openFaults }),
   };
 }
 
@@ -209,12 +209,12 @@ function judgedNodes(
     runningTrial(progress) !== undefined ||
     failedWorkloads.some(({ stands, wellSince }) => stands && wellSince);
   const tried = isTrying ? updated.slice(0, 10) : [];
-  // A canary that was replaced after its harm is the most likely node to fail again.
-  const harmed = [...new Set(harms.flatMap(({ node }) => node ?? []))].slice(0, 10);
+  // A canary that was replaced after its fault is the most likely node to fail again.
+  const nodesWithFaults = [...new Set(harms.flatMap(({ node }) => node ?? []))].slice(0, 10);
   const names = [
     ...[...tracked, ...running, ...tried].map(({ name }) => name),
     ...canaries,
-    ...harmed,
+    ...nodesWithFaults,
     ...(policy.waitForPods === true ? lastWave : []),
   ];
   return [...new Set([...names, ...hooks.map(({ node }) => node)])].filter(

@@ -26,7 +26,7 @@ import { calmingWorkload, versionStop } from './version-stop.js';
 export const purposes = [
   // May a node start?
   'next', // The next node in line.
-  'fix', // A node whose update may end the harm, so it does not wait for that harm to end.
+  'fix', // A node whose update may fix the problem, so it does not wait for the problem to end.
   'retrial', // A node that is drained to try a workload, and is not updated.
   'chosen', // A node that a person has selected. The person has chosen the time too.
   'chosenFix', // The same, as a fix.
@@ -102,5 +102,5 @@ export function blockerFor(purpose: Purpose, seen: Observation): BlockerOfPolicy
 }
 
 /** Whether there is anything that a fix could end. */
-export const showsHarm = (seen: Observation): boolean =>
+export const hasSomethingToFix = (seen: Observation): boolean =>
   (versionStop(seen) ?? unhealthyNodes(seen) ?? calmingWorkload(seen)) !== undefined;

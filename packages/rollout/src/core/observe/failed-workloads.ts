@@ -3,9 +3,9 @@
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
-import { harmsSince, hasWayBackCordon, type Roles, type RolloutNode } from '../node.js';
+import { faultsSinceUpdate, hasWayBackCordon, type Roles, type RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed, namespaceOf } from '../record/failed-workload.js';
-import type { Harm } from '../record/harm.js';
+import type { PastFault } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { followUnaffectedPods, hasFailed, isUnaffectedPod } from './unaffected-pods.js';
@@ -126,7 +126,8 @@ interface Facts {
   /** The recently updated nodes that are back in service. */
   readonly updated: readonly RolloutNode[];
   readonly isAffected: (node: string) => boolean;
-  readonly harms: readonly Harm[];
+  /** The past faults of updated nodes. */
+  readonly harms: readonly PastFault[];
   readonly roles: Roles;
 }
 
@@ -206,12 +207,14 @@ function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload)
  * longer have the version.
  */
 export const hasRecoveredThere = (
-  harms: readonly Harm[],
+  faults: readonly PastFault[],
   { name, nodes }: FailedWorkload,
   each: RolloutNode,
 ): boolean =>
   !nodes.includes(each.name) &&
-  harmsSince(harms, each).some(({ node, subject }) => node === each.name && subject === name);
+  faultsSinceUpdate(faults, each).some(
+    ({ node, subject }) => node === each.name && subject === name,
+  );
 
 /**
  * Returns a function that says whether a pod is on a node with the pool's target. In a standing

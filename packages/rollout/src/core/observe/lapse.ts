@@ -4,7 +4,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { countOf } from '../../objects/helpers.js';
 import { day, timeOf } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { type Harm, unanswered } from '../record/harm.js';
+import { type PastFault, unanswered } from '../record/past-fault.js';
 import type { StartContext } from '../types.js';
 import { isTroubled } from './pods.js';
 import { templateKey } from './workload-health.js';
@@ -54,11 +54,11 @@ export const lapsed = (workload: FailedWorkload, now: string): FailedWorkload =>
 export function isWarningOver(
   { time, progress, nodes }: StartContext,
   workload: FailedWorkload,
-  harms: readonly Harm[],
+  faults: readonly PastFault[],
 ): boolean {
   if (time < (timeOf(workload.lapsedAt) ?? Infinity) + week || progress !== undefined) return false;
   return (
     nodes.every(({ state }) => state === 'done') &&
-    !unanswered(harms).some(({ subject }) => subject === workload.name)
+    !unanswered(faults).some(({ subject }) => subject === workload.name)
   );
 }

@@ -5,8 +5,8 @@ import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady, own } from '../../objects/helpers.js';
 import { landedAt } from '../../objects/pod-status.js';
 import { timeOf } from '../../objects/time.js';
-import { harmsSince, hasShownHarm, kernelOf, type RolloutNode } from '../node.js';
-import { unanswered } from '../record/harm.js';
+import { faultsSinceUpdate, hasHadFault, kernelOf, type RolloutNode } from '../node.js';
+import { unanswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { activeStops } from './failed-workloads.js';
@@ -102,25 +102,25 @@ export function provenWorkloads(
       .map(({ witness }) => witness),
   );
   const needed = provingTime(rules);
-  // A node that is set aside is not watched, so its harm would not show.
+  // A node that is set aside is not watched, so its faults would not show.
   const vouches = (each: RolloutNode): boolean =>
     !soaking.includes(each.name) &&
     !setAside?.has(each.name) &&
     own(ill, each.name) === undefined &&
-    !hasShownHarm(harms, each);
+    !hasHadFault(harms, each);
   const hasNewVersion = updates.some(({ node }) => !wasUpdatedOnRequest(node.marks));
   for (const { node, endedAt, covers } of updates) {
     // A node that was updated on request may not have the version of the others.
     if (wasUpdatedOnRequest(node.marks) && hasNewVersion) continue;
     if (time - endedAt < needed || !vouches(node)) continue;
     // A person who takes the version off one host may do so on all that had it then.
-    const harmed = harmsSince(harms, node).map(({ subject }) => subject);
+    const faultSubjects = faultsSinceUpdate(harms, node).map(({ subject }) => subject);
     for (const pod of podsOn(node.name).filter(shouldBeReady)) {
       const key = templateKey(pod);
       if (
         (found.get(key) ?? 0) >= covers ||
         failing.has(key) ||
-        harmed.includes(namedWorkloadOf(pod).name)
+        faultSubjects.includes(namedWorkloadOf(pod).name)
       ) {
         continue;
       }

@@ -14,7 +14,7 @@ import { notReady } from './baseline.js';
 import { createAffectedNodeTest } from './affected-nodes.js';
 import { followFailedWorkloads, activeStops } from './failed-workloads.js';
 import { isLateOutage } from './follow-node.js';
-import { followHarms, signsOfHarm } from './harms.js';
+import { followPastFaults, findCurrentFaults } from './past-faults.js';
 import { isNodeDown, isRecent } from './known-versions.js';
 import { rejectionProblem, startupAllowance } from './pods.js';
 import { findRegressions } from './regressions.js';
@@ -31,9 +31,10 @@ export interface Health {
   readonly failedWorkloads: readonly FailedWorkload[];
   /** The active stops: those of `failedWorkloads` that block the version. */
   readonly stops: readonly FailedWorkload[];
+  /** The past faults of updated nodes. */
   readonly harms: RolloutProgress['harms'];
   /** A node is unhealthy or a workload blocks the version, so only a fix may start. */
-  readonly isHarmed: boolean;
+  readonly allowsOnlyFixes: boolean;
 }
 
 /** An outage must not fill the record. */
@@ -112,10 +113,10 @@ export function observeHealth(
       .filter((name) => judged.some((each) => each.name === name)),
   ]);
   const names = [...unhealthy].sort().slice(0, maximumUnhealthy);
-  const signs = signsOfHarm(context, progress, { findings, stops, failedWorkloads, updated });
+  const signs = findCurrentFaults(context, progress, { findings, stops, failedWorkloads, updated });
   return {
-    harms: followHarms(context, progress, signs, workloadHealth),
-    isHarmed: unhealthy.size + stops.length > 0,
+    harms: followPastFaults(context, progress, signs, workloadHealth),
+    allowsOnlyFixes: unhealthy.size + stops.length > 0,
     updated,
     findings,
     failedWorkloads,
@@ -160,7 +161,7 @@ function findingsOn(
   if (isNodeDown(context, each)) {
     return isCompared && (keptSlot === undefined || isSettled) ? failed(notReady.text) : [];
   }
-  // Without a memory of the last rollout, nothing tells its harm from older trouble.
+  // Without a memory of the last rollout, its faults cannot be distinguished from older problems.
   if (
     state === 'waiting' &&
     track === undefined &&

@@ -17,7 +17,7 @@ import {
 } from '../../objects/helpers.js';
 import { isRejected } from '../../objects/pod-status.js';
 import { day } from '../../objects/time.js';
-import { hasShownHarm, type RolloutNode } from '../node.js';
+import { hasHadFault, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { bounded } from './baseline.js';
@@ -239,7 +239,7 @@ export function createWorkloadHealth(
       each.isOfThisRollout === true || (!isOfThisRollout && successTime(each.marks) !== undefined);
     const runsPods = ({ name }: RolloutNode): boolean =>
       podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod));
-    return members.some((each) => hasVersion(each) && !hasShownHarm(harms, each) && runsPods(each));
+    return members.some((each) => hasVersion(each) && !hasHadFault(harms, each) && runsPods(each));
   });
 
   const oldPods = lazy(() =>

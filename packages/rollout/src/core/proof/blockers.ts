@@ -10,7 +10,7 @@ import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
-import { unanswered } from '../record/harm.js';
+import { unanswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { needsSuccessor } from './canaries.js';
 import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from './soak.js';
@@ -41,11 +41,12 @@ export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined 
       ? undefined
       : firstUnpassed(canaryProbes(context, progress, seen));
   if (unanswered !== undefined) return checkBlocker(unanswered);
-  const harmed = new Set(
+  const nodesWithFaults = new Set(
     seen.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])),
   );
-  const afterHarm = harmed.size === 0 ? '' : ` (after trouble on ${listed([...harmed], 3)})`;
-  const restart = restartedBy === undefined ? afterHarm : ` (it started again: ${restartedBy})`;
+  const afterFault =
+    nodesWithFaults.size === 0 ? '' : ` (after trouble on ${listed([...nodesWithFaults], 3)})`;
+  const restart = restartedBy === undefined ? afterFault : ` (it started again: ${restartedBy})`;
   const isAboutPods =
     restartedBy !== undefined && traces.some(([, lastOfPods = 0]) => lastOfPods > 0);
   return blocked(
@@ -90,13 +91,13 @@ export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
 
 /** What follows from a failure during a trial. Undefined while pods are only slow to start. */
 function outlookOf(
-  { context, failedWorkloads, isHarmed }: ProofFacts,
+  { context, failedWorkloads, allowsOnlyFixes }: ProofFacts,
   found: readonly Finding[],
 ): string | undefined {
   const { time, rules } = context;
   const troubles = found.filter(isFailing);
   if (troubles.length === 0) return undefined;
-  if (isHarmed) return 'the rollout stays stopped while this lasts';
+  if (allowsOnlyFixes) return 'the rollout stays stopped while this lasts';
   // A pod's own time begins again with each restart, but that of its workload adds up.
   const failing = failedWorkloads.filter(({ failingSince }) => failingSince !== undefined);
   const ofWorkloads = failing.map((each) => time + startupAllowance - failureTime(each, time));
@@ -106,7 +107,7 @@ function outlookOf(
   return `if this lasts, the rollout stops${when}`;
 }
 
-/** After harm, one node goes alone. */
+/** After a fault, one node is updated alone. */
 export function successorAlone(seen: ProofFacts): BlockerOfPolicy | undefined {
   const running = needsSuccessor(seen)
     ? seen.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name)

@@ -1,5 +1,5 @@
 // Which nodes are the canaries. They change when one leaves, after a control plane canary, and
-// after harm.
+// after a fault.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
 import { automatic, awaitsVersion, isByPerson } from '../node.js';
@@ -7,7 +7,7 @@ import type { Health } from '../observe/unhealthy-nodes.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { answered, unanswered } from '../record/harm.js';
+import { answered, unanswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { followSoak } from './soak.js';
@@ -87,7 +87,7 @@ function wasUnhealthy({ progress }: StartContext, name: string): boolean {
 }
 
 /**
- * Whether no drain could try the version without this canary: after harm, or if it was the only
+ * Whether no drain could try the version without this canary: after a fault, or if it was the only
  * updated node and has gone down.
  */
 function wasNeededForTrial(context: StartContext, { updated }: Health, name: string): boolean {
@@ -98,11 +98,11 @@ function wasNeededForTrial(context: StartContext, { updated }: Health, name: str
 }
 
 /**
- * Whether harm is over, and no node has answered it yet. The next node then goes alone, as the
- * successor of the canaries.
+ * Whether a fault is over, and no new canary has been updated since. The next node is then updated
+ * alone, as the next canary.
  */
-export const needsSuccessor = ({ harms, isHarmed }: Health): boolean =>
-  !isHarmed && unanswered(harms).length > 0;
+export const needsSuccessor = ({ harms, allowsOnlyFixes }: Health): boolean =>
+  !allowsOnlyFixes && unanswered(harms).length > 0;
 
 /**
  * The next canary takes the place of the canaries only once its own drain has tried them. Otherwise

@@ -5,7 +5,7 @@ import type { Rules } from '../../policy/rules.js';
 import type { Roles } from '../node.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
 import type { Tracking } from '../observe/tracks.js';
-import { unanswered } from '../record/harm.js';
+import { unanswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
@@ -61,7 +61,7 @@ export const untriedCanaries = ({ canaries = [], trial }: Stored = {}): readonly
 export const wereCanariesTried = ({ canaries = [], trial }: Stored): boolean =>
   trial?.outcome !== undefined && !canaries.includes(trial.node);
 
-/** Whether harm has to be answered by another node than this one. */
+/** Whether a fault still needs a new canary, and this node is not that canary. */
 export const waitsForSuccessor = ({ harms, successor }: Stored, node: string): boolean =>
   unanswered(harms).length > 0 && successor !== node;
 

@@ -51,7 +51,7 @@ const podsMovedByDrain = ({ podsOn, podSelector }: StartContext, name: string): 
     (pod) => shouldBeReady(pod) && isReady(pod) && controllerOf(pod),
   );
 
-/** After harm, only the canaries are known to have the version. */
+/** After a fault, only the canaries are known to have the version. */
 function provingNodes(
   { canaries }: RolloutProgress,
   { updated, harms }: Health,
@@ -140,8 +140,8 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
     untriedOn(name).some((pod) => mayObject(pod) || !hasObjectors());
 }
 
-/** Whether a node's drain would move a workload that has shown harm. */
-export const movesHarmedPods = (
+/** Whether a node's drain would move a workload that has had a fault. */
+export const movesPodsThatFailed = (
   context: StartContext,
   { harms = [] }: Health,
   name: string,

@@ -11,7 +11,7 @@ import {
 import { parseJson } from '../../objects/helpers.js';
 import type { CheckResult, HookedNode } from './calls.js';
 import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
-import { type Harm, harmShape } from './harm.js';
+import { type PastFault, pastFaultShape } from './past-fault.js';
 import { oneOf, recent } from './shapes.js';
 import { type Trial, trialShape } from './trial.js';
 
@@ -173,8 +173,12 @@ export interface RolloutProgress {
    * this time, in milliseconds.
    */
   readonly proven?: Readonly<Record<string, number>> | undefined;
-  readonly harms?: readonly Harm[] | undefined;
-  /** The node that has started alone after harm, until it has answered that. */
+  /** The past faults of updated nodes. They are remembered after the nodes have recovered. */
+  readonly harms?: readonly PastFault[] | undefined;
+  /**
+   * The next canary: the node that has started alone after a fault, for as long as that fault needs
+   * a new canary.
+   */
   readonly successor?: string | undefined;
   readonly trial?: Trial | undefined;
   /** Pods have landed on updated nodes during a trial, and none has started there. */
@@ -347,7 +351,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   failedWorkloads: list(failedWorkloadShape),
   exposed: list(text),
   proven: map(amount),
-  harms: list(harmShape),
+  harms: list(pastFaultShape),
   successor: text,
   trial: trialShape,
   awaitsFirstPod: flag,

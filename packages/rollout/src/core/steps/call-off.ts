@@ -27,9 +27,9 @@ export const whyCalledOff = (rollout: RolloutContext, each: RolloutNode): string
 /** Applies `DrainOrders` to one node. */
 function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undefined {
   if (!mayBeCalledOff(each)) return undefined;
-  const { harm, fixes, retrial } = rollout.starts().drains;
-  if (!isRetrial(rollout, each)) return fixes.includes(each.name) ? undefined : harm;
-  if (retrial !== each.name) return harm ?? 'its pods have been tried on the updated nodes';
+  const { cancelReason, fixes, retrial } = rollout.starts().drains;
+  if (!isRetrial(rollout, each)) return fixes.includes(each.name) ? undefined : cancelReason;
+  if (retrial !== each.name) return cancelReason ?? 'its pods have been tried on the updated nodes';
   // A conductor's force would hand the node over to its update.
   return drainOf(rollout, each)?.plan.force === undefined
     ? undefined

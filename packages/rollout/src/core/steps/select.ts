@@ -184,7 +184,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   }
   const { progress, blocker, drains } = starts();
   const isSpared = drains.fixes.includes(name) || drains.retrial === name;
-  if ((progress?.ill ?? drains.harm) !== undefined && !isSpared) return true;
+  if ((progress?.ill ?? drains.cancelReason) !== undefined && !isSpared) return true;
   if (
     progress !== undefined &&
     waitsForSuccessor(progress, name) &&

@@ -75,7 +75,7 @@ describe.each([
   );
 });
 
-it('harm outlasts its round, although the other hosts ask days later', () => {
+it('a past fault outlasts its round, although the other hosts ask days later', () => {
   const pool = new Rebooting({ maxUnavailable: 3 });
   for (const name of [second, third, fourth]) pool.updated.add(name);
   land(pool, app('web', first)).update(first);

@@ -4,7 +4,7 @@ import { expect, it } from '@jest/globals';
 import { manualStrategy } from '../../stories/kinds.js';
 import { Controlled, first, fourth, notReady, ready, second, third } from './rollouts.js';
 
-it('after harm, one selected node goes alone and the others follow together, if no node is left that could be a canary', () => {
+it('after a fault, one selected node goes alone and the others follow together, if no node is left that could be a canary', () => {
   const pool = new Controlled({ canary: 1, soak: '10m' }, 4, 4);
   for (const zone of [1, 2, 3]) pool.patchDeployments(manualStrategy, zone);
   pool.update(first);

@@ -357,7 +357,7 @@ describe('after a workload has failed', () => {
     );
   });
 
-  it('a request does not answer harm that is over', () => {
+  it('a requested update does not count as the next canary after a past fault', () => {
     const pool = stopped();
     pool.pods = [podOf('ReplicaSet', 'web', first)];
     pool.after(1);

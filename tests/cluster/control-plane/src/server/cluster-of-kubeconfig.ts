@@ -39,7 +39,7 @@ export async function clusterOfFile(file: string): Promise<ControlPlane> {
 }
 
 /**
- * The cluster of somebody's kubeconfig. It can be used, not harmed.
+ * The cluster of a user's kubeconfig. Tests can use it, but cannot disrupt it.
  * @throws ControlPlaneProblem when the text names no server
  */
 export function clusterOf(file: string, text: string): ControlPlane {

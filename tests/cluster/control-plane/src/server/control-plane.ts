@@ -53,7 +53,9 @@ export interface ControlPlane {
    * KUBECONFIG.
    */
   readonly etcd: string | undefined;
-  /** Whether it was started here: only then it can be harmed. A cluster of KUBECONFIG is never. */
+  /**
+   * Whether it was started here. Only then can tests disrupt it. False for a cluster of KUBECONFIG.
+   */
   readonly isOurs: boolean;
   /**
    * The kubeconfig of somebody else, for example a node or a certificate that is over in seconds.

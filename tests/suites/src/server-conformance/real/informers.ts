@@ -21,7 +21,7 @@ const versions = (objects: readonly KubeObject[]): Readonly<Record<string, strin
 const survives = (
   title: string,
   name: string,
-  harm: (plane: ControlPlane) => Promise<void>,
+  disrupt: (plane: ControlPlane) => Promise<void>,
 ): Check => ({
   title,
   run: (plane) =>
@@ -54,7 +54,7 @@ const survives = (
       };
       try {
         await informer.synced;
-        await harm(plane);
+        await disrupt(plane);
         await writeAll(client, namespace);
         await until('cache, handlers and store are equal', isEqual, amidOutages);
       } finally {

@@ -1,11 +1,12 @@
-// Which harm the updated nodes have shown. An entry goes only if we see that the version was not at
-// fault, or that a person allows it. That of an accepted node stays, as answered.
+// The faults that updated nodes have had. An entry is removed only if we see that the version was
+// not the cause, or that a user allows the fault. The entry of an accepted node stays, but needs no
+// new canary.
 import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
 import { day, minute, timeOf, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
-import { answered, type Harm, isAboutAll, unanswered } from '../record/harm.js';
+import { answered, type PastFault, isAboutAll, unanswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { failureTime, isExplainedByOldNodes } from './failed-workloads.js';
@@ -19,7 +20,7 @@ import { namedWorkloadOf } from './workload-names.js';
 /** An outage must not fill the record. */
 const maximumCharacters = 8000;
 
-type Sign = Pick<Harm, 'node' | 'subject'>;
+type Sign = Pick<PastFault, 'node' | 'subject'>;
 
 const keyOf = ({ node = '', subject = '' }: Sign): string => `${node} ${subject}`;
 
@@ -68,8 +69,8 @@ function lapses(
     .map(({ name }) => ({ subject: name }));
 }
 
-/** The harm that the pool's target shows at the moment. */
-export function signsOfHarm(
+/** The faults that the pool's target shows at the moment. */
+export function findCurrentFaults(
   context: StartContext,
   progress: RolloutProgress,
   facts: Facts,
@@ -116,7 +117,7 @@ function updateTimeOf({ nodeNamed }: StartContext, name = ''): number {
   return (each && successTime(each.marks)) ?? 0;
 }
 
-/** A host's clock may be ahead, and harm must not look older than the updates of its nodes. */
+/** A host's clock may be ahead, and a fault must not look older than the updates of its nodes. */
 function afterUpdates(
   context: StartContext,
   seenAt: string,
@@ -133,7 +134,7 @@ function afterUpdates(
 function briefFailures(
   context: StartContext,
   workloads: readonly FailedWorkload[],
-): readonly Harm[] {
+): readonly PastFault[] {
   const brief = workloads.filter(
     ({ failedFor = 0, hasNewTarget }) => failedFor >= minute && hasNewTarget !== true,
   );
@@ -146,8 +147,8 @@ function briefFailures(
   }));
 }
 
-/** Adds what shows now to the stored harm, and takes out what has been explained. */
-export function followHarms(
+/** Adds the current faults to the stored ones, and removes those that have been explained. */
+export function followPastFaults(
   context: StartContext,
   { harms = [], failedWorkloads = [] }: RolloutProgress,
   signs: readonly Sign[],
@@ -161,9 +162,9 @@ export function followHarms(
     subject !== undefined &&
     (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
   const isOfAccepted = ({ node }: Sign): boolean => node !== undefined && isAccepted(context, node);
-  const isOfLastUpdate = ({ node, seenAt }: Harm): boolean =>
+  const isOfLastUpdate = ({ node, seenAt }: PastFault): boolean =>
     updateTimeOf(context, node) <= Date.parse(seenAt);
-  const dated = (sign: Sign): Harm => ({
+  const dated = (sign: Sign): PastFault => ({
     ...sign,
     seenAt: afterUpdates(context, now, [sign.node]),
   });
@@ -171,9 +172,11 @@ export function followHarms(
   if (open.some(isAboutAll)) return harms;
   const known = new Set(open.filter(isOfLastUpdate).map(keyOf));
   const added = signs.filter((sign) => !known.has(keyOf(sign)) && !isOfAccepted(sign)).map(dated);
-  // Accepting a node spares the new canary. But that can be undone, and the node must not vouch
-  // then.
-  const stored = harms.map((harm) => (isOfAccepted(harm) ? { ...harm, isAnswered: true } : harm));
+  // Accepting a node makes a new canary unnecessary. But the acceptance can be undone, and then the
+  // node must not count as proof that the version works.
+  const stored = harms.map((fault) =>
+    isOfAccepted(fault) ? { ...fault, isAnswered: true } : fault,
+  );
   const unexplained = [...stored, ...briefFailures(context, failedWorkloads), ...added].filter(
     (each) => !isExplained(each),
   );
@@ -188,7 +191,7 @@ export function followHarms(
  * A new target is another version, and has its own canary. But a standing pool's next round may
  * bring the same version, and a downgraded host may not ask for a new target.
  */
-export function harmsInNewRollout(
+export function faultsInNewRollout(
   context: StartContext,
   { harms }: RolloutProgress,
 ): RolloutProgress['harms'] {

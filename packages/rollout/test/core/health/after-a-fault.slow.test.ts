@@ -30,23 +30,23 @@ const goDown: Deed = (pool) => pool.change(first, notReady);
 const comeBack: Deed = (pool) => pool.change(first, { status: { conditions: [ready] } });
 
 /**
- * The first of six nodes runs `web` on the new version, has soaked, and has then shown harm for six
- * minutes. The others are held.
+ * The first of six nodes runs `web` on the new version, has soaked, and has then had a fault for
+ * six minutes. The others are held.
  */
-function harmed(kind: Kind, policy: PoolPolicy, harm: Deed, minutes = 6): Rollout {
+function withFault(kind: Kind, policy: PoolPolicy, causeFault: Deed, minutes = 6): Rollout {
   const pool = kinds[kind](policy, 6);
   pool.pods = [app('web', first)];
   pool.after(0);
   holdWaiting(pool, true).update(first);
   land(pool, app('web', first)).after(10);
-  harm(pool);
+  causeFault(pool);
   pool.after(0);
   pool.after(minutes);
   pool.policy = { ...pool.policy, maxUnavailable: 3, manualMaximumParallel: 3 };
   return pool;
 }
 
-/** Ends the harm, and returns how many nodes then start. */
+/** Ends the fault, and returns how many nodes then start. */
 function startsAfter(pool: Rollout, end: Deed, pause = 0): number {
   end(pool);
   for (const minutes of [0, 1, 10, pause]) pool.after(minutes);
@@ -58,8 +58,8 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     ['an application has failed', crash, recover, 6],
     ['a node was down', goDown, comeBack, 6],
     ['a node was down for as long as a reboot takes', goDown, comeBack, 2],
-  ])('one node goes alone after %s, and then the others follow', (_, harm, end, minutes) => {
-    const pool = harmed(kind, policy, harm, minutes);
+  ])('one node goes alone after %s, and then the others follow', (_, causeFault, end, minutes) => {
+    const pool = withFault(kind, policy, causeFault, minutes);
     expect(startsAfter(pool, end)).toBe(1);
     expect([pool.update(second), pool.after(10)]).toEqual([policy === withCanary ? 2 : 5, 5]);
     expect(finishes(pool)).toBe(true);
@@ -69,26 +69,26 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     ['is accepted', (pool) => pool.setAside('apps/web', { as: 'accepted' })],
     ['may change', (pool) => allow(pool, 'apps/web')],
   ])('none has to if the application %s', (_, end) => {
-    const pool = harmed(kind, policy, crash);
+    const pool = withFault(kind, policy, crash);
     expect(startsAfter(pool, end)).toBe(3);
     expect(finishes(pool)).toBe(true);
   });
 
   it('a failure of three minutes costs no canary, but the hours that follow prove nothing', () => {
-    const pool = harmed(kind, policy, (each) => land(each, app('web', first, crashing)), 3);
+    const pool = withFault(kind, policy, (each) => land(each, app('web', first, crashing)), 3);
     expect(startsAfter(pool, recover, 180)).toBe(3);
     expect(finishes(land(pool.release(second), app('web', second, crashing)))).toBe(false);
   });
 
-  it('a failure that ends while no controller runs counts as harm', () => {
-    const pool = harmed(kind, policy, (each) => land(each, app('web', first, crashing)), 3);
+  it('a failure that ends while no controller runs counts as a past fault', () => {
+    const pool = withFault(kind, policy, (each) => land(each, app('web', first, crashing)), 3);
     pool.minute += 20;
     expect(startsAfter(pool, recover, 180)).toBe(1);
     expect(finishes(pool)).toBe(true);
   });
 
   it('hours on a node that is set aside prove nothing', () => {
-    const pool = harmed(kind, policy, crash);
+    const pool = withFault(kind, policy, crash);
     recover(pool);
     expect(startsAfter(pool.run(4), (each) => each.setAside(first, { as: 'accepted' }), 180)).toBe(
       policy === withCanary ? 1 : 3,
@@ -98,7 +98,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   });
 
   it('those hours prove nothing once the node is back in the pool either', () => {
-    const pool = harmed(kind, policy, crash);
+    const pool = withFault(kind, policy, crash);
     recover(pool);
     pool.run(4).setAside(first, { as: 'accepted' });
     pool.run(1).after(180);
@@ -107,18 +107,18 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     expect(finishes(land(pool, app('web', second)))).toBe(true);
   });
 
-  it('harm erases the time that an application had on that node before', () => {
-    const pool = harmed(kind, policy, (each) => goDown(each.run(130)));
+  it('a fault erases the time that an application had on that node before', () => {
+    const pool = withFault(kind, policy, (each) => goDown(each.run(130)));
     startsAfter(pool, comeBack);
     expect(finishes(land(pool.release(second), app('web', second, crashing)))).toBe(false);
   });
 
   it('allowing something else explains nothing', () => {
-    expect(startsAfter(allow(harmed(kind, policy, crash), 'apps/other'), recover)).toBe(1);
+    expect(startsAfter(allow(withFault(kind, policy, crash), 'apps/other'), recover)).toBe(1);
   });
 
   it('three hours on a downgraded host prove nothing, and that host ends no further stop', () => {
-    const pool = harmed(kind, policy, crash);
+    const pool = withFault(kind, policy, crash);
     expect(startsAfter(pool, recover, 180)).toBe(1);
     land(pool.release(second), app('web', second, crashing)).after(0);
     expect([pool.after(6), pool.after(60)]).toEqual([2, 2]);
@@ -134,7 +134,7 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
     ['are back', 1, (pool) => pool.change(first, gpus('8'))],
     ['may change', 3, (pool) => allow(pool, 'nvidia.com/*')],
   ])("once a canary's lost GPUs %s, %i nodes start", (_, starts, end) => {
-    expect(startsAfter(harmed(kind, withCanary, loseGpus), end)).toBe(starts);
+    expect(startsAfter(withFault(kind, withCanary, loseGpus), end)).toBe(starts);
   });
 
   it.each([
@@ -161,7 +161,7 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
   );
 
   it('a failure that the policy has tolerated does not become a canary', () => {
-    const pool = harmed(kind, withCanary, () => undefined);
+    const pool = withFault(kind, withCanary, () => undefined);
     pool.policy = { ...pool.policy, maxUnavailable: 1 };
     holdWaiting(pool, false).after(0);
     holdWaiting(pool.fail(second), true).after(0);
@@ -172,7 +172,7 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
   });
 
   it('a second canary that leaves before its trial is replaced', () => {
-    const pool = harmed(kind, withCanary, crash);
+    const pool = withFault(kind, withCanary, crash);
     startsAfter(pool, recover);
     holdWaiting(pool, true).update(second);
     pool.run(12).setAside(second, { as: 'accepted' });
@@ -181,20 +181,20 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
   });
 
   it('a new version needs only its own canary', () => {
-    const pool = harmed(kind, withCanary, loseGpus).newVersion();
+    const pool = withFault(kind, withCanary, loseGpus).newVersion();
     holdWaiting(pool, false).update(first, gpus('8'));
     expect(pool.after(10)).toBe(5);
   });
 
   it('the forecast knows of the second canary', () => {
-    const pool = harmed(kind, withCanary, crash);
+    const pool = withFault(kind, withCanary, crash);
     recover(pool);
     const { waves } = holdWaiting(pool.run(4), false).forecast();
     expect(waves.map(({ nodes }) => nodes.length)).toEqual([1, 3, 1]);
   });
 
   it.each(['MaintenancePlanned', 'MaintenanceInProgress', 'DrainInProgress', 'Drained'])(
-    'the condition %s is no harm',
+    'the condition %s is not a fault',
     (type) => {
       const condition = (status: string) => ({ status: { conditions: [{ type, status }] } });
       const pool = kinds[kind]({ ...withCanary, maxUnavailable: 3 }, 6).change(
@@ -210,7 +210,7 @@ describe.each(matrix(automatic))('%s', (kind, it) => {
 it.each(draining)(
   '%s tries the second canary with an application that runs on the first',
   (kind) => {
-    const pool = harmed(kind, withCanary, crash);
+    const pool = withFault(kind, withCanary, crash);
     startsAfter(pool, recover);
     land(pool, app('other', third), app('web', fourth)).update(second);
     expect([pool.stateAfter(10), pool.drained()]).toEqual(['away 4', []]);
@@ -220,7 +220,7 @@ it.each(draining)(
 );
 
 it('a downgraded host that needs no new revision does not spare its canary the trial', () => {
-  const pool = harmed('InPlacePool', withCanary, crash) as InPlace;
+  const pool = withFault('InPlacePool', withCanary, crash) as InPlace;
   recover(pool);
   pool.run(4).patchPool({ spec: { upToDate: ['edited'] } });
   holdWaiting(pool.run(1), false).update(second);

@@ -4,7 +4,7 @@ import { flag, moment, object, text } from '@gardener-inplace/node-state/interna
  * A fault that an updated node has had. It is kept after its end, because nothing shows what ended
  * it: a user may have repaired that one host, or taken the version off it.
  */
-export interface Harm {
+export interface PastFault {
   /**
    * Absent if a workload has failed too briefly to make a node unhealthy, or if its stop has
    * lapsed.
@@ -21,16 +21,18 @@ export interface Harm {
   readonly isAnswered?: boolean | undefined;
 }
 
-export const harmShape = object({ node: text, subject: text, seenAt: moment, isAnswered: flag }, [
-  'seenAt',
-]);
+export const pastFaultShape = object(
+  { node: text, subject: text, seenAt: moment, isAnswered: flag },
+  ['seenAt'],
+);
 
-export const unanswered = (harms: readonly Harm[] = []): readonly Harm[] =>
-  harms.filter(({ isAnswered }) => isAnswered !== true);
+export const unanswered = (faults: readonly PastFault[] = []): readonly PastFault[] =>
+  faults.filter(({ isAnswered }) => isAnswered !== true);
 
-export const answered = (harms: readonly Harm[] | undefined): readonly Harm[] | undefined =>
-  harms?.map((harm) => ({ ...harm, isAnswered: true }));
+export const answered = (
+  faults: readonly PastFault[] | undefined,
+): readonly PastFault[] | undefined => faults?.map((fault) => ({ ...fault, isAnswered: true }));
 
 /** One such entry replaces all faults when the record cannot hold them. */
-export const isAboutAll = ({ node, subject }: Harm): boolean =>
+export const isAboutAll = ({ node, subject }: PastFault): boolean =>
   node === undefined && subject === undefined;
