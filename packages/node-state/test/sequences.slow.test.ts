@@ -85,7 +85,7 @@ function faultOf(node: Node): string | undefined {
  * The node after each patch of each event that is allowed. A caller may crash after any of them,
  * and go on from there.
  */
-function* successors(
+function* nextVisits(
   { node, path }: Visit,
   vocabularies: readonly Vocabulary[],
   secondsPerEvent: number,
@@ -113,7 +113,7 @@ function walk(
 ): readonly Visit[] {
   const visits = new Map([[keyOf(start), { node: start, path: [] } as Visit]]);
   for (const visit of visits.values()) {
-    for (const next of successors(visit, vocabularies, secondsPerEvent)) {
+    for (const next of nextVisits(visit, vocabularies, secondsPerEvent)) {
       const key = keyOf(next.node);
       if (!visits.has(key)) visits.set(key, next);
     }

@@ -166,7 +166,8 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
         return undefined;
       }
       const { target } = marks.claim!;
-      const isKnown = carried?.target === target && (isSameAttempt || isSuccessor(node, carried));
+      const isKnown =
+        carried?.target === target && (isSameAttempt || isReregistered(node, carried));
       if (phase === 'Updating' && !isKnown) {
         await patch(name, drainAgainPatch(node, marks.attempt, clock.now()));
         if (deaths > 0) life.note(name, { stopped: marks.attempt.started, deaths });
@@ -229,7 +230,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
    * Whether the Node has registered in place of one that an update deleted. The server's time holds
    * if this clock is ahead.
    */
-  function isSuccessor(node: Node, { host, uid, until }: Carried): boolean {
+  function isReregistered(node: Node, { host, uid, until }: Carried): boolean {
     const registered = Date.parse(node.metadata?.creationTimestamp ?? '');
     const isNew = uid !== undefined && uid !== node.metadata?.uid;
     return host === hostOf(node) && (clock.now() < until || (isNew && registered < until));

@@ -47,7 +47,7 @@ const has = (memory: MemoryNode, labels: Readonly<Record<string, string>>): bool
  * Pods that took the place of those that an agent had deleted already: they run on the updated node
  * and are to stay.
  */
-const successors = ({ pods }: StoredNode): StoredNode['pods'] =>
+const replacementPods = ({ pods }: StoredNode): StoredNode['pods'] =>
   Object.keys(pods).length > 0
     ? {}
     : {
@@ -64,7 +64,7 @@ async function finish(
   vocabulary: 'gep' | 'shipped',
 ): Promise<MemoryNode> {
   const memory = await wakeUp(
-    { ...stored, pods: { ...stored.pods, ...successors(stored) } },
+    { ...stored, pods: { ...stored.pods, ...replacementPods(stored) } },
     (_, node) => {
       node.setOsRelease(osRelease('1.1.0'));
       node.reboot('boot-2');
@@ -111,7 +111,7 @@ describe('a node whose agent of an earlier release was killed', () => {
           files: [undefined, undefined, 'new', 'kubelet:1.32.0:kubelet'],
           units: ['[Service]', 'x'],
           updates: state.osRelease === osRelease('1.1.0') ? 0 : 1,
-          pods: Object.keys(successors(state)),
+          pods: Object.keys(replacementPods(state)),
           secretName: 'gardener-node-agent-worker-1',
         });
       }

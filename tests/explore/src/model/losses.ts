@@ -57,7 +57,7 @@ export function isAccountedFor(_: Model, state: State, name: string): boolean {
   // It has registered again and got a new slot.
   if (isLiving(machine)) return isTrackedIn(state.target);
   // The result on a node that has registered again may be that of its predecessor's update.
-  const isSuccessor = (state.hosts.byNode[name]?.registrations ?? 0) > 0;
+  const isReregistered = (state.hosts.byNode[name]?.registrations ?? 0) > 0;
   // A machine that is deleted while no update shows on its node is removed on purpose. A view that
   // lags may show it that way.
   return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
@@ -65,7 +65,7 @@ export function isAccountedFor(_: Model, state: State, name: string): boolean {
     return (
       seen !== undefined &&
       !seen.isReadyMarked &&
-      (seen.result === undefined || isSuccessor) &&
+      (seen.result === undefined || isReregistered) &&
       isTrackedIn(target)
     );
   });

@@ -6,7 +6,7 @@ import { timeText } from '../../policy/time-zones.js';
 import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
 import { type Observation, rememberedNodes } from '../observation.js';
-import { missingCanaries, needsSuccessor } from '../proof/canaries.js';
+import { missingCanaries, needsNextCanary } from '../proof/canaries.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
 import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -155,7 +155,7 @@ export function roomOfPolicy(seen: Observation): number {
   const { context, progress } = seen;
   return Math.min(
     missingCanaries(context, progress) ?? Infinity,
-    needsSuccessor(seen) ? 1 : Infinity,
+    needsNextCanary(seen) ? 1 : Infinity,
     context.policy.waitForPods === true
       ? Math.max(1, rememberedNodes - progress.running.length)
       : Infinity,

@@ -6,7 +6,7 @@ import { isReady, nameOf } from '../../objects/helpers.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
-import { isCanaryNext, missingCanaries, needsSuccessor } from '../proof/canaries.js';
+import { isCanaryNext, missingCanaries, needsNextCanary } from '../proof/canaries.js';
 import { dueRetrial, dueTrial, movesPodsThatFailed } from '../proof/trial.js';
 import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -136,7 +136,7 @@ function chosen(queue: Queue, seen: Observation) {
   const forOthers = blockerFor('chosen', seen);
   const gate: NodeGate = (node) =>
     takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? forFix : forOthers;
-  const roomAfterFault = needsSuccessor(seen) ? 1 - queue.ahead.length : Infinity;
+  const roomAfterFault = needsNextCanary(seen) ? 1 - queue.ahead.length : Infinity;
   return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen), roomAfterFault) };
 }
 

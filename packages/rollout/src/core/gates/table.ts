@@ -1,7 +1,7 @@
 // Which gates of the policy and of health hold for which purpose.
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import { canariesUnproven, successorAlone, trialRunning, trialsSpent } from '../proof/blockers.js';
+import { canariesUnproven, nextCanaryAlone, trialRunning, trialsSpent } from '../proof/blockers.js';
 import {
   confirmedUnhealthyNode,
   failedUnderLoad,
@@ -84,7 +84,7 @@ const rows: readonly Row[] = [
   [unsettledNodes,         _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [confirmedUnhealthyNode, _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        _,   X],
   [calmingWorkload,        X,    _,   X,       X,      _,         X,     _,          _,     _,            X,        X,   _],
-  [successorAlone,         X,    X,   _,       X,      _,         _,     _,          _,     _,            _,        _,   _],
+  [nextCanaryAlone,        X,    X,   _,       X,      _,         _,     _,          _,     _,            _,        _,   _],
   [podUnplaced,            _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
   [pauseBetweenWaves,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
   [windowClosed,           X,    X,   X,       _,      _,         X,     X,          _,     _,            _,        _,   _],

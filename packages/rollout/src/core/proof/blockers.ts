@@ -12,7 +12,7 @@ import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import { unanswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
-import { needsSuccessor } from './canaries.js';
+import { needsNextCanary } from './canaries.js';
 import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from './soak.js';
 import { hasSoaked, type ProofFacts, runningTrial } from './state.js';
 import { mostTrials, objections, trialBlocker } from './trial.js';
@@ -108,8 +108,8 @@ function outlookOf(
 }
 
 /** After a fault, one node is updated alone. */
-export function successorAlone(seen: ProofFacts): BlockerOfPolicy | undefined {
-  const running = needsSuccessor(seen)
+export function nextCanaryAlone(seen: ProofFacts): BlockerOfPolicy | undefined {
+  const running = needsNextCanary(seen)
     ? seen.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name)
     : [];
   if (running.length === 0) return undefined;

@@ -29,7 +29,7 @@ export function followProof(
   seen: Tracking & Health,
 ): RolloutProgress {
   const { rules, nodeNamed, setAside, isTargetKnown } = context;
-  const tried = followSuccessor(
+  const tried = followNextCanary(
     context,
     { ...before, ...observeTrials(given, before, seen) },
     seen,
@@ -101,7 +101,7 @@ function wasNeededForTrial(context: StartContext, { updated }: Health, name: str
  * Whether a fault is over, and no new canary has been updated since. The next node is then updated
  * alone, as the next canary.
  */
-export const needsSuccessor = ({ harms, allowsOnlyFixes }: Health): boolean =>
+export const needsNextCanary = ({ harms, allowsOnlyFixes }: Health): boolean =>
   !allowsOnlyFixes && unanswered(harms).length > 0;
 
 /**
@@ -109,7 +109,7 @@ export const needsSuccessor = ({ harms, allowsOnlyFixes }: Health): boolean =>
  * a version that kills nodes under load would get a new canary after each death. Under a policy
  * without canaries, it is enough that this node is back and healthy.
  */
-function followSuccessor(
+function followNextCanary(
   { rules, nodes, nodeNamed }: StartContext,
   progress: RolloutProgress,
   health: Health,
@@ -117,7 +117,7 @@ function followSuccessor(
   if (progress.successor === undefined) return progress;
   const each = nodeNamed(progress.successor);
   const isGivenBack = each?.state === 'waiting' && each.isPending !== true;
-  if (each === undefined || isGivenBack || !needsSuccessor(health)) {
+  if (each === undefined || isGivenBack || !needsNextCanary(health)) {
     return { ...progress, successor: undefined };
   }
   const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
@@ -151,7 +151,7 @@ export function missingCanaries(
 
 export const isCanaryNext = (seen: ProofFacts): boolean =>
   seen.context.rules.canary > 0 &&
-  (needsSuccessor(seen) || (missingCanaries(seen.context, seen.progress) ?? 0) > 0);
+  (needsNextCanary(seen) || (missingCanaries(seen.context, seen.progress) ?? 0) > 0);
 
 function withCanaries(
   context: StartContext,
@@ -185,7 +185,7 @@ export function withRoles(
   return {
     ...withCanaries(context, progress, ours.filter(getsVersion)),
     ...(tried !== undefined && { trial: { node: tried } }),
-    ...(needsSuccessor(seen) && { successor: started.find(getsVersion) }),
+    ...(needsNextCanary(seen) && { successor: started.find(getsVersion) }),
   };
 }
 

@@ -62,7 +62,7 @@ export const wereCanariesTried = ({ canaries = [], trial }: Stored): boolean =>
   trial?.outcome !== undefined && !canaries.includes(trial.node);
 
 /** Whether a fault still needs a new canary, and this node is not that canary. */
-export const waitsForSuccessor = ({ harms, successor }: Stored, node: string): boolean =>
+export const waitsForNextCanary = ({ harms, successor }: Stored, node: string): boolean =>
   unanswered(harms).length > 0 && successor !== node;
 
 export function rolesOf(progress: RolloutProgress, rules: Rules): Roles {

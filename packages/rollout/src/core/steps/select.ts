@@ -23,7 +23,7 @@ import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { keptSlotBlocker } from '../observe/tracks.js';
-import { waitsForSuccessor } from '../proof/state.js';
+import { waitsForNextCanary } from '../proof/state.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record/record.js';
 import type { Starts } from '../outcome.js';
@@ -187,7 +187,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   if ((progress?.ill ?? drains.cancelReason) !== undefined && !isSpared) return true;
   if (
     progress !== undefined &&
-    waitsForSuccessor(progress, name) &&
+    waitsForNextCanary(progress, name) &&
     !isSpared &&
     each.isOnRequest !== true
   ) {

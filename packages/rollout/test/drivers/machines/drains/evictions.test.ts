@@ -158,9 +158,9 @@ describe('drains', () => {
   it('a drain that was stuck goes on in the next process', () => {
     const pool = drive(refusing('blocked', 'budget'));
     pool.settle();
-    const successor = drive({ ...pool.world.snapshot(), evictions: {} });
-    successor.settle();
-    expect(successor.phases()['node-01']).toBe('Ready');
+    const nextProcess = drive({ ...pool.world.snapshot(), evictions: {} });
+    nextProcess.settle();
+    expect(nextProcess.phases()['node-01']).toBe('Ready');
   });
 
   it.each([
