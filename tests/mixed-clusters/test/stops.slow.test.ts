@@ -14,7 +14,7 @@ const fixedSeeds = [
   // An overload must not erase the stop, and a failure on updated nodes alone must not lapse.
   2017,
   2024, // The autoscaler takes the canary.
-  2036, // A retrial must not take the last ready pod.
+  2036, // A workload trial must not take the last ready pod.
   2044, // The way back must not delete ready pods, and those must not end the stop.
   2055, // A second pool must not spread the version.
   2058, // A deleted canary must not stop all later versions.

@@ -83,7 +83,7 @@ export interface DrainOrders {
    * The node whose drain goes on in spite of `cancelReason`, to try a workload that blocks the
    * version.
    */
-  readonly retrial?: string | undefined;
+  readonly workloadTrial?: string | undefined;
   /** What the node that tries the updated ones waits for. */
   readonly trial?: Blocker | undefined;
 }

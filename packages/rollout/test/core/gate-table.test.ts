@@ -64,14 +64,24 @@ const cases: readonly Case[] = [
     policy: { stopAfterFailures: 1 },
     nodes: [member('a', 'failed'), waiting],
     blocked: {
-      TOO_MANY_FAILURES: ['next', 'fix', 'retrial', 'again', 'fixAgain', 'drain', 'retrialDrain'],
+      TOO_MANY_FAILURES: [
+        'next',
+        'fix',
+        'workloadTrial',
+        'again',
+        'fixAgain',
+        'drain',
+        'workloadTrialDrain',
+      ],
     },
   },
   {
     when: 'the canary has failed',
     policy: { canary: 1 },
     nodes: [member('a', 'failed'), waiting],
-    blocked: { CANARY_FAILED: ['next', 'fix', 'retrial', 'drain', 'retrialDrain', 'end'] },
+    blocked: {
+      CANARY_FAILED: ['next', 'fix', 'workloadTrial', 'drain', 'workloadTrialDrain', 'end'],
+    },
   },
   {
     when: 'the canary has just disappeared',
@@ -94,7 +104,7 @@ const cases: readonly Case[] = [
     policy: { canary: 1 },
     nodes: [updated, member('b', 'updating'), waiting],
     progress: { ...soaked, trial: { node: 'b' } },
-    blocked: { CANARY_TRIAL: ['next', 'fix', 'retrial'] },
+    blocked: { CANARY_TRIAL: ['next', 'fix', 'workloadTrial'] },
   },
   {
     when: 'three trials have failed',
@@ -106,7 +116,7 @@ const cases: readonly Case[] = [
     when: 'a wave is being updated',
     policy: { waitForPods: true },
     nodes: [member('a', 'updating'), waiting],
-    blocked: { WAVE_UPDATING: ['next', 'fix', 'retrial'] },
+    blocked: { WAVE_UPDATING: ['next', 'fix', 'workloadTrial'] },
   },
   {
     when: 'a node is updated alone after a fault',
@@ -118,23 +128,23 @@ const cases: readonly Case[] = [
     when: 'pods of the last wave are missing',
     policy: { waitForPods: true },
     progress: { workloads: [['web', 1]] },
-    blocked: { PODS_NOT_READY: ['next', 'retrial', 'end'] },
+    blocked: { PODS_NOT_READY: ['next', 'workloadTrial', 'end'] },
   },
   {
     when: 'the pool pauses between waves',
     policy: { pauseBetweenWaves: '1h' },
     progress: { lastEndedAt: now },
-    blocked: { PAUSE_BETWEEN_WAVES: ['next', 'fix', 'retrial'] },
+    blocked: { PAUSE_BETWEEN_WAVES: ['next', 'fix', 'workloadTrial'] },
   },
   {
     when: 'the window is closed',
     policy: { window: '02:00-06:00' },
-    blocked: { WINDOW_CLOSED: ['next', 'fix', 'retrial', 'again', 'fixAgain'] },
+    blocked: { WINDOW_CLOSED: ['next', 'fix', 'workloadTrial', 'again', 'fixAgain'] },
   },
   {
     when: 'an updated node is not ready',
     nodes: [member('a', 'done', false), waiting],
-    blocked: { NODE_WORSE: ['next', 'retrial', 'chosen', 'again', 'end', 'rest'] },
+    blocked: { NODE_WORSE: ['next', 'workloadTrial', 'chosen', 'again', 'end', 'rest'] },
   },
   {
     when: 'a moved pod is starting beside one that runs',
@@ -152,7 +162,7 @@ const cases: readonly Case[] = [
   {
     when: 'a workload has begun to fail',
     pods: [crashing('a', now), ready('z')],
-    blocked: { PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end'] },
+    blocked: { PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end'] },
   },
   {
     when: 'a workload has begun to fail on the canary',
@@ -160,7 +170,7 @@ const cases: readonly Case[] = [
     progress: soaked,
     pods: [crashing('a', now), ready('z')],
     blocked: {
-      PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end'],
+      PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end'],
       CANARY_UNHEALTHY: ['fix'],
     },
   },
@@ -168,14 +178,14 @@ const cases: readonly Case[] = [
     when: 'a workload has only just stopped failing',
     progress: { failedWorkloads: [web] },
     pods: [ready('a')],
-    blocked: { PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end'] },
+    blocked: { PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end'] },
   },
   {
     when: 'a workload has failed for hours',
     pods: [crashing('a', since), ready('z')],
     blocked: {
-      PODS_NOT_STARTING: ['next', 'retrial', 'chosen', 'again', 'update', 'end', 'rest'],
-      NODE_WORSE: ['drain', 'retrialDrain'],
+      PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end', 'rest'],
+      NODE_WORSE: ['drain', 'workloadTrialDrain'],
     },
   },
   {

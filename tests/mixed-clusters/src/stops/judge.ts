@@ -74,7 +74,7 @@ export class StopJudge {
       `${forbidden.join(', ')} updated, verdict since minute ${stop.at}`,
     );
     if (stop.hasLaterVersion) return;
-    // Once a pool has gone on, its drains are no retrials.
+    // Once a pool has gone on, its drains are not workload trials.
     if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsCalling)) {
       this.watchLastPods(stop);
     }

@@ -183,7 +183,7 @@ export class OnCall {
       this.setAside(workload, { as: 'accepted' });
       if (this.person.neverAccepts === true) this.acceptedForFix = workload;
     }
-    // These pools make no retrial of their own.
+    // These pools run no workload trial of their own.
     const needsHelp = isByHand(story) || (isConductor && this.person.neverAccepts === true);
     if (needsHelp && blocker?.detail.includes('have a new pod of it start')) {
       this.restartOne(workload!.replace('apps/', ''));

@@ -2,7 +2,7 @@
 import type { Observation } from '../observation.js';
 import type { DrainOrders } from '../outcome.js';
 import { trialRunning } from '../proof/blockers.js';
-import { retrialNode, runningTrial } from '../proof/state.js';
+import { workloadTrialNode, runningTrial } from '../proof/state.js';
 import { blockerFor } from './table.js';
 import { takesFix } from './fixes.js';
 
@@ -15,13 +15,13 @@ export function drainOrdersOf(seen: Observation): DrainOrders {
     ? context.nodes.filter((each) => each.state === 'updating' && takesFix(seen, each))
     : [];
   const goesOn =
-    runningTrial(progress) !== undefined && blockerFor('retrialDrain', seen) === undefined;
-  const retrial = goesOn ? retrialNode(progress) : undefined;
+    runningTrial(progress) !== undefined && blockerFor('workloadTrialDrain', seen) === undefined;
+  const workloadTrial = goesOn ? workloadTrialNode(progress) : undefined;
   return {
     cancelReason,
     doubt,
     trial: trialRunning(seen),
     fixes: fixes.map(({ name }) => name),
-    retrial,
+    workloadTrial,
   };
 }

@@ -27,7 +27,7 @@ export interface Queue {
   /** If there are some, no other node is picked. */
   readonly only: readonly RolloutNode[];
   /** The next node is only drained, so it has nothing to stage. */
-  readonly isRetrial?: boolean;
+  readonly isWorkloadTrial?: boolean;
   /** How many more nodes may stage an operating system before the soak has ended. */
   readonly places: number;
   readonly turns: Turns;

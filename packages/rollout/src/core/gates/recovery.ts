@@ -6,7 +6,7 @@ import type { Observation } from '../observation.js';
 import { crashedWithin, longestBackoff, type Symptom, symptomOf } from '../observe/pods.js';
 import { isPodOf } from '../observe/workload-names.js';
 import type { Recovery } from '../outcome.js';
-import { dueRetrial } from '../proof/trial.js';
+import { dueWorkloadTrial } from '../proof/trial.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { takesFix } from './fixes.js';
 import { blockerFor } from './table.js';
@@ -54,8 +54,10 @@ const endsByItself = (blocker: Blocker | undefined): boolean =>
 function findDueNodes(observation: Observation): readonly string[] {
   const { context, progress } = observation;
   const mayTakeFix = endsByItself(blockerFor('fix', observation));
-  const mayTryWorkload = endsByItself(blockerFor('retrial', observation));
-  const triesWorkload = mayTryWorkload ? dueRetrial(context, progress, observation) : undefined;
+  const mayTryWorkload = endsByItself(blockerFor('workloadTrial', observation));
+  const triesWorkload = mayTryWorkload
+    ? dueWorkloadTrial(context, progress, observation)
+    : undefined;
   return context.nodes
     .filter((member) => member.state === 'waiting')
     .filter((member) =>

@@ -7,7 +7,7 @@ import { isByPerson, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import { isCanaryNext, missingCanaries, needsNextCanary } from '../proof/canaries.js';
-import { dueRetrial, dueTrial, movesPodsThatFailed } from '../proof/trial.js';
+import { dueWorkloadTrial, dueTrial, movesPodsThatFailed } from '../proof/trial.js';
 import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -42,7 +42,7 @@ export const stages: readonly Stage[] = [
   etcdMembers,
   repairs,
   counted,
-  retrial,
+  workloadTrial,
   canary,
   trial,
   turns,
@@ -144,11 +144,12 @@ function chosen(queue: Queue, seen: Observation) {
  * A node is drained alone to try a workload. It is not updated, so it waits neither for the end of
  * a stop nor for a soak.
  */
-function retrial({ nodes, free, room }: Queue, seen: Observation) {
-  const isTrial = room <= 0 && free > 0 ? dueRetrial(seen.context, seen.progress, seen) : undefined;
-  if (isTrial === undefined || blockerFor('retrial', seen) !== undefined) return {};
+function workloadTrial({ nodes, free, room }: Queue, seen: Observation) {
+  const isTrial =
+    room <= 0 && free > 0 ? dueWorkloadTrial(seen.context, seen.progress, seen) : undefined;
+  if (isTrial === undefined || blockerFor('workloadTrial', seen) !== undefined) return {};
   const found = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
-  return found.length === 0 ? {} : { only: found, room: 1, isRetrial: true };
+  return found.length === 0 ? {} : { only: found, room: 1, isWorkloadTrial: true };
 }
 
 /** A node that an earlier update has left with a problem does not wait for a better canary. */
@@ -306,7 +307,7 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
 }
 
 function staging(queue: Queue, seen: Observation) {
-  if (queue.isRetrial === true) return {};
+  if (queue.isWorkloadTrial === true) return {};
   const { picked, waits, ask } = stageFirst(seen.context, {
     picked: queue.picked,
     candidates: queue.again.length > 0 ? [] : eligible(queue),

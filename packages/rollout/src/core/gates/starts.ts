@@ -128,7 +128,10 @@ export function decideStarts(given: StartContext): Starts {
       lateSince: next.lateSince(started.length),
     },
     started,
-    { arePodsMissed: blocker?.code === 'PODS_NOT_READY', isRetrial: next.isRetrial === true },
+    {
+      arePodsMissed: blocker?.code === 'PODS_NOT_READY',
+      isWorkloadTrial: next.isWorkloadTrial === true,
+    },
   );
   const ends = [blocker, ...skipped.values(), ...keptSlots.values()].flatMap(
     (each) => each?.until ?? [],
@@ -266,7 +269,7 @@ function recordStarts(
   seen: Observation,
   progress: RolloutProgress,
   picked: readonly Track[],
-  { arePodsMissed, isRetrial }: Record<'arePodsMissed' | 'isRetrial', boolean>,
+  { arePodsMissed, isWorkloadTrial }: Record<'arePodsMissed' | 'isWorkloadTrial', boolean>,
 ): RolloutProgress {
   const { context, tracks } = seen;
   const { rules, policy, podsOn, pods = [], now } = context;
@@ -285,7 +288,7 @@ function recordStarts(
   const disturbed = [...picked, ...adopted].map(({ name }) => name);
   const remembered = disturbed.length === 0 ? {} : seen.workloadHealth.remember(disturbed);
   if (start.length === 0) return { ...progress, ...remembered, running };
-  const next = withRoles(seen, progress, start, isRetrial);
+  const next = withRoles(seen, progress, start, isWorkloadTrial);
   const { canaries } = next;
   const kept = [...tracks.values()].filter(
     ({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)),

@@ -27,7 +27,7 @@ export const purposes = [
   // May a node start?
   'next', // The next node in line.
   'fix', // A node whose update may fix the problem, so it does not wait for the problem to end.
-  'retrial', // A node that is drained to try a workload, and is not updated.
+  'workloadTrial', // A node that is drained to try a workload, and is not updated.
   'chosen', // A node that a person has selected. The person has chosen the time too.
   'chosenFix', // The same, as a fix.
   'again', // A lost node that has registered again. It has kept its slot.
@@ -36,7 +36,7 @@ export const purposes = [
   // May a node go on? These columns do not apply to a fix, a chosen node or one that is half
   // updated: see steps/call-off.ts.
   'drain', // A blocker calls the drain off, and withdraws a slot that is not in use yet.
-  'retrialDrain', // The same for a retrial.
+  'workloadTrialDrain', // The same for a workload trial.
   'update', // A blocker makes a drained node wait for its update.
 
   // Is the pool complete?
@@ -67,27 +67,27 @@ const _ = false;
 // oxfmt-ignore
 const rows: readonly Row[] = [
   // oxlint-disable-next-line plain/comment-width -- the head of a grid cannot be wrapped
-  //                       next  fix  retrial  chosen  chosenFix  again  fixAgain    drain  retrialDrain  update    end  rest
-  [tooManyFailures,        X,    X,   X,       _,      _,         X,     X,          X,     X,            _,        _,   _],
-  [canaryFailed,           X,    X,   X,       _,      _,         _,     _,          X,     X,            _,        X,   _],
-  [canaryAway,             X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [failedUnderLoad,        _,    _,   _,       _,      _,         _,     _,          X,     X,            _,        _,   _],
-  [versionStop,            X,    _,   _,       X,      _,         X,     _,          X,     _,            _,        X,   X],
-  [canariesUnproven,       X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [trialsSpent,            X,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [trialRunning,           X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [waveUpdating,           X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [podsNotReady,           X,    _,   X,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [unhealthyNodes,         X,    _,   X,       X,      _,         X,     _,          _,     _,            _,        _,   _],
-  [unhealthyCanaries,      _,    X,   _,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [failingPods,            _,    _,   _,       _,      _,         _,     _,          _,     _,            X,        _,   _],
-  [unsettledNodes,         _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [confirmedUnhealthyNode, _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        _,   X],
-  [calmingWorkload,        X,    _,   X,       X,      _,         X,     _,          _,     _,            X,        X,   _],
-  [nextCanaryAlone,        X,    X,   _,       X,      _,         _,     _,          _,     _,            _,        _,   _],
-  [podUnplaced,            _,    _,   _,       _,      _,         _,     _,          _,     _,            _,        X,   _],
-  [pauseBetweenWaves,      X,    X,   X,       _,      _,         _,     _,          _,     _,            _,        _,   _],
-  [windowClosed,           X,    X,   X,       _,      _,         X,     X,          _,     _,            _,        _,   _],
+  //                       next  fix  workloadTrial  chosen  chosenFix  again  fixAgain    drain  workloadTrialDrain  update    end  rest
+  [tooManyFailures,        X,    X,   X,             _,      _,         X,     X,          X,     X,                  _,        _,   _],
+  [canaryFailed,           X,    X,   X,             _,      _,         _,     _,          X,     X,                  _,        X,   _],
+  [canaryAway,             X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
+  [failedUnderLoad,        _,    _,   _,             _,      _,         _,     _,          X,     X,                  _,        _,   _],
+  [versionStop,            X,    _,   _,             X,      _,         X,     _,          X,     _,                  _,        X,   X],
+  [canariesUnproven,       X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
+  [trialsSpent,            X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
+  [trialRunning,           X,    X,   X,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
+  [waveUpdating,           X,    X,   X,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
+  [podsNotReady,           X,    _,   X,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
+  [unhealthyNodes,         X,    _,   X,             X,      _,         X,     _,          _,     _,                  _,        _,   _],
+  [unhealthyCanaries,      _,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
+  [failingPods,            _,    _,   _,             _,      _,         _,     _,          _,     _,                  X,        _,   _],
+  [unsettledNodes,         _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
+  [confirmedUnhealthyNode, _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        _,   X],
+  [calmingWorkload,        X,    _,   X,             X,      _,         X,     _,          _,     _,                  X,        X,   _],
+  [nextCanaryAlone,        X,    X,   _,             X,      _,         _,     _,          _,     _,                  _,        _,   _],
+  [podUnplaced,            _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
+  [pauseBetweenWaves,      X,    X,   X,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
+  [windowClosed,           X,    X,   X,             _,      _,         X,     X,          _,     _,                  _,        _,   _],
 ];
 
 /** The first blocker in a column. */

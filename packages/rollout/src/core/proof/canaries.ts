@@ -15,7 +15,7 @@ import {
   beginAgain,
   hasSoaked,
   type ProofFacts,
-  retrialNode,
+  workloadTrialNode,
   runningTrial,
   untriedCanaries,
 } from './state.js';
@@ -39,7 +39,7 @@ export function followProof(
   const serves = (name: string): boolean =>
     seen.tracks.has(name) &&
     !setAside?.has(name) &&
-    retrialNode(tried) !== name &&
+    workloadTrialNode(tried) !== name &&
     nodeNamed(name)?.state !== 'waiting' &&
     nodeNamed(name)?.isOnRequest !== true &&
     nodeNamed(name)?.selection !== 'by-person';
@@ -174,11 +174,11 @@ export function withRoles(
   seen: ProofFacts,
   progress: RolloutProgress,
   started: readonly string[],
-  isRetrial: boolean,
+  isWorkloadTrial: boolean,
 ): RolloutProgress {
   const { context } = seen;
   const ours = started.filter((name) => !isByPerson(context.nodeNamed(name)!));
-  if (isRetrial && ours[0] !== undefined) return withRetrial(seen, progress, ours[0]);
+  if (isWorkloadTrial && ours[0] !== undefined) return withWorkloadTrial(seen, progress, ours[0]);
   const isTrial = dueTrial(context, progress, seen);
   const tried = isTrial && ours.find(isTrial);
   const getsVersion = (name: string): boolean => context.nodeNamed(name)!.isOnRequest !== true;
@@ -189,7 +189,11 @@ export function withRoles(
   };
 }
 
-function withRetrial({ stops }: Health, progress: RolloutProgress, node: string): RolloutProgress {
+function withWorkloadTrial(
+  { stops }: Health,
+  progress: RolloutProgress,
+  node: string,
+): RolloutProgress {
   const trial = { node, givesBack: true };
   if (stops.length === 0) return { ...progress, trial, hasTriedRelease: true };
   const counted = (each: FailedWorkload): FailedWorkload =>

@@ -43,14 +43,14 @@ export const spanOfSoak = ({ soakingSince, soakedAt }: Stored, now: string): Int
 export const wasSoakRestarted = ({ restartedBy }: Stored = {}): boolean =>
   restartedBy !== undefined;
 
-/** The trial or retrial, unless it has ended. */
+/** The trial of the canaries or of a workload, unless it has ended. */
 export const runningTrial = ({ trial }: Stored = {}): Trial | undefined =>
   trial?.outcome === undefined ? trial : undefined;
 
 /**
  * The node that is drained only to try a workload. It is not updated, even after that has ended.
  */
-export const retrialNode = ({ trial }: Stored = {}): string | undefined =>
+export const workloadTrialNode = ({ trial }: Stored = {}): string | undefined =>
   trial?.givesBack === true ? trial.node : undefined;
 
 /** The canaries, until a trial has ended. */
@@ -69,7 +69,7 @@ export function rolesOf(progress: RolloutProgress, rules: Rules): Roles {
   return {
     soaking: hasSoaked(progress, rules) ? [] : progress.canaries,
     onTrial: runningTrial(progress) === undefined ? [] : progress.canaries,
-    retried: retrialNode(progress),
+    retried: workloadTrialNode(progress),
   };
 }
 
@@ -99,7 +99,7 @@ export const beginAgain = (
   why?: string,
 ): RolloutProgress => ({
   ...withoutSoak(progress, canaries, why),
-  trial: retrialNode(progress) === undefined ? runningTrial(progress) : progress.trial,
+  trial: workloadTrialNode(progress) === undefined ? runningTrial(progress) : progress.trial,
   awaitsFirstPod: undefined,
   failedTrials: undefined,
   hasTriedRelease: undefined,

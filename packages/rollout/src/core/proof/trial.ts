@@ -156,7 +156,7 @@ const arePodsToStay = ({ members = [] }: StartContext, { updated }: Health): boo
   updated.some(({ marks }) => marks.cordoned) || members.some(hasWayBackCordon);
 
 /** Like `dueTrial`, for a trial that gives its node back. */
-export function dueRetrial(
+export function dueWorkloadTrial(
   context: StartContext,
   progress: RolloutProgress,
   seen: Tracking & Health,

@@ -3,12 +3,12 @@ import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
 import { cancelsDrain } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { mayBeCalledOff, type RolloutNode } from '../node.js';
-import { retrialNode, runningTrial } from '../proof/state.js';
+import { workloadTrialNode, runningTrial } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
 import { drainOf } from './drain.js';
 
-const isRetrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
-  retrialNode(record?.progress) === name;
+const isWorkloadTrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
+  workloadTrialNode(record?.progress) === name;
 
 /**
  * Why a drain has lost its purpose. That also holds for a node that a person has selected, but not
@@ -27,9 +27,11 @@ export const whyCalledOff = (rollout: RolloutContext, each: RolloutNode): string
 /** Applies `DrainOrders` to one node. */
 function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undefined {
   if (!mayBeCalledOff(each)) return undefined;
-  const { cancelReason, fixes, retrial } = rollout.starts().drains;
-  if (!isRetrial(rollout, each)) return fixes.includes(each.name) ? undefined : cancelReason;
-  if (retrial !== each.name) return cancelReason ?? 'its pods have been tried on the updated nodes';
+  const { cancelReason, fixes, workloadTrial } = rollout.starts().drains;
+  if (!isWorkloadTrial(rollout, each)) return fixes.includes(each.name) ? undefined : cancelReason;
+  if (workloadTrial !== each.name) {
+    return cancelReason ?? 'its pods have been tried on the updated nodes';
+  }
   // A conductor's force would hand the node over to its update.
   return drainOf(rollout, each)?.plan.force === undefined
     ? undefined
@@ -44,7 +46,7 @@ export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocke
   const { trial } = rollout.starts().drains;
   const triesCanary =
     runningTrial(rollout.record?.progress)?.node === each.name && rollout.rules().canary > 0;
-  if (triesCanary || isRetrial(rollout, each)) {
+  if (triesCanary || isWorkloadTrial(rollout, each)) {
     return (
       trial ??
       blocked(

@@ -183,7 +183,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
     return true;
   }
   const { progress, blocker, drains } = starts();
-  const isSpared = drains.fixes.includes(name) || drains.retrial === name;
+  const isSpared = drains.fixes.includes(name) || drains.workloadTrial === name;
   if ((progress?.ill ?? drains.cancelReason) !== undefined && !isSpared) return true;
   if (
     progress !== undefined &&

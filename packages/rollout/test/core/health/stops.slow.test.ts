@@ -175,7 +175,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
   );
 });
 
-describe.each(matrix(draining))('a retrial in %s', (kind, it) => {
+describe.each(matrix(draining))('a workload trial in %s', (kind, it) => {
   /** A person has brought the workload back to old nodes. */
   function rescued(...pods: readonly Pod[]): Rollout {
     const pool = stop(kinds[kind]({}, 4), []);

@@ -21,7 +21,7 @@ import {
 
 const cordon = (unschedulable: true | null) => ({ spec: { unschedulable } });
 const withCanary = { canary: 1, soak: '10m' };
-/** With this pod, a retrial does not take the last one. */
+/** With this pod, a workload trial does not take the last one. */
 const spare = app('web', 'elsewhere');
 const needOf = (pool: Rollout) => pool.report().poolStatus.needsPerson;
 
