@@ -108,14 +108,14 @@ export async function runNodeAgent({
   }
 }
 
-interface Trouble {
+interface ReconcileFailure {
   readonly then: 'retry';
   /** The API server doesn't know the agent. */
   readonly isRefused: boolean;
 }
 
-/** Trouble is logged, reported and followed by a pause; it never ends the agent. */
-async function attempt(agent: Agent): Promise<Reconciliation | Trouble> {
+/** An error is logged, reported and followed by a pause; it never ends the agent. */
+async function attempt(agent: Agent): Promise<Reconciliation | ReconcileFailure> {
   const { logger, problems } = agent.ports;
   try {
     const outcome = await reconcile(agent);

@@ -136,15 +136,15 @@ describe('a rollback to a fresh /etc', () => {
       isAway && memory.commands.length > 0 && path === kubeletService
         ? Promise.reject(new Error('disk full'))
         : files.write(path, ...rest);
-    const troubled = {
+    const withFullDisk = {
       ...memory,
       ports: { ...memory.ports, files: { ...files, write }, images } as MemoryNode['ports'],
     };
-    await order(troubled, { os: '2.0.0' });
+    await order(withFullDisk, { os: '2.0.0' });
     expect(annotationsOf(memory)[marks.updateFailedReason]).toContain('OS_ROLLED_BACK');
     expect(memory.files.has(kubeletService)).toBe(false);
     isAway = false;
-    await order(troubled, {}, '2026-01-02T00:00:00Z');
+    await order(withFullDisk, {}, '2026-01-02T00:00:00Z');
     expect(inEtc(memory)).toEqual(before);
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
   });

@@ -206,7 +206,7 @@ describe('the kubelet', () => {
   });
 });
 
-describe('trouble', () => {
+describe('a problem', () => {
   it('that lasts fails the attempt and names the step', async () => {
     const memory = await settledNode();
     memory.setSecret(secretOf(config({ kubelet: '1.32.0' })));

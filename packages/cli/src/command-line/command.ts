@@ -33,8 +33,8 @@ export interface Call extends RunOptions {
 }
 
 /**
- * Runs a command; resolves to its exit code, 0 when nothing is returned. Trouble is thrown as a
- * `Problem`.
+ * Runs a command. Resolves to its exit code, or to nothing for exit code 0. A failure is thrown as
+ * a `Problem`.
  */
 type Execute = (call: Call, commands: readonly Command[]) => Promise<number | void>;
 

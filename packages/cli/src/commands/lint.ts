@@ -92,10 +92,10 @@ function allClear(
   const failed = nodes.filter((node) => decodeNode(node).phase === 'Failed').map(nameOf);
   if (needs.length + failed.length === 0) return ['No problems found.'];
   const isSaid = failed.length === 0 || (knowsPools && needs.length > 0);
-  const troubles = isSaid ? needs : [`the update has failed on ${listed(failed)}`, ...needs];
+  const problems = isSaid ? needs : [`the update has failed on ${listed(failed)}`, ...needs];
   return [
     'No label or annotation is stale or contradictory, but:',
-    ...troubles.map((line) => `  ${line}`),
+    ...problems.map((line) => `  ${line}`),
   ];
 }
 

@@ -3,7 +3,7 @@ import { joined, widthOf, wrapLines } from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
 /**
- * Trouble that a person is to hear of. It is printed as three lines: what, where, what to do. A
+ * An error that is reported to the user. It is printed as three lines: what, where, what to do. A
  * list of remedies may follow.
  */
 export class Problem extends Error {

@@ -25,7 +25,7 @@ import {
   readLease,
   send,
   supervise,
-  type Troubles,
+  type ProgramFaults,
 } from './programs.js';
 import { type Disturbance, type Edit, minute, newImage, soakMinutes, type Story } from './story.js';
 
@@ -33,7 +33,7 @@ interface Run {
   readonly planner: Planner;
   readonly pool: Pool;
   readonly judge: Judge;
-  readonly troubles: Troubles;
+  readonly programFaults: ProgramFaults;
   /** Nodes that were deleted after their update, or with their Machine. */
   readonly replaced: Set<string>;
 }
@@ -103,7 +103,7 @@ async function scaleDown(run: Run, node: string | undefined): Promise<boolean> {
 
 /** Resolves with false if there was nothing to apply it to. */
 async function disturb(run: Run, disturbance: Disturbance): Promise<boolean> {
-  const { pool, judge, troubles } = run;
+  const { pool, judge, programFaults } = run;
   const last = judge.started.at(-1) ?? '';
   // Nothing deletes a node in the instant in which it turns unhealthy, and no planner could tell
   // that from a scale-down.
@@ -111,13 +111,13 @@ async function disturb(run: Run, disturbance: Disturbance): Promise<boolean> {
   const machine = machineOf(pool, last);
   switch (disturbance.kind) {
     case 'kill':
-      troubles.kill(disturbance.afterWrites, disturbance.minutes);
+      programFaults.kill(disturbance.afterWrites, disturbance.minutes);
       return true;
     case 'outage':
-      troubles.cutOff(disturbance.minutes, disturbance.watchLag);
+      programFaults.cutOff(disturbance.minutes, disturbance.watchLag);
       return true;
     case 'set the clock':
-      troubles.setClock(disturbance.minutesAhead);
+      programFaults.setClock(disturbance.minutesAhead);
       return true;
     case 'scale down a waiting node':
       return scaleDown(
@@ -306,7 +306,7 @@ export async function play(
     // injected into it.
     const first =
       planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
-    let troubles = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);
+    let programFaults = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);
     await pool.time.runUntil(pool.isServing);
     if (pool.noise.prepare()) await runTo(elapsed() / minute + 1, undefined, false);
     changedAt = pool.time.clock.monotonic();
@@ -324,9 +324,9 @@ export async function play(
       const program = conductor(policy, endpoint, story.isQuick, ({ state, blocker }) =>
         report(`${state}; ${blocker?.detail ?? ''}`, state === 'done'),
       );
-      troubles = supervise(pool, program, story.minutesAhead);
+      programFaults = supervise(pool, program, story.minutesAhead);
     }
-    const run: Run = { planner, pool, judge, troubles, replaced: new Set() };
+    const run: Run = { planner, pool, judge, programFaults, replaced: new Set() };
     const firstAsk = story.asksAt.length > 0 ? Math.min(...story.asksAt) : 0;
     let calm = Math.max(0, ...story.asksAt) + story.rebootMinutes + story.showsAfter;
     const steps = story.disturbances.map(({ at, ...disturbance }): Step => ({

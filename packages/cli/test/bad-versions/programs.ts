@@ -31,7 +31,7 @@ import { minute } from './story.js';
 export type Program = (client: KubeClient, clock: Clock, signal: AbortSignal) => Promise<void>;
 
 /** What can happen to a running program. Times are in minutes. */
-export interface Troubles {
+export interface ProgramFaults {
   kill(afterWrites: number, minutes: number): void;
   cutOff(minutes: number, watchLag: number): void;
   setClock(minutesAhead: number): void;
@@ -40,7 +40,7 @@ export interface Troubles {
 /**
  * Keeps a program running on a machine with its own clock and its own connection to the API server.
  */
-export function supervise(pool: Pool, program: Program, firstMinutesAhead: number): Troubles {
+export function supervise(pool: Pool, program: Program, firstMinutesAhead: number): ProgramFaults {
   const { clock } = pool.time;
   let minutesAhead = firstMinutesAhead;
   let offlineUntil = 0;
@@ -50,7 +50,7 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
   let life = new AbortController();
   pool.signal.addEventListener('abort', () => life.abort());
 
-  const troubled = (client: KubeClient, own: AbortController): KubeClient => {
+  const withFaults = (client: KubeClient, own: AbortController): KubeClient => {
     const read = async <T>(call: () => Promise<T>): Promise<T> => {
       if (!own.signal.aborted && clock.monotonic() >= offlineUntil) return call();
       throw new KubeError({
@@ -100,7 +100,7 @@ export function supervise(pool: Pool, program: Program, firstMinutesAhead: numbe
         onRequest: serverClock.observe,
       });
       try {
-        await program(pool.time.observe(troubled(connection, life)), serverClock, life.signal);
+        await program(pool.time.observe(withFaults(connection, life)), serverClock, life.signal);
       } catch (error) {
         // A program that starts during an outage cannot fill its caches, and exits.
         if (!isKubeError(error) && !isKubeError((error as Error).cause)) throw error;

@@ -239,7 +239,7 @@ export function storyOf(seed: number): Story {
       ? between(1, soakMinutes - 1)
       : 0;
   const shows = rebootMinutes + showsAfter;
-  // Most of the trouble is aimed at the moments that matter: the reboot, the fault, and the end of
+  // Most disturbances are aimed at the moments that matter: the reboot, the fault, and the end of
   // the soak.
   const moment = (): number =>
     Math.max(

@@ -35,7 +35,7 @@ const nodeStates: readonly NodeStatus['state'][] = ['waiting', 'updating', 'fail
 
 /**
  * Alerts keep the last value of a pool that nothing reports. So Prometheus has to see once that a
- * pool's trouble is over.
+ * pool's problem is over.
  */
 const lingerMilliseconds = 3 * 60_000;
 const noNodes: PoolStatus = {

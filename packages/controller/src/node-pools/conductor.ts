@@ -106,8 +106,8 @@ export interface ConductorOptions {
     | ((call: Call, answer: CallAnswer, output: string | undefined) => void)
     | undefined;
   /**
-   * Called with a sentence about trouble that the conductor waits out or works around. The same one
-   * may come many times.
+   * Called with a sentence about a problem that the conductor waits out or works around. The same
+   * one may come many times.
    */
   readonly onWarning?: ((text: string) => void) | undefined;
 }

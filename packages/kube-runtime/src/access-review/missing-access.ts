@@ -3,7 +3,7 @@ import type { CallOptions, KubeClient, KubeObject, Resource } from '../client/po
 import { createBackoff } from '../clock/backoff.js';
 import { type Clock, systemClock } from '../clock/clock.js';
 import { sleep } from '../clock/sleep.js';
-import { mayPass, retryAfterMilliseconds } from '../informer/trouble.js';
+import { mayPass, retryAfterMilliseconds } from '../informer/watch-errors.js';
 
 /** A rule of a Role or ClusterRole. */
 export interface AccessRule {

@@ -52,7 +52,7 @@ export type EvictionOutcome =
   | { readonly outcome: 'namespaceTerminating'; readonly retryAfterSeconds: number }
   /** No right to create pods/eviction, or a webhook has refused with 403. */
   | { readonly outcome: 'forbidden'; readonly message: string }
-  /** Anything else. `mayRetry` for a server in trouble or a broken connection. */
+  /** Any other failure, such as a server error or a broken connection. */
   | {
       readonly outcome: 'failed';
       /** The client's error. */

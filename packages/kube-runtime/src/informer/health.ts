@@ -1,5 +1,5 @@
 import type { Clock } from '../clock/clock.js';
-import { isRefusal } from './trouble.js';
+import { isRefusal } from './watch-errors.js';
 
 /** The state of an informer, for probes and metrics. */
 export interface InformerHealth {

@@ -18,10 +18,10 @@ export const informerCheck =
   (informers: Readonly<Record<string, { health(): InformerHealth }>>): (() => string | undefined) =>
   () =>
     Object.entries(informers)
-      .map(([name, informer]) => troubleWith(name, informer.health()))
+      .map(([name, informer]) => describeInformerProblem(name, informer.health()))
       .find((reason) => reason !== undefined);
 
-const troubleWith = (
+const describeInformerProblem = (
   name: string,
   { isRunning, hasSynced, refusedMilliseconds, lastFailure }: InformerHealth,
 ): string | undefined => {

@@ -5,7 +5,7 @@ import type { Clock } from '../clock/clock.js';
 import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
 import { keyOf } from './store.js';
-import { isForeign, mayPass, retryAfterMilliseconds } from './trouble.js';
+import { isForeign, mayPass, retryAfterMilliseconds } from './watch-errors.js';
 
 type Source = Pick<KubeClient, 'list' | 'watch'>;
 

@@ -5,7 +5,7 @@ import type { Clock } from '../clock/clock.js';
 import { sleep } from '../clock/sleep.js';
 import { startTimeLimit, type TimeLimit } from '../clock/time-limit.js';
 import { readState } from './read-state.js';
-import { isForeign, remedyFor, retryAfterMilliseconds } from './trouble.js';
+import { isForeign, remedyFor, retryAfterMilliseconds } from './watch-errors.js';
 
 /** Receives what a reflector sees. */
 export interface ReflectorSink<T> {

@@ -11,7 +11,7 @@ export interface Logger {
   readonly debug: Write;
   /** For normal operation. */
   readonly info: Write;
-  /** For trouble that the program can handle. */
+  /** For a problem that the program can handle. */
   readonly warn: Write;
   /** For an operation that failed. */
   readonly error: Write;

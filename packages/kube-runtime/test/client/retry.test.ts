@@ -14,9 +14,9 @@ import { json, status } from '../support/stub-server.js';
 import { until } from '../support/until.js';
 
 const node = { kind: 'Node', apiVersion: 'v1', metadata: { name: 'a' } };
-type Trouble = (response: ServerResponse) => void;
+type Fault = (response: ServerResponse) => void;
 const answer =
-  (code: number, seconds?: number | string): Trouble =>
+  (code: number, seconds?: number | string): Fault =>
   (response) =>
     json(
       response,
@@ -24,13 +24,13 @@ const answer =
       status(code, 'Busy', 'busy'),
       seconds === undefined ? {} : { 'Retry-After': String(seconds) },
     );
-const reset: Trouble = (response) => {
+const reset: Fault = (response) => {
   response.destroy();
 };
-const damaged: Trouble = (response) => {
+const damaged: Fault = (response) => {
   response.writeHead(503, { 'Retry-After': '1', 'Content-Encoding': 'gzip' }).end();
 };
-const cutOff: Trouble = (response) => {
+const cutOff: Fault = (response) => {
   response.writeHead(429, { 'Retry-After': '1' }).write('{', () => response.destroy());
 };
 
@@ -50,10 +50,10 @@ const calls = {
 };
 
 /**
- * A server with trouble for its first requests, and a clock that skips every wait below ten
+ * A server that fails its first requests, and a clock that skips every wait below ten
  * seconds.
  */
-const start = async (trouble: Trouble, times: number) => {
+const start = async (fault: Fault, times: number) => {
   const manual = createManualClock();
   const waits: number[] = [];
   const requests: RequestFacts[] = [];
@@ -71,7 +71,7 @@ const start = async (trouble: Trouble, times: number) => {
     },
   };
   const started = await startStubClient(
-    (_, response, count) => (count <= times ? trouble(response) : json(response, 200, node)),
+    (_, response, count) => (count <= times ? fault(response) : json(response, 200, node)),
     {
       clock,
       onRequest: (facts) => requests.push(facts),
@@ -81,7 +81,7 @@ const start = async (trouble: Trouble, times: number) => {
 };
 
 describe('a request is repeated', () => {
-  it.each<[keyof typeof calls, string, Trouble, number]>([
+  it.each<[keyof typeof calls, string, Fault, number]>([
     ['get', '429', answer(429, 2), 2000],
     ['get', '503', answer(503, 1), 1000],
     ['get', '429 that asks for no wait', answer(429, 0), 0],
@@ -93,8 +93,8 @@ describe('a request is repeated', () => {
     ['create', '429', answer(429, 1), 1000],
     ['patch', '500', answer(500, 1), 1000],
     ['delete', '429', answer(429, 1), 1000],
-  ])('%s after %s', async (verb, _, trouble, wait) => {
-    const { client, server, waits } = await start(trouble, 2);
+  ])('%s after %s', async (verb, _, fault, wait) => {
+    const { client, server, waits } = await start(fault, 2);
     await calls[verb](client);
     expect(waits).toEqual([wait, wait]);
     expect(server.seen).toEqual([server.seen[0], server.seen[0], server.seen[0]]);
@@ -136,7 +136,7 @@ describe('a request is repeated', () => {
 });
 
 describe('a request is not repeated', () => {
-  it.each<[keyof typeof calls, string, Trouble]>([
+  it.each<[keyof typeof calls, string, Fault]>([
     ['get', '429 without Retry-After', answer(429)],
     ['get', '500 without Retry-After', answer(500)],
     ['get', '403 with Retry-After', answer(403, 1)],
@@ -151,8 +151,8 @@ describe('a request is not repeated', () => {
     ['patch', 'a lost connection', reset],
     ['evict', '429 with Retry-After', answer(429, 1)],
     ['evict', '500 with Retry-After', answer(500, 1)],
-  ])('%s after %s', async (verb, _, trouble) => {
-    const { client, server } = await start(trouble, 1);
+  ])('%s after %s', async (verb, _, fault) => {
+    const { client, server } = await start(fault, 1);
     await failureOf(calls[verb](client));
     expect(server.seen).toHaveLength(1);
   });

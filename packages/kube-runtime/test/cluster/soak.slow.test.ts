@@ -21,13 +21,13 @@ import { seededRandom } from '../support/seeded-random.js';
 const { nodes, pods } = resources;
 const speed = 150;
 const seed = Number(process.env['SOAK_SEED'] ?? 1);
-/** Real seconds of trouble on an idle machine: 150 times as many of the program's own. */
+/** Real seconds of faults on an idle machine: 150 times as many of the program's own. */
 const seconds = Number(process.env['SOAK_SECONDS'] ?? 4);
 
 /** A busy machine takes longer for the same changes and faults. */
 const steps = seconds * 300;
 
-const troubles: readonly FaultEffect[] = [
+const faultEffects: readonly FaultEffect[] = [
   { type: 'latency', milliseconds: 30 },
   { type: 'error', code: 429, retryAfterSeconds: 1 },
   { type: 'error', code: 500 },
@@ -183,7 +183,7 @@ describe('soak: whatever events were lost or came twice', () => {
             namespace: pick(['shop', 'bank']),
           });
         } else if (roll < 0.94) {
-          cluster.faults.add({ effect: pick(troubles), times: 1 + Math.floor(random() * 3) });
+          cluster.faults.add({ effect: pick(faultEffects), times: 1 + Math.floor(random() * 3) });
         } else if (roll < 0.95) {
           cluster.faults.add({
             effect: { type: 'stale', resourceVersion: cluster.store.resourceVersion },

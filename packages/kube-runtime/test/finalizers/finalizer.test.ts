@@ -87,7 +87,7 @@ describe('a finalizer', () => {
     expect(await failureOf(run(stale))).toMatchObject({ code: 409, reason: 'Conflict' });
   });
 
-  it('that someone else took off meanwhile is no trouble', async () => {
+  it('that someone else removed meanwhile causes no error', async () => {
     await run(await create());
     await client.delete(machines, reference);
     const leaving = await read();

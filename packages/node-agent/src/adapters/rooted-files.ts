@@ -28,7 +28,8 @@ export const createRootedFiles = (root: string): FileSystem => {
    */
   const settle = async (place: string): Promise<string> => {
     for (const directory of directoriesAbove(place, root).filter((name) => !settled.has(name))) {
-      // The directory may be absent or read-only. The operation that follows reports real trouble.
+      // The directory may be absent or read-only. The operation that follows reports any real
+      // problem.
       await syncDirectory(directory).catch(() => undefined);
       settled.add(directory);
     }

@@ -31,8 +31,8 @@ export type StepOutcome =
   | { readonly is: 'restart' };
 
 /**
- * One part of a run. Carrying it out twice is as good as once: a process that was killed inside
- * repeats it. A rejected promise means trouble that may pass.
+ * One part of a run. It is idempotent, because a process that was killed in the middle of it
+ * repeats it. A rejected promise means an error that may be temporary.
  */
 export interface Step {
   readonly name: StepName;

@@ -195,7 +195,7 @@ export interface ControlPlaneNode {
    * Why no other may start, as a phrase that follows its name. A forecast expects that to end,
    * unless it `isLasting`.
    */
-  readonly trouble?:
+  readonly problem?:
     | { readonly cause: string; readonly help?: string; readonly isLasting?: boolean }
     | undefined;
   /** It is labelled as selected, and has yet to start. */

@@ -64,11 +64,11 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
         status?.conditions,
         ({ type }) => type === 'Ready' || type === 'DisruptionTarget',
       )?.map(trimCondition),
-      initContainerStatuses: troubled(
+      initContainerStatuses: trimProblemStatuses(
         status?.initContainerStatuses,
         ({ state }) => state?.waiting !== undefined,
       ),
-      containerStatuses: troubled(status?.containerStatuses, isDown),
+      containerStatuses: trimProblemStatuses(status?.containerStatuses, isDown),
       ...((hasWaited || (mark !== undefined && mark.end < Infinity)) && {
         startTime: status?.startTime,
       }),
@@ -114,7 +114,7 @@ function trimCondition({ type, status, reason, lastTransitionTime }: Condition) 
 const trimExit = ({ exitCode, reason }: Exit) =>
   exitCode === 255 ? { exitCode, reason } : { exitCode };
 
-const troubled = (
+const trimProblemStatuses = (
   statuses: readonly ContainerStatus[] | undefined,
   isKept: (status: ContainerStatus) => boolean,
 ) =>

@@ -18,7 +18,7 @@ import { holdBlocker } from '../node/hold.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { plainList, readableBudget } from '../objects/read.js';
 import { day } from '../objects/time.js';
-import { crashedWithin, symptomOf } from '../core/observe/pods.js';
+import { crashedWithin, diagnosePod } from '../core/observe/pods.js';
 import { ownerOf } from '../core/observe/workloads.js';
 import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
 import { type Objects, type Pool, poolsOf } from './pools.js';
@@ -118,10 +118,10 @@ export async function readNeededPods(
     ...namesOf([...described, ...away, ...proving, ...peers, ...setBack]),
     ...progress.flatMap(followedNodes),
   ]);
-  // A pod in trouble is compared with the others of its workload in the pool, and a canary is tried
-  // by the first node that has pods.
+  // A pod with a problem is compared with the others of its workload in the pool, and a canary gets
+  // its trial from the first node that has pods.
   const isCompared = (pod: Pod): boolean =>
-    symptomOf(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
+    diagnosePod(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
   const judged = new Set([...namesOf(proving), ...progress.flatMap(followedNodes)]);
   const isTrialDue = progress.some(
     (each) => each.failedWorkloads !== undefined || untriedCanaries(each).length > 0,

@@ -65,7 +65,7 @@ const acceptsOutage = {
 const updating = {
   conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason: 'ReadyForUpdate' }],
 };
-const peerTroubles: readonly (readonly [string, object, (readonly Pod[])?])[] = [
+const peerProblems: readonly (readonly [string, object, (readonly Pod[])?])[] = [
   ['is not ready', notReady],
   ['is cordoned', cordon(true)],
   ['is being removed', { metadata: { deletionTimestamp: '2026-11-30T11:00:00Z' } }],
@@ -242,14 +242,14 @@ export const starts: readonly Story[] = [
       [inTurn(changes(first, asControlPlane), changes(second, asControlPlane)), '1+3 2 → done'],
     ],
   },
-  ...peerTroubles.map(([trouble, patch, pods]): Story => ({
-    title: `a control plane node waits while one of another pool ${trouble}`,
+  ...peerProblems.map(([problem, patch, pods]): Story => ({
+    title: `a control plane node waits while one of another pool ${problem}`,
     size: 1,
     steps: [
       [inTurn(changes(first, asControlPlane), peer(patch, pods)), '→ waiting: 1 CONTROL_PLANE'],
       [inTurn(changes(first, acceptsOutage), peer({}, healthyPods)), '1 → done'],
     ],
-    says: `control plane node cp ${trouble}`,
+    says: `control plane node cp ${problem}`,
   })),
   {
     title: 'the node of a marked pod goes last, and waits for an hour',

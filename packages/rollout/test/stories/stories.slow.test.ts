@@ -6,11 +6,11 @@ import { starts } from './starts.js';
 import { stops } from './stops.js';
 import { differences, expectedOf, isAffected, tell } from './story.js';
 import { stuck } from './stuck.js';
-import { trouble } from './trouble.js';
+import { problems } from './problems.js';
 
 addNewGates();
 
-const stories = [...starts, ...controlPlanes, ...trouble, ...stuck, ...newGates];
+const stories = [...starts, ...controlPlanes, ...problems, ...stuck, ...newGates];
 const everyKind = Object.keys(kinds) as Kind[];
 
 describe.each(stories)('$title', (story) => {

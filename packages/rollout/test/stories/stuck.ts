@@ -4,7 +4,7 @@ import { holdPatch } from '../../src/index.js';
 import { url } from '../core/calls/caller.js';
 import { cordon, healthyReplicas, isReady } from './starts.js';
 import { changes, inTurn, minutesPass, type Story } from './story.js';
-import { callsPass } from './trouble.js';
+import { callsPass } from './problems.js';
 import { first, gpus, notReady, podOf, type Rollout, second, third } from './world.js';
 
 /** A new process knows only what is stored in the cluster. */

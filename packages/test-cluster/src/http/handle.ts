@@ -37,7 +37,7 @@ export interface HandlerParts {
   readonly stopped: AbortSignal;
 }
 
-/** Carries out one request, troubles included. Never rejects. */
+/** Handles one request, including injected faults and errors. Never rejects. */
 export async function handle(
   parts: HandlerParts,
   message: IncomingMessage,

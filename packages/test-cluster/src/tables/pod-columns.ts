@@ -75,7 +75,7 @@ function progressOf(pod: JsonObject): Progress {
   return {
     initReason:
       current &&
-      `Init:${initTrouble(current) ?? `${position}/${inSpec(pod, 'initContainers').length}`}`,
+      `Init:${initProblem(current) ?? `${position}/${inSpec(pod, 'initContainers').length}`}`,
     containers,
     readySidecars: reached.filter((status) => isStartedSidecar(status) && status['ready'] === true)
       .length,
@@ -83,7 +83,7 @@ function progressOf(pod: JsonObject): Progress {
   };
 }
 
-const initTrouble = (container: JsonObject): string | undefined =>
+const initProblem = (container: JsonObject): string | undefined =>
   waitReason(container) === 'PodInitializing'
     ? undefined
     : (exitReason(container) ?? waitReason(container));

@@ -178,7 +178,7 @@ describe('slow and broken connections', () => {
     expect(order).toEqual(['quick', 'slow']);
   });
 
-  it('latency adds to another trouble', async () => {
+  it('latency adds to another fault', async () => {
     const server = await cluster();
     server.faults.add({ effect: { type: 'latency', milliseconds: 1 } });
     server.faults.add({ effect: { type: 'error', code: 500 } });
@@ -279,7 +279,10 @@ describe('reads from the past', () => {
 });
 
 describe('watches', () => {
-  const troubled = async (end: 'close' | 'reset' | 'cut' | 'expired', afterEvents?: number) => {
+  const watchWithFault = async (
+    end: 'close' | 'reset' | 'cut' | 'expired',
+    afterEvents?: number,
+  ) => {
     const server = await cluster();
     server.faults.add({
       match: { resource: 'configmaps' },
@@ -292,25 +295,25 @@ describe('watches', () => {
   };
 
   it('end cleanly after some events', async () => {
-    const { stream, write } = await troubled('close', 2);
+    const { stream, write } = await watchWithFault('close', 2);
     for (const name of ['a', 'b', 'c']) await write(name);
     expect(await stream.take(2)).toEqual(['ADDED a', 'ADDED b']);
     expect(await stream.next()).toBeUndefined();
   });
 
   it('end at once', async () => {
-    const { stream } = await troubled('close');
+    const { stream } = await watchWithFault('close');
     expect(await stream.next()).toBeUndefined();
   });
 
   it('are reset after some events', async () => {
-    const { stream, write } = await troubled('reset', 1);
+    const { stream, write } = await watchWithFault('reset', 1);
     await write('a');
     await expect(stream.take(2)).rejects.toThrow();
   });
 
   it('are cut in the middle of a line', async () => {
-    const { stream, write } = await troubled('cut', 1);
+    const { stream, write } = await watchWithFault('cut', 1);
     await write('a');
     expect(await stream.take(1)).toEqual(['ADDED a']);
     await write('b');
@@ -362,7 +365,7 @@ describe('watches', () => {
   });
 
   it('say 410 inside the stream', async () => {
-    const { stream, write } = await troubled('expired', 1);
+    const { stream, write } = await watchWithFault('expired', 1);
     await write('a');
     expect(await stream.take(1)).toEqual(['ADDED a']);
     const { type, object } = await stream.next();

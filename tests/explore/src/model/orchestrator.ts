@@ -114,7 +114,7 @@ function carryOn(
 }
 
 /**
- * An eviction may be refused: by a disruption budget (429), a conflict (409) or a server in trouble
+ * An eviction may be refused: by a disruption budget (429), a conflict (409) or a server error
  * (500). A pod that is gone has left.
  */
 function answersTo(model: Model, state: State, write: Write): readonly Answer[] {

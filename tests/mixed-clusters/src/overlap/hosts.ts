@@ -3,7 +3,7 @@ import { decodeNode } from '@gardener-inplace/node-state';
 import { runPods } from '../stories/kubelets.js';
 import { runApplication } from '../stories/workloads.js';
 import { reportKernel } from '../world/actors.js';
-import type { ModelPod, Trouble, World } from '../world/world.js';
+import type { ModelPod, PodProblem, World } from '../world/world.js';
 import type { Fault, OverlapStory } from './story.js';
 
 const oldVersion = 1;
@@ -111,7 +111,7 @@ export class Hosts {
       if (isFaulty !== this.showingFault.has(node)) this.showOnNode(node, isFaulty);
       if (!world.isDown(node)) reportKernel(world, node);
     }
-    runPods(world, (pod, node) => this.troubleOf(pod, node));
+    runPods(world, (pod, node) => this.findProblem(pod, node));
   }
 
   private showOnNode(node: string, isFaulty: boolean): void {
@@ -140,7 +140,7 @@ export class Hosts {
   /**
    * A bad kernel crashes the first application. The bad package of each pool crashes another one.
    */
-  private troubleOf({ app }: ModelPod, node: string): Trouble | undefined {
+  private findProblem({ app }: ModelPod, node: string): PodProblem | undefined {
     const { story } = this;
     if (app === 'network') {
       return this.has(node, 'the network agent crashes') ? 'crashes' : undefined;

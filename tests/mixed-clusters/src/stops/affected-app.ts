@@ -1,8 +1,8 @@
 // An application that some versions break, and that also fails for reasons of its own.
 import { livePods } from '../stories/workloads.js';
-import type { ModelPod, Trouble, World } from '../world/world.js';
+import type { ModelPod, PodProblem, World } from '../world/world.js';
 
-export type Symptom = 'crashes' | 'unready';
+export type AppProblem = 'crashes' | 'unready';
 
 /** The kubelet takes a container for recovered after this many minutes without a crash. */
 const longestBackoff = 10;
@@ -10,20 +10,20 @@ const longestBackoff = 10;
 export class AffectedApp {
   readonly name: string;
   /** What a bad version does to its pods. */
-  readonly symptom: Symptom;
+  readonly problem: AppProblem;
   readonly badVersions = new Set<number>();
   /** The only pod that a bad version breaks. Default: all of them. */
   onlyPod: string | undefined;
   /** What all pods have while a dependency is down. */
-  outage: Symptom | undefined;
+  outage: AppProblem | undefined;
   /** What the other pods have at a peak of load, if a bad version has taken some out. */
-  overload: Symptom | undefined;
+  overload: AppProblem | undefined;
   private readonly world: World;
 
-  constructor(world: World, name: string, symptom: Symptom) {
+  constructor(world: World, name: string, problem: AppProblem) {
     this.world = world;
     this.name = name;
-    this.symptom = symptom;
+    this.problem = problem;
   }
 
   /** Those that are on a node. */
@@ -34,13 +34,13 @@ export class AffectedApp {
   /** The pods that fail because of their node's version. */
   get victims(): ModelPod[] {
     return this.pods.filter(
-      (pod) => this.isBrokenByVersion(pod) && pod.container?.trouble === this.symptom,
+      (pod) => this.isBrokenByVersion(pod) && pod.container?.trouble === this.problem,
     );
   }
 
-  troubleOf(pod: ModelPod): Trouble | undefined {
+  findProblem(pod: ModelPod): PodProblem | undefined {
     if (pod.app !== this.name) return undefined;
-    if (this.isBrokenByVersion(pod)) return this.symptom;
+    if (this.isBrokenByVersion(pod)) return this.problem;
     return this.outage ?? (this.victims.length > 0 ? this.overload : undefined);
   }
 

@@ -58,7 +58,7 @@ export class Suspicion {
       victim === undefined || isIgnored ? undefined : (this.failingSince ?? world.minute);
     const isDue =
       world.minute - (this.failingSince ?? Infinity) >=
-      minutesUntilStop[app.symptom] + spareMinutes;
+      minutesUntilStop[app.problem] + spareMinutes;
     if (victim === undefined || !(isDue || isPersonCalled)) return undefined;
     this.failingSince = undefined;
     return new ExpectedStop(this.setting, world.versionOf(victim.node!));

@@ -2,7 +2,7 @@
 import { scaleDown } from '../world/autoscaler.js';
 import type { Calendar } from '../world/calendar.js';
 import type { World } from '../world/world.js';
-import type { AffectedApp, Symptom } from './affected-app.js';
+import type { AffectedApp, AppProblem } from './affected-app.js';
 import type { StopJudge } from './judge.js';
 
 export interface Stage {
@@ -14,13 +14,13 @@ export interface Stage {
 
 /** How the application fails for a reason of its own, and for how long. */
 export interface Spell {
-  readonly symptom: Symptom;
+  readonly problem: AppProblem;
   readonly minutes: number;
 }
 
 export const happenings = {
-  'an outage'({ world, calendar, app }: Stage, { symptom, minutes }: Spell): void {
-    app.outage = symptom;
+  'an outage'({ world, calendar, app }: Stage, { problem, minutes }: Spell): void {
+    app.outage = problem;
     calendar.add(world.minute + minutes, () => {
       app.outage = undefined;
     });
@@ -28,9 +28,9 @@ export const happenings = {
 
   'an overload of the survivors'(
     { world, calendar, app }: Stage,
-    { symptom, minutes }: Spell,
+    { problem, minutes }: Spell,
   ): void {
-    app.overload = symptom;
+    app.overload = problem;
     calendar.add(world.minute + minutes, () => {
       app.overload = undefined;
     });

@@ -191,7 +191,7 @@ export class Judge {
 
   private findDueStop(): Moment | undefined {
     const { world, story } = this;
-    const trouble = story.fault === 'shop is never ready' ? 'unready' : 'crashes';
+    const problem = story.fault === 'shop is never ready' ? 'unready' : 'crashes';
     const failing = this.failingPods();
     // These pods have never run, so they have failed since they landed. A DaemonSet's pod was there
     // before.
@@ -202,7 +202,7 @@ export class Judge {
       ),
     );
     this.failingSince = failing.length > 0 ? since : undefined;
-    return world.minute - (this.failingSince ?? Infinity) < minutesUntilStop[trouble]
+    return world.minute - (this.failingSince ?? Infinity) < minutesUntilStop[problem]
       ? undefined
       : this.now();
   }

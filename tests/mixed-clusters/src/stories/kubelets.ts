@@ -1,6 +1,6 @@
 // What becomes of pods and nodes in a mixed cluster: the story's fault, and the failures that have
 // nothing to do with it.
-import type { ModelContainer, ModelPod, Trouble, World } from '../world/world.js';
+import type { ModelContainer, ModelPod, PodProblem, World } from '../world/world.js';
 import { firstTarget, isFaulty } from './hosts.js';
 import type { Story } from './story.js';
 import { revisions } from './workloads.js';
@@ -13,7 +13,7 @@ const diesAfter = 3;
 /** A pod is pending when it lands, whatever becomes of it. */
 const notCreated: ModelContainer = { restarts: 0, trouble: 'stuck' };
 
-export function troubleByVersion({ fault }: Story, { app }: ModelPod): Trouble | undefined {
+export function problemFromVersion({ fault }: Story, { app }: ModelPod): PodProblem | undefined {
   if (fault === 'the network agent crashes') return app === 'network' ? 'crashes' : 'stuck';
   if (fault === 'no pod starts') return app === 'network' ? undefined : 'stuck';
   if (app !== 'shop') return undefined;
@@ -21,11 +21,11 @@ export function troubleByVersion({ fault }: Story, { app }: ModelPod): Trouble |
   return fault === 'shop is never ready' ? 'unready' : undefined;
 }
 
-function troubleByIncident(
+function problemFromIncident(
   { minute }: World,
   { fault, incident }: Story,
   { app, revision, landedAt = -Infinity }: ModelPod,
-): Trouble | undefined {
+): PodProblem | undefined {
   if (app !== 'shop' || incident === undefined) return undefined;
   if (fault === 'a release of shop crashes') {
     return revision === revisions.next ? 'crashes' : undefined;
@@ -35,19 +35,24 @@ function troubleByIncident(
   return landedAt >= incident.from ? 'no-image' : undefined;
 }
 
-export function usualTrouble(
+export function usualProblem(
   { minute }: World,
   { applications, doJobsCrash }: Story,
   { app, kind, landedAt = -Infinity }: ModelPod,
-): Trouble | undefined {
+): PodProblem | undefined {
   if (kind === 'Job') return doJobsCrash ? 'crashes' : undefined;
   const { always, crashesFor = 0 } = applications.find(({ name }) => name === app) ?? {};
   return minute - landedAt <= crashesFor ? 'crashes' : always;
 }
 
-function troubleOf(world: World, story: Story, pod: ModelPod, node: string): Trouble | undefined {
-  const byVersion = isFaulty(world, node) ? troubleByVersion(story, pod) : undefined;
-  return byVersion ?? troubleByIncident(world, story, pod) ?? usualTrouble(world, story, pod);
+function findProblem(
+  world: World,
+  story: Story,
+  pod: ModelPod,
+  node: string,
+): PodProblem | undefined {
+  const byVersion = isFaulty(world, node) ? problemFromVersion(story, pod) : undefined;
+  return byVersion ?? problemFromIncident(world, story, pod) ?? usualProblem(world, story, pod);
 }
 
 /**
@@ -56,40 +61,40 @@ function troubleOf(world: World, story: Story, pod: ModelPod, node: string): Tro
 function afterExits(
   { minute }: World,
   before: ModelContainer,
-  trouble: Trouble | undefined,
+  problem: PodProblem | undefined,
 ): ModelContainer {
   const exited = (times: number, isByReboot = false) => ({
     ...before,
     restarts: before.restarts + times,
     lastExit: { at: minute, isByReboot },
   });
-  if (trouble !== 'crashes') {
-    return before.trouble === 'lost' && trouble !== 'lost' ? exited(1, true) : before;
+  if (problem !== 'crashes') {
+    return before.trouble === 'lost' && problem !== 'lost' ? exited(1, true) : before;
   }
   if (before.trouble !== 'crashes') return exited(2);
   return minute - before.lastExit!.at >= Math.min(5, before.restarts - 1) ? exited(1) : before;
 }
 
-function runPod(world: World, pod: ModelPod, trouble: Trouble | undefined): void {
+function runPod(world: World, pod: ModelPod, problem: PodProblem | undefined): void {
   const before = pod.container ?? { restarts: 0 };
   const wasReady = pod.readyAt < world.minute;
   pod.container = {
-    ...afterExits(world, before, trouble),
-    trouble,
-    ...(trouble !== undefined && wasReady && { unreadySince: world.minute }),
+    ...afterExits(world, before, problem),
+    trouble: problem,
+    ...(problem !== undefined && wasReady && { unreadySince: world.minute }),
   };
-  if (trouble !== undefined) pod.readyAt = Infinity;
+  if (problem !== undefined) pod.readyAt = Infinity;
   else if (before.trouble !== undefined) pod.readyAt = world.minute + (pod.start ?? 1) - 1;
 }
 
 /** One minute of all kubelets. */
 export function runPods(
   world: World,
-  troubleOn: (pod: ModelPod, node: string) => Trouble | undefined,
+  problemOn: (pod: ModelPod, node: string) => PodProblem | undefined,
 ): void {
   for (const pod of world.pods.filter(({ goneAt }) => goneAt === undefined)) {
     if (pod.node === undefined) pod.container = notCreated;
-    else runPod(world, pod, world.isDown(pod.node) ? 'lost' : troubleOn(pod, pod.node));
+    else runPod(world, pod, world.isDown(pod.node) ? 'lost' : problemOn(pod, pod.node));
   }
 }
 
@@ -106,6 +111,6 @@ function killNodes(world: World): void {
 export function runKubelets(world: World, story: Story): void {
   world.controllers.push(() => {
     if (story.fault === 'the node dies' && world.target === firstTarget) killNodes(world);
-    runPods(world, (pod, node) => troubleOf(world, story, pod, node));
+    runPods(world, (pod, node) => findProblem(world, story, pod, node));
   });
 }

@@ -9,7 +9,7 @@ import { World } from '../world/world.js';
 import { Chronicle, type Outcome, outcomeOf } from './chronicle.js';
 import { orderedNodes } from './version-effects.js';
 import { firstTarget } from './hosts.js';
-import { runPods, usualTrouble } from './kubelets.js';
+import { runPods, usualProblem } from './kubelets.js';
 import { OnCall } from './people.js';
 import { seesVersion, stopKinds, type StopPool } from './stop-pools.js';
 import { needsLapse, startOfHappening, type StopStory } from './stop-story.js';
@@ -38,7 +38,7 @@ function clusterOf(story: StopStory) {
   const shop = runWorkloads(world, story);
   world.controllers.push(() => {
     for (const name of world.names) if (!world.isDown(name)) reportKernel(world, name);
-    runPods(world, (pod) => app.troubleOf(pod) ?? usualTrouble(world, story, pod));
+    runPods(world, (pod) => app.findProblem(pod) ?? usualProblem(world, story, pod));
   });
   while (world.minute < 0) world.tick();
   return { world, app, shop };

@@ -147,7 +147,7 @@ export function stopStoryOf(seed: number): StopStory {
       ['an overload of the survivors'],
       ['the removal of an old node'],
     ),
-    spell: { symptom: pick('crashes', 'crashes', 'unready'), minutes: pick(8, 15, 40) },
+    spell: { problem: pick('crashes', 'crashes', 'unready'), minutes: pick(8, 15, 40) },
     isFixBad: !needsLapse({ plot }) && pick(true, false, false, false),
     isSecondPoolEarly: kind === twoPools && pick(true, false, false),
   };

@@ -2,7 +2,7 @@
 // are minutes.
 import { kinds } from '../world/drivers.js';
 import { type Picker, picker } from '../world/picker.js';
-import type { Trouble } from '../world/world.js';
+import type { PodProblem } from '../world/world.js';
 
 /** The version is good. The application `shop` breaks by itself for a while. */
 const incidents = [
@@ -51,7 +51,7 @@ export interface Application {
   /** Its budget lets one pod be away. */
   readonly hasBudget?: boolean;
   /** It has never worked. */
-  readonly always?: Trouble;
+  readonly always?: PodProblem;
   /** How long each new pod crashes before it runs. */
   readonly crashesFor?: number;
   readonly releasedAt?: number;

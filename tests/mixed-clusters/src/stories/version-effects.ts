@@ -3,7 +3,7 @@ import { marks } from '@gardener-inplace/api';
 import { hasLabel } from '../world/actors.js';
 import type { ModelPod, World } from '../world/world.js';
 import { isFaulty } from './hosts.js';
-import { troubleByVersion } from './kubelets.js';
+import { problemFromVersion } from './kubelets.js';
 import { isByHand, type Story } from './story.js';
 
 /**
@@ -19,7 +19,7 @@ export const victims = (world: World, story: Story): ModelPod[] =>
     .filter((name) => isFaulty(world, name))
     .flatMap(world.podsOn)
     .filter((pod) => pod.goneAt === undefined && pod.container?.trouble !== undefined)
-    .filter((pod) => pod.container?.trouble === troubleByVersion(story, pod));
+    .filter((pod) => pod.container?.trouble === problemFromVersion(story, pod));
 
 /**
  * Whether a node that the pool has updated is down, or has a pod that has failed for long enough.

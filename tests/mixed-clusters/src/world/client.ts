@@ -7,7 +7,7 @@ import {
   type ModelContainer,
   type ModelPod,
   ownerOf,
-  type Trouble,
+  type PodProblem,
   type World,
 } from './world.js';
 
@@ -19,7 +19,7 @@ const apiVersions: Readonly<Record<string, string>> = {
   DaemonSet: 'apps/v1',
   Job: 'batch/v1',
 };
-const waits: Readonly<Partial<Record<Trouble, string>>> = {
+const waits: Readonly<Partial<Record<PodProblem, string>>> = {
   crashes: 'CrashLoopBackOff',
   'no-image': 'ImagePullBackOff',
   stuck: 'ContainerCreating',

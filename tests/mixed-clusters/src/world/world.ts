@@ -28,11 +28,11 @@ export interface PodTemplate {
  * Why a pod is not ready. `stuck` is a sandbox that is never created, and `lost` a node that is
  * down.
  */
-export type Trouble = 'crashes' | 'no-image' | 'stuck' | 'unready' | 'lost';
+export type PodProblem = 'crashes' | 'no-image' | 'stuck' | 'unready' | 'lost';
 
 /** What a kubelet reports. Only worlds in which pods can fail have it. */
 export interface ModelContainer {
-  readonly trouble?: Trouble | undefined;
+  readonly trouble?: PodProblem | undefined;
   readonly restarts: number;
   readonly lastExit?: { readonly at: number; readonly isByReboot: boolean };
   /** When it stopped being ready. Absent if it never was. */

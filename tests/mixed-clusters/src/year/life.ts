@@ -5,7 +5,7 @@ import type { Application } from '../stories/story.js';
 import { deployment, revisions, runApplication, type Spec } from '../stories/workloads.js';
 import { scaleDown } from '../world/autoscaler.js';
 import { type Picker, picker } from '../world/picker.js';
-import type { ModelPod, Trouble, World } from '../world/world.js';
+import type { ModelPod, PodProblem, World } from '../world/world.js';
 import { type Calendar, day, hour, week } from '../world/calendar.js';
 import type { Hosts } from './hosts.js';
 
@@ -27,7 +27,7 @@ export class Life {
   private readonly specs: ReadonlyMap<string, Spec>;
   private readonly previews = new Set<() => void>();
   /** By application: what is wrong with it now. */
-  private readonly faults = new Map<string, (pod: ModelPod) => Trouble | undefined>([
+  private readonly faults = new Map<string, (pod: ModelPod) => PodProblem | undefined>([
     ['legacy', () => 'crashes'],
   ]);
 
@@ -47,8 +47,8 @@ export class Life {
   }
 
   /** Adds a fault that lasts all year. */
-  afflict(app: string, troubleOf: (pod: ModelPod) => Trouble | undefined): void {
-    this.faults.set(app, troubleOf);
+  afflict(app: string, findProblem: (pod: ModelPod) => PodProblem | undefined): void {
+    this.faults.set(app, findProblem);
   }
 
   /** A new machine has the oldest kernel of the cluster. */
@@ -108,12 +108,12 @@ export class Life {
 
   /** Something that an application needs is down. */
   private planIncident(at: number): void {
-    const trouble = this.pick('crashes', 'unready');
+    const problem = this.pick('crashes', 'unready');
     this.planFault(
       this.pick('shop', 'api', 'wiki', 'mail'),
       at,
       at + this.pick(15, 45, 120),
-      () => trouble,
+      () => problem,
     );
   }
 
@@ -156,7 +156,7 @@ export class Life {
     if (pick(true, true, true, true, true, false)) return;
     const from = at + pick(0, 11, 17, 22, 29, 40) * hour;
     const losesImage = pick(true, false);
-    const withoutImage = ({ createdAt }: ModelPod): Trouble | undefined =>
+    const withoutImage = ({ createdAt }: ModelPod): PodProblem | undefined =>
       createdAt >= from ? 'no-image' : undefined;
     this.planFault(name, from, end, losesImage ? withoutImage : () => 'crashes');
   }
@@ -165,9 +165,9 @@ export class Life {
     app: string,
     from: number,
     until: number,
-    troubleOf: (pod: ModelPod) => Trouble | undefined,
+    findProblem: (pod: ModelPod) => PodProblem | undefined,
   ): void {
-    this.calendar.add(from, () => this.faults.set(app, troubleOf));
+    this.calendar.add(from, () => this.faults.set(app, findProblem));
     this.calendar.add(until, () => this.faults.delete(app));
   }
 

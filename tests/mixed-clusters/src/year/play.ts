@@ -52,7 +52,7 @@ function clusterOf(seed: number, weeks: number, policy: Policy) {
   const stops = hasBadKernels ? new Stops(world, hosts, calendar, seed, weeks) : undefined;
   const life = new Life(world, hosts, calendar, seed, weeks);
   if (stops !== undefined) {
-    life.afflict(stops.app.name, (pod) => stops.app.troubleOf(pod));
+    life.afflict(stops.app.name, (pod) => stops.app.findProblem(pod));
     for (let at = 5 * day; at < weeks * week; at += week) {
       calendar.add(at, () => life.replaceLostNodes());
     }

@@ -106,7 +106,7 @@ export class Stops {
 
   private schedule(happening: Happening): void {
     const { stage, pick } = this;
-    const spell = { symptom: pick('crashes', 'crashes', 'unready'), minutes: pick(10, 45, 120) };
+    const spell = { problem: pick('crashes', 'crashes', 'unready'), minutes: pick(10, 45, 120) };
     stage.calendar.add(stage.world.minute + pick(2, 9, 30) * hour, () =>
       happen(stage, happening, spell),
     );

@@ -187,10 +187,10 @@ function startingPoint(input: ForecastInput, now: string) {
   const controlPlane =
     input.controlPlane &&
     new Map(
-      [...input.controlPlane].map(([name, { trouble, onlyEtcdPeer, goesLast }]) => [
+      [...input.controlPlane].map(([name, { problem, onlyEtcdPeer, goesLast }]) => [
         name,
         {
-          trouble: trouble?.isLasting === true && !recovers(name) ? trouble : undefined,
+          problem: problem?.isLasting === true && !recovers(name) ? problem : undefined,
           onlyEtcdPeer,
           goesLast,
         },

@@ -72,11 +72,11 @@ export function etcdPair(
   return showing.length === 2 && !hasThird ? showing.map(nameOf) : [];
 }
 
-export function troubleOfMember(
+export function findMemberProblem(
   node: Node,
   pods: readonly Pod[],
   expected: Signs,
-): ControlPlaneNode['trouble'] {
+): ControlPlaneNode['problem'] {
   if (expected.includes(voter) && findCondition(node, voter)?.status !== 'True') {
     return {
       cause: `does not have the condition ${voter}=True`,

@@ -28,17 +28,21 @@ import {
   etcdPair,
   expectations,
   removalAdvice,
-  troubleOfMember,
+  findMemberProblem,
 } from './control-plane-members.js';
 
-type Trouble = NonNullable<ControlPlaneNode['trouble']>;
+type ControlPlaneProblem = NonNullable<ControlPlaneNode['problem']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
 
-const lasting = (cause: string, help: string): Trouble => ({ cause, help, isLasting: true });
+const lasting = (cause: string, help: string): ControlPlaneProblem => ({
+  cause,
+  help,
+  isLasting: true,
+});
 
-const updating: Trouble = { cause: 'is being updated' };
-const unproven: Trouble = { cause: 'has not proved healthy since its update' };
-const silent: Trouble = {
+const updating: ControlPlaneProblem = { cause: 'is being updated' };
+const unproven: ControlPlaneProblem = { cause: 'has not proved healthy since its update' };
+const silent: ControlPlaneProblem = {
   cause: 'has not renewed its Lease',
   help: 'if this lasts, check its kubelet',
 };
@@ -82,7 +86,7 @@ export function controlPlaneOf(
     ...records.flatMap(({ selected }) => Object.keys(selected)),
   ]);
   const tracks = records.flatMap(({ progress }) => progress?.tracked ?? []);
-  const tracked = troubleOfTracks(tracks, (name) => byName.has(name));
+  const tracked = findTrackProblems(tracks, (name) => byName.has(name));
   const podsOn = indexPods(
     [...pods, ...otherPods].filter(
       (pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined,
@@ -94,19 +98,19 @@ export function controlPlaneOf(
   const goesLast = isOrderOpen && byName.size === 1;
 
   const found = new Map<string, ControlPlaneNode>(
-    [...tracked].map(([name, trouble]) => [name, { trouble }]),
+    [...tracked].map(([name, problem]) => [name, { problem }]),
   );
   for (const [name, node] of byName) {
     const phase = conductedSince(node) === undefined ? decodeNode(node).phase : 'Draining';
-    let inUpdate: Trouble | undefined;
+    let inUpdate: ControlPlaneProblem | undefined;
     if (phase === 'Failed') inUpdate = failed;
     else if (holdsSlot(phase) || taken.has(name)) inUpdate = updating;
     const silence = isSilent(heartbeats, name) ? silent : undefined;
-    const trouble =
+    const problem =
       inUpdate ??
-      troubleOfNode(node) ??
+      findNodeProblem(node) ??
       silence ??
-      troubleOfMember(node, podsOn(name), expectedOf(node)) ??
+      findMemberProblem(node, podsOn(name), expectedOf(node)) ??
       tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
     const isDraining = phase === 'Draining' && isReady(node);
@@ -116,7 +120,7 @@ export function controlPlaneOf(
     const onlyEtcdPeer =
       pair.includes(name) && !isAgreed ? pair.find((other) => other !== name) : undefined;
     found.set(name, {
-      trouble,
+      problem,
       isSelected,
       isGranted: taken.has(name) && !holdsSlot(phase),
       isDraining,
@@ -127,7 +131,7 @@ export function controlPlaneOf(
   return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function troubleOfNode(node: Node): Trouble | undefined {
+function findNodeProblem(node: Node): ControlPlaneProblem | undefined {
   if (!isReady(node)) return lasting('is not ready', `repair it, or ${removalAdvice(node)}`);
   if (whyBeingRemoved(node) !== undefined) return { cause: 'is being removed' };
   return node.spec?.unschedulable === true
@@ -136,11 +140,11 @@ function troubleOfNode(node: Node): Trouble | undefined {
 }
 
 /** Only its track remembers that a node which no longer exists belonged to the control plane. */
-function troubleOfTracks(
+function findTrackProblems(
   tracks: Tracks,
   exists: (name: string) => boolean,
-): ReadonlyMap<string, Trouble> {
-  const found = new Map<string, Trouble>();
+): ReadonlyMap<string, ControlPlaneProblem> {
+  const found = new Map<string, ControlPlaneProblem>();
   for (const { name, state, isControlPlane } of tracks) {
     if (state === 'back' || state === 'waiting') continue;
     if (!exists(name)) {
@@ -156,7 +160,7 @@ function troubleOfTracks(
  * The exported types list only the codes that they began with, because widening them would break
  * exhaustive switches.
  */
-const waitingFor = (name: string, { cause, help }: Trouble) =>
+const waitingFor = (name: string, { cause, help }: ControlPlaneProblem) =>
   blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, {
     help,
   }) as unknown as BlockerOfPolicy;
@@ -195,13 +199,13 @@ export function controlPlaneGate(
   turns: readonly string[] = [],
 ): (node: Node) => BlockerOfPolicy | undefined {
   if (controlPlane === undefined) return () => undefined;
-  const tracked = troubleOfTracks(tracks, (name) => controlPlane.has(name));
-  const troubleOf = (name: string): Trouble | undefined => {
+  const tracked = findTrackProblems(tracks, (name) => controlPlane.has(name));
+  const findProblem = (name: string): ControlPlaneProblem | undefined => {
     const { state, isPending } = nodeNamed?.(name) ?? {};
     const inUpdate = state === 'updating' || isPending === true ? updating : undefined;
     return state === 'failed'
       ? failed
-      : (controlPlane.get(name)?.trouble ?? inUpdate ?? tracked.get(name));
+      : (controlPlane.get(name)?.problem ?? inUpdate ?? tracked.get(name));
   };
   const isNext = (name: string): boolean =>
     controlPlane.get(name)?.isSelected === true || turns.includes(name);
@@ -210,8 +214,8 @@ export function controlPlaneGate(
     const others = [...new Set([...controlPlane.keys(), ...tracked.keys()])].filter(
       (name) => name !== nameOf(node),
     );
-    const away = others.find((name) => troubleOf(name) !== undefined);
-    if (away !== undefined) return waitingFor(away, troubleOf(away)!);
+    const away = others.find((name) => findProblem(name) !== undefined);
+    if (away !== undefined) return waitingFor(away, findProblem(away)!);
     // Two nodes that are both next must not wait for each other. The caller starts only one.
     const next = isNext(nameOf(node)) ? undefined : others.find(isNext);
     return (
@@ -232,9 +236,9 @@ export function quorumBlocker(
   isUp = isReady(node),
 ): BlockerOfPolicy | undefined {
   if (!isControlPlaneNode(node) || !isUp) return undefined;
-  for (const [other, { trouble, isDraining }] of controlPlane() ?? []) {
-    if (other !== name && trouble !== undefined && !(isDraining === true && other > name)) {
-      return waitingFor(other, trouble);
+  for (const [other, { problem, isDraining }] of controlPlane() ?? []) {
+    if (other !== name && problem !== undefined && !(isDraining === true && other > name)) {
+      return waitingFor(other, problem);
     }
   }
   return twoMembersBlocker(controlPlane(), name);
@@ -313,8 +317,8 @@ export function rebootBlocker(
  */
 export const winsTie = (controlPlane: ControlPlane, name: string): boolean =>
   [...controlPlane].every(
-    ([other, { trouble, isGranted }]) =>
-      other === name || trouble === undefined || (isGranted === true && other > name),
+    ([other, { problem, isGranted }]) =>
+      other === name || problem === undefined || (isGranted === true && other > name),
   );
 
 export const goesFirst = (name: string): BlockerOfPolicy =>

@@ -16,11 +16,11 @@ import type { BlockerOfPolicy } from '../outcome.js';
 const schedulingWait = minute;
 
 /** Pods start all the time, so that alone holds no node back. */
-const isTrouble = ({ stage }: Finding): boolean => stage !== 'starting';
+const isRealProblem = ({ stage }: Finding): boolean => stage !== 'starting';
 
 /** A node that is unhealthy, or will be if its problem lasts. */
 export function unhealthyNodes({ findings, keptSlots }: Observation): BlockerOfPolicy | undefined {
-  const found = findings.find(isTrouble);
+  const found = findings.find(isRealProblem);
   if (found === undefined) return undefined;
   const keptSlot = keptSlots.get(found.node.name);
   return keptSlot === undefined || found.pod !== undefined
@@ -29,8 +29,8 @@ export function unhealthyNodes({ findings, keptSlots }: Observation): BlockerOfP
 }
 
 /**
- * The same among the canaries that are back. Trouble there means that the pool's target may not be
- * a fix.
+ * The same among the canaries that are back. A problem there means that the pool's target may not
+ * be a fix.
  */
 export function unhealthyCanaries({
   findings,
@@ -38,12 +38,12 @@ export function unhealthyCanaries({
 }: Observation): BlockerOfPolicy | undefined {
   const isOnCanary = ({ node }: Finding): boolean =>
     node.state === 'done' && canaries.includes(node.name);
-  const found = findings.find((each) => isTrouble(each) && isOnCanary(each));
+  const found = findings.find((each) => isRealProblem(each) && isOnCanary(each));
   return found && unhealthyNodeBlocker(found, true);
 }
 
 /**
- * A node whose trouble has lasted. Pods come and go, so nothing less makes a complete pool
+ * A node whose problem has lasted. Pods come and go, so nothing less makes a complete pool
  * incomplete.
  */
 export function confirmedUnhealthyNode({ findings }: Observation): BlockerOfPolicy | undefined {
@@ -75,8 +75,8 @@ export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined 
 }
 
 /**
- * Any trouble, and also a starting pod whose workload a drain has left short. A node that keeps its
- * slot is waited for by that.
+ * Any problem, and also a starting pod whose workload has fewer ready pods since a drain. A node
+ * that keeps its slot is left out, because the rollout already waits for that slot.
  */
 export function unsettledNodes({
   findings,
@@ -84,7 +84,7 @@ export function unsettledNodes({
   workloadHealth,
 }: Observation): BlockerOfPolicy | undefined {
   const isAwaited = (each: Finding): boolean =>
-    isTrouble(each) || (each.pod !== undefined && workloadHealth.isMissed(each.pod));
+    isRealProblem(each) || (each.pod !== undefined && workloadHealth.isMissed(each.pod));
   const found = findings.find((each) => !keptSlots.has(each.node.name) && isAwaited(each));
   return found && unhealthyNodeBlocker(found);
 }

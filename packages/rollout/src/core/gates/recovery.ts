@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { type Blocker, needsPerson } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
-import { crashedWithin, longestBackoff, type Symptom, symptomOf } from '../observe/pods.js';
+import { crashedWithin, longestBackoff, type PodProblem, diagnosePod } from '../observe/pods.js';
 import { isPodOf } from '../observe/workload-names.js';
 import type { Recovery } from '../outcome.js';
 import { dueWorkloadTrial } from '../proof/trial.js';
@@ -26,7 +26,7 @@ function isRecovering({ context, updated }: Observation, workload: FailedWorkloa
   const unready = updated.flatMap(({ name, node }) => {
     const pods = podsOn(name).filter((pod) => isPodOf(workload, pod));
     return pods.flatMap((pod) => {
-      const problem = symptomOf(pod, time, node);
+      const problem = diagnosePod(pod, time, node);
       return problem === undefined ? [] : { pod, problem };
     });
   });
@@ -37,7 +37,7 @@ function isRecovering({ context, updated }: Observation, workload: FailedWorkloa
  * After a repair in place, a pod that has been unready for long runs again, and needs some minutes
  * to become ready.
  */
-function isStarting(pod: Pod, problem: Symptom, time: number): boolean {
+function isStarting(pod: Pod, problem: PodProblem, time: number): boolean {
   if (problem.hasError) return false;
   return problem.stage !== 'failed' || crashedWithin(pod, longestBackoff, time);
 }

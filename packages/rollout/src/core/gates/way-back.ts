@@ -10,7 +10,13 @@ import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
 import { isFailing } from '../observe/failed-workloads.js';
-import { crashedWithin, isActive, isTroubled, longestBackoff, symptomOf } from '../observe/pods.js';
+import {
+  crashedWithin,
+  isActive,
+  hasProblem,
+  longestBackoff,
+  diagnosePod,
+} from '../observe/pods.js';
 import { belongsToNode } from '../observe/workload-health.js';
 import { isPodOf, titleOf } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
@@ -65,11 +71,11 @@ function obstaclesIn(
 function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly RolloutNode[]) {
   const { podsOn, time } = seen.context;
   const hasToGo = (pod: Pod): boolean =>
-    isActive(pod) && isPodOf(workload, pod) && isTroubled(pod, workload.trouble, time);
+    isActive(pod) && isPodOf(workload, pod) && hasProblem(pod, workload.trouble, time);
   const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
   // A pod that is only slow may still be loading.
   const fails = (pod: Pod): boolean =>
-    crashedWithin(pod, longestBackoff, time) || isFailing(symptomOf(pod, time, undefined)!);
+    crashedWithin(pod, longestBackoff, time) || isFailing(diagnosePod(pod, time, undefined)!);
   if (!pods.some(fails)) return undefined;
   return { workload, pods, obstacle: pods.map(obstaclesIn(seen, suspects)).find(Boolean) };
 }

@@ -138,7 +138,7 @@ export const baselineOf = (
 const reportsHealth = (type: string): boolean =>
   /(?<!Not)(Ready|Healthy|Available)$|^EtcdIsVoter$/.test(type);
 /**
- * Monitors may add a condition only when there is trouble. A condition that is new counts if its
+ * Monitors may add a condition only when there is a problem. A condition that is new counts if its
  * name says so.
  */
 const namesProblem = (type: string): boolean =>
@@ -146,8 +146,8 @@ const namesProblem = (type: string): boolean =>
     type,
   );
 
-/** Whether a condition reports trouble, judged without a baseline. */
-export function isTrouble(
+/** Whether a condition reports a problem, judged without a baseline. */
+export function isProblemCondition(
   type: string,
   status: string | undefined,
   problems: readonly string[],

@@ -11,7 +11,7 @@ import type { StartContext } from '../types.js';
 import { followUnaffectedPods, hasFailed, isUnaffectedPod } from './unaffected-pods.js';
 import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
 import { followFailedVersions, hasLaterVersion } from './later-versions.js';
-import { isActive, lastingNameOf, startupAllowance, symptomOf } from './pods.js';
+import { isActive, lastingNameOf, startupAllowance, diagnosePod } from './pods.js';
 import { endOf, isAccepted } from './stop-ends.js';
 import {
   type Finding,
@@ -107,14 +107,14 @@ export function storedWorkloads(
 
 const firstSeen = (
   pod: Pod,
-  trouble: FailedWorkload['trouble'],
+  problemKind: FailedWorkload['trouble'],
   seen: string,
   now: string,
 ): FailedWorkload => ({
   ...namedWorkloadOf(pod),
   lastingName: lastingNameOf(pod),
   witness: templateKey(pod),
-  trouble,
+  trouble: problemKind,
   nodes: [],
   seen: seen.slice(0, maximumDescriptionLength),
   seenAt: now,
@@ -380,9 +380,9 @@ function isBeingFixed(
   const isUpdating = (each: RolloutNode | undefined): boolean =>
     each?.state === 'updating' && each.name !== retried;
   if (hasNewTarget !== true) return nodes.map(nodeNamed).some(isUpdating);
-  const symptoms = pods.map((pod) => symptomOf(pod, time, undefined));
+  const problems = pods.map((pod) => diagnosePod(pod, time, undefined));
   return (
     context.nodes.some(isUpdating) ||
-    symptoms.some((each) => each === undefined || !isFailing(each))
+    problems.some((each) => each === undefined || !isFailing(each))
   );
 }

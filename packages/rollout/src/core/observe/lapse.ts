@@ -6,7 +6,7 @@ import { day, timeOf } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { type PastFault, unanswered } from '../record/past-fault.js';
 import type { StartContext } from '../types.js';
-import { isTroubled } from './pods.js';
+import { hasProblem } from './pods.js';
 import { templateKey } from './workload-health.js';
 
 /**
@@ -34,9 +34,9 @@ export function cannotClearVersion(
   const compared = ofRelease.length > 0 ? ofRelease : old;
   if (compared.length === 0) return pods.length === 0;
   // Some pods that are not ready may be standbys, but not all.
-  const isNoneReady = compared.every((pod) => isTroubled(pod, 'unready', time));
+  const isNoneReady = compared.every((pod) => hasProblem(pod, 'unready', time));
   return (
-    isNoneReady || 2 * countOf(compared, (pod) => isTroubled(pod, trouble, time)) >= compared.length
+    isNoneReady || 2 * countOf(compared, (pod) => hasProblem(pod, trouble, time)) >= compared.length
   );
 }
 

@@ -81,7 +81,7 @@ export const crashedWithin = (pod: Pod, milliseconds: number, time: number): boo
   });
 
 /** What is wrong with a pod. */
-export interface Symptom {
+export interface PodProblem {
   /** `fails`: it crashes or does not start. `unready`: it runs. */
   readonly kind: 'fails' | 'unready';
   readonly stage: 'starting' | 'slow' | 'failed';
@@ -122,7 +122,11 @@ function textOf(pod: Pod, error: string | undefined): string {
   return pod.status?.phase === 'Pending' ? 'has not started' : 'is not ready';
 }
 
-export function symptomOf(pod: Pod, time: number, node: Node | undefined): Symptom | undefined {
+export function diagnosePod(
+  pod: Pod,
+  time: number,
+  node: Node | undefined,
+): PodProblem | undefined {
   if (isReady(pod) || !isActive(pod)) return undefined;
   const ready = findCondition(pod, 'Ready');
   const cannotRun = isCrashLooping(pod) || pod.status?.phase === 'Pending';
@@ -160,17 +164,17 @@ export function symptomOf(pod: Pod, time: number, node: Node | undefined): Sympt
 }
 
 /**
- * Whether the pod has such trouble, and more than a start explains. A crash loop shows as ready
- * between two crashes.
+ * Whether the pod has a problem of this kind that its startup does not explain. A crash loop shows
+ * as ready between two crashes.
  */
-export function isTroubled(pod: Pod, trouble: Symptom['kind'], time: number): boolean {
-  const found = symptomOf(pod, time, undefined);
+export function hasProblem(pod: Pod, kind: PodProblem['kind'], time: number): boolean {
+  const found = diagnosePod(pod, time, undefined);
   // A standby is never ready, and that is no sign of a version that crashes pods.
-  const hasTrouble =
+  const hasProblemNow =
     found !== undefined &&
     found.stage !== 'starting' &&
-    (trouble === 'unready' || found.kind === 'fails');
-  return hasTrouble || crashedWithin(pod, longestBackoff, time);
+    (kind === 'unready' || found.kind === 'fails');
+  return hasProblemNow || crashedWithin(pod, longestBackoff, time);
 }
 
 /**
@@ -188,7 +192,7 @@ function familyOf(pod: Pod): string {
  */
 export function nothingStarts(pods: readonly Pod[], workloads: number): boolean {
   const landed = pods.filter((pod) => staysBecause(pod) === undefined && isActive(pod));
-  const isDown = (pod: Pod): boolean => symptomOf(pod, 0, undefined) !== undefined;
+  const isDown = (pod: Pod): boolean => diagnosePod(pod, 0, undefined) !== undefined;
   const telling = landed.filter((pod) => shouldBeReady(pod) || pod.status?.phase === 'Pending');
   return landed.every(isDown) && new Set(telling.map(familyOf)).size >= workloads;
 }
@@ -229,7 +233,7 @@ export function rejectionProblem(
   return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
 }
 
-export interface Trouble {
+export interface CanaryProblem {
   /** Milliseconds by the node's clock; 0 if unknown. */
   readonly time: number;
   readonly cause: string;
@@ -241,7 +245,7 @@ export interface Trouble {
  *
  * @param counts whether a crash of the pod is the version's fault
  */
-export function troublesOf(
+export function findCanaryProblems(
   node: Node,
   pods: readonly Pod[],
   startedAt: number,
@@ -258,7 +262,7 @@ export function troublesOf(
     time: arrivalOf(pod),
     cause: rejectionOf(pod),
   }));
-  const outage: Trouble = {
+  const outage: CanaryProblem = {
     time: timeOf(findCondition(node, 'Ready')?.lastTransitionTime) ?? 0,
     cause: 'the node was not ready',
   };

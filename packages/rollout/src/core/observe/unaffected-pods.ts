@@ -5,7 +5,7 @@ import { podName } from '../../objects/helpers.js';
 import { timeOf } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { shortHash } from './affected-nodes.js';
-import { isTroubled } from './pods.js';
+import { hasProblem } from './pods.js';
 import { belongsToNode, templateKey } from './workload-health.js';
 
 /** This keeps the record small. One pod that recovers is enough. */
@@ -45,7 +45,7 @@ export function followUnaffectedPods(
   // Pods recover one after the other. But one that has been healthy for a while beside a failing
   // one counts as unaffected again.
   const recovering = pods.filter(
-    (pod) => hasFailed(before, pod) && isTroubled(pod, before.trouble, time),
+    (pod) => hasFailed(before, pod) && hasProblem(pod, before.trouble, time),
   );
   const failed = new Set([...recovering, ...failing].map(keyOf).sort());
   // A new release starts while the one before still fails, and may be the repair.

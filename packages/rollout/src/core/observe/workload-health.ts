@@ -30,16 +30,16 @@ import {
   longestBackoff,
   nothingStarts,
   provingTime,
-  type Symptom,
-  symptomOf,
+  type PodProblem,
+  diagnosePod,
   workloadOf,
 } from './pods.js';
 import { mayChange, namedWorkloadOf, titleOf } from './workload-names.js';
 
 /** A pod's problem that the update of its node may have caused. */
-export interface PodRegression extends Symptom {
+export interface PodRegression extends PodProblem {
   readonly pod: Pod;
-  /** The pod and its trouble. */
+  /** Names the pod and its problem. */
   readonly description: string;
   /** The same with the comparison. */
   readonly cause: string;
@@ -55,7 +55,7 @@ export interface Finding
   readonly subjects?: readonly string[] | undefined;
 }
 
-type Kind = Symptom['kind'] | 'restarts';
+type Kind = PodProblem['kind'] | 'restarts';
 type Memory = Pick<RolloutProgress, 'wasReady' | 'broken'>;
 
 /**
@@ -73,17 +73,17 @@ export interface KnownVersions {
 
 export interface WorkloadHealth extends KnownVersions {
   /**
-   * Whether the pod had such trouble before, its workload has it on old nodes too or has proved
-   * itself, or a person has allowed it.
+   * Whether the problem is not the update's fault: the pod had such a problem before, its workload
+   * has it on old nodes too or is proven, or a user has allowed it.
    */
   isIgnored(pod: Pod, kind: Kind, track?: Track): boolean;
-  /** Why such trouble of the pod would be the version's fault. Undefined if it would not. */
+  /** Why such a problem of the pod would be the version's fault. Undefined if it would not. */
   comparison(pod: Pod, kind: Kind, track?: Track): string | undefined;
   /**
    * Whether half of the pods with this template key on old nodes have had such a problem for
    * minutes.
    */
-  failsOnOldNodes(key: string, kind: Symptom['kind']): boolean;
+  failsOnOldNodes(key: string, kind: PodProblem['kind']): boolean;
   /** Whether a drain has moved the pod's workload, which now has fewer ready pods than before. */
   isMissed(pod: Pod): boolean;
   /** The regressions of the node's pods, the most serious first. */
@@ -118,7 +118,7 @@ function templateName(pod: Pod): string {
 export const templateKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).toString(36)}`;
 
 /**
- * The entries of `broken`: one for a pod and its replacement, and one for each kind of trouble that
+ * The entries of `broken`: one for a pod and its replacement, and one for each kind of problem that
  * a whole workload has.
  */
 const podEntry = (pod: Pod): string =>
@@ -130,8 +130,9 @@ const workloadEntry = (pod: Pod, kind: Kind): string => `${templateName(pod)} ${
  * meanwhile, if any were.
  */
 function splitEntry(entry: string): readonly [entry: string, healthyCount: number] {
-  const [, trouble = entry, healthyCount = 0] = /^(.* (?:fails|unready)) (\d+)$/.exec(entry) ?? [];
-  return [trouble, Number(healthyCount)];
+  const [, withoutCount = entry, healthyCount = 0] =
+    /^(.* (?:fails|unready)) (\d+)$/.exec(entry) ?? [];
+  return [withoutCount, Number(healthyCount)];
 }
 
 const joinEntry = ([entry, healthyCount]: readonly [string, number]): string =>
@@ -150,8 +151,8 @@ export function createWorkloadHealth(
   const { isOld } = versions;
   const { members = context.nodes, pods = [], nodeNamed, podsOn, rules, setAside, time } = context;
   const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
-  const symptom = (pod: Pod): Symptom | undefined =>
-    symptomOf(pod, time, nodeNamed(nodeOf(pod))?.node);
+  const diagnose = (pod: Pod): PodProblem | undefined =>
+    diagnosePod(pod, time, nodeNamed(nodeOf(pod))?.node);
   const byOwner = lazy(() => groupBy(pods.filter(isActive), workloadOf));
   const revisionsOf = memoized((owner: string) =>
     groupBy(byOwner().get(owner) ?? [], templateName),
@@ -160,7 +161,7 @@ export function createWorkloadHealth(
     revisionsOf(workloadOf(pod) ?? '').get(templateName(pod)) ?? [pod];
   const has = (pod: Pod, kind: Kind): boolean => {
     if (kind === 'restarts') return crashedWithin(pod, day, time);
-    const found = symptom(pod);
+    const found = diagnose(pod);
     return (
       found !== undefined &&
       found.stage !== 'starting' &&
@@ -181,13 +182,13 @@ export function createWorkloadHealth(
       (pod) => has(pod, 'fails') || crashedWithin(pod, longestBackoff, time),
     );
     // One broken replica is no reason to ignore the problems of the others.
-    const troubles = kinds.filter(
+    const problemsOnOldNodes = kinds.filter(
       (kind) =>
         old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length),
     );
     const hasRun = peers.some((pod) => isReady(pod) && isOnNewNode(pod));
     return {
-      troubles,
+      problemsOnOldNodes,
       healthyOnOldNodes,
       hasRun,
       ready: countOf(peers, isServing),
@@ -249,11 +250,11 @@ export function createWorkloadHealth(
     ),
   );
 
-  function failsOnOldNodes(key: string, kind: Symptom['kind']): boolean {
+  function failsOnOldNodes(key: string, kind: PodProblem['kind']): boolean {
     const old = oldPods().get(key) ?? [];
     return (
       old.length > 0 &&
-      2 * countOf(old, (pod) => has(pod, kind) && symptom(pod)?.stage === 'failed') >= old.length
+      2 * countOf(old, (pod) => has(pod, kind) && diagnose(pod)?.stage === 'failed') >= old.length
     );
   }
 
@@ -268,7 +269,7 @@ export function createWorkloadHealth(
    */
   function speaksOfNode(pod: Pod): boolean {
     const isNotSetUp =
-      nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && symptom(pod)?.hasError === false;
+      nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && diagnose(pod)?.hasError === false;
     return isRejected(pod) || isNotSetUp;
   }
 
@@ -279,7 +280,7 @@ export function createWorkloadHealth(
     }
     return (
       failedBefore(pod, kind, track) ||
-      factsOf(peersOf(pod)).troubles.includes(kind) ||
+      factsOf(peersOf(pod)).problemsOnOldNodes.includes(kind) ||
       hasWrongTag(pod)
     );
   }
@@ -289,12 +290,12 @@ export function createWorkloadHealth(
    * two restarts, any pod looks healthy.
    */
   function failedBefore(pod: Pod, kind: Kind, track?: Track): boolean {
-    const healthyCountThen = (trouble: Kind): number | undefined =>
-      known.get(workloadEntry(pod, trouble));
-    const isOver = (trouble: Kind): boolean =>
-      factsOf(peersOf(pod)).healthyOnOldNodes.length > (healthyCountThen(trouble) ?? Infinity);
+    const healthyCountThen = (problemKind: Kind): number | undefined =>
+      known.get(workloadEntry(pod, problemKind));
+    const isOver = (problemKind: Kind): boolean =>
+      factsOf(peersOf(pod)).healthyOnOldNodes.length > (healthyCountThen(problemKind) ?? Infinity);
     if (healthyCountThen(kind) !== undefined && (kind === 'restarts' || !isOver(kind))) return true;
-    // A pod that was down with all the others had no trouble of its own.
+    // A pod that was down with all the others had no problem of its own.
     if (isOver('unready')) return false;
     return (
       known.has(podEntry(pod)) ||
@@ -347,7 +348,7 @@ export function createWorkloadHealth(
 
   function against(name: string, track?: Track): readonly PodRegression[] {
     const suspects = podsOn(name).flatMap((pod) => {
-      const found = symptom(pod);
+      const found = diagnose(pod);
       return found === undefined || isUnrelated(pod, found.kind, track) ? [] : { ...found, pod };
     });
     if (suspects.length === 0) return [];
@@ -410,7 +411,7 @@ export function createWorkloadHealth(
       const old = here.filter((each) => isOld(nodeOf(each)));
       for (const each of old) {
         const isDown = belongsToNode(each)
-          ? symptom(each) !== undefined
+          ? diagnose(each) !== undefined
           : lastingNameOf(each) === podName(each) && has(each, 'unready');
         if (isDown) entries.set(podEntry(each), 0);
         else entries.delete(podEntry(each));
@@ -419,16 +420,17 @@ export function createWorkloadHealth(
       // This drain lowers the number of ready pods, which must not make a standby look like a
       // regression.
       for (const peer of isCounted && old.length > 0 ? peers : []) {
-        if (symptom(peer)?.kind === 'unready' && symptom(peer)?.stage === 'failed') {
+        if (diagnose(peer)?.kind === 'unready' && diagnose(peer)?.stage === 'failed') {
           entries.set(`${podName(peer)} unready`, 0);
         }
       }
     }
-    const isTroubled = (pod: Pod): boolean => has(pod, 'unready') || has(pod, 'restarts');
-    for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isTroubled)) {
+    const isUnreadyOrRestarting = (pod: Pod): boolean =>
+      has(pod, 'unready') || has(pod, 'restarts');
+    for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isUnreadyOrRestarting)) {
       if (hasWrongTag(pod)) entries.set(podEntry(pod), 0);
-      const { troubles, healthyOnOldNodes } = factsOf(peersOf(pod));
-      for (const kind of troubles) {
+      const { problemsOnOldNodes, healthyOnOldNodes } = factsOf(peersOf(pod));
+      for (const kind of problemsOnOldNodes) {
         entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : healthyOnOldNodes.length);
       }
     }

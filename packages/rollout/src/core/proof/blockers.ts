@@ -95,13 +95,13 @@ function outlookOf(
   found: readonly Finding[],
 ): string | undefined {
   const { time, rules } = context;
-  const troubles = found.filter(isFailing);
-  if (troubles.length === 0) return undefined;
+  const failures = found.filter(isFailing);
+  if (failures.length === 0) return undefined;
   if (allowsOnlyFixes) return 'the rollout stays stopped while this lasts';
   // A pod's own time begins again with each restart, but that of its workload adds up.
   const failing = failedWorkloads.filter(({ failingSince }) => failingSince !== undefined);
   const ofWorkloads = failing.map((each) => time + startupAllowance - failureTime(each, time));
-  const end = Math.min(...troubles.map(({ until = Infinity }) => until), ...ofWorkloads);
+  const end = Math.min(...failures.map(({ until = Infinity }) => until), ...ofWorkloads);
   const when =
     end > time && end < Infinity ? ` at ${timeText(timestamp(end), rules.policy.timeZone)}` : '';
   return `if this lasts, the rollout stops${when}`;

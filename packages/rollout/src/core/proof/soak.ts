@@ -7,7 +7,7 @@ import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
-import { type Trouble, troublesOf } from '../observe/pods.js';
+import { type CanaryProblem, findCanaryProblems } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { probesAfter } from '../observe/kept-slots.js';
 import { belongsToNode, type Finding } from '../observe/workload-health.js';
@@ -55,7 +55,7 @@ export function followSoak(
   const followed = {
     ...progress,
     canaries,
-    ...followTroubles(context, { ...progress, canaries, traces }, tracking),
+    ...followMissedProblems(context, { ...progress, canaries, traces }, tracking),
   };
   const probes = canaryProbes(context, followed, tracking);
   const soaking = { ...followed, ...followChecks(context, followed, probes) };
@@ -115,17 +115,18 @@ export const startingPods = ({ findings }: Health, time: number): readonly Findi
   );
 
 /**
- * Moves the start of the soak past any trouble that was missed. Its time comes from the node's
- * clock, so trouble that is new but lies outside the soak counts from now.
+ * Moves the start of the soak past any problem that was missed. A problem's time comes from the
+ * node's clock, so one that is new but lies outside the soak counts from now.
  */
-function followTroubles(
+function followMissedProblems(
   context: StartContext,
   progress: RolloutProgress,
   { tracks, workloadHealth }: Tracking,
 ) {
   const { time, now, nodeNamed } = context;
   const { canaries, soakingSince = now, traces: before } = progress;
-  const isWithin = ({ time: at }: Trouble): boolean => at > Date.parse(soakingSince) && at <= time;
+  const isWithin = ({ time: at }: CanaryProblem): boolean =>
+    at > Date.parse(soakingSince) && at <= time;
   const found = canaries.map((name) => {
     const track = tracks.get(name)!;
     const counts = (pod: Pod): boolean =>
@@ -133,7 +134,7 @@ function followTroubles(
       workloadHealth.comparison(pod, 'restarts', track) !== undefined;
     return {
       name,
-      ...troublesOf(
+      ...findCanaryProblems(
         nodeNamed(name)!.node,
         workloadHealth.judged(name, track),
         Date.parse(track.startedAt),

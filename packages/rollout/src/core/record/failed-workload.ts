@@ -26,7 +26,10 @@ export interface FailedWorkload {
   readonly lastingName: string;
   /** The template key: a hash of the template that failed. */
   readonly witness: string;
-  /** `fails`: it crashed or did not start. `unready`: it ran. */
+  /**
+   * The kind of problem. `fails`: it crashed or did not start. `unready`: it ran, but was not
+   * ready.
+   */
   readonly trouble: 'fails' | 'unready';
   /** Where it failed. These nodes need not exist any more. */
   readonly nodes: readonly string[];

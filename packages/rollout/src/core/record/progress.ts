@@ -132,7 +132,7 @@ export interface RolloutProgress {
    */
   readonly soakedAt?: string | undefined;
   /**
-   * For each soaking canary: when it became ready, and its latest other trouble, in milliseconds by
+   * For each soaking canary: when it became ready, and its latest other problem, in milliseconds by
    * its own clock.
    */
   readonly traces?: readonly (readonly number[])[] | undefined;

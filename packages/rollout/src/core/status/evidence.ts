@@ -26,8 +26,8 @@ import {
 import type { ContainerStatus } from '../../objects/pod-status.js';
 import { inOrder } from '../../objects/read.js';
 import { shownTime } from '../../objects/time.js';
-import { isTrouble } from '../observe/baseline.js';
-import { symptomOf } from '../observe/pods.js';
+import { isProblemCondition } from '../observe/baseline.js';
+import { diagnosePod } from '../observe/pods.js';
 import type { ClusterFacts } from '../types.js';
 
 // What the objects show beyond a blocker's cause, so that a reader need not look it up. No decision
@@ -55,7 +55,7 @@ interface BudgetState {
 }
 
 /** Whether a pod has an error does not depend on the time. */
-const hasError = (pod: Pod): boolean => symptomOf(pod, 0, undefined)?.hasError === true;
+const hasError = (pod: Pod): boolean => diagnosePod(pod, 0, undefined)?.hasError === true;
 
 const aboutBudgets: ReadonlySet<string> = new Set<BlockerCode>([
   'BUDGET_IN_USE',
@@ -67,7 +67,7 @@ const aboutBudgets: ReadonlySet<string> = new Set<BlockerCode>([
   'OVERDUE',
 ]);
 
-/** Nothing is indexed before a node with trouble needs it. */
+/** Nothing is indexed before a node with a problem needs it. */
 export function evidenceOf({
   nodes,
   pods = [],
@@ -142,7 +142,7 @@ function badConditions(
     // Without a reason or a time, `Ready` says no more than the blocker does.
     type === 'Ready'
       ? status !== 'True' && Boolean(reason || lastTransitionTime)
-      : isTrouble(type, status, problems);
+      : isProblemCondition(type, status, problems);
   const bad = node.status?.conditions?.filter(isBad) ?? [];
   // When a kubelet stops reporting, all its conditions turn Unknown together.
   const isSilent = bad.some(({ type, status }) => type === 'Ready' && status === 'Unknown');

@@ -10,7 +10,7 @@ import { type Blocker, sentenceOf } from '../../objects/blocker.js';
 import { countOf, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
 import type { Evidence, Subject } from './evidence.js';
 import type { RolloutNode } from '../node.js';
-import { isServing, nothingStarts, symptomOf } from '../observe/pods.js';
+import { isServing, nothingStarts, diagnosePod } from '../observe/pods.js';
 import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
@@ -110,8 +110,8 @@ export function nodeReport(
 
 function errorOfPod(pod: Pod): readonly string[] {
   // An error does not depend on the time.
-  const symptom = symptomOf(pod, 0, undefined);
-  return symptom?.hasError === true ? [`pod ${podName(pod)} ${symptom.text}`] : [];
+  const problem = diagnosePod(pod, 0, undefined);
+  return problem?.hasError === true ? [`pod ${podName(pod)} ${problem.text}`] : [];
 }
 
 /** The line of a node that does not exist. */
@@ -233,7 +233,7 @@ export function startWarnings(
   canBeStopped: boolean,
 ): readonly PoolWarning[] {
   const isLasting = (pod: Pod): boolean =>
-    (symptomOf(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
+    (diagnosePod(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
   const detail = `none of the pods that were scheduled to node ${name} has started since its update`;
   const help = canBeStopped
     ? 'check their events, and stop the rollout if the update is the cause'

@@ -4,7 +4,7 @@ import { isHealthyNode } from '../../node/taints.js';
 import { timeoutOf } from '../../objects/time.js';
 import { isPreserved } from './preserved.js';
 
-/** Whether a node is ready and shows none of the conditions that its machine lists as trouble. */
+/** Whether a node is ready and shows none of the conditions that its machine lists as problems. */
 export const isHealthy = ({ spec }: Machine, node: Node | undefined): boolean =>
   node !== undefined && isHealthyNode(node, spec.nodeConditions);
 

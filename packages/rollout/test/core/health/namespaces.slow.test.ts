@@ -24,7 +24,7 @@ const pools = [...matrixWith(every, {}), ...matrixWith(automatic, strict)];
 
 describe.each(pools)('%s with %j', (kind, policy, it) => {
   const before = [app('web', first), app('api', first), daemon(first), daemon(second)];
-  const withTrouble = (more: PoolPolicy, ...pods: readonly Pod[]) =>
+  const withProblems = (more: PoolPolicy, ...pods: readonly Pod[]) =>
     land(afterFirst(kind, before, { ...policy, ...more }), ...pods);
 
   it.each([
@@ -34,7 +34,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     [['app', 'apps-*'], true],
     [[], true],
   ])('with %j, a rollout in which all of apps fails finishes: %p', (workloadNamespaces, isDone) => {
-    const pool = withTrouble(
+    const pool = withProblems(
       { workloadNamespaces },
       app('web', first, crashing),
       app('api', first, noImage),
@@ -43,7 +43,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
   });
 
   it('taking a namespace off the list ends its stop', () => {
-    const pool = withTrouble({}, app('web', first, crashing));
+    const pool = withProblems({}, app('web', first, crashing));
     expect(finishes(pool)).toBe(false);
     pool.policy = { ...pool.policy, ...none };
     expect(finishes(pool)).toBe(true);
@@ -53,26 +53,26 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     ['a DaemonSet pod does not come back', [daemon(first, crashing)]],
     ['no pod is set up', [app('web', first, pulling), app('api', first, pulling)]],
   ])('with an empty list, the pool stops only for as long as %s', (_, pods) => {
-    const pool = withTrouble(none, ...pods);
+    const pool = withProblems(none, ...pods);
     expect([finishes(pool), pool.started]).toEqual([false, [first]]);
     pool.pods = [];
     expect(finishes(pool)).toBe(true);
   });
 
   it('with an empty list, a DaemonSet pod that fails a little later stops the pool', () => {
-    const pool = withTrouble(none);
+    const pool = withProblems(none);
     pool.after(0);
     expect(finishes(land(pool, daemon(first, crashing)))).toBe(false);
   });
 
   it('with an empty list, pods that have never run anywhere stop nothing', () => {
     expect(
-      finishes(withTrouble(none, app('new', first, pulling), app('newer', first, pulling))),
+      finishes(withProblems(none, app('new', first, pulling), app('newer', first, pulling))),
     ).toBe(true);
   });
 
   it('with an empty list, a lost GPU stops the pool', () => {
-    const pool = withTrouble(none).change(first, gpus('7'));
+    const pool = withProblems(none).change(first, gpus('7'));
     expect([finishes(pool), pool.started]).toEqual([false, [first]]);
   });
 });

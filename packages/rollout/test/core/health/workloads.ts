@@ -1,4 +1,4 @@
-// Pods in their usual kinds of trouble, and a pool whose first node has just been updated.
+// Pods with the usual kinds of problems, and a pool whose first node has just been updated.
 import type { Pod } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { holdPatch, type PoolPolicy } from '../../../src/index.js';

@@ -72,7 +72,7 @@ describe('a canary', () => {
       },
     ],
     ['nodes', 'node-01', unready],
-  ])('soaks again after trouble with %s/%s', (resource, name, status) => {
+  ])('soaks again after a problem with %s/%s', (resource, name, status) => {
     const pool = rolling({ soak: '1h' }, { pods: [owned('proxy', 'node-01', 'DaemonSet')] });
     pool.after(0);
     pool.after(10, 'node-01');

@@ -165,7 +165,7 @@ describe('when the next host asks after the round has ended', () => {
 
   it.each([
     ['waits for a node that became unhealthy within a day, however late it asks', 23, 1],
-    ['goes if the trouble began later', 25, 2],
+    ['goes if the problem began later', 25, 2],
   ])('it %s', (_, hours, started) => {
     const pool = afterRound();
     pool.after(hours * 60);

@@ -5,7 +5,7 @@ import { ask } from './ask.js';
 export async function compactHistory(etcd: string): Promise<void> {
   const call = async (path: string, body: object): Promise<string> => {
     const answer = await ask(`${etcd}${path}`, { method: 'POST', body: JSON.stringify(body) });
-    // Compacting twice at the same version is no trouble.
+    // Compacting twice at the same version is not an error.
     if (answer.status === 200 || answer.body.includes('has been compacted')) return answer.body;
     throw new ControlPlaneProblem('NOT_READY', {
       where: `etcd ${path}`,

@@ -10,7 +10,7 @@ const lastLines = async (file: string): Promise<string> => {
 };
 
 /**
- * Asks again and again until the answer is yes; trouble in asking means no.
+ * Polls until the program is ready. A check that throws counts as not ready.
  * @param names the program, then those that it cannot become ready without
  * @throws ControlPlaneProblem with a program's last lines if one of them ends meanwhile, or the
  *   time is over

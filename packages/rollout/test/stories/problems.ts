@@ -38,7 +38,7 @@ function damaged(damage: (text: string) => string) {
   };
 }
 
-export const trouble: readonly Story[] = [
+export const problems: readonly Story[] = [
   {
     title: 'a failed node keeps its slot until it is retried',
     steps: [
