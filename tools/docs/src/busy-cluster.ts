@@ -16,7 +16,7 @@ const lagMilliseconds = 300;
  * Without it, a retry could collide again and again with a heartbeat or another writer's turn, and
  * our programs would skip the node.
  */
-const calmMilliseconds = 2000;
+const quietMilliseconds = 2000;
 
 interface Reporting {
   readonly status?: { readonly conditions?: readonly object[] };
@@ -31,7 +31,7 @@ export function keepBusy(cluster: TestCluster): TestCluster {
   let beats = 0;
   const lastHit = new Map<string, number>();
   function beat(name: string): boolean {
-    if (performance.now() < (lastHit.get(name) ?? -Infinity) + calmMilliseconds) return false;
+    if (performance.now() < (lastHit.get(name) ?? -Infinity) + quietMilliseconds) return false;
     const node = store.get(nodes, { name });
     const { status } = (node ?? {}) as Reporting;
     beats += 1;

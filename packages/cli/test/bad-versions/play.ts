@@ -328,13 +328,13 @@ export async function play(
     }
     const run: Run = { planner, pool, judge, programFaults, replaced: new Set() };
     const firstAsk = story.asksAt.length > 0 ? Math.min(...story.asksAt) : 0;
-    let calm = Math.max(0, ...story.asksAt) + story.rebootMinutes + story.showsAfter;
+    let stableAt = Math.max(0, ...story.asksAt) + story.rebootMinutes + story.showsAfter;
     const steps = story.disturbances.map(({ at, ...disturbance }): Step => ({
       at: firstAsk + at,
       run: async () => {
         if (await disturb(run, disturbance)) judge.note(JSON.stringify(disturbance));
-        calm = Math.max(
-          calm,
+        stableAt = Math.max(
+          stableAt,
           firstAsk + at + ('minutes' in disturbance ? disturbance.minutes + 3 : 0),
         );
       },
@@ -344,12 +344,12 @@ export async function play(
     )) {
       await runTo(step.at);
       if (judge.violation === undefined) await step.run();
-      calm = Math.max(calm, step.at);
+      stableAt = Math.max(stableAt, step.at);
     }
     if (story.version.isBad) {
       // A pod that is not ready has 30 minutes to load.
       await runTo(
-        calm +
+        stableAt +
           story.rebootMinutes +
           2 * soakMinutes +
           recoveryMinutes +
@@ -363,14 +363,14 @@ export async function play(
           judge.violation ?? (judge.started.length > 0 ? undefined : 'no node was started'),
       };
     }
-    await runTo(calm);
+    await runTo(stableAt);
     // In a pool that has lost all its nodes, `waitForPods` is right to wait.
     const isFinished = (): boolean =>
       (isSuccess || (story.waitForPods && pool.images().length === 0)) &&
       pool.images().every((image) => image === newImage);
     for (
-      let minutes = calm;
-      minutes < calm + 180 && !isFinished() && judge.violation === undefined;
+      let minutes = stableAt;
+      minutes < stableAt + 180 && !isFinished() && judge.violation === undefined;
       minutes += 10
     ) {
       await setLostNodesAside(run);

@@ -19,7 +19,7 @@ export function walk(subject: Subject, configuration: Configuration, seed: numbe
   const model = modelOf(subject, configuration);
   const random = randomFrom(seed);
   // What goes on without faults sees what is stored now.
-  const calm: Model = {
+  const withoutLag: Model = {
     ...model,
     configuration: { ...configuration, lag: 0, decisions: 'in order' },
   };
@@ -60,7 +60,7 @@ export function walk(subject: Subject, configuration: Configuration, seed: numbe
       if (visited.has(key)) continue;
       visited.add(key);
       const stuck = walkToRest(
-        calm,
+        withoutLag,
         { ...state, pastControl: [], pastTarget: [] },
         random,
         restful,

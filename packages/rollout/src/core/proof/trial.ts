@@ -36,7 +36,7 @@ import { hasSoaked } from './state.js';
  * Long enough for a replacement to be created and scheduled, and for a container to crash right
  * after its start.
  */
-const calmMilliseconds = 15_000;
+const stableMilliseconds = 15_000;
 /** The replacement of a StatefulSet's pod is created only after the drain. */
 const longestTrial = loadingAllowance + startupAllowance;
 /**
@@ -311,13 +311,13 @@ function observeTrial(
       givesBack === true &&
       time >= evictionStartOf(each, drainStartOf(each) ?? now, time) + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
-    const isCalm =
+    const isStable =
       objections(progress, health).length === 0 &&
       !(awaitsFirstPod && hasPodIn('Pending', context, health.updated));
-    const isOver = isCalm
-      ? time >= Date.parse(calmSince) + calmMilliseconds
+    const isOver = isStable
+      ? time >= Date.parse(calmSince) + stableMilliseconds
       : time >= Date.parse(drainedAt) + longestTrial;
-    if (!isOver) return { node, givesBack, drainedAt, calmSince: isCalm ? calmSince : undefined };
+    if (!isOver) return { node, givesBack, drainedAt, calmSince: isStable ? calmSince : undefined };
     if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each)) {
       return { node, hasFailed: true };
     }
@@ -329,7 +329,7 @@ function observeTrial(
 }
 
 function endOf({ drainedAt, calmSince }: Trial): string | undefined {
-  if (calmSince !== undefined) return timestamp(Date.parse(calmSince) + calmMilliseconds);
+  if (calmSince !== undefined) return timestamp(Date.parse(calmSince) + stableMilliseconds);
   return drainedAt === undefined ? undefined : timestamp(Date.parse(drainedAt) + longestTrial);
 }
 

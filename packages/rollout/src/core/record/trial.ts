@@ -5,7 +5,7 @@ import { oneOf, recent } from './shapes.js';
 export interface Trial {
   readonly node: string;
   readonly drainedAt?: string | undefined;
-  /** Since when no pod has been starting on an updated node. */
+  /** Since when the pods have been stable: none has been starting on an updated node. */
   readonly calmSince?: string | undefined;
   /** It has ended while `awaitsFirstPod` held, so the node is being given back. */
   readonly hasFailed?: boolean | undefined;
