@@ -132,8 +132,8 @@ const rootOf = (folder, candidate = folder) => {
 };
 
 /**
- * Throws, with what to do, if the package manager is in doubt. A project without any sign of one
- * uses npm.
+ * Throws an error that says what to do if the package manager is ambiguous. A project without any
+ * sign of one uses npm.
  * @param {string} folder
  * @returns {Project}
  */

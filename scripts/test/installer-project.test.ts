@@ -54,7 +54,7 @@ describe('the package manager of a project', () => {
     [{ ...pinned('pnpm@10.1.0'), 'node_modules/.package-lock.json': '' }, /more than one/],
     [pinned('other@1.0.0'), /knows only/],
     [{ 'package.json': '[]' }, /Repair it/],
-  ])('is in doubt with %j', (files, message) => {
+  ])('cannot be determined with %j', (files, message) => {
     expect(() => findProject(write(files))).toThrow(message);
   });
 });

@@ -108,10 +108,10 @@ it('a profile of another name gets a warning', () => {
 it.each([
   [{ ...old, metadata: { name: 'other' } }, '"old" is another Shoot: other, not crazy-botany'],
   [{ contents: old }, '"old" has no spec, so it counts as a Shoot without workers'],
-])('a doubtful old Shoot gets a warning: %#', (doubtful, warning) => {
-  expect(judgeShoot({ old: doubtful, shoot: old, cloudProfile: merged }, { now }).warnings).toEqual(
-    [warning],
-  );
+])('a questionable old Shoot gets a warning: %#', (questionable, warning) => {
+  expect(
+    judgeShoot({ old: questionable, shoot: old, cloudProfile: merged }, { now }).warnings,
+  ).toEqual([warning]);
 });
 
 it("a profile's spec in place of the profile gets a warning", () => {

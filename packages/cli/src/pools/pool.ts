@@ -128,6 +128,7 @@ export interface PoolFigures {
   nodeLine?(node: NodeReport): string;
 }
 
+/** Why a report may be out of date or incomplete, and what to do about it. */
 export interface Doubt {
   readonly detail: string;
   readonly help: string;

@@ -146,9 +146,9 @@ describe('next, with an operation in the maintenance annotation', () => {
       { status: ready },
       /strat: its effect on the nodes is not known[^]*newer than this plugin[^]*is not an operation/,
     ],
-  ])('says what it cannot know about %s in %j', async (operation, given, doubt) => {
+  ])('says what it cannot know about %s in %j', async (operation, given, caveat) => {
     const { stdout } = await next([scheduling(operation, given)]);
-    expect(stdout).toMatch(doubt);
+    expect(stdout).toMatch(caveat);
     expect(stdout).not.toContain('does not start');
   });
 

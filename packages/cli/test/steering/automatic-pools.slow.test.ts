@@ -55,9 +55,9 @@ function rollRecord(more: object = {}) {
 const steps =
   'annotate the Shoot with gardener.cloud/operation=force-in-place-update, switch the pool to ManualInPlaceUpdate ' +
   'without maxUnavailable and maxSurge, and wait until Gardener has reconciled the Shoot';
-const doubt = (consequence: string, pools = 'gpu'): string =>
+const caveat = (consequence: string, pools = 'gpu'): string =>
   `if pool ${pools} is automatic, which its nodes do not show, Gardener ${consequence}. To stop an automatic pool, ${steps}.`;
-const holdWarning = `warning: ${doubt('ignores the hold and keeps updating the pool')}`;
+const holdWarning = `warning: ${caveat('ignores the hold and keeps updating the pool')}`;
 
 type Case = [string, given.Situation];
 
@@ -119,7 +119,7 @@ describe('hold', () => {
   it('names several pools in one warning', async () => {
     const { stderr } = await run(after(shoot(), otherPool), 'hold gpu-1 cpu-1 gpu-2');
     expect(stderr).toBe(
-      `warning: ${doubt('ignores the hold and keeps updating the pool', 'gpu or cpu')}\n`,
+      `warning: ${caveat('ignores the hold and keeps updating the pool', 'gpu or cpu')}\n`,
     );
   });
 
@@ -174,7 +174,7 @@ describe('set-aside', () => {
       const { code, stderr } = await run(start, line);
       expect([code, linesWith(stderr, 'automatic')]).toEqual([
         0,
-        [`warning: ${doubt('ignores this decision and keeps updating the pool')}`],
+        [`warning: ${caveat('ignores this decision and keeps updating the pool')}`],
       ]);
     },
   );
@@ -255,7 +255,7 @@ describe('pause', () => {
 });
 
 describe('roll', () => {
-  const note = `note: ${doubt('updates it regardless of roll, even after roll has stopped')}`;
+  const note = `note: ${caveat('updates it regardless of roll, even after roll has stopped')}`;
 
   it.each(['roll gpu --dry-run=client', 'roll gpu --dry-run=server', 'roll gpu --yes'])(
     '%s has the note once',
@@ -294,7 +294,7 @@ function withoutNodes({ cluster }: Landscape): void {
 }
 
 describe('where the plugin knows better', () => {
-  it.each(obedientPools)('no command doubts a hold if %s', async (_, start) => {
+  it.each(obedientPools)('no command warns that a hold may be ignored if %s', async (_, start) => {
     landscape = await start();
     for (const line of [
       'hold gpu-1',

@@ -75,8 +75,11 @@ export interface WindowWarning {
 export interface DrainOrders {
   /** Why they are called off. */
   readonly cancelReason?: string | undefined;
-  /** Why a drained node waits: a workload has begun to fail on an updated node. */
-  readonly doubt?: Blocker | undefined;
+  /**
+   * A suspected failure, for which a drained node waits: a workload has begun to fail on an updated
+   * node.
+   */
+  readonly suspectedFailure?: Blocker | undefined;
   /** The nodes that go on all the same, because their update may be the fix. */
   readonly fixes: readonly string[];
   /**

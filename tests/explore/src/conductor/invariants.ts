@@ -164,9 +164,9 @@ export function judgeEvidence(
   }
 
   const canary = nodes.find(({ role, name }) => role === 'canary' && !chosen.includes(name));
-  const doubt = canary && describeCanaryProblem(canary);
-  if (doubt !== undefined && chosen.length > 0) {
-    return `canary: ${chosen.join(', ')} is chosen although the canary ${doubt}`;
+  const canaryProblem = canary && describeCanaryProblem(canary);
+  if (canaryProblem !== undefined && chosen.length > 0) {
+    return `canary: ${chosen.join(', ')} is chosen although the canary ${canaryProblem}`;
   }
   if (!decided.isDone) return undefined;
   const open = nodes.find((node) => isInUpdate(node) || node.stage === 'candidate');
@@ -174,7 +174,7 @@ export function judgeEvidence(
   if (lost.length > 0) return `done: ${lost[0]!.name} is lost, and has not been set aside`;
   const down = nodes.find((node) => node.role === 'follower' && healthOf(node) === 'ill');
   if (down !== undefined) return `done: ${down.name} is updated, but not ready`;
-  return doubt && `done: the canary ${doubt}`;
+  return canaryProblem && `done: the canary ${canaryProblem}`;
 }
 
 /**

@@ -56,7 +56,7 @@ export interface Replica {
 }
 
 /** The oracle's memory that one node has to go first. */
-interface Doubt {
+interface FirstNodeWait {
   readonly after: 'new round' | 'harm';
   /** The node that has started since. */
   readonly first?: string;
@@ -70,7 +70,8 @@ export interface World {
   readonly replicas: readonly Replica[];
   readonly isRepaired: boolean;
   readonly faultsLeft: number;
-  readonly doubt?: Doubt | undefined;
+  /** Set while one node has to go first: in a new round, or after a host was unhealthy. */
+  readonly doubt?: FirstNodeWait | undefined;
   /** The first invariant that was broken. */
   readonly problem?: string | undefined;
 }

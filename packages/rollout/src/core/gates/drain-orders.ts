@@ -9,8 +9,8 @@ import { takesFix } from './fixes.js';
 export function drainOrdersOf(seen: Observation): DrainOrders {
   const { context, progress } = seen;
   const cancelReason = blockerFor('drain', seen)?.cause;
-  const doubt = blockerFor('update', seen);
-  const isAtRisk = (cancelReason ?? doubt ?? seen.ill) !== undefined;
+  const suspectedFailure = blockerFor('update', seen);
+  const isAtRisk = (cancelReason ?? suspectedFailure ?? seen.ill) !== undefined;
   const fixes = isAtRisk
     ? context.nodes.filter((each) => each.state === 'updating' && takesFix(seen, each))
     : [];
@@ -19,7 +19,7 @@ export function drainOrdersOf(seen: Observation): DrainOrders {
   const workloadTrial = goesOn ? workloadTrialNode(progress) : undefined;
   return {
     cancelReason,
-    doubt,
+    suspectedFailure,
     trial: trialRunning(seen),
     fixes: fixes.map(({ name }) => name),
     workloadTrial,

@@ -70,8 +70,8 @@ export function newSetback(
 }
 
 /**
- * In doubt, a budget that is used up is the drain's doing, and one that allows no disruption has
- * always been so.
+ * If it is not known since when a budget has refused evictions, one that is used up counts as the
+ * drain's doing, and one that allows no disruption counts as having always been so.
  */
 function isClosedByDrain({ blocker, budgets }: Eviction, drainStart: string): boolean {
   const closedAt = timeOf(exhaustedSince(budgets[0]!));

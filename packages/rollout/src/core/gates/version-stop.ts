@@ -174,10 +174,14 @@ function nextSteps(
   }
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
   const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
-  const doubted = updated.filter((each) => hasRecoveredThere(seen.harms ?? [], workload, each));
-  const recovered = namesOf(doubted, 'those on which it has recovered before');
+  const recoveredNodes = updated.filter((each) =>
+    hasRecoveredThere(seen.harms ?? [], workload, each),
+  );
+  const recovered = namesOf(recoveredNodes, 'those on which it has recovered before');
   const except =
-    doubted.length === 0 ? '' : ` other than ${recovered}, which may no longer have the version`;
+    recoveredNodes.length === 0
+      ? ''
+      : ` other than ${recovered}, which may no longer have the version`;
   const tryAgain = `to try it again, ${uncordon}have a new pod of it start on an updated node${except}`;
   return [repair, cordoned.length === 0 ? tryAgain : `${tryAgain} (${seeExplain})`];
 }

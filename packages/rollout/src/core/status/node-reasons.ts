@@ -48,7 +48,7 @@ export function nodeReasons(
 /** Unavailable without being updated. A node that another pool has is reported by that pool. */
 function isOutOfService({ state, member, doubt }: Line): boolean {
   if (state === 'updating') return false;
-  // A node that the pool leaves alone has a doubt, and a Machine without a node has none.
+  // `doubt` is set for a node that the pool leaves alone, and not for a Machine without a node.
   if (member === undefined) return doubt === undefined;
   return member.isLent !== true && (!member.isReady || member.marks.cordoned);
 }

@@ -21,7 +21,10 @@ export interface Line {
   readonly phase: Phase;
   readonly state: 'waiting' | 'updating' | 'failed' | 'done';
   readonly reason: () => Blocker;
-  /** Why it is neither updated nor about to be, whatever the core makes of it. */
+  /**
+   * The driver's reason why the node is neither updated nor about to be, even if the core sees it
+   * differently.
+   */
   readonly doubt?: Blocker | undefined;
   /** Absent if the node does not exist, or is not the pool's to update. */
   readonly member?: RolloutNode | undefined;

@@ -63,6 +63,6 @@ export function waitForSuspectedFailure(
   { starts }: RolloutContext,
   each: RolloutNode,
 ): Blocker | undefined {
-  const { doubt, fixes } = starts().drains;
-  return mayBeCalledOff(each) && !fixes.includes(each.name) ? doubt : undefined;
+  const { suspectedFailure, fixes } = starts().drains;
+  return mayBeCalledOff(each) && !fixes.includes(each.name) ? suspectedFailure : undefined;
 }

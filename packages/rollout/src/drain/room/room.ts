@@ -54,7 +54,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   }));
   const byDanger = groupBy(drains, ({ departure }) => needsReplacements(departure));
   const risks: DrainRisk[] = [];
-  const doubtful: string[] = [];
+  const uncertain: string[] = [];
   const skipped: string[] = [];
   const abandoned: string[] = [];
   let pending: Outcome['unplaced'][number] | undefined;
@@ -78,7 +78,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
       .map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod)))
       .filter(({ length }) => length > 0);
     if (hangs.length >= nearlyAll * outcomes.length) risks.push(...risksOf(name, hangs[0]!, facts));
-    else if (hangs.length > 0) doubtful.push(name);
+    else if (hangs.length > 0) uncertain.push(name);
     else pending ??= outcomes[0]!.unplaced.find(isUntold);
   }
   if (!onNote) return risks;
@@ -94,9 +94,9 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     }
     if (cluster.effort.steps > maximumSteps) skipped.push(name);
   }
-  if (doubtful.length > 0) {
+  if (uncertain.length > 0) {
     onNote(
-      `the drain of ${listed(doubtful)} depends on where the scheduler puts the first pods; add a node to be sure`,
+      `the drain of ${listed(uncertain)} depends on where the scheduler puts the first pods; add a node to be sure`,
     );
   }
   if (pending !== undefined) {

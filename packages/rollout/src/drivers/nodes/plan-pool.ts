@@ -85,7 +85,7 @@ export function planInPlacePool(
       own(snapshot.unwritable, nameOf(each.node)) !== undefined,
   );
   const summary = summaryOf(rollout, awaited, {
-    doubtAbout(each) {
+    whyNotUpdated(each) {
       const { name, phase, target } = each;
       if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
       if (phase === 'Draining' && unheardSince(each.node) !== undefined) {
@@ -203,8 +203,8 @@ const callOffs = ({
     const endOfRequest = requests.whyCalledOff(each);
     if (endOfRequest !== undefined) return giveBack(rollout, node, endOfRequest);
     const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
-    const doubt = unknown(name);
-    const overlap = doubt?.code === 'POOL_OVERLAP' ? doubt : undefined;
+    const whyUnknown = unknown(name);
+    const overlap = whyUnknown?.code === 'POOL_OVERLAP' ? whyUnknown : undefined;
     if (phase === 'Ready' && isOutdated) {
       return giveBack(rollout, node, 'the pool changed before the update started');
     }
@@ -212,10 +212,11 @@ const callOffs = ({
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
     const refusal =
-      overlap ?? (unheardSince(node) === undefined ? undefined : doubt) ?? refusalOf(name);
+      overlap ?? (unheardSince(node) === undefined ? undefined : whyUnknown) ?? refusalOf(name);
     if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
     if (!isOutdated) return undefined;
-    const blocker = doubt !== undefined && needsPerson(doubt) ? doubt : pauseOf(each);
+    const blocker =
+      whyUnknown !== undefined && needsPerson(whyUnknown) ? whyUnknown : pauseOf(each);
     return blocker && giveBack(rollout, node, blocker.cause);
   });
 

@@ -37,7 +37,7 @@ export type Leavers = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks'>[];
 /** What an InPlacePool adds. */
 interface Remarks extends Pick<StatusInput, 'alarm' | 'isPlanned' | 'isEdited'> {
   /** Why a node is neither updated nor about to be, whatever the core makes of it. */
-  readonly doubtAbout: (each: RolloutNode) => Blocker | undefined;
+  readonly whyNotUpdated: (each: RolloutNode) => Blocker | undefined;
   /** Nodes that the pool selects and leaves alone, each with the reason. */
   readonly leftAlone: readonly (readonly [Node, Blocker])[];
   readonly whenEmpty: Blocker;
@@ -76,7 +76,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
   const starts = rollout.starts();
   const stop = selectionStop(rollout)?.blocker;
   const members = nodes.map((each) => {
-    const doubt = remarks?.doubtAbout(each);
+    const doubt = remarks?.whyNotUpdated(each);
     const reason = () =>
       driver.unreadable ??
       recordedReason(rollout, starts, each.name, each) ??
