@@ -44,14 +44,14 @@ describe.each([
     'gpu-1',
     /neither gardener-inplace-controller nor/,
   ],
-])('in %s', (_, start, where, node, alarm) => {
+])('in %s', (_, start, where, node, alert) => {
   it.each([
     ['was released 20 seconds ago', released('11:59:40')],
     ['has not been renewed for 40 seconds', renewed('11:59:20')],
   ])('every report says that no controller is active if its Lease %s', async (__, spec) => {
     landscape = await after(start, putLease(where, controller, spec))();
     for (const text of await outputs(node)) {
-      expect(text).toMatch(alarm);
+      expect(text).toMatch(alert);
       expect(text).not.toContain('no action needed');
     }
   });
@@ -71,7 +71,7 @@ describe.each([
   ])('none does if its Lease %s', async (__, step) => {
     landscape = await after(start, step)();
     const texts = await outputs(node);
-    expect(texts.join()).not.toMatch(alarm);
+    expect(texts.join()).not.toMatch(alert);
     expect(texts[1]).toContain('no action needed');
   });
 });

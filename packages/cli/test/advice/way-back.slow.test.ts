@@ -112,7 +112,7 @@ it('names all of 300 nodes, in lines that a terminal takes', async () => {
   expect(commands.filter(({ length }) => length >= 1024)).toEqual([]);
 });
 
-it('an alarm cuts no list, and says where the commands are', async () => {
+it('an alert truncates no list, and says where the commands are', async () => {
   const objects = objectsOf(9).map((each) =>
     each.metadata?.name?.startsWith('os-') ? { ...each, spec: { unschedulable: true } } : each,
   );

@@ -54,7 +54,7 @@ it('lint gives it for a healthy rollout, also to a user who may only list nodes'
 });
 
 it.each(['explain os', 'explain os-1'])(
-  '%s prints the alarm of a failed workload once',
+  '%s prints the alert for a failed workload once',
   async (line) => {
     landscape = await after(inPlace(), recording(failedWorkload))();
     const text = await output(line);

@@ -100,7 +100,7 @@ export async function runNodeRollout(
   };
   const updates = update && startUpdates({ ...forUpdates, update: update as Update }, stop);
 
-  let lastAlarm: string | undefined;
+  let lastAlert: string | undefined;
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
     if (plan.record !== snapshot.record && !isStandingBy()) rivals.stored(snapshot.target);
     updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
@@ -108,10 +108,10 @@ export async function runNodeRollout(
     for (const { code, detail, help } of plan.warnings) {
       if (code !== 'DELETES_PROTECTED_PODS') onWarning(`${detail}; ${help}`);
     }
-    const alarm = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
-    const subject = alarm && `${alarm.code} ${alarm.action?.node}`;
-    if (alarm !== undefined && subject !== lastAlarm) onWarning(alarm.detail);
-    lastAlarm = subject;
+    const alert = plan.poolStatus.needsPerson ?? (isEmpty(plan) ? plan.blocker : undefined);
+    const subject = alert && `${alert.code} ${alert.action?.node}`;
+    if (alert !== undefined && subject !== lastAlert) onWarning(alert.detail);
+    lastAlert = subject;
     tellApplied?.(plan, snapshot);
   };
   const isBusy = updates?.isBusy;

@@ -151,8 +151,8 @@ export interface Starts {
   readonly warnings?: readonly WindowWarning[];
   readonly drains: DrainOrders;
   /** A stop of the version that has been active for long enough to raise an alert. */
-  readonly alarm?: Blocker | undefined;
-  /** Only with an `alarm`, during a rollout. */
+  readonly alert?: Blocker | undefined;
+  /** Only with an `alert`, during a rollout. */
   readonly recovery?: Recovery | undefined;
   readonly wayBack?: WayBackSteps | undefined;
   /**

@@ -28,7 +28,7 @@ import { nextNodes } from './next-nodes.js';
 import { firstKeptSlot, pauseBetweenWaves } from './policy.js';
 import { findRecovery } from './recovery.js';
 import { blockerFor } from './table.js';
-import { alarmOf, lapsedStops, stopChangeTimes } from './version-stop.js';
+import { planAlert, lapsedStops, stopChangeTimes } from './version-stop.js';
 import { wayBackSteps } from './way-back.js';
 import { graceOn, windowWarnings } from './window.js';
 
@@ -70,13 +70,13 @@ const firstTime = (times: readonly number[]): string | undefined =>
 
 /** A standing pool keeps judging the nodes of its last rounds. */
 function betweenRollouts(seen: Observation): Starts {
-  const { alarm, calls, failedWorkloads } = alarmOf(seen);
+  const { alert, calls, failedWorkloads } = planAlert(seen);
   const blocker = blockerFor('rest', seen);
   const memory = lastingMemory(seen, failedWorkloads);
   return {
     ...nothing,
     blocker,
-    alarm,
+    alert,
     wayBack: wayBackSteps(seen),
     calls,
     memory,
@@ -116,7 +116,7 @@ export function decideStarts(given: StartContext): Starts {
     return { ...nothing, reliesOn, memory: lastingMemory(seen, observed.failedWorkloads) };
   }
 
-  const { alarm, calls: notifications, failedWorkloads } = alarmOf(seen);
+  const { alert, calls: notifications, failedWorkloads } = planAlert(seen);
   const started = picked.filter(({ name }) => start.includes(name));
   const progress = recordStarts(
     seen,
@@ -149,8 +149,8 @@ export function decideStarts(given: StartContext): Starts {
     skipped,
     keptSlots,
     calls: [...calls, ...notifications],
-    alarm,
-    recovery: alarm && findRecovery(seen),
+    alert,
+    recovery: alert && findRecovery(seen),
     wayBack: wayBackSteps(seen),
     soaking,
     isTrialDue,

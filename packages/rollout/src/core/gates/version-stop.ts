@@ -21,7 +21,7 @@ import { cannotNoticeFix, otherHostAt, takesFix } from './fixes.js';
 import { windowClosed } from './policy.js';
 import { seeExplain, wayBackAdvice } from './way-back.js';
 
-const alarmMilliseconds = 10 * minute;
+const alertMilliseconds = 10 * minute;
 /** A message names this many nodes. */
 const mostNames = 5;
 
@@ -226,7 +226,7 @@ export const lapsedStops = ({ failedWorkloads, stops }: Observation): readonly W
     });
 
 const dueAt = ({ unattendedSince }: FailedWorkload): number =>
-  (timeOf(unattendedSince) ?? Infinity) + alarmMilliseconds;
+  (timeOf(unattendedSince) ?? Infinity) + alertMilliseconds;
 
 /** When a stop begins, ends or raises an alert even if no object changes, in milliseconds. */
 export function stopChangeTimes(seen: Observation): readonly number[] {
@@ -253,15 +253,15 @@ export const overdueStops = ({ context, stops }: Observation): readonly FailedWo
  * The call for a person, the notifications that are still to be sent for it, and the workloads to
  * store.
  */
-export function alarmOf(seen: Observation) {
+export function planAlert(seen: Observation) {
   const { context, progress } = seen;
   const overdue = overdueStops(seen);
   const [first] = overdue;
   if (first === undefined) {
-    return { alarm: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
+    return { alert: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
   }
-  const alarm = clearestBlocker(seen, overdue)!;
-  const node = alarm.action?.node ?? '';
+  const alert = clearestBlocker(seen, overdue)!;
+  const node = alert.action?.node ?? '';
   const told = new Set(overdue.flatMap(({ notified = [] }) => notified));
   const unsent = actionsAt(context.policy.hooks, 'after').filter(
     ({ name, notification }) => notification === true && !told.has(name),
@@ -270,7 +270,7 @@ export function alarmOf(seen: Observation) {
     const id = `hook/${action.name}/verdict/${first.name}/${first.unattendedSince}`;
     const news = {
       outcome: 'failed',
-      cause: alarm.detail,
+      cause: alert.detail,
       node,
       target: context.nodeNamed(node)?.target,
     } as const;
@@ -291,7 +291,7 @@ export function alarmOf(seen: Observation) {
   const noted = (each: FailedWorkload): FailedWorkload =>
     overdue.includes(each) && notified.length > 0 ? { ...each, notified } : each;
   return {
-    alarm,
+    alert,
     calls: calls.filter((call) => !isAnswered(call)),
     failedWorkloads: progress.failedWorkloads?.map(noted),
   };

@@ -184,7 +184,7 @@ const firstInLine = (open: readonly Line[]): Line | undefined =>
 /** A failure or an invalid pool, even while other nodes go on. */
 function urgentCause(
   rollout: RolloutContext,
-  { stop, starts, alarm }: StatusInput,
+  { stop, starts, alert }: StatusInput,
   open: readonly Line[],
   named: (line: Line) => Blocker,
 ) {
@@ -199,7 +199,7 @@ function urgentCause(
       doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
     if (obstacle !== undefined && hasTrait(obstacle, 'urgent')) return about(obstacle, name);
   }
-  return alarm ?? starts?.alarm ?? awaitedAgreement(rollout, starts);
+  return alert ?? starts?.alert ?? awaitedAgreement(rollout, starts);
 }
 
 /** What needs a person is no ordinary wait. */

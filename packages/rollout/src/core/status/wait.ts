@@ -77,7 +77,7 @@ export interface StatusInput {
   /** Work that is left beside the nodes, and that should take moments. */
   readonly chore?: Blocker | undefined;
   /** It needs a person at once. */
-  readonly alarm?: Blocker | undefined;
+  readonly alert?: Blocker | undefined;
   /** Somebody planned that no node starts now. */
   readonly isPlanned?: boolean;
   /** A person has changed the pool since its record was stored. */

@@ -148,7 +148,7 @@ export function courseOf(
   if (isStoppedByWorkload(rollout, nodes)) {
     return {
       state: 'stopped',
-      blocker: byPolicy ?? (rollout.starts().alarm as BlockerOfConductor),
+      blocker: byPolicy ?? (rollout.starts().alert as BlockerOfConductor),
       isHalted: false,
     } as const;
   }

@@ -69,7 +69,7 @@ export function conditionsOf(
       ? ['Updating', 'nodes are being updated']
       : wordingOf(wait, stuck?.code ?? wait.shownAs ?? wait.code);
   const progress: Wording = state === 'done' ? ['UpToDate', 'every node is up to date'] : open;
-  const alarm: Wording = stuck === undefined ? ['NotBlocked', 'no manual action is needed'] : open;
+  const alert: Wording = stuck === undefined ? ['NotBlocked', 'no manual action is needed'] : open;
   const isReady = hasCompleted && stuck === undefined;
   const readiness: Wording =
     isReady && state !== 'done'
@@ -77,9 +77,9 @@ export function conditionsOf(
       : progress;
   return [
     condition('Complete', state === 'done', progress),
-    condition('Blocked', stuck !== undefined, alarm),
+    condition('Blocked', stuck !== undefined, alert),
     condition('Ready', isReady, readiness),
     condition('Reconciling', !hasCompleted && stuck === undefined, readiness),
-    condition('Stalled', stuck !== undefined, alarm),
+    condition('Stalled', stuck !== undefined, alert),
   ];
 }

@@ -98,7 +98,7 @@ export function planInPlacePool(
     },
     leftAlone: found.leftAlone.map((node) => [node, unknown(nameOf(node))!]),
     whenEmpty,
-    alarm: found.invalid,
+    alert: found.invalid,
     isPlanned: found.isPlanned,
     isEdited: pool.status?.observedGeneration !== generation,
   });

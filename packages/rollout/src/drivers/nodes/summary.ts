@@ -35,7 +35,7 @@ import type { NodesPlan } from './types.js';
 export type Leavers = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks'>[];
 
 /** What an InPlacePool adds. */
-interface Remarks extends Pick<StatusInput, 'alarm' | 'isPlanned' | 'isEdited'> {
+interface Remarks extends Pick<StatusInput, 'alert' | 'isPlanned' | 'isEdited'> {
   /** Why a node is neither updated nor about to be, whatever the core makes of it. */
   readonly whyNotUpdated: (each: RolloutNode) => Blocker | undefined;
   /** Nodes that the pool selects and leaves alone, each with the reason. */
@@ -113,7 +113,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
       awaited.length === 0 || awaited.some(isAtWork)
         ? undefined
         : (refusing ?? notGivenBack(awaited)),
-    alarm: remarks?.alarm ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),
+    alert: remarks?.alert ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),
     isPlanned: isLeaverAtWork || remarks?.isPlanned === true,
     isEdited: remarks?.isEdited === true,
   });

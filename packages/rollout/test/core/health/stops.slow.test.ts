@@ -305,7 +305,7 @@ it.each<Kind>(['Machines', 'planNodes', 'InPlacePool'])(
   },
 );
 
-describe('the alarm of an InPlacePool', () => {
+describe('the alert of an InPlacePool', () => {
   it('names the target after the repair, and setting it back ends the stop', () => {
     const pool = stop(new InPlace({}, 4));
     expect(needOf(pool)?.help).toMatch(
