@@ -76,10 +76,10 @@ export function observe(given: StartContext): Observation {
   };
   const roles = rolesOf(carried, rules);
   const base = { ...carried, proven: provenWorkloads(given, carried, roles.soaking) };
-  const earlier = isNew ? withoutKeptSlots(given, stored) : tracksOf(stored);
+  const earlier = isNew ? withoutUnreleasedSlots(given, stored) : tracksOf(stored);
   const workloadHealth = createWorkloadHealth(given, base, knownVersions(given, base, earlier));
   const tracking = trackNodes(given, base, earlier, { workloadHealth, roles });
-  const context = withKeptSlots(given, tracking, base.zone);
+  const context = withUnreleasedSlots(given, tracking, base.zone);
   const health = observeHealth(given, base, tracking);
   const failedWorkloads = health.failedWorkloads.length > 0 ? health.failedWorkloads : undefined;
   const affectedNodes = followAffectedNodes(given, base, [
@@ -175,7 +175,7 @@ const wasChangedAgain = (
  * A new target ends what was held against the old one. Baselines stay: the next version must undo
  * the damage, not match it.
  */
-const withoutKeptSlots = (
+const withoutUnreleasedSlots = (
   { nodeNamed }: StartContext,
   progress: RolloutProgress,
 ): readonly Track[] =>
@@ -189,12 +189,12 @@ const withoutKeptSlots = (
       : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });
 
-function withKeptSlots(
+function withUnreleasedSlots(
   context: StartContext,
-  { tracks, keptSlots }: Tracking,
+  { tracks, unreleasedSlots }: Tracking,
   zone: string | undefined,
 ): StartContext {
-  if (keptSlots.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
+  if (unreleasedSlots.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
   const changed = new Map<string, RolloutNode>();
   for (const name of context.setAside?.keys() ?? []) {
     const found = context.nodeNamed(name);
@@ -203,7 +203,7 @@ function withKeptSlots(
       changed.set(name, nodeInState(found.node, 'waiting', found.selection));
     }
   }
-  for (const [name, { isFailed }] of keptSlots) {
+  for (const [name, { isFailed }] of unreleasedSlots) {
     const found = context.nodeNamed(name);
     const node = found?.node ?? { metadata: { name, labels: { [marks.zone]: zone ?? '' } } };
     changed.set(name, {

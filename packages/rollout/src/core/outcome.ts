@@ -14,7 +14,7 @@ export interface Regression {
  * Why a node keeps its slot although no update is at work on it. It exists in the rollout's record
  * only.
  */
-export interface KeptSlot {
+export interface UnreleasedSlot {
   readonly code: 'NODE_WORSE' | 'NODE_LOST';
   /** A phrase that follows the node's name. */
   readonly cause: string;
@@ -131,14 +131,14 @@ export interface Starts {
   readonly start: readonly string[];
   /**
    * Why no node of the pool may start, or why it is not finished. A lack of free slots is reported
-   * only if kept slots cause it.
+   * only if unreleased slots cause it.
    */
   readonly blocker: BlockerOfPolicy | undefined;
   /** Waiting nodes whose agents are to be asked to stage the update. */
   readonly toStage?: readonly string[];
   /** Waiting nodes that the policy skips, by name. */
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
-  readonly keptSlots: ReadonlyMap<string, KeptSlot>;
+  readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
   /** Nodes whose health the answer rests on. */
   readonly reliesOn: readonly string[];
   readonly calls: readonly Call[];

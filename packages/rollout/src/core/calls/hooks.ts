@@ -1,7 +1,7 @@
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { actionsAt, type Moment, timeoutOfAction } from '../../policy/actions.js';
-import type { KeptSlot } from '../outcome.js';
+import type { UnreleasedSlot } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { detailOf } from './checks.js';
 import type { Call, HookedNode } from '../record/calls.js';
@@ -10,7 +10,7 @@ import type { Call, HookedNode } from '../record/calls.js';
 export interface HookFacts {
   readonly given: StartContext;
   readonly context: StartContext;
-  readonly keptSlots: ReadonlyMap<string, KeptSlot>;
+  readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
 }
 
 type HookEvent = HookedNode['event'];
@@ -66,17 +66,17 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
 }
 
 function eventOf(
-  { given, context, keptSlots }: HookFacts,
+  { given, context, unreleasedSlots }: HookFacts,
   node: string,
   told: HookEvent | undefined,
 ): HookEvent | undefined {
   const found = context.nodeNamed(node);
-  const keptSlot = keptSlots.get(node);
+  const unreleasedSlot = unreleasedSlots.get(node);
   if (found?.state === 'failed') return 'failed';
   // It has not ended: it may recover or fail.
-  if (keptSlot !== undefined && keptSlot.isCheck !== true) return told;
+  if (unreleasedSlot !== undefined && unreleasedSlot.isCheck !== true) return told;
   if (
-    keptSlot === undefined &&
+    unreleasedSlot === undefined &&
     (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))
   ) {
     return 'before';
@@ -133,7 +133,7 @@ export function hookBlocker({
  * that it may have been made.
  */
 export function hookCall(
-  { given, context, keptSlots }: HookFacts,
+  { given, context, unreleasedSlots }: HookFacts,
   entries: readonly HookedNode[],
 ): Call | undefined {
   const entry = nextHooked(entries);
@@ -148,7 +148,7 @@ export function hookCall(
   // A node that only its checks hold back is not away. They may be waiting for this very hook.
   const isAway = (other: HookedNode): boolean =>
     other.event === 'failed'
-      ? keptSlots.get(other.node)?.isCheck !== true
+      ? unreleasedSlots.get(other.node)?.isCheck !== true
       : other.event === 'before' &&
         (!other.due.includes(action.name) || context.nodeNamed(other.node)?.state !== 'waiting');
   return {

@@ -8,7 +8,7 @@ import { decideStarts, startContext } from '../gates/starts.js';
 import { windowWarnings } from '../gates/window.js';
 import { automatic, type RolloutNode } from '../node.js';
 import { observe } from '../observation.js';
-import { keptSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import type { Starts } from '../outcome.js';
 import { proofInForecast } from '../proof/state.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
@@ -30,7 +30,7 @@ export function simulate(
   input: ForecastInput,
   assumptions: Input<RolloutAssumptions> & { readonly now: string },
 ): RolloutForecast {
-  const { context, keptSlots, restarts, actual } = startingPoint(input, assumptions.now);
+  const { context, unreleasedSlots, restarts, actual } = startingPoint(input, assumptions.now);
   const { progress } = observe(context);
   const { rules } = context;
   const assumed = assume(caller, assumptions, {
@@ -92,13 +92,13 @@ export function simulate(
   const failed = nodes.flatMap(({ node, state, obstacle }) =>
     state === 'failed' && obstacle ? [[nameOf(node), obstacle] as const] : [],
   );
-  const [judged] = keptSlots.values();
+  const [judged] = unreleasedSlots.values();
   const ended = [...pool.nodes.values()];
   const forecast = recorder.forecast({
     nodes: [...ended, ...lost],
     limit: input.maxUnavailable,
     shootInfo: input.shootInfo,
-    failures: new Map([...failed, ...stillDown(actual, ended), ...keptSlots]),
+    failures: new Map([...failed, ...stillDown(actual, ended), ...unreleasedSlots]),
     whyLeft: pool.whyLeft(judged),
   });
   const warnings = windowWarnings(context, progress);
@@ -133,27 +133,31 @@ function startingPoint(input: ForecastInput, now: string) {
   const seen = observe(actual);
   const passing = { ...input.rules.policy, checks: [], hooks: [] };
   const again =
-    seen.keptSlots.size === 0
+    seen.unreleasedSlots.size === 0
       ? []
       : decideStarts(
-          startContext({ ...actual, rules: rulesOf(passing), freeSlots: seen.keptSlots.size }),
+          startContext({
+            ...actual,
+            rules: rulesOf(passing),
+            freeSlots: seen.unreleasedSlots.size,
+          }),
         ).start;
   const restarts = new Map(
     again.flatMap((name) => {
-      const opensAt = seen.keptSlots.has(name) ? openingFor(input.ask, name, now) : undefined;
+      const opensAt = seen.unreleasedSlots.has(name) ? openingFor(input.ask, name, now) : undefined;
       return opensAt === undefined ? [] : [[name, Date.parse(opensAt)] as const];
     }),
   );
-  const lasting = [...seen.keptSlots].filter(
+  const lasting = [...seen.unreleasedSlots].filter(
     ([name, { isFailed }]) =>
       (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
   );
-  const keptSlots = new Map(
-    lasting.map(([name, keptSlot]) => [name, keptSlotBlocker(name, keptSlot)]),
+  const unreleasedSlots = new Map(
+    lasting.map(([name, unreleasedSlot]) => [name, unreleasedSlotBlocker(name, unreleasedSlot)]),
   );
   const nodes = seen.context.nodes.map((each): RolloutNode =>
-    seen.keptSlots.has(nameOf(each.node))
-      ? { ...each, state: keptSlots.has(nameOf(each.node)) ? 'failed' : 'updating' }
+    seen.unreleasedSlots.has(nameOf(each.node))
+      ? { ...each, state: unreleasedSlots.has(nameOf(each.node)) ? 'failed' : 'updating' }
       : each,
   );
   const { tracked, canaries } = seen.progress;
@@ -209,7 +213,7 @@ function startingPoint(input: ForecastInput, now: string) {
       freeSlots: 0,
       now,
     }),
-    keptSlots,
+    unreleasedSlots,
     restarts,
     actual,
   };
@@ -227,16 +231,20 @@ function stillDown(
     .filter((each) => each.state === 'done' && each.isDown === true && !isReady(each.node))
     .map(({ node }) => nameOf(node));
   if (down.length === 0 || automatic(ended).some(({ state }) => state === 'waiting')) return [];
-  const { keptSlots } = observe({
+  const { unreleasedSlots } = observe({
     ...actual,
     nodes: actual.nodes.filter(({ state }) => state !== 'waiting'),
   });
-  return [...keptSlots].flatMap(([name, keptSlot]) =>
+  return [...unreleasedSlots].flatMap(([name, unreleasedSlot]) =>
     down.includes(name)
       ? [
           [
             name,
-            keptSlotBlocker(name, { code: keptSlot.code, cause: keptSlot.cause, isFailed: true }),
+            unreleasedSlotBlocker(name, {
+              code: unreleasedSlot.code,
+              cause: unreleasedSlot.cause,
+              isFailed: true,
+            }),
           ] as const,
         ]
       : [],

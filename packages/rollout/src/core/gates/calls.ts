@@ -6,7 +6,7 @@ import { isCallable, timeoutOfAction } from '../../policy/actions.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { Observation } from '../observation.js';
 import { canaryProbes } from '../proof/soak.js';
-import { probesAfter } from '../observe/kept-slots.js';
+import { probesAfter } from '../observe/unreleased-slots.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -34,15 +34,15 @@ export function decideCalls(
   if (!given.rules.hasCalls) {
     return { start: next, calls: [], stored: { checks: undefined, hooks: undefined } };
   }
-  const { context, keptSlots, tracks, progress } = seen;
-  const facts = { given, context, keptSlots };
+  const { context, unreleasedSlots, tracks, progress } = seen;
+  const facts = { given, context, unreleasedSlots };
   const announced = next.filter((name) => isAnnounced(given, name));
   const overdue = nextHooked(
     followHooks(facts, announced).filter(({ node }) => !announced.includes(node)),
   );
 
   const ofCanaries = canaryProbes(context, progress, seen);
-  const ofReturned = [...keptSlots].flatMap(([name, { isCheck }]) =>
+  const ofReturned = [...unreleasedSlots].flatMap(([name, { isCheck }]) =>
     isCheck ? probesAfter(context, tracks.get(name)!) : [],
   );
   // An answer from before the last node returned, or before its hooks ran, is about another
@@ -79,7 +79,7 @@ export function decideCalls(
   // A node that failed by a check is asked again before a run ends over it.
   const unasked =
     given.answers &&
-    ofReturned.find(({ node, isFresh }) => !isFresh && keptSlots.get(node)!.isFailed);
+    ofReturned.find(({ node, isFresh }) => !isFresh && unreleasedSlots.get(node)!.isFailed);
   const calls = [
     ...probes.map((probe) => checkCall(given, progress, probe)),
     hookCall(facts, hooks) ?? [],

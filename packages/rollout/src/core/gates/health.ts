@@ -6,7 +6,7 @@ import { minute, shownTime, timestamp } from '../../objects/time.js';
 import { isFailing } from '../observe/failed-workloads.js';
 import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import type { Observation } from '../observation.js';
-import { keptSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { runningTrial } from '../proof/state.js';
 import { objections } from '../proof/trial.js';
 import type { Finding } from '../observe/workload-health.js';
@@ -19,13 +19,16 @@ const schedulingWait = minute;
 const isRealProblem = ({ stage }: Finding): boolean => stage !== 'starting';
 
 /** A node that is unhealthy, or will be if its problem lasts. */
-export function unhealthyNodes({ findings, keptSlots }: Observation): BlockerOfPolicy | undefined {
+export function unhealthyNodes({
+  findings,
+  unreleasedSlots,
+}: Observation): BlockerOfPolicy | undefined {
   const found = findings.find(isRealProblem);
   if (found === undefined) return undefined;
-  const keptSlot = keptSlots.get(found.node.name);
-  return keptSlot === undefined || found.pod !== undefined
+  const unreleasedSlot = unreleasedSlots.get(found.node.name);
+  return unreleasedSlot === undefined || found.pod !== undefined
     ? unhealthyNodeBlocker(found)
-    : keptSlotBlocker(found.node.name, keptSlot);
+    : unreleasedSlotBlocker(found.node.name, unreleasedSlot);
 }
 
 /**
@@ -80,12 +83,12 @@ export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined 
  */
 export function unsettledNodes({
   findings,
-  keptSlots,
+  unreleasedSlots,
   workloadHealth,
 }: Observation): BlockerOfPolicy | undefined {
   const isAwaited = (each: Finding): boolean =>
     isRealProblem(each) || (each.pod !== undefined && workloadHealth.isMissed(each.pod));
-  const found = findings.find((each) => !keptSlots.has(each.node.name) && isAwaited(each));
+  const found = findings.find((each) => !unreleasedSlots.has(each.node.name) && isAwaited(each));
   return found && unhealthyNodeBlocker(found);
 }
 

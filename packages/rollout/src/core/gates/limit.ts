@@ -9,7 +9,7 @@ import { reasons } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
-import { isJustBack } from '../observe/kept-slots.js';
+import { isJustBack } from '../observe/unreleased-slots.js';
 import { hasSlot } from '../observe/nodes.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';

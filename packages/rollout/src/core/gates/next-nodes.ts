@@ -23,7 +23,7 @@ export function nextNodes(
   if (given.freeForPeople === undefined) return ours;
   // A node that is degraded or lost keeps its slot here too.
   const judged = countOf(
-    [...seen.keptSlots.keys()],
+    [...seen.unreleasedSlots.keys()],
     (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),
   );
   const queue = {

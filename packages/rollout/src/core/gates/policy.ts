@@ -7,7 +7,7 @@ import { windowBlocker } from '../../policy/windows.js';
 import { automatic } from '../node.js';
 import { type Observation, rememberedNodes } from '../observation.js';
 import { missingCanaries, needsNextCanary } from '../proof/canaries.js';
-import { keptSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { type RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -23,9 +23,10 @@ const unseenWait = 60 * minute;
 export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait(blocker, 'proof');
 
 /** The first node that keeps its slot, failed ones first. */
-export function firstKeptSlot({ keptSlots }: Observation): BlockerOfPolicy | undefined {
-  const found = [...keptSlots].find(([, { isFailed }]) => isFailed) ?? [...keptSlots][0];
-  return found && keptSlotBlocker(...found);
+export function firstUnreleasedSlot({ unreleasedSlots }: Observation): BlockerOfPolicy | undefined {
+  const found =
+    [...unreleasedSlots].find(([, { isFailed }]) => isFailed) ?? [...unreleasedSlots][0];
+  return found && unreleasedSlotBlocker(...found);
 }
 
 type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
@@ -54,32 +55,32 @@ export const windowClosed = ({ context, progress }: Observation): BlockerOfPolic
 
 export function tooManyFailures({
   context: { nodes: all, policy },
-  keptSlots,
+  unreleasedSlots,
 }: Observation): BlockerOfPolicy | undefined {
   const nodes = automatic(all);
   const failed = nodes.filter(({ state }) => state === 'failed').map(({ node }) => nameOf(node));
   const limit = failureLimit(policy, nodes.length);
   if (failed.length < limit) return undefined;
   const cause = `${listed(failed, 3)} failed, and the policy stops after ${limit === 1 ? 'the first failure' : `${limit} failures`}`;
-  const judged = failed.find((name) => keptSlots.has(name));
+  const judged = failed.find((name) => unreleasedSlots.has(name));
   if (judged === undefined) return blocked('TOO_MANY_FAILURES', cause, retryAdvice());
-  const keptSlot = keptSlotBlocker(judged, keptSlots.get(judged)!);
-  return because('TOO_MANY_FAILURES', `${cause}: ${keptSlot.cause}`, keptSlot);
+  const unreleasedSlot = unreleasedSlotBlocker(judged, unreleasedSlots.get(judged)!);
+  return because('TOO_MANY_FAILURES', `${cause}: ${unreleasedSlot.cause}`, unreleasedSlot);
 }
 
 /** A canary whose update has failed, or that has been degraded or lost for too long. */
 export function canaryFailed({
   context,
   progress: { canaries },
-  keptSlots,
+  unreleasedSlots,
 }: Observation): BlockerOfPolicy | undefined {
   const name = canaries.find((each) => context.nodeNamed(each)?.state === 'failed');
   if (context.rules.canary === 0 || name === undefined) return undefined;
-  const keptSlot = keptSlots.get(name);
+  const unreleasedSlot = unreleasedSlots.get(name);
   const found =
-    keptSlot === undefined
+    unreleasedSlot === undefined
       ? blocked('FAILED', `${name} failed`, retryAdvice(name))
-      : keptSlotBlocker(name, keptSlot);
+      : unreleasedSlotBlocker(name, unreleasedSlot);
   return because('CANARY_FAILED', `canary ${found.cause}`, found);
 }
 
@@ -87,18 +88,18 @@ export function canaryFailed({
 export function canaryAway({
   context,
   progress: { canaries },
-  keptSlots,
+  unreleasedSlots,
 }: Observation): BlockerOfPolicy | undefined {
-  const name = canaries.find((each) => keptSlots.has(each));
+  const name = canaries.find((each) => unreleasedSlots.has(each));
   if (context.rules.canary === 0 || name === undefined) return undefined;
-  const found = keptSlotBlocker(name, keptSlots.get(name)!);
+  const found = unreleasedSlotBlocker(name, unreleasedSlots.get(name)!);
   return because('CANARY_UNHEALTHY', `canary ${found.cause}`, found);
 }
 
 export function waveUpdating({
   context: { rules, nodeNamed },
   progress,
-  keptSlots,
+  unreleasedSlots,
 }: Observation): BlockerOfPolicy | undefined {
   const updating = rules.hasWaves
     ? progress.running
@@ -106,8 +107,8 @@ export function waveUpdating({
         .filter((name) => nodeNamed(name)?.state === 'updating')
     : [];
   if (updating.length === 0) return undefined;
-  const judged = updating.find((name) => keptSlots.has(name));
-  if (judged !== undefined) return keptSlotBlocker(judged, keptSlots.get(judged)!);
+  const judged = updating.find((name) => unreleasedSlots.has(name));
+  if (judged !== undefined) return unreleasedSlotBlocker(judged, unreleasedSlots.get(judged)!);
   return blocked('WAVE_UPDATING', `waiting for the current wave: ${listed(updating, 3)}`);
 }
 

@@ -94,9 +94,9 @@ export const inOrderOf =
 /** The nodes that are away, whether their marks show that or not. */
 export function awayIn(
   { ahead }: Queue,
-  { keptSlots }: Observation,
+  { unreleasedSlots }: Observation,
   { away = none, nodeNamed }: StartContext,
 ): Map<string, Node | undefined> {
-  const unmarked = [...ahead.map(({ name }) => name), ...keptSlots.keys()];
+  const unmarked = [...ahead.map(({ name }) => name), ...unreleasedSlots.keys()];
   return new Map([...away, ...unmarked.map((name) => [name, nodeNamed(name)?.node] as const)]);
 }

@@ -34,7 +34,7 @@ import { canaryPlaces, stageFirst } from './staging.js';
 import { blockerFor, hasSomethingToFix } from './table.js';
 import { missesWindow, windowTurns } from './window.js';
 
-/** @param given the pool as the driver sees it, without kept slots */
+/** @param given the pool as the driver sees it, without unreleased slots */
 export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Partial<Queue>;
 
 export const stages: readonly Stage[] = [
@@ -249,10 +249,10 @@ function soleControlPlane(queue: Queue, seen: Observation) {
  * Lost nodes that have registered again and need the update. They use the slot that they have kept.
  */
 function restarts(queue: Queue, seen: Observation, given: StartContext) {
-  const { keptSlots, progress } = seen;
-  if (queue.free < 0 || keptSlots.size === 0) return {};
+  const { unreleasedSlots, progress } = seen;
+  if (queue.free < 0 || unreleasedSlots.size === 0) return {};
   const quorum = quorumOf(queue, seen, given);
-  const nodes = [...keptSlots.keys()]
+  const nodes = [...unreleasedSlots.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(
       (each) =>

@@ -25,7 +25,7 @@ import { drainOrdersOf } from './drain-orders.js';
 import { decideCalls } from './calls.js';
 import { closingTimes } from './closing.js';
 import { nextNodes } from './next-nodes.js';
-import { firstKeptSlot, pauseBetweenWaves } from './policy.js';
+import { firstUnreleasedSlot, pauseBetweenWaves } from './policy.js';
 import { findRecovery } from './recovery.js';
 import { blockerFor } from './table.js';
 import { planAlert, lapsedStops, stopChangeTimes } from './version-stop.js';
@@ -56,7 +56,7 @@ const nothing: Starts = {
   start: [],
   blocker: undefined,
   skipped: new Map(),
-  keptSlots: new Map(),
+  unreleasedSlots: new Map(),
   reliesOn: [],
   calls: [],
   soaking: [],
@@ -95,13 +95,14 @@ export function decideStarts(given: StartContext): Starts {
     return given.isStanding ? betweenRollouts(observe(given)) : nothing;
   }
   const seen = observe(given);
-  const { context, progress: observed, keptSlots } = seen;
+  const { context, progress: observed, unreleasedSlots } = seen;
   const reliesOn = judgedNodes(given, seen);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
   const free = given.freeSlots - uncountedSlots(given, seen);
   const byPolicy =
     (waiting.length > 0 ? blockerFor('next', seen) : undefined) ?? lastWaveBlocker(seen);
-  const blocker = byPolicy ?? (waiting.length === 0 || free <= 0 ? firstKeptSlot(seen) : undefined);
+  const blocker =
+    byPolicy ?? (waiting.length === 0 || free <= 0 ? firstUnreleasedSlot(seen) : undefined);
 
   const next = nextNodes(given, seen, blocker, free);
   const { again, picked, skipped } = next;
@@ -133,7 +134,7 @@ export function decideStarts(given: StartContext): Starts {
       isWorkloadTrial: next.isWorkloadTrial === true,
     },
   );
-  const ends = [blocker, ...skipped.values(), ...keptSlots.values()].flatMap(
+  const ends = [blocker, ...skipped.values(), ...unreleasedSlots.values()].flatMap(
     (each) => each?.until ?? [],
   );
   const times = [...closingTimes(progress, context.time), ...stopChangeTimes(seen)];
@@ -147,7 +148,7 @@ export function decideStarts(given: StartContext): Starts {
   return {
     start,
     skipped,
-    keptSlots,
+    unreleasedSlots,
     calls: [...calls, ...notifications],
     alert,
     recovery: alert && findRecovery(seen),
@@ -248,16 +249,16 @@ function withControlPlane(
 function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
   const { nodes, setAside } = seen.context;
   const isOver = (each: RolloutNode): boolean =>
-    isDone(each) || seen.keptSlots.has(each.name) || isLeftOut(setAside, each.name);
+    isDone(each) || seen.unreleasedSlots.has(each.name) || isLeftOut(setAside, each.name);
   return nodes.every(isOver) ? blockerFor('end', seen) : undefined;
 }
 
-/** The kept slots, apart from those that the caller has counted. */
+/** The unreleased slots, apart from those that the caller has counted. */
 function uncountedSlots(
   { nodeNamed, missingCount = 0 }: StartContext,
-  { keptSlots }: Observation,
+  { unreleasedSlots }: Observation,
 ): number {
-  const found = [...keptSlots.keys()].map(nodeNamed);
+  const found = [...unreleasedSlots.keys()].map(nodeNamed);
   const missing = found.filter((each) => each === undefined).length;
   return (
     found.filter((each) => each !== undefined && each.isWorking).length +

@@ -10,7 +10,7 @@ import { answered, type PastFault, isAboutAll, unanswered } from '../record/past
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { failureTime, isExplainedByOldNodes } from './failed-workloads.js';
-import { isJustBack } from './kept-slots.js';
+import { isJustBack } from './unreleased-slots.js';
 import { isNodeDown } from './known-versions.js';
 import { startupAllowance } from './pods.js';
 import { isAccepted, isAllowed } from './stop-ends.js';

@@ -45,7 +45,7 @@ const takesFix = {
   cause: 'the update that may make it healthy again has not finished',
 } as const;
 
-/** @param context without kept slots */
+/** @param context without unreleased slots */
 export function observeHealth(
   context: StartContext,
   progress: RolloutProgress,
@@ -76,7 +76,7 @@ export function observeHealth(
     const { name, state, phase } = node;
     const isAway =
       (state === 'updating' || state === 'failed' || holdsSlot(phase)) &&
-      !tracking.keptSlots.has(name);
+      !tracking.unreleasedSlots.has(name);
     if (isAway) return wasUnhealthy(node) ? [{ ...takesFix, node }] : [];
     return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
   });
@@ -139,13 +139,13 @@ const movedPodsOn = (node: RolloutNode, workloadHealth: WorkloadHealth): readonl
 function findingsOn(
   context: StartContext,
   progress: RolloutProgress,
-  { tracks, keptSlots, workloadHealth }: Tracking,
+  { tracks, unreleasedSlots, workloadHealth }: Tracking,
   each: RolloutNode,
 ): readonly Omit<Finding, 'node'>[] {
   const { rules, time, isStanding = false } = context;
   const { name, state } = each;
   const track = tracks.get(name);
-  const keptSlot = keptSlots.get(name);
+  const unreleasedSlot = unreleasedSlots.get(name);
   const wasUnhealthy = own(progress.ill, name) !== undefined;
   const failed = (cause: string | undefined, subjects?: readonly string[]) =>
     cause === undefined ? [] : [{ stage: 'failed', cause, subjects } as const];
@@ -155,11 +155,11 @@ function findingsOn(
   const degradedFor = time - (timeOf(track?.since) ?? time);
   const isSettled =
     wasUnhealthy ||
-    keptSlot?.isFailed === true ||
-    (!keptSlot?.isCheck && degradedFor > startupAllowance);
-  if (keptSlot?.code === 'NODE_LOST') return [];
+    unreleasedSlot?.isFailed === true ||
+    (!unreleasedSlot?.isCheck && degradedFor > startupAllowance);
+  if (unreleasedSlot?.code === 'NODE_LOST') return [];
   if (isNodeDown(context, each)) {
-    return isCompared && (keptSlot === undefined || isSettled) ? failed(notReady.text) : [];
+    return isCompared && (unreleasedSlot === undefined || isSettled) ? failed(notReady.text) : [];
   }
   // Without a memory of the last rollout, its faults cannot be distinguished from older problems.
   if (
@@ -183,8 +183,8 @@ function findingsOn(
       ? findRegressions(context, workloadHealth, track, each)[0]
       : undefined;
   const ofNode =
-    isSettled && keptSlot
-      ? failed(`it ${keptSlot.cause}`, keptSlot.subjects)
+    isSettled && unreleasedSlot
+      ? failed(`it ${unreleasedSlot.cause}`, unreleasedSlot.subjects)
       : failed(regression?.text);
   const rejection =
     isCanary && track

@@ -9,7 +9,7 @@ import type { StartContext } from '../types.js';
 import { type Health, unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { type CanaryProblem, findCanaryProblems } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
-import { probesAfter } from '../observe/kept-slots.js';
+import { probesAfter } from '../observe/unreleased-slots.js';
 import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import { hasSoaked, withoutSoak } from './state.js';
 
@@ -173,18 +173,18 @@ function followMissedProblems(
 export function unhealthyCanary(
   context: StartContext,
   progress: RolloutProgress,
-  { tracks, keptSlots, findings }: Tracking & Health,
+  { tracks, unreleasedSlots, findings }: Tracking & Health,
 ): BlockerOfPolicy | undefined {
   const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
   for (const name of progress.canaries) {
     const found = context.nodeNamed(name);
     const track = tracks.get(name);
-    const keptSlot = keptSlots.get(name);
-    if (keptSlot !== undefined) {
+    const unreleasedSlot = unreleasedSlots.get(name);
+    if (unreleasedSlot !== undefined) {
       return blocked(
         'CANARY_UNHEALTHY',
-        `canary ${name} ${keptSlot.cause}`,
-        keptSlot.isStarting === true ? { shownAs: 'STARTING' } : { help },
+        `canary ${name} ${unreleasedSlot.cause}`,
+        unreleasedSlot.isStarting === true ? { shownAs: 'STARTING' } : { help },
       );
     }
     if (found === undefined || !isBack(found) || track === undefined) continue;

@@ -17,8 +17,8 @@ import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
-import { isJustBack } from '../observe/kept-slots.js';
-import { keptSlotBlocker } from '../observe/tracks.js';
+import { isJustBack } from '../observe/unreleased-slots.js';
+import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import { isDrainedElsewhere, type UpdateContext } from '../steps/driver.js';
 import { awaitedTaint } from '../steps/release.js';
@@ -80,23 +80,25 @@ export function recordedReason(
   name: string,
   each?: RolloutNode,
 ): Blocker | undefined {
-  const keptSlot = starts?.keptSlots.get(name);
+  const unreleasedSlot = starts?.unreleasedSlots.get(name);
   const refused =
-    each?.phase === 'Failed' || keptSlot !== undefined
+    each?.phase === 'Failed' || unreleasedSlot !== undefined
       ? undefined
       : refusedWrites(unwritableNodes(rollout), name);
   if (
-    keptSlot !== undefined &&
-    (keptSlot.isFailed || !holdsSlot(each?.phase ?? 'Idle')) &&
+    unreleasedSlot !== undefined &&
+    (unreleasedSlot.isFailed || !holdsSlot(each?.phase ?? 'Idle')) &&
     !starts?.start.includes(name)
   ) {
-    return keptSlotBlocker(name, keptSlot);
+    return unreleasedSlotBlocker(name, unreleasedSlot);
   }
   const isJudged =
     each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
   // While nodes wait, their lines give the reason.
   const isLast =
-    isJudged && starts.keptSlots.size === 0 && rollout.nodes.every(({ isUpdated }) => isUpdated);
+    isJudged &&
+    starts.unreleasedSlots.size === 0 &&
+    rollout.nodes.every(({ isUpdated }) => isUpdated);
   const isUnhealthy = each?.state === 'done' && starts?.blocker?.action?.node === name;
   const proof =
     (isLast || isUnhealthy) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
@@ -178,15 +180,17 @@ function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | und
   if (each.phase === 'Candidate') {
     return halt !== undefined && needsPerson(halt) ? halt : reasons.manual;
   }
-  const { start, keptSlots, blocker } = rollout.starts();
+  const { start, unreleasedSlots, blocker } = rollout.starts();
   if (halt !== undefined || start.includes(each.name)) return halt;
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
-  const holders = [...new Set([...slotHolders(rollout), ...keptSlots.keys(), ...start])].sort();
+  const holders = [
+    ...new Set([...slotHolders(rollout), ...unreleasedSlots.keys(), ...start]),
+  ].sort();
   if (holders.length < most) {
     return hasTrait(blocker, 'call') || blocker?.code === 'CHECK_FAILED' ? blocker : undefined;
   }
   const isMoving =
-    keptSlots.size === 0 &&
+    unreleasedSlots.size === 0 &&
     holders.length > 0 &&
     rollout.nodes.every(({ state }) => state !== 'failed');
   const cause = `manualMaximumParallel is ${most}, and these nodes are being updated: ${holders.join(', ')}`;

@@ -26,7 +26,7 @@ import { unplacedClause } from '../gates/setbacks.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
-import { isJustBack } from '../observe/kept-slots.js';
+import { isJustBack } from '../observe/unreleased-slots.js';
 import { awaitedTrial, whyUnwanted } from '../steps/call-off.js';
 import { blamedPod, type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';

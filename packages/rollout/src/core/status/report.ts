@@ -290,17 +290,17 @@ export function lastingSilence(
  * already.
  */
 export function budgetWith(
-  keptSlots: Starts['keptSlots'],
+  unreleasedSlots: Starts['unreleasedSlots'],
   { nodes, driver: { limit, missingCount = 0 } }: RolloutContext,
 ): Budget {
-  const judged = nodes.filter(({ name, isGoing }) => !isGoing && keptSlots.has(name));
+  const judged = nodes.filter(({ name, isGoing }) => !isGoing && unreleasedSlots.has(name));
   const more =
     countOf(judged, (each) => each.isWorking) +
-    Math.max(0, keptSlots.size - judged.length - missingCount);
+    Math.max(0, unreleasedSlots.size - judged.length - missingCount);
   const closed = countOf(
     nodes,
     ({ name, node, isWorking }) =>
-      isWorking && !keptSlots.has(name) && closedBy(node) !== undefined,
+      isWorking && !unreleasedSlots.has(name) && closedBy(node) !== undefined,
   );
   return {
     ...limit,

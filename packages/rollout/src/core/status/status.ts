@@ -161,17 +161,17 @@ function withStates(
   { setAside }: RolloutContext,
   { lines, starts, starting = [] }: StatusInput,
 ): readonly Line[] {
-  if (setAside.size + starting.length + (starts?.keptSlots.size ?? 0) === 0) return lines;
+  if (setAside.size + starting.length + (starts?.unreleasedSlots.size ?? 0) === 0) return lines;
   const granted = new Set(starting);
   return lines.map((line) => {
-    const keptSlot = starts?.keptSlots.get(line.name);
+    const unreleasedSlot = starts?.unreleasedSlots.get(line.name);
     if (granted.has(line.name)) return { ...line, state: 'updating', isStarting: true };
     if (line.state !== 'done' && isLeftOut(setAside, line.name)) {
       return { ...line, state: 'waiting' };
     }
-    return keptSlot === undefined
+    return unreleasedSlot === undefined
       ? line
-      : { ...line, state: keptSlot.isFailed ? 'failed' : 'updating' };
+      : { ...line, state: unreleasedSlot.isFailed ? 'failed' : 'updating' };
   });
 }
 

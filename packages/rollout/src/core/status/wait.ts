@@ -9,7 +9,7 @@ import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { maxSlots } from '../gates/limit.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { keptSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { wasSoakRestarted } from '../proof/state.js';
 import type { Activity } from '../record/stall.js';
 import type { Starts } from '../outcome.js';
@@ -54,13 +54,13 @@ export const lostLines = (
   starts: Starts | undefined,
   lines: readonly Pick<Line, 'name'>[],
 ): readonly Line[] =>
-  [...(starts?.keptSlots ?? [])]
+  [...(starts?.unreleasedSlots ?? [])]
     .filter(([name]) => !lines.some((line) => line.name === name))
-    .map(([name, keptSlot]) => ({
+    .map(([name, unreleasedSlot]) => ({
       name,
       phase: 'Idle',
       state: 'updating',
-      reason: () => keptSlotBlocker(name, keptSlot),
+      reason: () => unreleasedSlotBlocker(name, unreleasedSlot),
     }));
 
 /** What a driver knows beyond the core. */

@@ -22,7 +22,7 @@ import { outsideWindow } from '../gates/policy.js';
 import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
 import { isByPerson, type RolloutNode } from '../node.js';
-import { keptSlotBlocker } from '../observe/tracks.js';
+import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { waitsForNextCanary } from '../proof/state.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record/record.js';
@@ -48,7 +48,7 @@ export interface Selection<N extends RolloutNode = RolloutNode> {
   readonly selected: PoolRecord['selected'];
   readonly progress: RolloutProgress | undefined;
   readonly grants: readonly Grant<N>[];
-  /** Kept slots that become failures with this record. */
+  /** Unreleased slots that become failures with this record. */
   readonly failures: readonly string[];
   readonly reliesOn: readonly string[];
 }
@@ -270,10 +270,14 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
 const closeSlot = (node: Node, slot: Slot): Write =>
   annotateNode(node, { [marks.lastUpdate]: slotId(slot) });
 
-function newFailures({ record }: Pool, { keptSlots }: Starts): readonly string[] {
+function newFailures({ record }: Pool, { unreleasedSlots }: Starts): readonly string[] {
   const known = new Set(
     record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name),
   );
-  const failed = [...keptSlots].filter(([name, { isFailed }]) => isFailed && !known.has(name));
-  return failed.slice(0, 3).map(([name, keptSlot]) => keptSlotBlocker(name, keptSlot).detail);
+  const failed = [...unreleasedSlots].filter(
+    ([name, { isFailed }]) => isFailed && !known.has(name),
+  );
+  return failed
+    .slice(0, 3)
+    .map(([name, unreleasedSlot]) => unreleasedSlotBlocker(name, unreleasedSlot).detail);
 }

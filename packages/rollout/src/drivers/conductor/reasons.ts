@@ -12,7 +12,7 @@ import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.
 import { lazy, podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
-import { isJustBack } from '../../core/observe/kept-slots.js';
+import { isJustBack } from '../../core/observe/unreleased-slots.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
 import { awaitsItsTurn, inTurn } from '../../core/status/budget-turns.js';
 import {

@@ -5,7 +5,7 @@ import { nodeBlocker } from '../../core/gates/candidates.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
-import { keptSlotBlocker } from '../../core/observe/tracks.js';
+import { unreleasedSlotBlocker } from '../../core/observe/tracks.js';
 import { evidenceOf, quoted } from '../../core/status/evidence.js';
 import { drainOf } from '../../core/steps/drain.js';
 import { asConducted, type ConductedNode, type ConductorRollout } from './driver.js';
@@ -36,7 +36,7 @@ export function nodeStatuses(
       return [each.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
     }),
   );
-  for (const [name, { code, cause, isFailed }] of gate.keptSlots) {
+  for (const [name, { code, cause, isFailed }] of gate.unreleasedSlots) {
     const activeState = code === 'NODE_WORSE' ? 'returning' : 'updating';
     const state = isFailed ? 'failed' : activeState;
     nodes.set(name, {
@@ -45,7 +45,7 @@ export function nodeStatuses(
       state,
       isAway: true,
       detail: `it ${cause}`,
-      blocker: keptSlotBlocker(name, gate.keptSlots.get(name)!),
+      blocker: unreleasedSlotBlocker(name, gate.unreleasedSlots.get(name)!),
     });
   }
   for (const name of closedNames(gate.progress, now)) {
@@ -160,12 +160,12 @@ export function courseOf(
  * finish or to wait for.
  */
 function isStoppedByWorkload(rollout: ConductorRollout, nodes: readonly ConductorNode[]): boolean {
-  const { recovery, calls, blocker, keptSlots, skipped } = rollout.starts();
+  const { recovery, calls, blocker, unreleasedSlots, skipped } = rollout.starts();
   if (recovery === undefined || recovery.areWorkloadsRecovering) return false;
 
   const hasCallsLeft = hasTrait(blocker, 'call') || calls.some(({ kind }) => kind === 'hook');
   const isUnderWay = ({ name, state }: ConductorNode): boolean =>
-    !['waiting', 'done', 'failed'].includes(state) && !keptSlots.has(name);
+    !['waiting', 'done', 'failed'].includes(state) && !unreleasedSlots.has(name);
   if (hasCallsLeft || nodes.some(isUnderWay)) return false;
 
   const dueNodes = new Set(recovery.dueNodes);

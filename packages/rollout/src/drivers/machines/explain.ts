@@ -6,7 +6,7 @@ import type { Unreadable } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
-import { keptSlotBlocker } from '../../core/observe/tracks.js';
+import { unreleasedSlotBlocker } from '../../core/observe/tracks.js';
 import { type Evidence, evidenceOf, quoted } from '../../core/status/evidence.js';
 import { notesOn, selectionStop } from '../../core/status/explain.js';
 import {
@@ -79,7 +79,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const { view } = context;
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
   const starts = isManaged || view.record?.progress === undefined ? undefined : context.starts();
-  const keptSlots: Starts['keptSlots'] = starts?.keptSlots ?? new Map();
+  const unreleasedSlots: Starts['unreleasedSlots'] = starts?.unreleasedSlots ?? new Map();
   // The machine of a node that is gone for good may stay.
   const isOver = ({ node, isUpdated, phase }: Member): boolean =>
     node === undefined || (isUpdated && phase === 'Idle');
@@ -89,10 +89,10 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   const { status, reasonOf } = judgeMachines(context);
   const poolStatus = status();
   return {
-    budget: budgetWith(keptSlots, context),
+    budget: budgetWith(unreleasedSlots, context),
     updated: countOf(
       view.members,
-      (member) => member.isUpdated && !member.holdsSlot && !keptSlots.has(nodeNameOf(member)),
+      (member) => member.isUpdated && !member.holdsSlot && !unreleasedSlots.has(nodeNameOf(member)),
     ),
     failed: poolStatus.counts.failed,
     isComplete:
@@ -113,12 +113,14 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
           context,
           evidence,
           reasonOf(member),
-          keptSlots.has(nodeNameOf(member)),
+          unreleasedSlots.has(nodeNameOf(member)),
         ),
       ),
-      ...[...keptSlots]
+      ...[...unreleasedSlots]
         .filter(([name]) => !shown.includes(name))
-        .map(([name, keptSlot]) => absentNodeReport(name, keptSlotBlocker(name, keptSlot))),
+        .map(([name, unreleasedSlot]) =>
+          absentNodeReport(name, unreleasedSlotBlocker(name, unreleasedSlot)),
+        ),
     ].sort((a, b) => compareStrings(a.node, b.node)),
     next: decisionsOf(context).map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
     unreadable: view.unreadable,

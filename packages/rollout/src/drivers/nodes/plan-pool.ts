@@ -154,7 +154,7 @@ export function planInPlacePool(
     },
     checks: found.record?.progress?.checks,
     get budget() {
-      return budgetWith(rollout.starts().keptSlots, rollout);
+      return budgetWith(rollout.starts().unreleasedSlots, rollout);
     },
     get versions() {
       const done = new Set(

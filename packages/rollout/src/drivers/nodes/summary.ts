@@ -125,7 +125,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
       const isUpdated =
         member?.isUpdated === true &&
         phase === 'Idle' &&
-        !starts.keptSlots.has(name) &&
+        !starts.unreleasedSlots.has(name) &&
         doubt === undefined;
       const node = member?.node ?? leftAlone.get(name)?.node ?? { metadata: { name } };
       return nodeReport(

@@ -13,7 +13,7 @@ import {
 import { ForecastRecorder, nextChance } from '../../../src/core/forecast/recorder.js';
 import type { RolloutForecast } from '../../../src/core/forecast/types.js';
 import { nodeInState } from '../../../src/core/node.js';
-import { keptSlotBlocker } from '../../../src/core/observe/tracks.js';
+import { unreleasedSlotBlocker } from '../../../src/core/observe/tracks.js';
 import { minReadyWaits } from '../../../src/core/gates/limit.js';
 import { maxUnavailableOf } from '../../../src/drivers/machines/budget.js';
 import { contextOf } from '../../../src/drivers/machines/driver.js';
@@ -51,14 +51,19 @@ export function replay(
   const reasons = new Map(
     explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]),
   );
-  const keptSlots = [...final.starts().keptSlots];
+  const unreleasedSlots = [...final.starts().unreleasedSlots];
   const nodes = final.nodes.filter(
     ({ node, state }) => state !== 'leaving' && known.has(nameOf(node)),
   );
-  const lost = keptSlots.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
+  const lost = unreleasedSlots.filter(([name]) => !nodes.some(({ node }) => nameOf(node) === name));
   const forecast = recorder.forecast({
     nodes: [...nodes, ...lost.map(([name]) => nodeInState({ metadata: { name } }, 'failed'))],
-    failures: new Map(keptSlots.map(([name, keptSlot]) => [name, keptSlotBlocker(name, keptSlot)])),
+    failures: new Map(
+      unreleasedSlots.map(([name, unreleasedSlot]) => [
+        name,
+        unreleasedSlotBlocker(name, unreleasedSlot),
+      ]),
+    ),
     limit: maxUnavailableOf(view, resolved),
     shootInfo: view.snapshot.shootInfo,
     whyLeft: (node) => reasons.get(node),

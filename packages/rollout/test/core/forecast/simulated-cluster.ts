@@ -122,7 +122,7 @@ export function awaitsAgent(node: Node): boolean {
 function optimistic({ view, starts }: StepContext): PoolSnapshot {
   const { snapshot, members, record, holder } = view;
   const hasFailed = (name = ''): boolean =>
-    record?.progress !== undefined && starts().keptSlots.get(name)?.isFailed === true;
+    record?.progress !== undefined && starts().unreleasedSlots.get(name)?.isFailed === true;
   // Without a baseline, a degraded node recovers.
   const tracked = record?.progress?.tracked?.map((track) =>
     hasFailed(track.name) ? track : { ...track, baseline: undefined },

@@ -6,14 +6,14 @@ import { failureText, firstUnpassed, type Probe, probesOf } from '../calls/check
 import { awaitedHook } from '../calls/hooks.js';
 import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/progress.js';
-import type { KeptSlot } from '../outcome.js';
+import type { UnreleasedSlot } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { startupAllowance } from './pods.js';
 
 /** What a plan decides about a tracked node. Without a `track`, the node is no longer tracked. */
 export interface Outcome {
   readonly track?: Track;
-  readonly keptSlot?: KeptSlot;
+  readonly unreleasedSlot?: UnreleasedSlot;
 }
 
 /**
@@ -70,10 +70,10 @@ export function checkedBack(
   // undo.
   const from = track.hasFailed === true && track.hasFailedCheck !== true ? present : track;
   const earliest = isRefused ? 0 : (Math.floor(context.time / minute) + 2) * minute;
-  const { track: held, keptSlot } = heldBack(context, from, present, cause, earliest);
+  const { track: held, unreleasedSlot } = heldBack(context, from, present, cause, earliest);
   return {
-    track: { ...held, hasFailedCheck: keptSlot.isFailed },
-    keptSlot: { ...keptSlot, isCheck: true },
+    track: { ...held, hasFailedCheck: unreleasedSlot.isFailed },
+    unreleasedSlot: { ...unreleasedSlot, isCheck: true },
   };
 }
 
@@ -92,21 +92,22 @@ export function heldBack(
     present.hasFailed === true || (state === 'worse' && hasFailed === true)
       ? -Infinity
       : Math.max(earliest, Date.parse(since) + context.rules.recovery);
-  const keptSlot = keptUntil(context, 'NODE_WORSE', cause, end);
+  const unreleasedSlot = keepSlotUntil(context, 'NODE_WORSE', cause, end);
   const found = context.nodeNamed(present.name);
-  const isStarting = !keptSlot.isFailed && found !== undefined && isJustBack(found, context.time);
+  const isStarting =
+    !unreleasedSlot.isFailed && found !== undefined && isJustBack(found, context.time);
   return {
-    track: { ...present, state: 'worse', since, hasFailed: keptSlot.isFailed },
-    keptSlot: isStarting ? { ...keptSlot, isStarting } : keptSlot,
+    track: { ...present, state: 'worse', since, hasFailed: unreleasedSlot.isFailed },
+    unreleasedSlot: isStarting ? { ...unreleasedSlot, isStarting } : unreleasedSlot,
   };
 }
 
-export const keptUntil = (
+export const keepSlotUntil = (
   { time }: StartContext,
-  code: KeptSlot['code'],
+  code: UnreleasedSlot['code'],
   cause: string,
   end: number,
-): KeptSlot =>
+): UnreleasedSlot =>
   time >= end
     ? { code, cause, isFailed: true }
     : { code, cause, isFailed: false, until: timestamp(end) };
