@@ -59,7 +59,11 @@ describe.each<[string, () => ClusterConnection]>([
     ['a patch of the current version', true, () => cordon(node.metadata?.resourceVersion)],
     ['a patch of another version', false, () => cordon(web.metadata?.resourceVersion)],
     ['a deletion of the pod', true, () => ({ ...onPod, verb: 'delete', uid: web.metadata!.uid! })],
-    ['a deletion of its namesake', false, () => ({ ...onPod, verb: 'delete', uid: 'other' })],
+    [
+      'a deletion of another pod with the same name',
+      false,
+      () => ({ ...onPod, verb: 'delete', uid: 'other' }),
+    ],
     ['an eviction', true, () => ({ ...onPod, verb: 'evict', uid: web.metadata!.uid! })],
     [
       'an unchanged node',

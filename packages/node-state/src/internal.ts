@@ -1,6 +1,6 @@
 // Unsupported: any release may change these names. They are for our own packages, which depend on
-// the exact version of this one. A function that has a public namesake takes objects that are
-// checked already.
+// the exact version of this one. A function that has the same name as a public one takes objects
+// that are already checked.
 
 export {
   decodeNode,

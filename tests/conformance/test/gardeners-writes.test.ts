@@ -176,10 +176,14 @@ describe('with strict, what Gardener writes for an accepted Shoot is accepted', 
       'pre-release',
     ],
   ])('maintenance %s, which others may not', async (_, oldObject, object, refusal) => {
-    const namesake = { username: 'system:serviceaccount:garden-dev:gardener-controller-manager' };
+    const sameNameElsewhere = {
+      username: 'system:serviceaccount:garden-dev:gardener-controller-manager',
+    };
     expect(await refusalOf(shoots, { object: oldObject })).toBeUndefined();
     expect(await refusalOf(shoots, { oldObject, object, userInfo: maintenance })).toBeUndefined();
-    expect(await refusalOf(shoots, { oldObject, object, userInfo: namesake })).toContain(refusal);
+    expect(await refusalOf(shoots, { oldObject, object, userInfo: sameNameElsewhere })).toContain(
+      refusal,
+    );
     expect(await refusalOf(shoots, { oldObject, object })).toContain(refusal);
   });
 

@@ -14,7 +14,7 @@ import {
   knownPools,
   type LoadedPools,
   meansNode,
-  withoutNamesakes,
+  withoutSameNamedPools,
 } from '../pools/find-pool.js';
 import { loadObjects, noteMissingVolumes } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
@@ -40,7 +40,7 @@ export async function execute(call: Call): Promise<number> {
   const failOn = checkArguments(call);
   const policy = await readPolicy(call);
   const [subject] = call.positionals;
-  const loaded = withoutNamesakes(
+  const loaded = withoutSameNamedPools(
     await loadObjects(call, { about: 'drains', subject }),
     call.names?.[0],
   );

@@ -37,7 +37,7 @@ import {
   meansNode,
   refuseStranded,
   unknownNodeHelp,
-  withoutNamesakes,
+  withoutSameNamedPools,
 } from '../pools/find-pool.js';
 import { loadPools, tellUnknowns } from '../pools/pool-objects.js';
 import type { ReportedPool } from '../pools/pool.js';
@@ -49,7 +49,7 @@ export async function execute(call: Call): Promise<void> {
   formatOf(call);
   const subject = subjectOf(call);
   const policy = await readPolicy(call);
-  const loaded = withoutNamesakes(
+  const loaded = withoutSameNamedPools(
     await loadPools(call, { about: 'reports', subject, policy }),
     call.names?.[0],
   );

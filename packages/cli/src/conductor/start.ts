@@ -152,10 +152,10 @@ export async function refuseOtherKinds(
     pool === undefined &&
     (await listPoolLeases(cluster).catch(() => [])).some(({ metadata }) => metadata?.name === name);
   if (pool === undefined && !isLeased) return;
-  const namesakes = await ifVisible(
+  const gardenerPoolNodes = await ifVisible(
     target.list(resources.nodes, { ...options, labelSelector: `${marks.pool}=${name}`, limit: 1 }),
   );
-  if (namesakes?.items.length) return;
+  if (gardenerPoolNodes?.items.length) return;
   throw rolledByOthers(
     call,
     name,

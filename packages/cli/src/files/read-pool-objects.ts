@@ -59,7 +59,7 @@ export async function readPoolObjects(
     }
     const objects = found.get(kind) ?? new Map<unknown, object>();
     found.set(kind, objects);
-    // A pod stays on its node, so a namesake on another one is another pod.
+    // A pod stays on its node, so a pod of the same name on another node is a different pod.
     const key =
       identityOf(value).name === ''
         ? objects.size

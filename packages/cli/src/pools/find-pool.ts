@@ -180,7 +180,7 @@ export function onlyPool<Named extends NamedPool>(
  * For a command that takes a node or a pool: without the pools that only share the name of the one
  * that is meant.
  */
-export function withoutNamesakes(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
+export function withoutSameNamedPools(loaded: LoadedPools, wanted: Name | undefined): LoadedPools {
   if (wanted === undefined || wanted.kind === 'node') return loaded;
   return {
     ...loaded,

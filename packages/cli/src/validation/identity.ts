@@ -36,15 +36,15 @@ export function findObject<T extends { readonly value: Readonly<Record<string, u
   objects: readonly T[],
   { kind, namespace, name }: Identity,
 ): T | undefined {
-  const namesakes = objects.filter(
+  const sameNamed = objects.filter(
     ({ value }) => value['kind'] === kind && identityOf(value).name === name,
   );
   const within = (wanted: string): T | undefined =>
-    namesakes.find(({ value }) => identityOf(value).namespace === wanted);
+    sameNamed.find(({ value }) => identityOf(value).namespace === wanted);
   return (
     within(namespace) ??
     within('') ??
-    (namespace === '' && namesakes.length === 1 ? namesakes[0] : undefined)
+    (namespace === '' && sameNamed.length === 1 ? sameNamed[0] : undefined)
   );
 }
 

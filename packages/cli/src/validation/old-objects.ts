@@ -65,12 +65,12 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
     match: ({ flags, stderr }, { value, where }) => {
       const identity = identityOf(value);
       const namespace = identity.namespace || (flags.namespace ?? '');
-      const namesakes = byName.get(nameOf(value)) ?? [];
-      const old = findObject(namesakes, { ...identity, namespace });
+      const sameNamed = byName.get(nameOf(value)) ?? [];
+      const old = findObject(sameNamed, { ...identity, namespace });
       if (old !== undefined) old.isMatched = true;
       const kind = kindOf(value);
       if (kind === undefined) return old?.value;
-      if (old === undefined && namespace === '' && namesakes.length > 0) {
+      if (old === undefined && namespace === '' && sameNamed.length > 0) {
         const detail = `no single old object matches ${nameOf(value)}`;
         throw new Problem('SEVERAL_OBJECTS', {
           where: where(),
@@ -88,8 +88,8 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
       return old?.value;
     },
     noteUnmatched: () => {
-      for (const [name, namesakes] of byName) {
-        for (const { where, isMatched } of namesakes) {
+      for (const [name, sameNamed] of byName) {
+        for (const { where, isMatched } of sameNamed) {
           if (!isMatched) {
             writeLine(call.stderr, `note: ${where}: ${name}: no file has the new object`);
           }

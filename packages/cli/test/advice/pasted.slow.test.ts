@@ -100,7 +100,7 @@ const rollBegun = putLease(
   { 'inplace.gardener.cloud/conductor-record': JSON.stringify(record) },
 );
 
-function namesakes(): Promise<Landscape> {
+function poolsWithSameName(): Promise<Landscape> {
   const pool = plainPool('gpu', { paused: true });
   return startPlainCluster(
     [pool, plainNode('os-1', pool, 'outdated')],
@@ -174,7 +174,7 @@ const cases: Readonly<
   resume: [
     [after(auto, 'pause gpu'), `status ${n}`, `resume gpu ${n}`, 'resume'],
     [inPlace({ paused: true }), 'explain os', 'resume os'],
-    [namesakes, `explain os-1 ${n}`, 'resume inplacepool/gpu'],
+    [poolsWithSameName, `explain os-1 ${n}`, 'resume inplacepool/gpu'],
     [after(leased(), 'pause metal'), `explain m1 ${n}`, `resume metal ${n}`],
   ],
   release: [

@@ -251,7 +251,7 @@ describe('an old file', () => {
   );
 
   it.each(['validate', 'impact'])(
-    'with namesakes makes %s ask for the namespace',
+    'with two Shoots of the same name makes %s ask for the namespace',
     async (command) => {
       const within = (namespace?: string) => ({
         ...shoot(),

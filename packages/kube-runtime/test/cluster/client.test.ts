@@ -149,7 +149,7 @@ describe('every verb of the port', () => {
     expect([status.spec?.unschedulable, status.status?.declaredFeatures]).toEqual([true, ['A']]);
   });
 
-  it('deleting under preconditions spares a namesake', async () => {
+  it('deleting under preconditions spares another object with the same name', async () => {
     await client.create<Node>(nodes, { metadata: { name: 'worker-1' } });
     expect(
       await failureOf(

@@ -184,7 +184,7 @@ describe('an informer whose requests fail', () => {
     expect(transformed).toEqual(['a', 'b', 'b']);
   });
 
-  it('a namesake that came while nobody watched is a deletion and an addition', async () => {
+  it('an object that was recreated while no watch was open is a deletion and an addition', async () => {
     const { told, clock, current } = await play([
       page('10', node('a', '1', 'first')),
       page('30', node('a', '20', 'second')),

@@ -16,7 +16,7 @@ function publicNamesIn(file: string): readonly string[] {
 
 // The public `decodeNode` and its kin check their node at each call. The planner has checked it
 // already, and calls them often.
-it('imports no public function of node-state that has an unchecked namesake', () => {
+it('imports no public function of node-state that has an unchecked version with the same name', () => {
   const files = readdirSync(sources, { recursive: true, encoding: 'utf8' }).filter((file) =>
     file.endsWith('.ts'),
   );

@@ -152,7 +152,7 @@ describe('eviction', () => {
     });
   });
 
-  it('hits no namesake: another uid is a conflict', async () => {
+  it('spares a new pod of the same name: another uid is a conflict', async () => {
     const server = await withPods(1);
     const { status, body } = await evict(server, 'p0', { preconditions: { uid: 'other' } });
     expect([status, body.reason]).toEqual([409, 'Conflict']);

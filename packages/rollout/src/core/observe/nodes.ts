@@ -75,7 +75,7 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
   const { name, node, marks: found, phase } = each;
   if (each.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
-  // A node that has registered again does not inherit the slot of its namesake.
+  // A node that has registered again does not inherit the slot of the earlier Node with its name.
   if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? '')) {
     return {
       state: 'updating',

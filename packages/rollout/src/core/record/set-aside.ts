@@ -82,7 +82,7 @@ export const knownUid = (
   node?.metadata?.uid ?? progress?.tracked?.find((track) => track.name === name)?.uid;
 
 /** Whether the rollout tracks an earlier Node with this one's name. */
-export const isNamesake = (
+export const isReregistered = (
   progress: Partial<RolloutProgress> | undefined,
   { metadata }: Node,
 ): boolean =>
@@ -96,8 +96,8 @@ export const isWorkloadName = (name: string): boolean => name.includes('/');
 /**
  * The decisions on these objects that still apply.
  *
- * @param isOfPool for `nodes` that are those of the whole cluster. A namesake outside the pool does
- *   not replace a node that the rollout still misses.
+ * @param isOfPool for `nodes` that are those of the whole cluster. A new Node of the same name
+ *   outside the pool does not replace a node that the rollout still misses.
  */
 export function setAsideNodes(
   holders: readonly (ObjectMeta | undefined)[],
@@ -116,7 +116,7 @@ export function setAsideNodes(
     }
     if (as === 'repair') return true;
     const node = nodes.find(({ metadata }) => metadata?.name === name);
-    const isStranger = node !== undefined && isNamesake(progress, node) && !isOfPool(node);
+    const isStranger = node !== undefined && isReregistered(progress, node) && !isOfPool(node);
     if (as === 'gone') {
       return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
     }

@@ -30,7 +30,7 @@ import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
 import type { Gate } from '../../core/gate.js';
 import type { NodeFacts } from '../../core/node.js';
-import { isLeftOut, isNamesake } from '../../core/record/set-aside.js';
+import { isLeftOut, isReregistered } from '../../core/record/set-aside.js';
 import { awaitedPool, poolsBefore } from './after.js';
 import { rolloutOfNodes } from './driver.js';
 import { memoryOnNodes } from './memory.js';
@@ -181,7 +181,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         (each.state !== 'updating' || readMarks(node).attempt !== undefined),
     );
   const isUnhealthy = (node: Node): boolean =>
-    unhealthy.has(nameOf(node)) && !isNamesake({ tracked: tracks }, node);
+    unhealthy.has(nameOf(node)) && !isReregistered({ tracked: tracks }, node);
   const isKept = (node: Node): boolean =>
     (isUnhealthy(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
   const members = [

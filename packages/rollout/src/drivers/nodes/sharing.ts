@@ -33,7 +33,7 @@ import type { RolloutProgress } from '../../core/record/progress.js';
 import { slotsOf } from '../../core/record/record.js';
 import {
   isLeftOut,
-  isNamesake,
+  isReregistered,
   setAsideNodes,
   type StoredSetAside,
 } from '../../core/record/set-aside.js';
@@ -51,7 +51,7 @@ export function isNodeOf(
   if (selectsNode(pool, node) || poolNamedIn(readMarks(node).claim?.target) === nameOf(pool)) {
     return true;
   }
-  if (isNamesake(progress, node)) return false;
+  if (isReregistered(progress, node)) return false;
   const isTracked = progress?.tracked?.some(({ name }) => name === nameOf(node)) === true;
   return isTracked || own(progress?.ill, nameOf(node)) !== undefined;
 }

@@ -47,7 +47,7 @@ describe.each(planners)('%s, with drainDespiteImpossibleBudgets', (_, decide) =>
       true,
     ],
     [
-      'a name spares its namesake in another namespace',
+      'a name spares a budget with the same name in another namespace',
       ['shop/store'],
       [budget({ most: 0 })],
       false,
