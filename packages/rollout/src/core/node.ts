@@ -54,7 +54,7 @@ export interface NodeFacts {
   /** It is available, has no slot in the record either, and is going to stay. */
   readonly isWorking: boolean;
   /** Another InPlacePool has taken it out of service, and judges it meanwhile. */
-  readonly isLent?: boolean;
+  readonly isInOtherPool?: boolean;
   /**
    * Its pending or running update, or else its latest one, is only due to a request. Such an update
    * brings no new version.

@@ -65,7 +65,7 @@ export function observeHealth(
   const counts = (each: RolloutNode): boolean =>
     !setAside?.has(each.name) &&
     !each.isGoing &&
-    each.isLent !== true &&
+    each.isInOtherPool !== true &&
     whyBeingRemoved(each.node) === undefined;
   const isJudged = (each: RolloutNode): boolean => isWatched(each) && counts(each);
   // A forecast has no members, and only its canaries count.

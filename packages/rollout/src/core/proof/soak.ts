@@ -21,7 +21,7 @@ const longestCause = 500;
 const longestGap = 5 * minute;
 
 const isBack = (each: RolloutNode | undefined): boolean =>
-  each?.state === 'done' && each.isLent !== true;
+  each?.state === 'done' && each.isInOtherPool !== true;
 
 /** Brings the soak of these canaries up to date. */
 export function followSoak(

@@ -50,7 +50,7 @@ function isOutOfService({ state, member, doubt }: Line): boolean {
   if (state === 'updating') return false;
   // `doubt` is set for a node that the pool leaves alone, and not for a Machine without a node.
   if (member === undefined) return doubt === undefined;
-  return member.isLent !== true && (!member.isReady || member.marks.cordoned);
+  return member.isInOtherPool !== true && (!member.isReady || member.marks.cordoned);
 }
 
 const shownCode = ({ code, shownAs }: Blocker): Blocker['code'] => shownAs ?? code;

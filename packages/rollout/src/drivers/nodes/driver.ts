@@ -214,7 +214,8 @@ export function rolloutOfNodes(
             !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name),
         )
         .map(
-          ({ name, node, isLent }) => `${name} (${isLent ? 'with another pool' : outageOf(node)})`,
+          ({ name, node, isInOtherPool }) =>
+            `${name} (${isInOtherPool ? 'with another pool' : outageOf(node)})`,
         ),
 
     followTargets: () => ({

@@ -274,7 +274,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   }
 
   /** Whether another pool judges the node in our place. */
-  function isLent(node: string): boolean {
+  function isInOtherPool(node: string): boolean {
     const use = useOf(node);
     // The other pool may have its slot only because we call the node unhealthy, so we say so until
     // the node is claimed.
@@ -313,7 +313,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return {
       ...each,
       isOnRequest: requested.isOnRequest,
-      ...(isLent(each.name) && { isLent: true }),
+      ...(isInOtherPool(each.name) && { isInOtherPool: true }),
       ...(isUnavailableElsewhere(each.name) && { isAvailable: false, isWorking: false }),
       target:
         (isClaimed && !isWithheld) || (isKnown && mayRetarget)

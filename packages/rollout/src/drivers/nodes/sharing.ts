@@ -411,13 +411,13 @@ export function sharingOf(
       const byLimit = firstOf(limits, name, away);
       if (byLimit !== undefined) return byLimit;
       // The next drain may be the canaries' trial, which needs them in service.
-      const lent = hasSlot(name)
+      const canaryInOtherPool = hasSlot(name)
         ? undefined
         : self.untried.find((each) => awayUnder(among, self).has(each));
-      if (lent !== undefined) {
+      if (canaryInOtherPool !== undefined) {
         return waitFor(
-          `its canary ${lent} is with another pool`,
-          comesBack(holderOf(lent, among)?.use),
+          `its canary ${canaryInOtherPool} is with another pool`,
+          comesBack(holderOf(canaryInOtherPool, among)?.use),
         );
       }
       const isPreparing = (each: Sharer): boolean =>

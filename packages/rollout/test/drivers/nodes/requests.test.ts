@@ -239,7 +239,7 @@ describe('during a round', () => {
     expect([cluster.finish(), cluster.conditions()]).toEqual([['c', name], complete]);
   });
 
-  it('a request that outlasts the round does not lend its soak to the next version', () => {
+  it('a request that outlasts the round does not pass its soak on to the next version', () => {
     const cluster = resting().report('a', 'outdated').settle().update('a').request('b').settle(60);
     expect([cluster.away(), cluster.report('cd', 'outdated').settle().away()]).toEqual(['b', 'bc']);
   });

@@ -7,8 +7,8 @@ import { maintenanceCheck } from './maintenance.js';
 import { samplesCheck } from './samples.js';
 
 /**
- * This garden has no seed, so a Shoot stays as it is. Nor has it our webhook, which would lend our
- * verdicts to the server.
+ * This garden has no seed, so a Shoot stays as it is. Nor has it our webhook, which would make the
+ * server answer with our verdicts.
  */
 export async function* predict(
   context: SceneContext & { readonly seed: number },
