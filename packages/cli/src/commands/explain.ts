@@ -24,7 +24,7 @@ import { type Answer, formatOf, print } from '../output/print.js';
 import { displayName } from '../output/reasons.js';
 import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
-import { callOffBlocks } from '../output/stuck-drains.js';
+import { cancelDrainBlocks } from '../output/stuck-drains.js';
 import { atMost, counted, grouped, moreLine } from '../output/summarize.js';
 import {
   kernelsText,
@@ -98,7 +98,7 @@ function answerOf(
       data: dataOf(named),
       blocks: ({ isWide }) => [
         poolText(named, isWide ? Infinity : 20),
-        ...callOffBlocks(named),
+        ...cancelDrainBlocks(named),
         ...wayBackBlocks(named),
       ],
       names: [`pool/${subject}`],
@@ -136,7 +136,7 @@ function answerOf(
       },
       blocks: ({ isWide }) => [
         [...nodeText(pool, report, isWide ? next : []), ...also, ...warnings.map(warningLine)],
-        ...callOffBlocks(pool, report),
+        ...cancelDrainBlocks(pool, report),
         ...wayBackBlocks(pool),
       ],
       names: [`node/${subject}`],

@@ -9,7 +9,7 @@ import { dataOf, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
 import { type Answer, formatOf, print } from '../output/print.js';
 import { statusBlocks, wideStatusBlocks } from '../output/status-tables.js';
-import { callOffBlocks } from '../output/stuck-drains.js';
+import { cancelDrainBlocks } from '../output/stuck-drains.js';
 import { textOf } from '../output/text.js';
 import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
 import { widthOf } from '../output/wrap.js';
@@ -75,7 +75,7 @@ function answerOf(
   const isRedrawn = call.flags.watch && call.stdout.isTTY;
   const remedies = isRedrawn
     ? []
-    : pools.flatMap((pool) => [...callOffBlocks(pool), ...wayBackBlocks(pool)]);
+    : pools.flatMap((pool) => [...cancelDrainBlocks(pool), ...wayBackBlocks(pool)]);
   const shown = isRedrawn ? pools : pools.map(withWayBackBelow);
   const tables = (isWide: boolean): readonly Block[] =>
     isWide ? wideStatusBlocks(shown) : fittingBlocks(call, shown);

@@ -27,10 +27,10 @@ export interface Advice {
   /** Whether other pools select the node too. */
   isShared(node: string): boolean;
   /**
-   * The command that calls off the node's drain. Undefined if it would be refused, or a hold has
-   * done so.
+   * The command that cancels the node's drain. Undefined if it would be refused, or if a hold has
+   * already canceled the drain.
    */
-  callOff(node: string): string | undefined;
+  cancelDrain(node: string): string | undefined;
   /** Whether `roll` can select the pool's nodes. */
   isRollable(): boolean;
   /** Replaces "no action needed" where that may not be true. */

@@ -19,13 +19,15 @@ export const isStuck = ({ waitsFor, blocker }: NodeReport): boolean =>
 const mostNodes = 5;
 
 /** @param asked the node that the person has asked about. Default: those whose drain is stuck. */
-export function callOffBlocks(
+export function cancelDrainBlocks(
   { report, advice }: ReportedPool,
   asked?: NodeReport,
 ): readonly (readonly string[])[] {
   const nodes = asked === undefined ? report.nodes.filter(isStuck) : [asked];
   const draining = nodes.filter(({ phase }) => phase === 'Draining');
-  const commands = draining.flatMap(({ node }) => advice.callOff(node) ?? []).slice(0, mostNodes);
+  const commands = draining
+    .flatMap(({ node }) => advice.cancelDrain(node) ?? [])
+    .slice(0, mostNodes);
   if (commands.length === 0) return [];
   return [
     [

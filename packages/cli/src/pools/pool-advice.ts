@@ -69,7 +69,7 @@ export function adviceFor(
     isMember: (name) => members().has(name) || inPlacePools(name).length > 0,
     isAmbiguous: (name) => !members().has(name),
     isShared: (name) => inPlacePools(name).length > 1,
-    callOff(name) {
+    cancelDrain(name) {
       const member = members().get(name);
       if (member === undefined) return undefined;
       const state = drainStateOf(member.node, member);
@@ -98,6 +98,6 @@ export const conductorAdvice = (
   isAmbiguous: (name) =>
     !nodes.some((node) => node.name === name && node.blocker?.code !== 'NODE_LOST'),
   isShared: () => false,
-  callOff: () => undefined,
+  cancelDrain: () => undefined,
   isRollable: () => true,
 });

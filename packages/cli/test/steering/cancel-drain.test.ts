@@ -182,13 +182,9 @@ it.each<[string, (node: Node) => Node, string | undefined]>([
 
 it.each<[string, given.Situation, string]>([
   ['a drain that moves', inDrain, 'status'],
-  [
-    'a drain that is called off already',
-    after(inDrain, 'hold os-1 --cancel-drain'),
-    'explain os-1',
-  ],
+  ['a drain that is already canceled', after(inDrain, 'hold os-1 --cancel-drain'), 'explain os-1'],
   ['a retry', after(inDrain, change('os-1', retried)), 'explain os-1'],
-])('%s gets no advice to call it off', async (_, start, line) => {
+])('%s gets no advice to cancel it', async (_, start, line) => {
   landscape = await start();
   const { stdout } = await landscape.inplace(...line.split(' '));
   expect([stdout.includes('Draining'), stdout.includes('--cancel-drain')]).toEqual([true, false]);

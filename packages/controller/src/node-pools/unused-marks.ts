@@ -159,9 +159,9 @@ export function createUnusedMarks({
       // ends in force.
       const isForbidden = Object.values(evictions).some(({ outcome }) => outcome === 'forbidden');
       if ((isForbidden || !review.mayEvict) && clock.monotonic() - review.at >= retryMilliseconds) {
-        // Without an answer the conductor tries, because a drain can be called off and a selection
-        // cannot. A server that has just restarted denies everything for a moment, so a right that
-        // was there has to be denied twice.
+        // If the access check gets no answer, the conductor tries to drain, because a drain can be
+        // canceled and a selection cannot. A server that has just restarted denies everything for a
+        // moment, so a right that was there has to be denied twice.
         const missing = await missingAccess(target, [evictionRule], {
           clock,
           patienceMilliseconds: review.mayEvict ? 1 : 0,

@@ -164,8 +164,8 @@ function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
 }
 
 function effectsOf({ on, then }: Transition, found: NodeMarks): (Effect | TaintEffect)[] {
-  // A planner also notes an update that was called off, to close its own record of it. A caller
-  // would take that note for a success.
+  // A planner also notes an update that was canceled, to close its own record of it. A caller would
+  // mistake that note for a success.
   const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
   return [
     ...effects,

@@ -148,7 +148,7 @@ export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
   state === 'waiting' && isOnRequest !== true;
 
 /** A node that may be half updated has to go on, and so has one whose time a person has chosen. */
-export const mayBeCalledOff = (each: RolloutNode): boolean =>
+export const mayBeCanceled = (each: RolloutNode): boolean =>
   !isByPerson(each) && !hasOpenAttempt(each.marks);
 
 export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>

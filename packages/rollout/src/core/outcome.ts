@@ -73,7 +73,7 @@ export interface WindowWarning {
 
 /** What holds for the drains that are under way. */
 export interface DrainOrders {
-  /** Why they are called off. */
+  /** Why they are canceled. */
   readonly cancelReason?: string | undefined;
   /**
    * A suspected failure, for which a drained node waits: a workload has begun to fail on an updated

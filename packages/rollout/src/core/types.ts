@@ -297,7 +297,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isNewRollout?: boolean | undefined;
   /** That target is only the next round of a standing pool, with the same commands. */
   readonly isNewRound?: boolean | undefined;
-  /** A drain can be called off. Default: false. */
+  /** A drain can be canceled. Default: false. */
   readonly canGiveBack?: boolean | undefined;
   /**
    * The caller reports every new target, so a soak that has passed stays valid after its healthy

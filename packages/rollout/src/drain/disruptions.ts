@@ -16,7 +16,7 @@ export interface DisruptionFacts extends EvictionFacts {
   readonly draining: readonly string[];
   readonly override: Override;
   /**
-   * Whether a drain can be called off. If not, even a budget that cannot be judged lets only one
+   * Whether a drain can be canceled. If not, even a budget that cannot be judged lets only one
    * node start.
    */
   readonly canGiveBack: boolean;

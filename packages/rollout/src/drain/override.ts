@@ -15,7 +15,7 @@ export interface Override {
 }
 
 /**
- * The budgets that a policy overrides. A drain that cannot be called off ends by force, whatever
+ * The budgets that a policy overrides. A drain that cannot be canceled ends by force, whatever
  * `onDrainTimeout` says.
  */
 export function overriddenBudgets(

@@ -101,7 +101,7 @@ function pause(model: Model, world: World): Move {
 }
 
 /** The controller drains a node at once, so only a trial leaves time for this. */
-function callOff(model: Model, world: World, name: string): Move {
+function cancelDrain(model: Model, world: World, name: string): Move {
   const withHold = (at: World, text: string | null) =>
     patchNode(at, name, { metadata: { annotations: { [holdAnnotation]: text } } });
   const later = [0, 1].reduce(
@@ -155,7 +155,7 @@ const disturbances: Readonly<Record<Disturbance, (model: Model, world: World) =>
     'call-off': (model, world) =>
       world.hosts
         .filter((host) => host.needsReboot && isCordoned(host) && !hasOrder(host))
-        .map(({ name }) => callOff(model, world, name)),
+        .map(({ name }) => cancelDrain(model, world, name)),
     'late crash': (_, world) =>
       world.replicas.flatMap((replica, index): readonly Move[] => {
         if (!isProven(world, replica)) return [];

@@ -8,7 +8,7 @@ import {
   poolFacts,
 } from '../invariants/facts.js';
 import { wantedClass } from '../model/agents.js';
-import { isCalledOff, notGivenBack } from '../model/cancellations.js';
+import { isCanceled, notGivenBack } from '../model/cancellations.js';
 import { policyOf } from '../model/configuration.js';
 import { ofKind } from '../model/edit.js';
 import { autoscalerAnnotation, hasOwnSoftTaint } from '../model/initial.js';
@@ -100,7 +100,7 @@ export type Reasons = Readonly<
 /** Reasons must be true: at rest nothing may "come next". */
 export const reasons: Reasons = {
   PAUSED: (state) => poolFacts(state).isPaused,
-  HELD: (state, { node }) => isCalledOff(state, node),
+  HELD: (state, { node }) => isCanceled(state, node),
   START: (state) => poolFacts(state).isPaused,
   FOREIGN_CORDON: (state, { node }) =>
     nodeNamed(state, node)?.isCordoned === true &&

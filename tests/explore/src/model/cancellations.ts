@@ -1,4 +1,4 @@
-// A person calls off a drain with `hold --cancel-drain`, and what must follow from that.
+// A user cancels a drain with `hold --cancel-drain`, and what must follow from that.
 import { nodeNamed, nodesOf } from '../invariants/facts.js';
 import type { Invariant } from '../invariants/invariant.js';
 import type { Stores } from '../store/perform.js';
@@ -14,7 +14,7 @@ export const cancellingHold = '{"cancelDrain":true}';
 const annotationOf = ({ target }: Stores, name: string, key: string): string | undefined =>
   target.contents.get(`Node/${name}`)?.object.metadata.annotations?.[key];
 
-export const isCalledOff = (stores: Stores, name: string): boolean =>
+export const isCanceled = (stores: Stores, name: string): boolean =>
   annotationOf(stores, name, holdAnnotation) === cancellingHold;
 
 /**
@@ -33,7 +33,7 @@ export function cancellations(
         edited(state.target, `Node/${name}`, {
           metadata: { annotations: { [holdAnnotation]: text } },
         });
-      if (isCalledOff(state, name)) {
+      if (isCanceled(state, name)) {
         return faultsLeft > 0
           ? {
               actor: 'person',
@@ -52,7 +52,7 @@ export function cancellations(
       if (
         host === undefined ||
         host.run !== undefined ||
-        host.wasCalledOff === true ||
+        host.wasCanceled === true ||
         !isCandidate ||
         hasBegun
       ) {
@@ -60,7 +60,7 @@ export function cancellations(
       }
       const change = {
         target: withHold(cancellingHold),
-        hosts: withHost(state.hosts, name, { ...host, wasCalledOff: true }),
+        hosts: withHost(state.hosts, name, { ...host, wasCanceled: true }),
       };
       return { actor: 'person', words: () => `holds ${name} with --cancel-drain`, change };
     },
@@ -76,7 +76,7 @@ export const calledOff: Invariant = (before, { begins, next }, { configuration }
     ({ name, isReadyMarked, claim }) => {
       const isOrdered = isReadyMarked && nodeNamed(before, name)?.isReadyMarked !== true;
       if (!isOrdered && begins !== name) return [];
-      if (isCalledOff(before, name)) {
+      if (isCanceled(before, name)) {
         return `7 called off: ${name} gets its update although its drain was called off`;
       }
       return claim === undefined
@@ -90,6 +90,6 @@ export const notGivenBack = (state: State): readonly string[] =>
   nodesOf(state)
     .filter(
       ({ name, claim, cordonOwner }) =>
-        isCalledOff(state, name) && (claim ?? cordonOwner) !== undefined,
+        isCanceled(state, name) && (claim ?? cordonOwner) !== undefined,
     )
     .map(({ name }) => `9 progress: the drain of ${name} was called off, but it is not given back`);

@@ -36,7 +36,7 @@ export interface Configuration {
    * late.
    */
   readonly rarities?: boolean;
-  /** A person may call off the drain of each node once. */
+  /** A user may cancel the drain of each node once. */
   readonly cancellations?: boolean;
   /** Crashes, stale relists, user edits and reboots into the old system, in all. */
   readonly faults: number;

@@ -12,8 +12,8 @@ export interface Host {
   readonly hasSeenReady?: boolean;
   /** Its node was set aside or outside the pool at some time; for the checker. */
   readonly isIgnored?: boolean;
-  /** A person has called off its drain at some time. */
-  readonly wasCalledOff?: boolean;
+  /** A user has canceled its drain at some time. */
+  readonly wasCanceled?: boolean;
   /** How often its node was registered. */
   readonly registrations?: number;
 }

@@ -22,7 +22,7 @@ export interface Setting {
   readonly triesOtherHost: boolean;
   /** Nodes that a person has deleted or set aside. */
   readonly takenAway: ReadonlySet<string>;
-  /** The nodes whose update can no longer be called off. */
+  /** The nodes whose update can no longer be canceled. */
   readonly ordered: () => readonly string[];
 }
 

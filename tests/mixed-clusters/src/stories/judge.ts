@@ -22,7 +22,7 @@ export interface Told {
   readonly blamed: string | undefined;
 }
 
-/** A minute, and the nodes whose update could no longer be called off by then. */
+/** A minute, and the nodes whose update could no longer be canceled by then. */
 interface Moment {
   readonly at: number;
   readonly ordered: readonly string[];

@@ -34,9 +34,9 @@ export function hasUnhealthyNode(world: World, story: Story): boolean {
   return [...world.dead, ...withFailedPod].some(world.wasUpdatedByPool);
 }
 
-/** The nodes whose update can no longer be called off. */
+/** The nodes whose update can no longer be canceled. */
 export function orderedNodes(world: World, story: Story): string[] {
-  // A person's selection is not called off, and machine-controller-manager takes no selection back.
+  // A user's selection is not canceled, and machine-controller-manager takes no selection back.
   const isBinding = isByHand(story) || story.kind === 'conductor';
   return isBinding
     ? world.names.filter((name) => world.isCordoned(name) && hasLabel(world, name, marks.selected))

@@ -166,7 +166,7 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
       ? { stage: 'over' }
       : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
   }
-  // A drain is called off if the pool has returned to the node's version.
+  // A drain is canceled if the pool has returned to the node's version.
   if (phase === 'Draining') {
     return isUpdated && found.claim?.target !== each.target
       ? { stage: 'over' }

@@ -55,7 +55,7 @@ export function decideCalls(
     before.map((probes, index) => [next[index]!, firstUnpassed([...probes, ...ofCanaries])]),
   );
   const cleared = next.filter((name) => obstacles.has(name) && obstacles.get(name) === undefined);
-  // Only a failure calls an announced start off. A missing answer is usual after a restart.
+  // Only a failed check cancels an announced start. A missing result is usual after a restart.
   const kept = announced.filter((name) => obstacles.get(name)?.state !== 'failed');
   const hooks = followHooks(facts, [...kept, ...cleared]);
 

@@ -34,8 +34,8 @@ export const purposes = [
   'fixAgain', // The same, as a fix.
 
   // May a node go on? These columns do not apply to a fix, a chosen node or one that is half
-  // updated: see steps/call-off.ts.
-  'drain', // A blocker calls the drain off, and withdraws a slot that is not in use yet.
+  // updated: see steps/cancel-drain.ts.
+  'drain', // A blocker cancels the drain, and withdraws a slot that is not in use yet.
   'workloadTrialDrain', // The same for a workload trial.
   'update', // A blocker makes a drained node wait for its update.
 

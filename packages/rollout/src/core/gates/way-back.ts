@@ -6,7 +6,7 @@ import { indexHosts } from '../../drain/placement.js';
 import { toleratesCordon } from '../../drain/pods.js';
 import { controllerOf, isReady, nameOf, own, podName } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
-import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
+import { hasWayBackCordon, mayBeCanceled, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
 import { isFailing } from '../observe/failed-workloads.js';
@@ -39,7 +39,7 @@ function suspectNodes(seen: Observation): readonly RolloutNode[] {
   const isAffected = createAffectedNodeTest(seen.progress);
   return membersOf(seen).filter((each) => {
     if (isAffected(each.name) || own(seen.ill, each.name) !== undefined) return true;
-    if (each.state === 'updating') return each.isUntouched !== true || !mayBeCalledOff(each);
+    if (each.state === 'updating') return each.isUntouched !== true || !mayBeCanceled(each);
     return each.state !== 'waiting' && !seen.workloadHealth.isOld(each.name);
   });
 }

@@ -9,7 +9,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
-import { hasWayBackCordon, mayBeCalledOff, type RolloutNode } from '../node.js';
+import { hasWayBackCordon, mayBeCanceled, type RolloutNode } from '../node.js';
 import { isUnaffectedPod } from '../observe/unaffected-pods.js';
 import { hasRecoveredThere } from '../observe/failed-workloads.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
@@ -303,7 +303,7 @@ function observeTrial(
     if (givesBack === true && arePodsToStay(context, health)) {
       return { node, givesBack, outcome: 'idle' };
     }
-    if (trial.hasFailed === true && mayBeCalledOff(each)) return trial;
+    if (trial.hasFailed === true && mayBeCanceled(each)) return trial;
     const isDrained =
       each.state !== 'waiting' &&
       podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
@@ -318,7 +318,7 @@ function observeTrial(
       ? time >= Date.parse(calmSince) + stableMilliseconds
       : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, givesBack, drainedAt, calmSince: isStable ? calmSince : undefined };
-    if (awaitsFirstPod && givesBack !== true && mayBeCalledOff(each)) {
+    if (awaitsFirstPod && givesBack !== true && mayBeCanceled(each)) {
       return { node, hasFailed: true };
     }
   }

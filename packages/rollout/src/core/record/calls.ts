@@ -1,7 +1,7 @@
 import type { Check } from '../../policy/values.js';
 
 /**
- * How the update of a node ended. `cancelled`: it never began, was called off, or the node was set
+ * How the update of a node ended. `cancelled`: it never began, was canceled, or the node was set
  * aside or removed.
  */
 type CallOutcome = 'updated' | 'failed' | 'cancelled';

@@ -27,7 +27,7 @@ import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
-import { awaitedTrial, whyUnwanted } from '../steps/call-off.js';
+import { awaitedTrial, whyUnwanted } from '../steps/cancel-drain.js';
 import { blamedPod, type Drain, drainOf, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 import { allAwaitTheirTurn, inTurn } from './budget-turns.js';

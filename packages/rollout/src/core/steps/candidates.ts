@@ -35,7 +35,7 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
       );
     }
     const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
-    // A drain that a machine controller has begun cannot be called off.
+    // A drain that a machine controller has begun cannot be canceled.
     if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each)) {
       return undefined;
     }

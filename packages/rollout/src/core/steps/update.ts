@@ -8,7 +8,7 @@ import { claimTime } from '../../node/history.js';
 import { cancelsDrain } from '../../node/hold.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
 import { minute, timeoutOf } from '../../objects/time.js';
-import { awaitedTrial, whyCalledOff, whyUnwanted } from './call-off.js';
+import { awaitedTrial, whyCanceled, whyUnwanted } from './cancel-drain.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import { isByPerson, type RolloutNode } from '../node.js';
 import { drainOf } from './drain.js';
@@ -32,11 +32,15 @@ export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
 const whyStopped = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
   each.marks.claim === undefined || isDrainedElsewhere(rollout, each)
     ? undefined
-    : whyCalledOff(rollout, each);
+    : whyCanceled(rollout, each);
 
 const givingUp = () => transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
 
-function callOff(rollout: UpdateContext, each: RolloutNode, cause: string): Decision | undefined {
+function cancelDrain(
+  rollout: UpdateContext,
+  each: RolloutNode,
+  cause: string,
+): Decision | undefined {
   const effects = givingUp().then.filter((effect) => effect !== 'remember refusal');
   return decide(
     'give-up',
@@ -55,11 +59,11 @@ export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
     const isOurDrain = each.phase === 'Draining' && each.marks.claim !== undefined && !each.isGoing;
     const cause =
       isOurDrain && cancelsDrain(each.node, rollout.now) ? whyUnwanted(rollout, each) : undefined;
-    return cause === undefined ? undefined : callOff(rollout, each, cause);
+    return cause === undefined ? undefined : cancelDrain(rollout, each, cause);
   });
 
 /**
- * Gives back the nodes whose pods do not leave, or whose drain is called off: a cordon for nothing
+ * Gives back the nodes whose pods do not leave, or whose drain is canceled: a cordon for nothing
  * only costs capacity.
  */
 export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
@@ -68,7 +72,7 @@ export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
       return undefined;
     }
     const cause = whyStopped(rollout, each);
-    if (cause !== undefined) return callOff(rollout, each, cause);
+    if (cause !== undefined) return cancelDrain(rollout, each, cause);
     const { plan, setback } = drainOf(rollout, each) ?? {};
     if (setback === undefined) return undefined;
     const { why, then } = givingUp();
@@ -89,7 +93,7 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   const { name, marks: found } = each;
   const { claim } = found;
   if (claim === undefined) return undefined;
-  // If the pool has returned to the node's version, `planCandidates` calls the drain off.
+  // If the pool has returned to the node's version, `planCandidates` cancels the drain.
   if (isOutdatedClaim(each)) return each.isUpdated ? undefined : retarget(rollout, each);
   if (isRunOver(found)) {
     return transition(rollout, each, ['select', 'run-over'], {

@@ -16,7 +16,11 @@ import { minute } from '../../objects/time.js';
 import type { Write } from '../../objects/write.js';
 import { quorumBlocker } from '../../core/gates/control-plane.js';
 import { requestGate } from '../../core/gates/gates.js';
-import { awaitedTrial, waitForSuspectedFailure, whyCalledOff } from '../../core/steps/call-off.js';
+import {
+  awaitedTrial,
+  waitForSuspectedFailure,
+  whyCanceled,
+} from '../../core/steps/cancel-drain.js';
 import { drainOf } from '../../core/steps/drain.js';
 import { exclusionWrites } from '../../core/steps/load-balancers.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
@@ -117,7 +121,7 @@ export function drainStep(
     since === undefined ||
     requestGate(node, rollout) !== undefined ||
     view.started.get(name)?.isSuperseded === true;
-  if (isUnwanted || found.cordonOwner !== view.owner || whyCalledOff(rollout, each) !== undefined) {
+  if (isUnwanted || found.cordonOwner !== view.owner || whyCanceled(rollout, each) !== undefined) {
     return releaseWrites(each, view.owner);
   }
 

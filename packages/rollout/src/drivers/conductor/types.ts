@@ -124,7 +124,7 @@ export interface ConductorNode {
 export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
   /**
    * `close` and `open` set and remove the taint `marks.closed`. If `close` is denied, go on without
-   * it: the node then waits open. `cordon` begins a drain, `give-back` calls it off, and `note`
+   * it: the node then waits open. `cordon` begins a drain, `give-back` cancels it, and `note`
    * changes only its annotations.
    */
   readonly purpose:

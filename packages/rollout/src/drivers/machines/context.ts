@@ -42,7 +42,7 @@ export const isDrainForced = ({ metadata }: Machine): boolean =>
   metadata?.labels?.[marks.forceDrain]?.toLowerCase() === 'true';
 
 /**
- * A drain for a reverted template cannot be called off if an agent has been at work: the node may
+ * A drain for a reverted template cannot be canceled if an agent has been at work: the node may
  * be half updated.
  */
 function mustBeUpdatedBack(

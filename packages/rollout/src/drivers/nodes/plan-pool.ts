@@ -25,7 +25,7 @@ import type { Call } from '../../core/record/calls.js';
 import { needsSlot } from '../../core/observe/nodes.js';
 import { budgetWith } from '../../core/status/report.js';
 import { poolVersions } from '../../core/status/versions.js';
-import { whyUnwanted } from '../../core/steps/call-off.js';
+import { whyUnwanted } from '../../core/steps/cancel-drain.js';
 import { giveBack } from '../../core/steps/release.js';
 import type { Selection } from '../../core/steps/select.js';
 import { conditionsOf, wasComplete } from './conditions.js';
@@ -200,7 +200,7 @@ const callOffs = ({
 }: PoolRollout): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     const { name, node, phase, marks: found } = each;
-    const endOfRequest = requests.whyCalledOff(each);
+    const endOfRequest = requests.whyCanceled(each);
     if (endOfRequest !== undefined) return giveBack(rollout, node, endOfRequest);
     const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
     const whyUnknown = unknown(name);

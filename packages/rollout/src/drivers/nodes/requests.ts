@@ -68,7 +68,7 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
      * Why a node that was claimed for a request is given back. A version must not get past the
      * canaries under such a claim.
      */
-    whyCalledOff({ name, phase, marks: found }: NodeFacts): string | undefined {
+    whyCanceled({ name, phase, marks: found }: NodeFacts): string | undefined {
       if (!isRequestTarget(found.claim?.target) || hasOpenAttempt(found)) return undefined;
       if (phase !== 'Draining' && phase !== 'Ready') return undefined;
       if (parseTarget(found.claim?.target)?.revision !== facts.revision) {

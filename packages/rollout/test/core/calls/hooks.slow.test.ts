@@ -143,7 +143,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect(order).toEqual(['ceph before', 'noout before', 'noout after', 'ceph after']);
   });
 
-  it('a check that fails during a slow hook calls the start off', () => {
+  it('a check that fails during a slow hook cancels the start', () => {
     const { pool, caller } = start({ checks: [{ name: 'ceph', when: 'before', url }] });
     caller.respond = ({ kind }) =>
       kind === 'check' ? pool.minute === 0 : pool.minute > 0 || undefined;

@@ -319,7 +319,7 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
       true,
     ],
     [
-      'are called off when failures stop the pool',
+      'are canceled when failures stop the pool',
       { stopAfterFailures: 1 },
       (pool) => pool.fail(first),
       true,
@@ -330,11 +330,11 @@ describe.each(matrix(draining))('the drains of %s', (kind, it) => {
       (pool) => pool.fail(first),
       false,
     ],
-  ])('%s', (_, policy, happen, isCalledOff) => {
+  ])('%s', (_, policy, happen, isCanceled) => {
     const pool = whileDraining(policy);
     happen(pool);
     pool.after(5);
-    expect(pool.node(second).spec?.unschedulable ?? false).toBe(!isCalledOff);
+    expect(pool.node(second).spec?.unschedulable ?? false).toBe(!isCanceled);
   });
 
   it('wait while a workload has begun to fail, and go on when it runs', () => {

@@ -184,7 +184,7 @@ describe('cordons', () => {
     expect([failures, pool.cordoned()]).toEqual([3, []]);
   });
 
-  it('a node whose update is called off after a failed drain is schedulable at once: in the patch that gives its slot back', () => {
+  it('a node whose update is canceled after a failed drain is schedulable at once: in the patch that gives its slot back', () => {
     const evictions = {
       'uid-web': {
         outcome: 'error' as const,

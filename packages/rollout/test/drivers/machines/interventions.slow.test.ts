@@ -183,7 +183,7 @@ describe('what people do meanwhile', () => {
     },
   );
 
-  it('an attempt from before the last update does not keep a drain from being called off', () => {
+  it('an attempt from before the last update does not keep a drain from being canceled', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     const attempt = JSON.stringify({
       target: 'v0',

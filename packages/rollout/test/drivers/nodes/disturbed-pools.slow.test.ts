@@ -19,7 +19,7 @@ function untilDraining(cluster: Cluster): Cluster {
   return cluster;
 }
 
-it('a drain is called off for new commands that have to wait, although earlier updates have run on the node', () => {
+it('a drain is canceled for new commands that have to wait, although earlier updates have run on the node', () => {
   const cluster = outdated('a').update('a');
   for (const target of ['2', '3']) {
     untilDraining(cluster.settle(1).apply({ target, paused: false }).report('a', 'outdated'));
@@ -83,7 +83,7 @@ describe('a second pool that selects the canary', () => {
     expect(cluster.settle().away()).toBe(away);
   });
 
-  it('calls off an update that has not begun', () => {
+  it('cancels an update that has not begun', () => {
     const cluster = contest(outdated('ab'));
     expect([cluster.away(), cluster.waitsFor('a')]).toEqual(['b', 'POOL_OVERLAP']);
   });

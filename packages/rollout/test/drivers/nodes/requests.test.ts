@@ -336,7 +336,7 @@ describe('after a workload has failed', () => {
     ]).toEqual([true, before, false]);
   });
 
-  it('a requested drain of the unhealthy node is no fix, and is called off when the acceptance is taken back', () => {
+  it('a requested drain of the unhealthy node is not a fix, and is canceled when the acceptance is taken back', () => {
     const pool = stopped();
     pool.setAside('apps/web', { as: 'accepted' });
     pool.pods = [podOf('ReplicaSet', 'slow', first)];

@@ -84,7 +84,7 @@ describe('workloads that are moved in their own time', () => {
     expect(nodeReport(pool)?.waitsFor).toBe('EVICTION_BLOCKED');
   });
 
-  it('an update that is called off leaves no mark of ours, and what still moves is listed', () => {
+  it('an update that is canceled leaves no mark of ours, and what still moves is listed', () => {
     const pool = evacuating();
     const before = pool.world.snapshot().nodes[0];
     pool.settle();

@@ -1,4 +1,4 @@
-// A person calls off a drain, or the drain loses its purpose.
+// A user cancels a drain, or the drain loses its purpose.
 import { marks } from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/node-state';
 import { describe, expect, it } from '@jest/globals';
@@ -85,7 +85,7 @@ describe.each(claiming)('%s', (kind) => {
     expect([isCordoned(pool), pool.drained()]).toEqual([true, [first]]);
   });
 
-  it('keeps it even if an earlier drain for that version was called off, and the version has changed since', () => {
+  it('keeps it even if an earlier drain for that version was canceled, and the version has changed since', () => {
     const pool = hold(stuck(kinds[kind]({}, 1)), { cancelDrain: true });
     pool.after(1);
     pool.refusal = () => undefined;
@@ -273,7 +273,7 @@ describe('a draining host that has become up to date', () => {
     expect(pool.drained()).toEqual([first]);
   });
 
-  it('stays if it is retried before its failure was seen, and an earlier drain was called off', () => {
+  it('stays if it is retried before its failure was seen, and an earlier drain was canceled', () => {
     const pool = hold(stuck(kinds.InPlacePool({}, 1)), { cancelDrain: true });
     pool.after(1);
     pool.refusal = () => undefined;

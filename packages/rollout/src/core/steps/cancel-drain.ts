@@ -1,8 +1,8 @@
-// When a running drain is called off, and when a drained node has to wait.
+// When a running drain is canceled, and when a drained node has to wait.
 import { hasOpenAttempt } from '@gardener-inplace/node-state/internal';
 import { cancelsDrain } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { mayBeCalledOff, type RolloutNode } from '../node.js';
+import { mayBeCanceled, type RolloutNode } from '../node.js';
 import { workloadTrialNode, runningTrial } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
 import { drainOf } from './drain.js';
@@ -20,13 +20,13 @@ export function whyUnwanted({ now }: RolloutContext, each: RolloutNode): string 
   return each.needsNoUpdate === true ? 'it has become up to date during its drain' : undefined;
 }
 
-/** Why a drain is called off. */
-export const whyCalledOff = (rollout: RolloutContext, each: RolloutNode): string | undefined =>
+/** Why a drain is canceled. */
+export const whyCanceled = (rollout: RolloutContext, each: RolloutNode): string | undefined =>
   whyUnwanted(rollout, each) ?? whyTooRisky(rollout, each);
 
 /** Applies `DrainOrders` to one node. */
 function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undefined {
-  if (!mayBeCalledOff(each)) return undefined;
+  if (!mayBeCanceled(each)) return undefined;
   const { cancelReason, fixes, workloadTrial } = rollout.starts().drains;
   if (!isWorkloadTrial(rollout, each)) return fixes.includes(each.name) ? undefined : cancelReason;
   if (workloadTrial !== each.name) {
@@ -64,5 +64,5 @@ export function waitForSuspectedFailure(
   each: RolloutNode,
 ): Blocker | undefined {
   const { suspectedFailure, fixes } = starts().drains;
-  return mayBeCalledOff(each) && !fixes.includes(each.name) ? suspectedFailure : undefined;
+  return mayBeCanceled(each) && !fixes.includes(each.name) ? suspectedFailure : undefined;
 }
