@@ -34,9 +34,9 @@ it.each([400, 403, 404, 429, 500])(
   async (code) => {
     refuseEvictions(code);
     await pool.start({ policy: { drainTimeout: '2m', onDrainTimeout: 'give-back' } });
-    const givenUp = () => pool.events.find(({ reason }) => reason === 'DrainGivenUp');
-    await pool.until(() => givenUp() !== undefined);
-    expect([givenUp()?.note, pool.selections, hasPod(), isCordoned()]).toEqual([
+    const canceledEvent = () => pool.events.find(({ reason }) => reason === 'DrainGivenUp');
+    await pool.until(() => canceledEvent() !== undefined);
+    expect([canceledEvent()?.note, pool.selections, hasPod(), isCordoned()]).toEqual([
       `pod lab/vm: ${message}`,
       [],
       true,

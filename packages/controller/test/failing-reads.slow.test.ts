@@ -38,10 +38,13 @@ describe.each(programs)('while the Leases cannot be listed, %s', (program) => {
       expect.stringMatching(/^READ_FAILED: .*cannot list the Leases in kube-node-lease \(500\)/),
     ]);
     expect([await needsPerson(), pool.updated]).toEqual([true, []]);
-    // A program for one pool gives up, as in any other outage.
-    const givesUp = program === 'runConductor' || program === 'runNodeRollout';
+    // A program for a single pool ends with an error, as in any other outage.
+    const endsWithError = program === 'runConductor' || program === 'runNodeRollout';
     const named = pool.warnings.filter((text) => text.includes('cannot list the Leases'));
-    expect([pool.error !== undefined, named.length]).toEqual([givesUp, Number(givesUp)]);
+    expect([pool.error !== undefined, named.length]).toEqual([
+      endsWithError,
+      Number(endsWithError),
+    ]);
   });
 
   it('finishes without a person if that ends in time', async () => {

@@ -116,7 +116,7 @@ it('the attempt of the last update does not spoil a label, also if drained has n
   expect(next.ok && notedTarget(after(next.node, 'label, move-seen'))).toBe('v2');
 });
 
-it('a drain that is given up notes no target', () => {
+it('a canceled drain notes no target', () => {
   expect(
     notedTarget(after(bare, 'template-changed, slot-granted v1, drain-given-up')),
   ).toBeUndefined();

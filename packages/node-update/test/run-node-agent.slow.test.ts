@@ -81,7 +81,7 @@ describe('a config that needs an empty node', () => {
     expect(memory.log.at(-1)).toBe('waiting {"for":"ready: kubelet minor version"}');
   });
 
-  it('is said on the Node to be held back, until it is begun or given up', async () => {
+  it('is shown on the Node as held back, until it begins or is withdrawn', async () => {
     const memory = await settledNode();
     memory.setSecret(secretOf(config({ kubelet: '1.32.0', os: '1.1.0' })));
     await runUntilIdle(memory);

@@ -41,15 +41,12 @@ describe('questions at the edge of what machine-controller-manager is asked', ()
     [0, { create: 0, delete: ['m1', 'm2'] }],
     [2, { create: 0, delete: [] }],
     [3, { create: 0, delete: [] }],
-  ])(
-    'a set that may not grow and wants %i machines gives up those that are too many',
-    (replicas, expected) => {
-      expect(
-        machineSetReplicas({
-          machineSet: setOf(replicas),
-          machines: [running('m1'), running('m2')],
-        }),
-      ).toMatchObject(expected);
-    },
-  );
+  ])('a set that may not grow and wants %i machines deletes the surplus', (replicas, expected) => {
+    expect(
+      machineSetReplicas({
+        machineSet: setOf(replicas),
+        machines: [running('m1'), running('m2')],
+      }),
+    ).toMatchObject(expected);
+  });
 });

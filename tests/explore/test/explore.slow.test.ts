@@ -37,7 +37,7 @@ describe('exploration', () => {
     expect(explore(stateMachine, pool)).toMatchObject({ end: 'exhausted', findings: [] });
   });
 
-  it('says when it gave up', () => {
+  it('says when it stopped at the cap', () => {
     expect(explore(stateMachine, { ...pool, cap: 50 })).toMatchObject({
       end: 'capped',
       findings: [],
@@ -67,7 +67,7 @@ describe('exploration', () => {
     );
   });
 
-  it('finds that an agent which stays silent is given up only because its deadline passes', () => {
+  it('finds that the wait for a silent agent ends only because its deadline passes', () => {
     const silent = {
       ...pool,
       nodes: 1,

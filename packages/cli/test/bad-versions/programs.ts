@@ -171,7 +171,7 @@ export const conductor =
   ): Program =>
   async (client, clock, signal) => {
     const liveNodes = async () => (await client.list<Node>(resources.nodes)).items;
-    // Like `roll`, give up at once if the API server is away at the start.
+    // Like `roll`, fail at once if the API server is unavailable at the start.
     await readLease(client);
     const nodes = createInformer<Node>(client, resources.nodes);
     const pods = createInformer<Pod>(client, resources.pods);

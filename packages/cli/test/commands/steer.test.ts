@@ -134,7 +134,7 @@ describe('pause and resume', () => {
     );
   });
 
-  it('give up when it never ends', async () => {
+  it('fail when the conflicts never end', async () => {
     landscape.cluster.faults.add({
       match: { verb: 'patch', resource: 'machinedeployments' },
       effect: { type: 'conflict' },

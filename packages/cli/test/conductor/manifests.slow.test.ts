@@ -124,7 +124,7 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
   const allowed = expressions.flatMap(
     (expression) => JSON.parse(/key in (\[.*?\])/.exec(expression)?.[1] ?? '[]') as string[],
   );
-  // No drain is given up or delayed here, and the fields of `spec` are no marks.
+  // No drain is canceled or delayed here, and the fields of `spec` are not marks.
   const unused = [
     marks.drainRefused,
     marks.drainNotBefore,

@@ -167,7 +167,10 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
   }
 
   return {
-    /** Returns at once. `onEnd` is called exactly once, also for a message that is given up. */
+    /**
+     * Returns at once. `onEnd` is called exactly once, also for a message that could not be
+     * delivered.
+     */
     send(destination: string, make: Message['make'], onEnd: Message['onEnd']): void {
       const chat = chats.get(destination) ?? {
         waiting: [],
@@ -183,8 +186,8 @@ export function createNotifier(clock: Clock, ending?: Ending, realClock: Clock =
     },
 
     /**
-     * Resolves when every message is delivered or given up. A message that fails from now on is not
-     * tried again.
+     * Resolves when every message is delivered or has failed for the last time. A message that
+     * fails from now on is not tried again.
      */
     stop: (): Promise<void> => {
       stopped ??= stop();

@@ -16,7 +16,7 @@ export interface PoolCalls {
 
 export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
   readonly describeTarget: (pool: string) => Promise<string | undefined>;
-  /** Called when a notification is given up. */
+  /** Called when a notification could not be delivered and is not tried again. */
   readonly onUndelivered: (pool: string, call: Call, detail: string) => void;
   /** Only for a program that ends with its rollout. */
   readonly ending?: Ending | undefined;

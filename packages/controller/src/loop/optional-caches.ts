@@ -145,9 +145,9 @@ function createOptionalCache<T extends KubeObject>(
   let isAsking = false;
   let stopped: AbortSignal | undefined;
   let startedAt = Infinity;
-  let giveUpWaiting = (): void => undefined;
+  let stopWaiting = (): void => undefined;
   const refused = new Promise<boolean>((resolve) => {
-    giveUpWaiting = () => resolve(true);
+    stopWaiting = () => resolve(true);
   });
   const list: KubeClient['list'] = async (_, request) => {
     if (refusal?.code === 404 && request?.continue === undefined) {
@@ -177,7 +177,7 @@ function createOptionalCache<T extends KubeObject>(
         onRefused(`${resource.kind}s`, `${unnoticed[resource.kind]} are not noticed`, error);
       }
       refusal = error;
-      giveUpWaiting();
+      stopWaiting();
     } catch (failure) {
       if (stopped?.aborted !== true) onFailure(failure);
     } finally {

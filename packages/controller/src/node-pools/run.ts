@@ -171,7 +171,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
       onAnswer,
       ending: { interrupted: signal, onWarning },
     },
-    // The outage decides when to give up.
+    // The length of the outage decides when to stop waiting.
     syncTimeoutMilliseconds: Infinity,
     onRefused: (what, loss) => onWarning(`may not list ${what}, so ${loss}`),
     isStatusFinal: () => end !== undefined && ('plan' in end || hasNamedRead),

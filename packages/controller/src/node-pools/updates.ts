@@ -89,17 +89,19 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     client.patch<Node>(resources.nodes, { name }, { type: 'merge', body });
   const isStopping = (): boolean => stop.aborted || closing.signal.aborted;
 
-  /** Repeats a step until it succeeds. Resolves to undefined if it gives up. */
+  /**
+   * Repeats a step until it succeeds. Resolves to undefined once `shouldStopRetrying` returns true.
+   */
   async function persist<T>(
     name: string,
     step: () => Promise<T>,
-    givesUp: (error: unknown) => boolean,
+    shouldStopRetrying: (error: unknown) => boolean,
   ): Promise<T | undefined> {
     for (let round = 0; ; round += 1) {
       try {
         return await step();
       } catch (error) {
-        if (givesUp(error)) return undefined;
+        if (shouldStopRetrying(error)) return undefined;
         if (!isKubeError(error) || error.code !== 409) {
           onWarning(`node/${name}: ${describeError(error)}; retrying`);
         }
@@ -301,12 +303,12 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     if (outcome === 'stopped') return life.note(name, { stopped });
     // A lost outcome would cause a second call, so keep trying through any outage.
     let roundsLeft = lastRounds;
-    function givesUp(error: unknown): boolean {
+    function shouldStopRetrying(error: unknown): boolean {
       const isHopeless = closing.signal.aborted && !mayPass(error);
       if (stop.aborted || isHopeless) roundsLeft -= 1;
       return roundsLeft < 0;
     }
-    if (await persist(name, () => record(run, outcome.failure), givesUp)) {
+    if (await persist(name, () => record(run, outcome.failure), shouldStopRetrying)) {
       return life.note(name, null);
     }
     const until = clock.now() + carriedMilliseconds;

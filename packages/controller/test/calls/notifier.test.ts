@@ -99,7 +99,7 @@ it.each([
   [broken, 4, 'b at 66'],
   [throttled(100), 10, 'b at 1000'],
 ])(
-  'gives a message up after %j for %i times, and goes on with the next',
+  'drops a message after %j for %i times, and goes on with the next',
   async (answer, tries, next) => {
     const { clock, seen, send } = start([...Array.from({ length: tries }, () => answer), ok]);
     send('a');

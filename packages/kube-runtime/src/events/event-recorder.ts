@@ -43,7 +43,7 @@ export interface EventRecorder {
    * Queues an event and returns immediately. Never throws. Repeats become a series on one Event.
    */
   record(occurrence: Occurrence): void;
-  /** Resolves when everything recorded so far was sent or given up. */
+  /** Resolves when every event recorded so far has been sent or dropped. */
   flush(): Promise<void>;
   /**
    * Writes the final counts of open series, sends the queued events and stops. If the signal

@@ -22,7 +22,7 @@ export interface LeaseLock {
    * counts, or undefined when another holds it. Rejects with a `KubeError`.
    */
   attempt(signal: AbortSignal): Promise<number | undefined>;
-  /** Gives the lease up if it is still ours. */
+  /** Releases the lease if it is still ours. */
   release(): Promise<void>;
   /** Who held it when last seen. */
   readonly holder: () => string | undefined;

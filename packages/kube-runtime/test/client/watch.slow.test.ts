@@ -274,7 +274,7 @@ describe('limits of a watch', () => {
     keepAlive.mockRestore();
   });
 
-  it('a server that does not even begin to answer is given up after 30 s', async () => {
+  it('a server that does not even begin to answer times out after 30 s', async () => {
     const { client, clock, server } = await start(
       () => undefined,
       () => undefined,

@@ -227,8 +227,8 @@ describe('soak: whatever events were lost or came twice', () => {
 
       stopping.abort();
       await Promise.all([controlling, leading]);
-      const giveUp = new AbortController();
-      await recorder.stop(giveUp.signal);
+      const stopDeadline = new AbortController();
+      await recorder.stop(stopDeadline.signal);
       cacheStopping.abort();
       await Promise.all(caches);
       await client.close();
@@ -237,7 +237,7 @@ describe('soak: whatever events were lost or came twice', () => {
         timers: clock.pendingTimers,
         connections: cluster.connections,
         watches: cluster.watches.count,
-        listeners: [stopping, cacheStopping, giveUp].flatMap(({ signal }) =>
+        listeners: [stopping, cacheStopping, stopDeadline].flatMap(({ signal }) =>
           getEventListeners(signal, 'abort'),
         ).length,
         running: queue.running,

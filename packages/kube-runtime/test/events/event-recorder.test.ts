@@ -220,10 +220,10 @@ describe('the recorder is bounded', () => {
       () => new KubeError({ code: 503, reason: 'ServiceUnavailable', message: 'x' }),
     );
     recorder.record(blocked);
-    const giveUp = new AbortController();
-    const stopped = recorder.stop(giveUp.signal);
+    const stopDeadline = new AbortController();
+    const stopped = recorder.stop(stopDeadline.signal);
     await clock.advance(0);
-    giveUp.abort();
+    stopDeadline.abort();
     await stopped;
     recorder.record(blocked);
     expect(clock.pendingTimers).toBe(0);

@@ -1,6 +1,6 @@
 /**
- * Waits for something that real sockets bring about. Turns of the event loop, not a stretch of
- * time, are what it gives up after.
+ * Waits for something that real sockets bring about. The limit is a number of event loop turns, not
+ * a length of time.
  */
 export const until = async (isTrue: () => boolean): Promise<void> => {
   for (let turn = 0; !isTrue(); turn++) {

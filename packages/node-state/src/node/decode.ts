@@ -126,8 +126,8 @@ const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
   (attempt.target === undefined || attempt.target === claim?.target);
 
 /**
- * Whether the agent may be changing the host. A node that has failed by its deadline has an agent
- * that has not given up.
+ * Whether the agent may be changing the host. On a node that has failed by its deadline, the
+ * agent's attempt is still running.
  */
 export const isAtWork = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
   phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(found));

@@ -28,7 +28,7 @@ export interface TransitionNodeOptions {
    */
   readonly target?: string | undefined;
   /**
-   * Why the update failed, or why the drain was given up. It is cut after 4,096 characters.
+   * Why the update failed, or why the drain was canceled. It is cut after 4,096 characters.
    * Default: a general sentence.
    */
   readonly message?: string | undefined;
@@ -99,7 +99,10 @@ export function transitionNode(
   event: 'update-succeeded',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** The node's agent sends this, with a `message`, when it gives up. The node stays cordoned. */
+/**
+ * The node's agent sends this, with a `message`, when it stops trying to update the node. The node
+ * stays cordoned.
+ */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'update-failed',

@@ -42,8 +42,8 @@ const firstPause = 1000;
 const longestPause = 60_000;
 
 /**
- * The network of a new machine may come up late, and systemd gives up on a service that ends too
- * often. Undefined after the signal.
+ * Retries until it succeeds: the network of a new machine may come up late, and systemd stops
+ * restarting a service that exits too often. Resolves to undefined once the signal aborts.
  */
 export async function insist<T>(
   ask: () => Promise<T>,

@@ -147,8 +147,8 @@ function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
   if (isWithdrawn(node, run.order)) return fail(facts, run, notRebooted);
   const answer = node.metadata?.annotations?.[marks.reboot];
   if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
-  // The controller has given up on the update without seeing the request. Ending the run says why,
-  // and lets an installer replace the agent.
+  // The controller has marked the update as failed without seeing the request. Ending the run
+  // reports the reason, and lets an installer replace the agent.
   if (isUnanswered(facts) && readiness(node).result === 'failed') {
     return fail(facts, run, unanswered);
   }

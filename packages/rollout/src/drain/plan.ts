@@ -69,7 +69,7 @@ export interface DrainPlan {
   readonly waiting: readonly WaitingPod[];
   /** Volumes that must be detached before the node is marked ready. */
   readonly volumes: readonly string[];
-  /** If the drain is abandoned: why the pods cannot leave. */
+  /** Set if the drain is canceled: why the pods cannot leave. */
   readonly givenUp?: string;
   /**
    * When the node returns to service unless its drain makes progress, RFC 3339. Absent while no pod

@@ -215,8 +215,8 @@ describe('slow and broken connections', () => {
   it('a hanging request is never answered', async () => {
     const server = await cluster();
     server.faults.add({ times: 1, effect: { type: 'hang' } });
-    // The time counts from the arrival: a request that is given up before would leave the fault to
-    // the next one.
+    // The time counts from the request's arrival. A request that is aborted before it arrives would
+    // leave the fault to the next one.
     const caller = new AbortController();
     server.onRequest(() => {
       setTimeout(() => caller.abort(), 50);

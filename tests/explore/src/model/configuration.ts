@@ -42,7 +42,7 @@ export interface Configuration {
   readonly faults: number;
   /** How many versions of each store a view may lie behind. */
   readonly lag: number;
-  /** Give up beyond so many states. */
+  /** The search stops beyond this many states. */
   readonly cap: number;
   /** Random walks instead of every path. */
   readonly walks?: { readonly count: number; readonly length: number };

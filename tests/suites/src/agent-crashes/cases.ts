@@ -63,10 +63,11 @@ const commandLoopCase = (ending: Ending, code: string): Case => ({
       point: 'after:command:begin:1.1.0:1',
       times: mostCommandRuns + 2,
     });
-    const hasGivenUp = outcome.commandRuns === mostCommandRuns && reasonOf(outcome).includes(code);
+    const hasStoppedRetrying =
+      outcome.commandRuns === mostCommandRuns && reasonOf(outcome).includes(code);
     return [
       ...outcome.problems,
-      ...(hasGivenUp
+      ...(hasStoppedRetrying
         ? []
         : [`${outcome.commandRuns} runs of the command ended with ${reasonOf(outcome)}`]),
     ];

@@ -105,7 +105,7 @@ export function forecastGates(
   };
 }
 
-/** A drain that was given up is assumed to succeed once its backoff is over. */
+/** A drain that was canceled is assumed to succeed once its backoff is over. */
 const nodeWait = (
   rollout: RolloutContext,
   each: RolloutNode,

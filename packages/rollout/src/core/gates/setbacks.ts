@@ -1,4 +1,4 @@
-// What a drain that was given up teaches: which nodes to leave alone, and until when.
+// What follows from a canceled drain: which nodes to leave alone, and until when.
 import { marks, type Pod, type PodDisruptionBudget } from '@gardener-inplace/api';
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { drainNoteOf, type Obstacle, type Room } from '@gardener-inplace/node-state/internal';
@@ -185,7 +185,7 @@ export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
     .filter((setback) => isBehind(rollout, setback.name, setback) && !hasMoreRoom(rollout, setback))
     .sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
 
-/** Why a node is not tried, because its own drain or one like it was given up. */
+/** Why a node is not tried, because its own drain or one like it was canceled. */
 export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   // None of these gives a node back.
   if (

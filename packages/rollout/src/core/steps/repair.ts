@@ -56,11 +56,11 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   if (!isByPerson(each) && found.selected && mayUnselect(rollout, each)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
-  const isGivenUp =
+  const isNotBeingUpdated =
     (phase === 'Idle' || phase === 'Candidate') &&
     found.claim === undefined &&
     !hasSlot(rollout, each);
-  if (isGivenUp && found.cordonOwner === rollout.policy.owner) {
+  if (isNotBeingUpdated && found.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }
   if ((found.claim === undefined || phase === 'Succeeded') && isExclusionLeftOver(each.node)) {

@@ -34,14 +34,14 @@ const whyStopped = (rollout: UpdateContext, each: RolloutNode): string | undefin
     ? undefined
     : whyCanceled(rollout, each);
 
-const givingUp = () => transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
+const cancelTransition = () => transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
 
 function cancelDrain(
   rollout: UpdateContext,
   each: RolloutNode,
   cause: string,
 ): Decision | undefined {
-  const effects = givingUp().then.filter((effect) => effect !== 'remember refusal');
+  const effects = cancelTransition().then.filter((effect) => effect !== 'remember refusal');
   return decide(
     'give-up',
     `Node/${each.name}`,
@@ -66,7 +66,7 @@ export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
  * Gives back the nodes whose pods do not leave, or whose drain is canceled: a cordon for nothing
  * only costs capacity.
  */
-export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
+export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
     if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) {
       return undefined;
@@ -75,7 +75,7 @@ export const planGivenUp = (rollout: UpdateContext): readonly Decision[] =>
     if (cause !== undefined) return cancelDrain(rollout, each, cause);
     const { plan, setback } = drainOf(rollout, each) ?? {};
     if (setback === undefined) return undefined;
-    const { why, then } = givingUp();
+    const { why, then } = cancelTransition();
     // A person's selection stays, so that the node gets its next turn like any other.
     const effects = then.filter((effect) => effect !== 'remove selected' || !isByPerson(each));
     return decide(

@@ -69,7 +69,7 @@ export function closingWrites(
 
 /**
  * The writes with which a conductor that stops takes back its unused marks: it gives back the nodes
- * that it has not handed over, opens those that it has closed to new pods, gives up their turns,
+ * that it has not handed over, opens those that it has closed to new pods, releases their turns,
  * withdraws its requests to stage, and returns nodes to their load balancers. Nothing else would
  * before its next run.
  * The writes are independent of each other. If one is refused, read again and ask again.

@@ -174,8 +174,8 @@ const isRemovedOnPurpose = ({ isBeingRemoved, node }: ObservedNode, uid: string)
   isBeingRemoved && removalOfLeaving(node, poolNodeOf(node), uid) === 'intended';
 
 /**
- * The policy's state without the nodes that gave up their slot unfinished. It would take them for
- * updated, and soak them as canaries.
+ * The policy's progress without the nodes that lost their slot before their update finished. The
+ * policy would count them as updated, and soak them as canaries.
  */
 function gateProgress(
   before: ConductorRecord,

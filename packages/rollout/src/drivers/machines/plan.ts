@@ -11,7 +11,7 @@ import { planReleases } from '../../core/steps/release.js';
 import { planRepairs } from '../../core/steps/repair.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
-import { planGivenUp, planUpdates } from '../../core/steps/update.js';
+import { planCanceledDrains, planUpdates } from '../../core/steps/update.js';
 import type { StepContext } from './context.js';
 import { contextOf } from './driver.js';
 import { planPreservation } from './preservation.js';
@@ -47,7 +47,7 @@ const steps: readonly Step[] = [
   planRepairs,
   planOrphanedNodes,
   planOpenings,
-  planGivenUp,
+  planCanceledDrains,
   unlessUnreadable(planUpdates),
   planMoves,
   unlessUnreadable(planReleases),

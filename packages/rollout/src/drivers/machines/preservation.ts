@@ -24,7 +24,7 @@ export interface Preservation {
 
 /**
  * Applies `autoPreserveFailedMachineMax` to each set: the newest failed machines are kept, and
- * those nearest to their expiry are given up.
+ * those nearest to their expiry lose their preservation.
  *
  * @source machine-controller-manager, machineset.go
  */

@@ -18,7 +18,7 @@ import { planRepairs } from '../../core/steps/repair.js';
 import type { Selection } from '../../core/steps/select.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
-import { planCanceled, planGivenUp, planUpdates } from '../../core/steps/update.js';
+import { planCanceled, planCanceledDrains, planUpdates } from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { planBareResult, planReplacedTarget } from './bare-results.js';
 import {
@@ -193,7 +193,7 @@ function decisionsOf(
     ...decideEach(closedLeavers(rollout), (node) => opening(rollout, node)),
     ...planOpenings(rollout),
     ...planCandidates(rollout),
-    ...planGivenUp(rollout),
+    ...planCanceledDrains(rollout),
     ...decideEach(judgedByLabel, (each) => planBareResult(rollout, each)),
     ...planUpdates(rollout),
     ...decideEach(rollout.nodes, (each) => noteTarget(rollout, each)),

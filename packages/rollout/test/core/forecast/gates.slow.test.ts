@@ -138,7 +138,7 @@ describe("the caller's gates", () => {
 });
 
 describe('a forecast', () => {
-  it('waits for the rest after a drain that was given up', () => {
+  it('waits for the backoff after a canceled drain', () => {
     const pool = new Plain({}, 2);
     healthyReplicas(1)(pool);
     pool.update(second);

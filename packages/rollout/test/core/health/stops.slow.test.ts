@@ -199,7 +199,7 @@ describe.each(matrix(draining))('a workload trial in %s', (kind, it) => {
   });
 });
 
-const giveUp = (pool: Rollout, name: string): unknown =>
+const removeForGood = (pool: Rollout, name: string): unknown =>
   pool.scaleDown(name).setAside(name, { as: 'gone' });
 
 describe('an InPlacePool without a target, which cannot see its version', () => {
@@ -212,7 +212,7 @@ describe('an InPlacePool without a target, which cannot see its version', () => 
   }
 
   describe.each([
-    ['gone', giveUp],
+    ['gone', removeForGood],
     ['set aside', (pool: Rollout, name: string) => pool.setAside(name, { as: 'repair' })],
   ])('whose only updated host is %s', (_way, takeAway) => {
     it('updates one other host after a week, and finishes once the workload runs there', () => {
@@ -234,10 +234,10 @@ describe('an InPlacePool without a target, which cannot see its version', () => 
   });
 
   it('waits for another week if that host goes too', () => {
-    const pool = withoutHost(giveUp);
+    const pool = withoutHost(removeForGood);
     pool.after(week);
     pool.update(second, kernel('6.2'));
-    giveUp(pool, second);
+    removeForGood(pool, second);
     expect([pool.after(week - 60), pool.after(60)]).toEqual([2, 3]);
   });
 });
@@ -264,7 +264,7 @@ describe.each<Kind>(['conductor', 'selecting conductor'])('under a %s', (kind) =
   /** The only updated node is gone, and the Shoot has a fixed image by now. */
   function withoutCanary(): Rollout {
     const pool = stop(kinds[kind](withCanary, 4), []);
-    giveUp(pool, first);
+    removeForGood(pool, first);
     pool.pods = [];
     pool.after(0);
     return pool.newVersion();

@@ -140,7 +140,7 @@ describe('autoPreserveFailedMachineMax', () => {
     expect([left(pool), annotated(pool)]).toEqual([[1, 2, 3], ['machine-02']]);
   });
 
-  it('when lowered, gives up the machine that expires first; the provider then ends its preservation', () => {
+  it('when lowered, stops preserving the machine that expires first; the provider then ends its preservation', () => {
     const pool = atRest();
     pool.patchDeployment({ spec: { autoPreserveFailedMachineMax: 2 } });
     for (const number of [1, 2]) fail(pool, number);

@@ -82,7 +82,7 @@ describe('what exploration found', () => {
     expect(pool.phases()).toEqual({ 'node-01': 'Ready' });
   });
 
-  it('a claim that is still on its way comes too late once its slot was given up', () => {
+  it('a claim that is still on its way comes too late once its slot was released', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     const selection = () =>
       planPool(pool.world.snapshot(), {}, pool.now()).find(({ kind }) => kind === 'select');

@@ -138,7 +138,7 @@ describe('the algorithm', () => {
       return pool;
     };
 
-    it('a surge that is raised meanwhile makes its machine; one that is lowered gives up an old one', () => {
+    it('a surge that is raised meanwhile makes its machine; one that is lowered deletes an old one', () => {
       const pool = drive(poolBeforeUpdate({ nodes: 3 }));
       pool.settle();
       expect(pool.classes()).toEqual(['metal-v1', 'metal-v1', 'metal-v1']);

@@ -157,7 +157,7 @@ describe('what has failed', () => {
 
 describe('times that nobody can read', () => {
   it.each([null, 'yesterday'])(
-    'a machine that is Unknown since %j is not given up',
+    'a machine that is Unknown since %j is not declared failed',
     (lastUpdateTime) => {
       const [machine] = poolBeforeUpdate({ nodes: 1 }).machines;
       const unknown = {
@@ -305,7 +305,7 @@ describe('a surplus machine of a pool of several deployments', () => {
       .flatMap(({ writes }) => writes)
       .filter(({ verb, resource }) => verb === 'delete' && resource.plural === 'machines').length;
 
-  it('is given up by one of them: two old machines wait for two new ones', () => {
+  it('is deleted by only one of them: two old machines wait for two new ones', () => {
     const pool = surging(2);
     const [, , first] = pool.world.snapshot().machines;
     pool.world.change('machines', first?.metadata?.name ?? '', {
@@ -331,7 +331,7 @@ describe('a surplus machine of a pool of several deployments', () => {
     expect([available(pool), deleted(pool)]).toEqual([4, 2]);
   });
 
-  it('is not given up for a node whose slot is only recorded yet', () => {
+  it('is not deleted in favor of a node whose slot is only recorded yet', () => {
     const pool = surging(4);
     pool.provideNodes();
     pool.world.perform(untilSelection(pool)[0]!, pool.now());

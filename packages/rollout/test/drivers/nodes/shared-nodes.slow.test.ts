@@ -58,7 +58,7 @@ describe('a node in several pools', () => {
     expect(cluster.states()).toEqual([complete, complete]);
   });
 
-  it("counts a node against its pool's limit, although another pool has given up an earlier node of that name", () => {
+  it("counts a node against its pool's limit, although another pool has set aside an earlier node of that name as gone", () => {
     const cluster = new Shared('abc', {
       boot: limit(1),
       os: { nodes: 'bc', paused: true },
