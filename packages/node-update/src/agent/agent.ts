@@ -1,5 +1,5 @@
 import type { Schedule } from '../decide/delay.js';
-import type { Setback } from '../decide/staging.js';
+import type { StagingFailure } from '../decide/staging.js';
 import type { Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
 
@@ -35,7 +35,7 @@ export interface StagingMemory {
   readonly seenAt: number;
   /** In a row. */
   failures: number;
-  setback: Setback | undefined;
+  lastFailure: StagingFailure | undefined;
   /** Paths of the files that this process has staged. */
   fetched?: Set<string>;
   /** Set during a download. */

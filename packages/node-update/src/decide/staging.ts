@@ -19,13 +19,13 @@ export interface StagingFacts {
   /** Why the disk has no room. */
   readonly shortage: string | undefined;
   /** How the last try ended, unless it succeeded. */
-  readonly setback: Setback | undefined;
+  readonly lastFailure: StagingFailure | undefined;
   /** When the agent first saw the config. */
   readonly seenAt: number;
   readonly now: number;
 }
 
-export interface Setback {
+export interface StagingFailure {
   readonly state: 'failed' | 'skipped';
   readonly detail: string;
   readonly retryAt: number;
@@ -52,7 +52,7 @@ export function decideStaging({
   os,
   missed,
   shortage,
-  setback,
+  lastFailure,
   seenAt,
   now,
 }: StagingFacts): StagingDecision {
@@ -70,8 +70,8 @@ export function decideStaging({
   if (shortage !== undefined) return { state: 'skipped', detail: shortage };
   // The result of the last update is still on the node, and pods have not returned.
   if (readiness(node).ready) return { state: 'waiting', detail: 'the node is drained' };
-  if (setback !== undefined) {
-    const { state, detail, retryAt } = setback;
+  if (lastFailure !== undefined) {
+    const { state, detail, retryAt } = lastFailure;
     if (now < retryAt) return { state, detail, requeueAfter: retryAt - now };
     // The report stays during a retry, so that the node is not drained meanwhile.
     if (next === 'image' || os === 'begun') return { state, detail, do: next };

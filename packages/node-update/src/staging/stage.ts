@@ -7,7 +7,7 @@ import type { Next } from '../decide/next.js';
 import {
   decideStaging,
   diskShortage,
-  type Setback,
+  type StagingFailure,
   stagingBackoff,
   type StagingDecision,
   type StagingFacts,
@@ -71,7 +71,7 @@ export async function nextStaging(
     checksum,
     seenAt: now,
     failures: 0,
-    setback: earlierFailure(node, checksum, now),
+    lastFailure: earlierFailure(node, checksum, now),
   };
   const remembered = memory.staging;
   const file = await missingFile(needs, ports.files, remembered);
@@ -80,7 +80,7 @@ export async function nextStaging(
       ? undefined
       : needs.sandboxImage;
   const os = osStateOf(needs, staged, settings.osStageCommand);
-  const { seenAt, setback } = remembered;
+  const { seenAt, lastFailure } = remembered;
   const missed =
     needs.sandboxImage !== undefined && sandboxImage === undefined
       ? staged.sandboxFailure
@@ -93,7 +93,7 @@ export async function nextStaging(
     os,
     missed,
     shortage,
-    setback,
+    lastFailure,
     seenAt,
     now,
   };
@@ -133,7 +133,7 @@ const isOver = (next: Waiting, { journal }: Observation): boolean =>
     : next.for === 'change' || next.for === 'corrected-config';
 
 /** A restart of the agent must not open the way to a drain. */
-function earlierFailure(node: Node, checksum: string, now: number): Setback | undefined {
+function earlierFailure(node: Node, checksum: string, now: number): StagingFailure | undefined {
   const { report } = stagingOf(node);
   return report?.checksum === checksum && report.state === 'failed'
     ? { state: 'failed', detail: report.detail ?? '', retryAt: now }
@@ -205,14 +205,14 @@ async function attempt(
   };
   try {
     await fetch({ ...agent, signal });
-    Object.assign(remembered, { failures: 0, setback: undefined });
+    Object.assign(remembered, { failures: 0, lastFailure: undefined });
   } catch (error) {
     agent.signal.throwIfAborted();
     if (signal.aborted) return;
     remembered.failures += 1;
-    remembered.setback = setbackOf(error, mayFail, remembered, monotonic(ports.clock));
+    remembered.lastFailure = toStagingFailure(error, mayFail, remembered, monotonic(ports.clock));
     ports.logger.error({ detail: errorDetail(error) }, 'staging failed and will be retried');
-    if (remembered.setback.state === 'failed') ports.problems?.report('staging', error);
+    if (remembered.lastFailure.state === 'failed') ports.problems?.report('staging', error);
   } finally {
     remembered.onSecretChange = undefined;
     end();
@@ -221,12 +221,12 @@ async function attempt(
 
 const longestDetail = 800;
 
-function setbackOf(
+function toStagingFailure(
   error: unknown,
   mayFail: boolean,
   { failures }: StagingMemory,
   now: number,
-): Setback {
+): StagingFailure {
   const said = errorDetail(error).replaceAll(/[\p{Cc}\s]+/gu, ' ');
   const detail =
     said.length <= longestDetail

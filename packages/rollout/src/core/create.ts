@@ -22,7 +22,7 @@ import { controlPlaneOf } from './gates/control-plane.js';
 import { obstacleOf, poolBlocker } from './gates/gates.js';
 import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
 import { awayNodes } from './gates/neighbours.js';
-import { setbacksOf } from './gates/setbacks.js';
+import { listCanceledDrains } from './gates/canceled-drains.js';
 import { automatic, type RolloutNode } from './node.js';
 import { drainStartOf, hasSlot } from './observe/nodes.js';
 import type { ClusterFacts, Driver, Pool, RolloutContext } from './types.js';
@@ -60,7 +60,7 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     updatesAround: lazy(() => updatesAround(pool)),
     obstacleOf: memoized((each) => obstacleOf(rollout, each)),
     mayTry: lazy(() => mayTry(rollout)),
-    setbacks: lazy(() => setbacksOf(rollout)),
+    canceledDrains: lazy(() => listCanceledDrains(rollout)),
     unplaced: lazy(() =>
       podsToDrain(
         [...(pool.cluster.pods ?? []), ...(pool.cluster.otherPods ?? [])].filter(

@@ -159,8 +159,8 @@ export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
   nodes: readonly N[],
 ): readonly N[] => nodes.filter((each) => !isByPerson(each));
 
-/** A node that was given back. */
-export interface Setback extends Refusal {
+/** A canceled drain whose node was given back. */
+export interface CanceledDrain extends Refusal {
   readonly name: string;
   readonly member: RolloutNode;
   readonly obstacle: Obstacle | undefined;

@@ -8,7 +8,7 @@ import type { PoolPolicy, ResolvedPolicy } from '../policy/policy.js';
 import type { Rules } from '../policy/rules.js';
 import type { CallAnswer } from './record/calls.js';
 import type { Gate } from './gate.js';
-import type { RolloutNode, Setback } from './node.js';
+import type { RolloutNode, CanceledDrain } from './node.js';
 import type { BlockerOfPolicy, Starts } from './outcome.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
 import type { PoolRecord, Slot } from './record/record.js';
@@ -155,7 +155,7 @@ export interface RolloutContext<
   /** Whether a node may be tried whose pods are likely to resist. */
   readonly mayTry: () => boolean;
   /** The waiting nodes that were given back, and whose obstacle is still there. */
-  readonly setbacks: () => readonly Setback[];
+  readonly canceledDrains: () => readonly CanceledDrain[];
   /** The pods that the scheduler has not placed. */
   readonly unplaced: () => readonly Pod[];
   /** The nodes that could begin now, if the pool and the policy allow it. */

@@ -3,7 +3,7 @@
 import type { Blocker } from '../../objects/blocker.js';
 import { lazy, memoized } from '../../objects/helpers.js';
 import { gateBlocker, poolGates } from '../gates/gates.js';
-import { setbackBlocker } from '../gates/setbacks.js';
+import { canceledDrainBlocker } from '../gates/canceled-drains.js';
 import { stagingFailure } from '../gates/staging.js';
 import { automatic, type RolloutNode } from '../node.js';
 import type { Away, RolloutContext } from '../types.js';
@@ -113,17 +113,17 @@ const nodeWait = (
   away: Away,
 ): Blocker | undefined =>
   gateBlocker({ ...rollout, now, away: () => away }, each) ??
-  unlessOver(setbackOf(rollout, each), now);
+  unlessOver(backoffBlocker(rollout, each), now);
 
-const setbackOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
-  each.settings.isDrainForced === true ? undefined : setbackBlocker(rollout, each);
+const backoffBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
+  each.settings.isDrainForced === true ? undefined : canceledDrainBlocker(rollout, each);
 
 /**
  * Why a node never starts: neither waiting nor the return of other nodes opens its gates. Staging
  * that is under way succeeds.
  */
 export function lastingBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  if ((rollout.obstacleOf(each) ?? setbackOf(rollout, each)) === undefined) return undefined;
+  if ((rollout.obstacleOf(each) ?? backoffBlocker(rollout, each)) === undefined) return undefined;
   const { lasting } = firstOpening((now) => nodeWait(rollout, each, now, noneAway), rollout.now);
   return lasting ?? stagingFailure(each.node, rollout);
 }

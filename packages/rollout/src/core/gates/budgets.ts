@@ -14,13 +14,13 @@ import { isoTime, minute, shownTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
 import { waitingSince } from './order.js';
-import { setbackBlocker, unplacedClause } from './setbacks.js';
+import { canceledDrainBlocker, unplacedClause } from './canceled-drains.js';
 
 export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   if (each.settings.isDrainForced === true) return undefined;
   const waiting =
     futile(rollout, each) ??
-    setbackBlocker(rollout, each) ??
+    canceledDrainBlocker(rollout, each) ??
     usedByUpdates(rollout, each) ??
     awaitsRoom(rollout, each);
   if (waiting !== undefined) return waiting;
@@ -157,7 +157,7 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
  * drain of the node is likely to end the same way again.
  */
 export function goesLast(
-  { disruptions, policy, setbacks }: RolloutContext,
+  { disruptions, policy, canceledDrains }: RolloutContext,
   { name, node, settings }: RolloutNode,
 ): Blocker | undefined {
   if (settings.isDrainForced === true) return undefined;
@@ -169,7 +169,8 @@ export function goesLast(
     if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; ${last}`, found);
   }
   const { count = 0, reason } = refusalOf(node) ?? {};
-  const isLikely = count > 1 || (count === 1 && setbacks().some((each) => each.name === name));
+  const isLikely =
+    count > 1 || (count === 1 && canceledDrains().some((each) => each.name === name));
   return isLikely
     ? blocked('BUDGET_IN_USE', `an earlier drain was canceled (${reason})`, { help: last })
     : undefined;

@@ -6,7 +6,7 @@ import { isReplaced } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { landedAt } from '../../objects/pod-status.js';
 import { minute, timeOf } from '../../objects/time.js';
-import type { Setback } from '../node.js';
+import type { CanceledDrain } from '../node.js';
 import type { RolloutContext } from '../types.js';
 
 /** How long the scheduler, an operator or a readiness probe may take to react. */
@@ -20,7 +20,7 @@ const returnMilliseconds = 15 * minute;
 /** Whether the next drain would get no further, although the budget is open now. */
 export function wouldCloseAgain(
   rollout: RolloutContext,
-  { name, at, obstacle, count }: Setback,
+  { name, at, obstacle, count }: CanceledDrain,
   budget: PodDisruptionBudget,
 ): boolean {
   const uncordonedAt = Date.parse(at);

@@ -22,7 +22,7 @@ import { shownTime, timeoutOf, timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
-import { unplacedClause } from '../gates/setbacks.js';
+import { unplacedClause } from '../gates/canceled-drains.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';

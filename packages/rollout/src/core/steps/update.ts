@@ -73,8 +73,8 @@ export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] 
     }
     const cause = whyStopped(rollout, each);
     if (cause !== undefined) return cancelDrain(rollout, each, cause);
-    const { plan, setback } = drainOf(rollout, each) ?? {};
-    if (setback === undefined) return undefined;
+    const { plan, canceledDrain } = drainOf(rollout, each) ?? {};
+    if (canceledDrain === undefined) return undefined;
     const { why, then } = cancelTransition();
     // A person's selection stays, so that the node gets its next turn like any other.
     const effects = then.filter((effect) => effect !== 'remove selected' || !isByPerson(each));
@@ -82,7 +82,7 @@ export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] 
       'give-up',
       `Node/${each.name}`,
       `${plan?.givenUp}; ${why}`,
-      markNode(rollout, each, effects, setback),
+      markNode(rollout, each, effects, canceledDrain),
     );
   });
 

@@ -125,7 +125,7 @@ export function drainStep(
     return releaseWrites(each, view.owner);
   }
 
-  const { plan, setback, stuck, refusal, isGuarded, deadline, before, after } = drainOf(
+  const { plan, canceledDrain, stuck, refusal, isGuarded, deadline, before, after } = drainOf(
     rollout,
     each,
   )!;
@@ -141,8 +141,8 @@ export function drainStep(
     return Date.parse(now) < end + minute ? [] : releaseWrites(each, view.owner);
   }
   if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(each, view.owner);
-  if (setback !== undefined) {
-    const { message, obstacle } = setback;
+  if (canceledDrain !== undefined) {
+    const { message, obstacle } = canceledDrain;
     const annotations = {
       ...unmarked,
       [marks.drainRefused]: `${now} ${message}`,

@@ -11,7 +11,7 @@ import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { isoTime, shownTime, timeOf } from '../../objects/time.js';
-import { isByPerson, type RolloutNode, type Setback } from '../node.js';
+import { isByPerson, type RolloutNode, type CanceledDrain } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import { wouldCloseAgain } from './reopened-budgets.js';
@@ -41,7 +41,7 @@ export function unplacedClause(
 /**
  * What to store on a node that is given back. `stuck` is undefined if only its window has closed.
  */
-export function newSetback(
+export function describeCanceledDrain(
   rollout: RolloutContext,
   each: RolloutNode,
   reason: string,
@@ -62,7 +62,7 @@ export function newSetback(
   };
   // The rest grows with each attempt at the same obstacle, whichever node made it.
   const earlier = rollout
-    .setbacks()
+    .canceledDrains()
     .filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
   const count =
     1 + Math.max(refusalOf(each.node)?.count ?? 0, ...earlier.map((other) => other.count));
@@ -129,9 +129,9 @@ function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: stri
   return found?.[0];
 }
 
-/** Whether the drain of a node would end as that of the setback did. */
-function isBehind(rollout: RolloutContext, node: string, setback: Setback): boolean {
-  const { name, obstacle } = setback;
+/** Whether the drain of a node would end in the same way as the canceled drain did. */
+function isBehind(rollout: RolloutContext, node: string, canceledDrain: CanceledDrain): boolean {
+  const { name, obstacle } = canceledDrain;
   if (obstacle === undefined) {
     return node === name && tightBudgetOn(rollout, node, undefined) !== undefined;
   }
@@ -151,42 +151,49 @@ function isBehind(rollout: RolloutContext, node: string, setback: Setback): bool
   const reopened = [...coveredOn(name).keys()].find((each) => budgetName(each) === budget);
   if (isSelfMade !== true || reopened === undefined) return false;
   const countOn = (each: string): number => coveredOn(each).get(reopened)?.length ?? 0;
-  return countOn(node) >= countOn(name) && wouldCloseAgain(rollout, setback, reopened);
+  return countOn(node) >= countOn(name) && wouldCloseAgain(rollout, canceledDrain, reopened);
 }
 
 /**
  * A new node is worth a try at once. Pods come and go all the time, so the other changes count only
  * after the rest.
  */
-function hasMoreRoom(rollout: RolloutContext, setback: Setback): boolean {
-  const { name, obstacle } = setback;
+function hasMoreRoom(rollout: RolloutContext, canceledDrain: CanceledDrain): boolean {
+  const { name, obstacle } = canceledDrain;
   const budget = obstacle?.room && tightBudgetOn(rollout, name, obstacle.budget);
   if (obstacle?.room === undefined || budget === undefined) return false;
   const before = obstacle.room;
-  const { nodes, pods, hash } = roomAround(rollout, name, budget, setback.at);
+  const { nodes, pods, hash } = roomAround(rollout, name, budget, canceledDrain.at);
   // A new version of the workload may need less.
   const isReplaced = !rollout.podsOn(name).some((pod) => podName(pod) === obstacle.pod);
   return (
     nodes > before.nodes ||
-    (Date.parse(rollout.now) >= restsUntil(setback) &&
+    (Date.parse(rollout.now) >= restsUntil(canceledDrain) &&
       (pods < before.pods || hash !== before.hash || isReplaced))
   );
 }
 
 /** The latest first. */
-export const setbacksOf = (rollout: RolloutContext): readonly Setback[] =>
+export const listCanceledDrains = (rollout: RolloutContext): readonly CanceledDrain[] =>
   rollout.nodes
-    .flatMap((each): Setback | [] => {
+    .flatMap((each): CanceledDrain | [] => {
       const refusal = each.state === 'waiting' ? refusalOf(each.node) : undefined;
       return refusal === undefined
         ? []
         : { ...refusal, name: each.name, member: each, obstacle: drainNoteOf(each.node).obstacle };
     })
-    .filter((setback) => isBehind(rollout, setback.name, setback) && !hasMoreRoom(rollout, setback))
+    .filter(
+      (canceledDrain) =>
+        isBehind(rollout, canceledDrain.name, canceledDrain) &&
+        !hasMoreRoom(rollout, canceledDrain),
+    )
     .sort((a, b) => Date.parse(b.at) - Date.parse(a.at));
 
 /** Why a node is not tried, because its own drain or one like it was canceled. */
-export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+export function canceledDrainBlocker(
+  rollout: RolloutContext,
+  each: RolloutNode,
+): Blocker | undefined {
   // None of these gives a node back.
   if (
     rollout.policy.onDrainTimeout === 'force' ||
@@ -195,20 +202,21 @@ export function setbackBlocker(rollout: RolloutContext, each: RolloutNode): Bloc
   ) {
     return undefined;
   }
-  const rests = (setback: Setback): boolean => Date.parse(rollout.now) < restsUntil(setback);
+  const rests = (canceledDrain: CanceledDrain): boolean =>
+    Date.parse(rollout.now) < restsUntil(canceledDrain);
   // The first node is nearly empty already, so it takes the next turns too. After those, the budget
   // may open for another node.
-  const keepsTurn = ({ member, obstacle, count }: Setback): boolean =>
+  const keepsTurn = ({ member, obstacle, count }: CanceledDrain): boolean =>
     obstacle?.budget !== undefined &&
     count < 3 &&
     !refusalOf(each.node) &&
     (member.marks.selected || !isByPerson(member)) &&
     !rollout.obstacleOf(member);
-  const isOpen = (setback: Setback): boolean =>
-    setback.obstacle?.room !== undefined || rests(setback) || keepsTurn(setback);
+  const isOpen = (canceledDrain: CanceledDrain): boolean =>
+    canceledDrain.obstacle?.room !== undefined || rests(canceledDrain) || keepsTurn(canceledDrain);
   const found = rollout
-    .setbacks()
-    .find((setback) => isOpen(setback) && isBehind(rollout, each.name, setback));
+    .canceledDrains()
+    .find((canceledDrain) => isOpen(canceledDrain) && isBehind(rollout, each.name, canceledDrain));
   if (found === undefined) return undefined;
   const { name, at, reason, obstacle } = found;
   const cause =
