@@ -185,10 +185,10 @@ async function beginUpdate(
     wanted,
   );
   await client.patch(resources.shoots, { name, namespace }, { type: 'merge', body: { spec } });
-  await until('the automatic pool', () => nodes().every(isAtRest) && podsRun(), patience);
+  await until('the automatic pool', () => nodes().every(isSettled) && podsRun(), patience);
 }
 
-function isAtRest({ metadata, status }: Node): boolean {
+function isSettled({ metadata, status }: Node): boolean {
   const isCandidate = metadata?.labels?.[marks.candidate] !== undefined;
   if (metadata?.labels?.[marks.pool] === 'gpu') return isCandidate;
   return !isCandidate && status?.nodeInfo?.kubeletVersion === `v${wanted.kubernetes}`;

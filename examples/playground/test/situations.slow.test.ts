@@ -44,7 +44,7 @@ async function skip(duration: string): Promise<void> {
   );
 }
 
-async function isAtRest(): Promise<boolean> {
+async function isSettled(): Promise<boolean> {
   const isBusy = (node: Node): boolean =>
     node.spec?.unschedulable === true || marks.updateRequest in annotationsOf(node);
   return (
@@ -54,7 +54,7 @@ async function isAtRest(): Promise<boolean> {
 
 test('a request reboots its node once, and no other', async () => {
   await request('metal-3');
-  await eventually('the end of the request', isAtRest);
+  await eventually('the end of the request', isSettled);
   expect(await hosts('bootID')).toEqual(['boot-1', 'boot-1', 'boot-2', 'boot-1']);
 });
 
@@ -75,7 +75,7 @@ test('a drain stays blocked by the budget until the application is scaled up', a
     type: 'merge',
     body: { spec: { replicas: 5 } },
   });
-  await eventually('the end of the request', isAtRest);
+  await eventually('the end of the request', isSettled);
   expect(await hosts('bootID')).toEqual(['boot-1', 'boot-1', 'boot-2', 'boot-1']);
 });
 
@@ -91,7 +91,7 @@ test('a kernel on which the application crashes stops at the canary, and a fixed
   await skip('1m');
   await eventually(
     'the fixed kernel',
-    async () => (await isAtRest()) && (await pods()).every(isReady),
+    async () => (await isSettled()) && (await pods()).every(isReady),
   );
   expect(await hosts('kernelVersion')).toEqual(['6.12.3', '6.12.3', '6.12.3', '6.12.3']);
 });

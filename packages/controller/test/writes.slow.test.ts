@@ -53,7 +53,7 @@ describe('what the controller writes', () => {
       if (userAgent.startsWith('controller') && isWrite(verb)) writes += 1;
     });
     pool.startController();
-    const comeToRest = async (isDone: () => boolean): Promise<void> => {
+    const settle = async (isDone: () => boolean): Promise<void> => {
       await time.runUntil(isDone);
       for (let before = -1; before !== writes;) {
         before = writes;
@@ -61,22 +61,22 @@ describe('what the controller writes', () => {
       }
     };
     const template = (spec: object) => ({ spec: { template: { spec } } });
-    await comeToRest(() => pool.isRolled('metal-v1'));
+    await settle(() => pool.isRolled('metal-v1'));
     await pool.patchDeployment(
       template({ drainTimeout: '1h', nodeTemplate: { metadata: { labels: { a: '1', b: '2' } } } }),
     );
-    await comeToRest(() => pool.machines().every(({ spec }) => spec.drainTimeout === '1h'));
+    await settle(() => pool.machines().every(({ spec }) => spec.drainTimeout === '1h'));
     await pool.patchDeployment(
       template({ drainTimeout: '60m', nodeTemplate: { metadata: { labels: { b: null } } } }),
     );
-    await comeToRest(() =>
+    await settle(() =>
       pool.machines().every(({ spec }) => spec.nodeTemplate?.metadata?.labels?.['b'] === undefined),
     );
     await pool.useClass('metal-v2');
-    await comeToRest(() => pool.isRolled('metal-v2'));
+    await settle(() => pool.isRolled('metal-v2'));
     await pool.patchDeployment({ spec: { paused: true } });
     await pool.useClass('metal-v3');
-    await comeToRest(
+    await settle(
       () =>
         pool
           .deployment()
@@ -90,9 +90,9 @@ describe('what the controller writes', () => {
       metadata: { annotations: { [marks.triggerDeletion]: `${chosen}~2026-12-01T08:00:00Z` } },
       spec: { replicas: 2 },
     });
-    await comeToRest(() => pool.isRolled('metal-v3'));
+    await settle(() => pool.isRolled('metal-v3'));
     await pool.patchDeployment({ spec: { replicas: 3 } });
-    await comeToRest(() => pool.isRolled('metal-v3'));
+    await settle(() => pool.isRolled('metal-v3'));
     expect(pool.machines().map(({ metadata }) => metadata?.name)).not.toContain(chosen);
     expect(pool.inVain).toEqual([]);
     // One in vain shows that they are noticed.

@@ -55,7 +55,7 @@ interface Life {
 /** The API server's `Date` header has whole seconds, and so have the steps of the virtual clock. */
 const clockError = 5000;
 
-/** A program that never rests keeps virtual time from moving, so the test would hang. */
+/** A program that never becomes idle keeps virtual time from moving, so the test would hang. */
 const mostRequestsAtOnce = 1000;
 
 /** Until then a pod that is not ready may be starting, and holds no node back. */

@@ -108,7 +108,7 @@ export function createReconciler(
     };
   }
 
-  /** Plans from the caches, and again from the server if the plan rests on the health of nodes. */
+  /** Plans from the caches, and again from the server if the plan relies on the health of nodes. */
   async function decide(pass: Pass): Promise<Plan> {
     const plan = await driver.plan(pool, pass);
     const { reliesOn } = plan;

@@ -82,7 +82,7 @@ async function createNode(units: readonly Unit[], files: ConfigParts['files'] = 
     },
   };
   const ports = { ...memory.ports, services, images };
-  // An agent that never comes to rest must fail the test, not hang it.
+  // An agent that never becomes idle must fail the test, not hang it.
   const runAgent = () =>
     runUntilIdle({ ...memory, ports }, { signal: AbortSignal.timeout(20_000) });
 

@@ -139,7 +139,7 @@ export interface Starts {
   /** Waiting nodes that the policy skips, by name. */
   readonly skipped: ReadonlyMap<string, BlockerOfPolicy>;
   readonly unreleasedSlots: ReadonlyMap<string, UnreleasedSlot>;
-  /** Nodes whose health the answer rests on. */
+  /** Nodes whose health this decision depends on. */
   readonly reliesOn: readonly string[];
   readonly calls: readonly Call[];
   /** Canaries whose soak has not ended, or whose trial is still due. */

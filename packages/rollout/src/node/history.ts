@@ -102,6 +102,6 @@ export const formatRefusal = (count: number, reason: string): string =>
  * When the drain may be retried, in milliseconds since the epoch. The backoff doubles each time,
  * from half an hour up to eight hours.
  */
-export const restsUntil = ({ at, count }: Refusal): number =>
+export const backoffUntil = ({ at, count }: Refusal): number =>
   Date.parse(at) +
   Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));

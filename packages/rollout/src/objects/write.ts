@@ -67,7 +67,7 @@ export interface Decision {
   /** The requests to send, in order. `sendWrites` in `@gardener-inplace/controller` sends them. */
   readonly writes: readonly Write[];
   /**
-   * Nodes whose health the decision rests on. If they or their pods came from a cache, read them
+   * Nodes whose health the decision depends on. If they or their pods came from a cache, read them
    * from the server and plan again.
    */
   readonly reliesOn?: readonly string[];

@@ -144,7 +144,7 @@ const cases: readonly Case[] = [
   {
     when: 'an updated node is not ready',
     nodes: [member('a', 'done', false), waiting],
-    blocked: { NODE_WORSE: ['next', 'workloadTrial', 'chosen', 'again', 'end', 'rest'] },
+    blocked: { NODE_WORSE: ['next', 'workloadTrial', 'chosen', 'again', 'end', 'idle'] },
   },
   {
     when: 'a moved pod is starting beside one that runs',
@@ -184,7 +184,7 @@ const cases: readonly Case[] = [
     when: 'a workload has failed for hours',
     pods: [crashing('a', since), ready('z')],
     blocked: {
-      PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end', 'rest'],
+      PODS_NOT_STARTING: ['next', 'workloadTrial', 'chosen', 'again', 'update', 'end', 'idle'],
       NODE_WORSE: ['drain', 'workloadTrialDrain'],
     },
   },
@@ -192,7 +192,7 @@ const cases: readonly Case[] = [
     when: 'a failed workload has moved back to old nodes',
     progress: { failedWorkloads: [{ ...web, stands: true }] },
     pods: [ready('z')],
-    blocked: { PODS_NOT_STARTING: ['next', 'chosen', 'again', 'drain', 'end', 'rest'] },
+    blocked: { PODS_NOT_STARTING: ['next', 'chosen', 'again', 'drain', 'end', 'idle'] },
   },
 ];
 

@@ -124,7 +124,7 @@ function aboutWait(pool: Rollout, earlier: Prediction, end: number): string | un
 }
 
 /**
- * Where the forecasts of a step were wrong, once the rollout rests.
+ * Where the forecasts of a step were wrong, once the rollout has settled.
  *
  * @param code what the pool waits for now
  * @param prediction made after the step's event

@@ -15,8 +15,8 @@ export const differences = JSON.parse(
 ) as Readonly<Record<string, { readonly kinds: readonly Kind[] }>>;
 
 /**
- * Something happens, and then the rollout runs until it rests. Each update takes ten minutes and
- * succeeds, unless the step ends it.
+ * Something happens, and then the rollout runs until it has nothing left to do. Each update takes
+ * ten minutes and succeeds, unless the step ends it.
  *
  * An outcome lists the nodes that started in this step, with `+` between those that started
  * together, and then the pool's state:

@@ -6,13 +6,13 @@ import { stepsFrom } from '../model/steps.js';
 export interface Paths {
   readonly from: number[];
   readonly to: number[];
-  /** Where nobody has anything to do any more, and that is as it should be. */
+  /** The states in which no actor has anything left to do, and rightly so. */
   readonly rests: number[];
 }
 
 /**
- * The first of `count` states from which no way without a fault leads to rest: if everybody gets a
- * turn again and again, all others come to rest.
+ * The first of `count` states from which no path without a fault leads to rest. All others come to
+ * rest if every actor keeps getting turns.
  */
 export function restless({ from, to, rests }: Paths, count: number): number | undefined {
   const first = new Int32Array(count).fill(-1);
@@ -43,8 +43,8 @@ export function restless({ from, to, rests }: Paths, count: number): number | un
 const patience = 5000;
 
 /**
- * Lets chance decide who goes on, without faults, until nobody has anything to do. Says what is
- * wrong with the end.
+ * Takes random steps, without faults, until no actor has anything to do. Returns the problems of
+ * the final state.
  */
 export function walkToRest(
   model: Model,

@@ -233,8 +233,8 @@ export function* fitting(
   const ranked = nodes.map((each) => {
     const resists = goesLast(rollout, each) !== undefined;
     const refusal = refusalOf(each.node);
-    // Nodes that were given back go last, the longest rested first. One whose obstacle has gone is
-    // nearly empty, and gets one turn ahead.
+    // Nodes that were given back go last, in the order in which their drains were canceled. One
+    // whose obstacle has gone is nearly empty, and gets one turn ahead.
     const isFreed = !resists && refusal !== undefined && drainNoteOf(each.node).obstacle;
     return { each, resists, rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists) };
   });

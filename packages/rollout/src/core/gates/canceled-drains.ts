@@ -7,7 +7,7 @@ import type { Eviction } from '../../drain/evictions.js';
 import { isFailing } from '../../drain/force.js';
 import { lastingTaints } from '../../drain/placement.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
-import { formatRefusal, refusalOf, restsUntil } from '../../node/history.js';
+import { formatRefusal, refusalOf, backoffUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { isoTime, shownTime, timeOf } from '../../objects/time.js';
@@ -168,7 +168,7 @@ function hasMoreRoom(rollout: RolloutContext, canceledDrain: CanceledDrain): boo
   const isReplaced = !rollout.podsOn(name).some((pod) => podName(pod) === obstacle.pod);
   return (
     nodes > before.nodes ||
-    (Date.parse(rollout.now) >= restsUntil(canceledDrain) &&
+    (Date.parse(rollout.now) >= backoffUntil(canceledDrain) &&
       (pods < before.pods || hash !== before.hash || isReplaced))
   );
 }
@@ -202,8 +202,8 @@ export function canceledDrainBlocker(
   ) {
     return undefined;
   }
-  const rests = (canceledDrain: CanceledDrain): boolean =>
-    Date.parse(rollout.now) < restsUntil(canceledDrain);
+  const isInBackoff = (canceledDrain: CanceledDrain): boolean =>
+    Date.parse(rollout.now) < backoffUntil(canceledDrain);
   // The first node is nearly empty already, so it takes the next turns too. After those, the budget
   // may open for another node.
   const keepsTurn = ({ member, obstacle, count }: CanceledDrain): boolean =>
@@ -213,7 +213,9 @@ export function canceledDrainBlocker(
     (member.marks.selected || !isByPerson(member)) &&
     !rollout.obstacleOf(member);
   const isOpen = (canceledDrain: CanceledDrain): boolean =>
-    canceledDrain.obstacle?.room !== undefined || rests(canceledDrain) || keepsTurn(canceledDrain);
+    canceledDrain.obstacle?.room !== undefined ||
+    isInBackoff(canceledDrain) ||
+    keepsTurn(canceledDrain);
   const found = rollout
     .canceledDrains()
     .find((canceledDrain) => isOpen(canceledDrain) && isBehind(rollout, each.name, canceledDrain));
@@ -227,10 +229,10 @@ export function canceledDrainBlocker(
   if (obstacle?.room !== undefined) {
     return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
   }
-  if (!rests(found)) {
+  if (!isInBackoff(found)) {
     return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
   }
-  const until = isoTime(restsUntil(found));
+  const until = isoTime(backoffUntil(found));
   const eviction = rollout.disruptions
     .on(each.name)
     .find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));

@@ -71,7 +71,7 @@ const firstTime = (times: readonly number[]): string | undefined =>
 /** A standing pool keeps judging the nodes of its last rounds. */
 function betweenRollouts(seen: Observation): Starts {
   const { alert, calls, failedWorkloads } = planAlert(seen);
-  const blocker = blockerFor('rest', seen);
+  const blocker = blockerFor('idle', seen);
   const memory = lastingMemory(seen, failedWorkloads);
   return {
     ...nothing,

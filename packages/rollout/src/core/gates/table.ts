@@ -41,7 +41,7 @@ export const purposes = [
 
   // Is the pool complete?
   'end', // No node is left to start.
-  'rest', // A standing pool is between two rounds.
+  'idle', // A standing pool is between two rounds.
 ] as const;
 
 export type Purpose = (typeof purposes)[number];
@@ -67,7 +67,7 @@ const _ = false;
 // oxfmt-ignore
 const rows: readonly Row[] = [
   // oxlint-disable-next-line plain/comment-width -- the head of a grid cannot be wrapped
-  //                       next  fix  workloadTrial  chosen  chosenFix  again  fixAgain    drain  workloadTrialDrain  update    end  rest
+  //                       next  fix  workloadTrial  chosen  chosenFix  again  fixAgain    drain  workloadTrialDrain  update    end  idle
   [tooManyFailures,        X,    X,   X,             _,      _,         X,     X,          X,     X,                  _,        _,   _],
   [canaryFailed,           X,    X,   X,             _,      _,         _,     _,          X,     X,                  _,        X,   _],
   [canaryAway,             X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],

@@ -10,7 +10,7 @@ import type { RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
 
-/** What the proof rests on. */
+/** The facts on which the proof is based. */
 export interface ProofFacts extends Tracking, Health {
   /** With every node that keeps its slot as `updating` or `failed`, even if it no longer exists. */
   readonly context: StartContext;

@@ -39,7 +39,7 @@ function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undef
 }
 
 /**
- * Why a drained node is not updated yet. Only a stored outcome counts, because it rests on pods
+ * Why a drained node is not updated yet. Only a stored outcome counts, because it is based on pods
  * that were read from the server.
  */
 export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {

@@ -206,7 +206,7 @@ export function decideConductor(
   const nextEviction = isDraining
     ? Date.parse(now) + requeueDelay(rollout.cluster, true, now)!
     : NaN;
-  const rests = nodes.map(({ blocker }) => Date.parse(blocker?.until ?? ''));
+  const blockerEndTimes = nodes.map(({ blocker }) => Date.parse(blocker?.until ?? ''));
   const isHandingOver =
     drains &&
     writes.some(
@@ -231,7 +231,12 @@ export function decideConductor(
       requeueAt: requeueAt(
         view,
         gate,
-        [Date.parse(rollout.halt()?.until ?? ''), judged.requeueAt, nextEviction, ...rests],
+        [
+          Date.parse(rollout.halt()?.until ?? ''),
+          judged.requeueAt,
+          nextEviction,
+          ...blockerEndTimes,
+        ],
         now,
       ),
     },

@@ -179,8 +179,8 @@ export interface ConductorPlan {
   /** Sorted by name. Includes nodes that have disappeared and still hold a slot. */
   readonly nodes: readonly ConductorNode[];
   /**
-   * Nodes whose health the plan rests on. Before you apply it or take it as final, list their pods
-   * from the server and plan again.
+   * Nodes whose health the plan depends on. Before you apply it or take it as final, list their
+   * pods from the server and plan again.
    */
   readonly reliesOn?: readonly string[];
   /** The checks and hooks to call once the record is stored. */

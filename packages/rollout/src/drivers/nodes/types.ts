@@ -140,8 +140,8 @@ export interface NodesPlan {
   /** Settings and states that need attention. */
   readonly warnings: readonly PoolWarning[];
   /**
-   * Nodes whose health the plan rests on. A watch can be silent for minutes, so read them and their
-   * pods from the server, and plan again.
+   * Nodes whose health the plan depends on. A watch can be silent for minutes, so read them and
+   * their pods from the server, and plan again.
    */
   readonly reliesOn: readonly string[];
   /** The checks and hooks to call once the record is stored. */

@@ -4,8 +4,8 @@ import { planPool } from '../../../src/index.js';
 import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
-/** A pool at rest whose deployment, set and machine state these settings. */
-const atRest = (stated: Partial<MachineSpec>, had: Partial<MachineSpec>): PoolDriver => {
+/** A settled pool whose deployment, set and machine have these settings. */
+const settledPool = (stated: Partial<MachineSpec>, had: Partial<MachineSpec>): PoolDriver => {
   const pool = drive(poolBeforeUpdate({ nodes: 1 }));
   pool.useClass('metal-v1');
   pool.settle();
@@ -32,7 +32,7 @@ describe('settings that start no update', () => {
       { nodeTemplate: { metadata: { labels: { b: '2', a: '1' }, annotations: {} } } },
     ],
   ])('are not written where they say the same: %s', (_, stated, had) => {
-    const pool = atRest(stated, had);
+    const pool = settledPool(stated, had);
     expect(planPool(pool.world.snapshot(), {}, pool.now())).toEqual([]);
   });
 
@@ -50,7 +50,7 @@ describe('settings that start no update', () => {
       { nodeTemplate: { metadata: { labels: { a: '1', b: '2' } }, spec: { taints: [taint] } } },
     ],
   ])('are copied down, and then it is quiet: %s', (_, stated, had) => {
-    const pool = atRest(stated, had);
+    const pool = settledPool(stated, had);
     pool.settle();
     const { machines, machineSets } = pool.world.snapshot();
     for (const spec of [machines[0]!.spec, machineSets[0]!.spec.template!.spec]) {

@@ -10,7 +10,7 @@ const deleted = (...others: readonly string[]) => ({
   metadata: { deletionTimestamp: '2026-11-30T12:00:00Z', finalizers: [...others, finalizer] },
 });
 
-function atRest(options: PoolOptions = { nodes: 2 }): PoolDriver {
+function settledPool(options: PoolOptions = { nodes: 2 }): PoolDriver {
   const pool = drive(poolBeforeUpdate(options));
   pool.useClass('metal-v1');
   pool.settle();
@@ -55,7 +55,7 @@ describe('a deleted deployment', () => {
       (pool) => pool.world.change('machinesets', 'pool-z1-old', deleted()),
     ],
   ])('%s goes away whole, even if the controller is killed after every write', (_, prepare) => {
-    const pool = atRest();
+    const pool = settledPool();
     prepare(pool);
     pool.writeOnly(30);
     pool.patchDeployment(deleted());
@@ -68,7 +68,7 @@ describe('a deleted deployment', () => {
   });
 
   it('keeps its finalizer and its set until the last Machine is gone, and shows why that takes long', () => {
-    const pool = atRest();
+    const pool = settledPool();
     const status = {
       lastOperation: { type: 'Delete', state: 'Failed', description: 'not authorized' },
     };
@@ -86,7 +86,7 @@ describe('a deleted deployment', () => {
   });
 
   it('keeps them while a Machine cannot be read', () => {
-    const pool = atRest({ nodes: 1 });
+    const pool = settledPool({ nodes: 1 });
     pool.patchDeployment(deleted());
     const snapshot = pool.world.snapshot();
     const machines = snapshot.machines.map((machine) => ({
@@ -101,7 +101,7 @@ describe('a deleted deployment', () => {
   });
 
   it('keeps the finalizers of others', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.patchDeployment(deleted('example.com/backup'));
     expect(counts(pool)).toEqual([1, 0, 0]);
     expect(pool.world.snapshot().deployments[0]?.metadata?.finalizers).toEqual([
@@ -110,7 +110,7 @@ describe('a deleted deployment', () => {
   });
 
   it('keeps its machines under --cascade=orphan, also if the cache of sets is behind', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.patchDeployment(deleted('orphan'));
     expect(counts(pool)).toEqual([1, 1, 2]);
     const { machineSets } = pool.world.snapshot();
@@ -149,7 +149,7 @@ describe('a deleted deployment', () => {
 
 describe('a deleted set', () => {
   it('loses its machines and then its finalizer, and the deployment gets others', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.world.change('machinesets', 'pool-z1-old', deleted());
     expect(counts(pool)).toEqual([1, 1, 2]);
     expect(
@@ -168,7 +168,7 @@ describe('a deleted set', () => {
 });
 
 it('only our controller adds a finalizer, and only to deployments', () => {
-  const pool = atRest();
+  const pool = settledPool();
   const bodies = (more: Partial<PoolSnapshot>): readonly unknown[] =>
     planPool({ ...pool.world.snapshot(), ...more }, {}, pool.now()).flatMap(({ writes }) => writes);
   expect(bodies({})).toEqual([]);
@@ -179,7 +179,7 @@ it('only our controller adds a finalizer, and only to deployments', () => {
 
 describe('sets and machines without an owner', () => {
   function restored(labels: object = {}): PoolSnapshot {
-    const snapshot = atRest().world.snapshot();
+    const snapshot = settledPool().world.snapshot();
     const machineSets = snapshot.machineSets.map((set) => ({
       ...set,
       metadata: { ...set.metadata, ownerReferences: [] },
@@ -216,7 +216,7 @@ describe('what machine-controller-manager left behind', () => {
   const label = { labels: { freeze: 'True' } };
 
   it('a freeze ends, so that machines are created again', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.world.change('machinesets', 'pool-z1-old', {
       metadata: label,
       status: { machineSetCondition: [frozen] },
@@ -231,14 +231,14 @@ describe('what machine-controller-manager left behind', () => {
   });
 
   it('a label freeze that a person set stays', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.world.change('machinesets', 'pool-z1-old', { metadata: label });
     pool.patchDeployment({ spec: { replicas: 3 } });
     expect(counts(pool)).toEqual([1, 1, 2]);
   });
 
   it('the condition ReplicaFailure goes once the machines are there', () => {
-    const pool = atRest();
+    const pool = settledPool();
     const { conditions = [] } = pool.world.snapshot().deployments[0]?.status ?? {};
     pool.patchDeployment({
       status: { conditions: [...conditions, { type: 'ReplicaFailure', status: 'True' }] },
@@ -249,7 +249,7 @@ describe('what machine-controller-manager left behind', () => {
 });
 
 it("a new machine gets its template's annotations and finalizers, and its deployment's creation timeout", () => {
-  const pool = atRest({ nodes: 1 });
+  const pool = settledPool({ nodes: 1 });
   const timeout = { 'node.machine.sapcloud.io/effective-creation-timeout': '2h' };
   const metadata = {
     annotations: { 'node.machine.sapcloud.io/preserve': 'when-failed' },

@@ -8,7 +8,7 @@ const tomorrow = '2026-12-01T12:00:00Z';
 const yesterday = '2026-11-29T12:00:00Z';
 const asks = (value: string | null) => ({ metadata: { annotations: { [marks.preserve]: value } } });
 
-function atRest(options: PoolOptions = { nodes: 3 }): PoolDriver {
+function settledPool(options: PoolOptions = { nodes: 3 }): PoolDriver {
   const pool = drive(poolBeforeUpdate(options));
   pool.useClass('metal-v1');
   pool.settle();
@@ -28,7 +28,7 @@ function fail(pool: PoolDriver, number: number, preserveExpiryTime?: string): vo
   });
 }
 
-/** The numbers of the first machines that are left once the pool has come to rest. */
+/** The numbers of the first machines that are left once the pool has settled. */
 function left(pool: PoolDriver): readonly number[] {
   pool.settle();
   return pool.world
@@ -69,7 +69,7 @@ describe('a failed machine', () => {
     ['within that limit, whose node says false', { maximum: 1, node: 'false' }, false],
     ['within that limit, after its expiry', { maximum: 1, expiry: yesterday }, false],
   ])('%s', (_, { machine, node, nodeBefore, expiry, maximum }, isKept) => {
-    const pool = atRest();
+    const pool = settledPool();
     const annotations = {
       [marks.preserve]: machine ?? null,
       'node.machine.sapcloud.io/last-applied-node-preserve-value': nodeBefore ?? null,
@@ -83,7 +83,7 @@ describe('a failed machine', () => {
   });
 
   it('is kept by its own annotation if its node never joined', () => {
-    const pool = atRest();
+    const pool = settledPool();
     patchMachine(pool, 3, {
       metadata: { ...asks('when-failed').metadata, labels: { node: 'absent' } },
     });
@@ -92,7 +92,7 @@ describe('a failed machine', () => {
   });
 
   it('is deleted at its expiry, without any other change', () => {
-    const pool = atRest();
+    const pool = settledPool();
     fail(pool, 3, tomorrow);
     pool.settle();
     expect(requeueAfter(pool.world.snapshot(), pool.now())).toBeDefined();
@@ -101,7 +101,7 @@ describe('a failed machine', () => {
   });
 
   it('is deleted only after a live read of its node, whose annotation also triggers a reconcile', () => {
-    const pool = atRest();
+    const pool = settledPool();
     fail(pool, 3);
     expect(
       planPool(pool.world.snapshot(), {}, pool.now()).find(({ kind }) => kind === 'replace')
@@ -118,7 +118,7 @@ describe('a failed machine', () => {
 
 describe('autoPreserveFailedMachineMax', () => {
   it('keeps the newest failed machines, and is copied to the set for machine-controller-manager', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.patchDeployment({ spec: { autoPreserveFailedMachineMax: 1 } });
     patchMachine(pool, 1, { metadata: { creationTimestamp: '2026-06-01T00:00:00Z' } });
     patchMachine(pool, 2, { metadata: { creationTimestamp: '2026-01-01T00:00:00Z' } });
@@ -133,7 +133,7 @@ describe('autoPreserveFailedMachineMax', () => {
   });
 
   it('does not count machines that were preserved by hand', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.patchDeployment({ spec: { autoPreserveFailedMachineMax: 1 } });
     pool.patchNode('node-03', asks('when-failed'));
     for (const number of [2, 3]) fail(pool, number);
@@ -141,7 +141,7 @@ describe('autoPreserveFailedMachineMax', () => {
   });
 
   it('when lowered, stops preserving the machine that expires first; the provider then ends its preservation', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.patchDeployment({ spec: { autoPreserveFailedMachineMax: 2 } });
     for (const number of [1, 2]) fail(pool, number);
     pool.settle();
@@ -202,7 +202,7 @@ describe('hibernation takes every machine, and waking brings them back', () => {
       },
     ],
   ])('%s', (_, prepare) => {
-    const pool = atRest();
+    const pool = settledPool();
     prepare(pool);
     const scaledTo = (replicas: number): number => {
       pool.patchDeployment({ spec: { replicas } });
@@ -215,7 +215,7 @@ describe('hibernation takes every machine, and waking brings them back', () => {
 
 describe('a preserved machine', () => {
   it("does not fail Gardener's reconciliation, and explain says how to end its preservation", () => {
-    const pool = atRest();
+    const pool = settledPool();
     fail(pool, 3, tomorrow);
     pool.settle();
     const { status } = pool.world.snapshot().deployments[0]!;
@@ -240,7 +240,7 @@ describe('a preserved machine', () => {
   });
 
   it('that has failed counts as down, and is not rebooted by an update', () => {
-    const pool = atRest({ nodes: 3, maxUnavailable: 2 });
+    const pool = settledPool({ nodes: 3, maxUnavailable: 2 });
     fail(pool, 1, tomorrow);
     pool.useClass('metal-v2');
     pool.settle();
@@ -250,7 +250,7 @@ describe('a preserved machine', () => {
   it.each([0, 1])(
     'goes last in a scale-down with maxSurge %i, and one preserved by hand very last',
     (maxSurge) => {
-      const pool = atRest({ nodes: 3, maxSurge, maxUnavailable: 1 - maxSurge });
+      const pool = settledPool({ nodes: 3, maxSurge, maxUnavailable: 1 - maxSurge });
       pool.patchDeployment({ spec: { autoPreserveFailedMachineMax: 1 } });
       patchMachine(pool, 2, asks('auto-preserved'));
       fail(pool, 1, tomorrow);
@@ -273,7 +273,7 @@ describe('a preserved machine', () => {
         }),
     ],
   ])('that is %s stays in a scale-down, although no machine may be unavailable', (_, damage) => {
-    const pool = atRest({ nodes: 3, maxSurge: 1, maxUnavailable: 0 });
+    const pool = settledPool({ nodes: 3, maxSurge: 1, maxUnavailable: 0 });
     pool.patchNode('node-01', asks('now'));
     damage(pool);
     pool.patchDeployment({ spec: { replicas: 2 } });
@@ -281,7 +281,7 @@ describe('a preserved machine', () => {
   });
 
   it('of an old set outlasts updated machines, and one that is being updated', () => {
-    const pool = atRest({ nodes: 3, maxUnavailable: 3 });
+    const pool = settledPool({ nodes: 3, maxUnavailable: 3 });
     fail(pool, 1, tomorrow);
     pool.useClass('metal-v2');
     pool.settle();
@@ -293,7 +293,7 @@ describe('a preserved machine', () => {
   });
 
   it('of an old set goes at the end of a rollout with surge', () => {
-    const pool = atRest({ nodes: 1, maxSurge: 1, maxUnavailable: 0 });
+    const pool = settledPool({ nodes: 1, maxSurge: 1, maxUnavailable: 0 });
     fail(pool, 1, tomorrow);
     pool.useClass('metal-v2');
     pool.settle();
@@ -302,7 +302,7 @@ describe('a preserved machine', () => {
   });
 
   it('goes last from the moment its node is annotated', () => {
-    const pool = atRest();
+    const pool = settledPool();
     pool.patchNode('node-01', asks('now'));
     pool.patchDeployment({ spec: { replicas: 1 } });
     expect(left(pool)).toEqual([1]);

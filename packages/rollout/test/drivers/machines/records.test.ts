@@ -94,7 +94,7 @@ describe('a record that an earlier holder left behind', () => {
   });
 
   it.each(['{', '[]', '{"selected":{}}'])(
-    'that reads %s is left as it is, and needs a person even in a pool that is at rest',
+    'that reads %s is left as it is, and needs manual action even in a settled pool',
     (text) => {
       const pool = drive(leftOn('pool-z1', {}));
       pool.useClass('metal-v1');

@@ -18,7 +18,7 @@ const moving = (): PoolSnapshot => {
 };
 
 describe('when a pool is looked at again although nothing changes', () => {
-  it('never, once every node rests', () => {
+  it('never, once every node is updated', () => {
     expect(requeueAfter(updated(), now)).toBeUndefined();
   });
 

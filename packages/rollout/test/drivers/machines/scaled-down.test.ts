@@ -6,7 +6,7 @@ import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
 const annotation = 'node.machine.sapcloud.io/trigger-deletion-by-mcm';
 
-/** A pool that comes to rest on its old template, or a rollout whose first node is updated. */
+/** A pool that settles on its old template, or a rollout whose first node is updated. */
 const start = (
   state: 'at rest' | 'in a rollout',
   options: Partial<PoolOptions> = {},

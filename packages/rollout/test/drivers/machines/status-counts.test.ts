@@ -10,7 +10,7 @@ const deleted = {
 };
 
 /** A pool whose machines all have the desired template. */
-function poolAtRest(options: PoolOptions, policy?: PoolPolicy): PoolDriver {
+function settledPool(options: PoolOptions, policy?: PoolPolicy): PoolDriver {
   const pool = drive(poolBeforeUpdate(options), policy);
   pool.useClass('metal-v1');
   pool.settle();
@@ -51,7 +51,7 @@ const setPhase = ({ world }: PoolDriver, machine: string, phase: string): void =
   world.change('machines', machine, { status: { currentStatus: { phase } } });
 
 it('a pool that wakes up does not reuse the names of its deleted machines', () => {
-  const pool = poolAtRest({ nodes: 1 });
+  const pool = settledPool({ nodes: 1 });
   const namesAt = (replicas: number, step: number) => {
     pool.patchDeployment({ metadata: { generation: 3 + step }, spec: { replicas } });
     pool.settle();
@@ -85,7 +85,7 @@ describe('a machine counts until it is gone', () => {
       { updatedReplicas: 3, availableReplicas: 0 },
     ],
   ])('in %s', (_, resource, name, patch, expected) => {
-    const pool = poolAtRest({ nodes: 3 });
+    const pool = settledPool({ nodes: 3 });
     pool.world.change(resource, name, patch);
     settleWithSlowProvider(pool);
     expect(statusOf(pool)).toMatchObject({ replicas: 3, unavailableReplicas: 0, ...expected });
@@ -104,7 +104,7 @@ describe('a machine counts until it is gone', () => {
     ['machines', 'machine-01'],
     ['machinesets', undefined],
   ])('also if one of the %s cannot be read', (resource, name) => {
-    const pool = poolAtRest({ nodes: 1 });
+    const pool = settledPool({ nodes: 1 });
     pool.world.change(
       resource,
       name ?? pool.world.snapshot().machineSets[0]?.metadata?.name ?? '',
@@ -116,7 +116,7 @@ describe('a machine counts until it is gone', () => {
   });
 
   it('beside its replacement', () => {
-    const pool = poolAtRest({ nodes: 3 });
+    const pool = settledPool({ nodes: 3 });
     setPhase(pool, 'machine-01', 'Failed');
     settleWithSlowProvider(pool);
     expect(statusOf(pool)).toMatchObject({
@@ -131,7 +131,7 @@ describe('a machine counts until it is gone', () => {
     ['deployment', 'machinedeployments', 'pool-z1'],
     ['set', 'machinesets', 'pool-z1-old'],
   ])('and is listed as failed if it cannot be deleted with its %s', (_, resource, name) => {
-    const pool = poolAtRest({ nodes: 2 });
+    const pool = settledPool({ nodes: 2 });
     pool.patchDeployment({ spec: { replicas: 0 } });
     pool.world.change(resource, name, { metadata: deleted });
     pool.world.change('machines', 'machine-02', {
@@ -150,7 +150,7 @@ describe('a machine is unavailable', () => {
     ['a scale-up', 3, 4],
     ['waking up', 0, 1],
   ])('before it is created, in the first status of %s', (_, from, to) => {
-    const pool = poolAtRest({ nodes: from });
+    const pool = settledPool({ nodes: from });
     pool.patchDeployment({ metadata: { generation: 3 }, spec: { replicas: to } });
     pool.writeOnly(Infinity);
     expect(statusOf(pool)).toMatchObject({
@@ -163,7 +163,7 @@ describe('a machine is unavailable', () => {
   it.each(['Pending', 'CrashLoopBackOff', 'Unknown'])(
     'in the phase %s, although its node is ready',
     (phase) => {
-      const pool = poolAtRest({ nodes: 3 });
+      const pool = settledPool({ nodes: 3 });
       setPhase(pool, 'machine-01', phase);
       pool.settle();
       expect(statusOf(pool)).toMatchObject({
@@ -182,7 +182,7 @@ describe('the condition Available follows the limit that applies to the deployme
     ["the pool's", { maxUnavailable: 3 }, 3, 'True'],
     ["the pool's", { maxUnavailable: 3 }, 4, 'False'],
   ])('%s, with the policy %j and %i machines down: %s', (_, policy, down, expected) => {
-    const pool = poolAtRest({ nodes: 8, zones: 2, maxUnavailable: 0 }, policy);
+    const pool = settledPool({ nodes: 8, zones: 2, maxUnavailable: 0 }, policy);
     pool.patchDeployment({ spec: { strategy: { inPlaceUpdate: { maxUnavailable: 2 } } } });
     for (const machine of ['machine-01', 'machine-03', 'machine-05', 'machine-07'].slice(0, down)) {
       setPhase(pool, machine, 'Pending');
@@ -203,7 +203,7 @@ describe('the condition Progressing', () => {
       { status: { currentStatus: { phase: 'Unknown' } } },
     ],
   ])('does not show %s as a rollout', (_, resource, name, patch) => {
-    const pool = poolAtRest({ nodes: 3 });
+    const pool = settledPool({ nodes: 3 });
     pool.world.change(resource, name, patch);
     settleWithSlowProvider(pool);
     expect(conditionOf(pool, 'Progressing')?.reason).toBe('NewMachineSetAvailable');

@@ -106,7 +106,7 @@ function playKilled(kill: number) {
       key === 'resourceVersion' ? undefined : value,
     );
   let writes = 0;
-  let isAtRest = false;
+  let isSettled = false;
   let isKilled = false;
   const carryOut = (write: Write): boolean => {
     if (!isKilled && writes === kill) {
@@ -121,7 +121,7 @@ function playKilled(kill: number) {
     if (stored() === before) inVain.push(JSON.stringify(write));
     return true;
   };
-  while (!isAtRest) {
+  while (!isSettled) {
     const decisions = planPool(pool.world.snapshot(), {}, pool.now());
     const wasKilled = isKilled;
     for (const decision of decisions) {
@@ -136,7 +136,7 @@ function playKilled(kill: number) {
     }
     const told = decisions.length === 0 ? ready(pool) : [];
     for (const node of told) pool.report(node, 'successful');
-    isAtRest = decisions.length === 0 && told.length === 0;
+    isSettled = decisions.length === 0 && told.length === 0;
   }
   const sizes = pool.world.snapshot().machineSets.map(({ spec }) => spec.replicas);
   return { isKilled, inVain, classes: pool.classes(), sizes, claims: claims.size };

@@ -53,17 +53,17 @@ class Requests extends Cluster {
 }
 
 const policy = { canary: 1, soak: '1h', maxUnavailable: 3 };
-const resting = (spec: Partial<InPlacePoolSpec> = { policy }) =>
+const settledCluster = (spec: Partial<InPlacePoolSpec> = { policy }) =>
   new Requests('abcd', spec).report('abcd', 'up-to-date').settle();
 
 function afterRound(): Requests {
-  const cluster = resting().report('abcd', 'outdated').settle().update('a').settle(60);
+  const cluster = settledCluster().report('abcd', 'outdated').settle().update('a').settle(60);
   expect([cluster.finish(), cluster.conditions()]).toEqual([['bcd'], complete]);
   return cluster;
 }
 
 describe.each([
-  ['before any round', resting],
+  ['before any round', settledCluster],
   ['after a round', afterRound],
   ['after another request', () => afterRound().request('b').settle().update('b')],
 ])('%s', (_, begin) => {
@@ -120,7 +120,9 @@ describe.each([
 });
 
 it('it is too late to withdraw after the drain', () => {
-  expect(resting().request('b').settle().patch('b', annotation(null)).finish()).toEqual(['b']);
+  expect(settledCluster().request('b').settle().patch('b', annotation(null)).finish()).toEqual([
+    'b',
+  ]);
 });
 
 it.each<[Partial<InPlacePoolSpec>, string]>([
@@ -129,7 +131,7 @@ it.each<[Partial<InPlacePoolSpec>, string]>([
   [{ policy: { window: '18:00-23:00' } }, 'WINDOW_CLOSED'],
   [{ after: ['other'] }, 'OTHER_POOL_FIRST'],
 ])('with %j a request waits for %s', (spec, code) => {
-  const cluster = resting(spec).request('b').settle(1);
+  const cluster = settledCluster(spec).request('b').settle(1);
   expect([cluster.away(), cluster.waitsFor('b'), cluster.warning()]).toEqual([
     '',
     code,
@@ -138,7 +140,7 @@ it.each<[Partial<InPlacePoolSpec>, string]>([
 });
 
 it('a manual pool runs a request once the node is selected', () => {
-  const cluster = resting({ orchestrationType: 'Manual' })
+  const cluster = settledCluster({ orchestrationType: 'Manual' })
     .request('b')
     .settle()
     .patch('b', label(marks.selected, 'true'));
@@ -200,20 +202,20 @@ it('no request takes a kubelet back to the version of the pool', () => {
 });
 
 it('the forecast has no soak for requests', () => {
-  const cluster = resting({ policy: { soak: '10h' } }).request('ab');
+  const cluster = settledCluster({ policy: { soak: '10h' } }).request('ab');
   const { endsAt = '' } = forecastPool(cluster.snapshot(), { now: cluster.now() }).rollout;
   expect(Date.parse(endsAt) - Date.parse(cluster.now())).toBeLessThan(2 * 3_600_000);
 });
 
 describe('during a round', () => {
   const soaking = () =>
-    resting({ policy: { ...policy, maxUnavailable: 1 } })
+    settledCluster({ policy: { ...policy, maxUnavailable: 1 } })
       .report('abc', 'outdated')
       .settle()
       .update('a');
 
   it('a request that goes first is not the canary', () => {
-    const cluster = resting({ policy: { soak: '1h' } })
+    const cluster = settledCluster({ policy: { soak: '1h' } })
       .request('a')
       .report('bcd', 'outdated');
     expect([cluster.finish(), cluster.canaries()]).toEqual([['a', 'b'], 'b']);
@@ -240,12 +242,17 @@ describe('during a round', () => {
   });
 
   it('a request that outlasts the round does not pass its soak on to the next version', () => {
-    const cluster = resting().report('a', 'outdated').settle().update('a').request('b').settle(60);
+    const cluster = settledCluster()
+      .report('a', 'outdated')
+      .settle()
+      .update('a')
+      .request('b')
+      .settle(60);
     expect([cluster.away(), cluster.report('cd', 'outdated').settle().away()]).toEqual(['b', 'bc']);
   });
 
   it('a degraded node still stops the pool', () => {
-    const cluster = resting({})
+    const cluster = settledCluster({})
       .patch('a', gpus(8))
       .report('ab', 'outdated')
       .settle()
@@ -257,7 +264,7 @@ describe('during a round', () => {
   });
 
   it('a failed node is not retried', () => {
-    const cluster = resting()
+    const cluster = settledCluster()
       .report('ab', 'outdated')
       .settle()
       .event('a', 'attempt-started')
@@ -273,7 +280,7 @@ describe('during a round', () => {
 it.each(['up-to-date', 'outdated'] as const)(
   'pods on a requested node that is %s prove nothing for the canary',
   (state) => {
-    const cluster = resting({ policy: { ...policy, soak: '10h' } });
+    const cluster = settledCluster({ policy: { ...policy, soak: '10h' } });
     cluster
       .request('b')
       .settle()
@@ -383,7 +390,7 @@ describe('after a workload has failed', () => {
 });
 
 it('a node that disappears during a requested update is lost, and no canary', () => {
-  const cluster = resting().request('b').settle();
+  const cluster = settledCluster().request('b').settle();
   const snapshot = cluster.snapshot.bind(cluster);
   cluster.snapshot = () => ({ ...snapshot(), nodes: ['a', 'c', 'd'].map(cluster.node) });
   cluster.settle(1);

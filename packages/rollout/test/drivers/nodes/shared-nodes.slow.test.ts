@@ -301,7 +301,7 @@ describe('a node in several pools', () => {
     ]);
   });
 
-  it('comes to rest when it is retried outside the pool under which it failed', () => {
+  it('settles when it is retried outside the pool under which it failed', () => {
     const cluster = new Shared('ab', { boot: { paused: true }, os: { nodes: 'b' } });
     for (const name of 'ab') cluster.needs.delete(`boot/${name}`);
     cluster

@@ -55,7 +55,7 @@ class WithApplications extends Shared {
   }
 }
 
-function resting(os: Spec = {}, boot: Spec = {}): WithApplications {
+function settledCluster(os: Spec = {}, boot: Spec = {}): WithApplications {
   const cluster = new WithApplications('abcd', {
     os: { ...os, paused: true },
     boot: { ...boot, paused: true },
@@ -69,7 +69,8 @@ const withCanary = (maxUnavailable: number): Spec => ({
 });
 
 describe('while an application stops one pool', () => {
-  const stopped = (): WithApplications => resting().updateWith('os', 'a', 'web').crash('web');
+  const stopped = (): WithApplications =>
+    settledCluster().updateWith('os', 'a', 'web').crash('web');
 
   it('another pool starts none of its healthy nodes, even once the unhealthy one is set aside', () => {
     const cluster = stopped()
@@ -97,7 +98,7 @@ describe('while an application stops one pool', () => {
   });
 
   it('its fix does not wait for a healthy node that the other pool has updated, and wants again', () => {
-    const cluster = resting().apply({ policy: { canary: 1, soak: '1m' } }, 'boot');
+    const cluster = settledCluster().apply({ policy: { canary: 1, soak: '1m' } }, 'boot');
     cluster
       .need('boot/b', 'boot/c', 'boot/d')
       .settle()
@@ -114,7 +115,7 @@ describe('while an application stops one pool', () => {
   });
 
   it("an unhealthy canary takes the other pool's update too", () => {
-    const cluster = resting(withCanary(1))
+    const cluster = settledCluster(withCanary(1))
       .need('os/a', 'os/b')
       .updateWith('os', 'a', 'web')
       .crash('web');
@@ -122,13 +123,13 @@ describe('while an application stops one pool', () => {
   });
 
   it("the other pool's updates of the unhealthy nodes stay within the limit of the stopped pool", () => {
-    const cluster = resting({}, { policy: { maxUnavailable: 3 } });
+    const cluster = settledCluster({}, { policy: { maxUnavailable: 3 } });
     cluster.updateWith('os', 'a', 'web').updateWith('os', 'b', 'api').crash('web', 'api');
     expect(cluster.need('boot/a', 'boot/b').settle().away()).toBe('a');
   });
 
   it('the other pool gives back a node whose trial it can no longer judge, so that the fix has a slot', () => {
-    const cluster = resting(withCanary(1), withCanary(1));
+    const cluster = settledCluster(withCanary(1), withCanary(1));
     cluster.places = { web: 'b' };
     cluster.need('os/a', 'os/c').settle().run('a').settle().need('boot/b').settle();
     const pod = app('web', 'a', pulling);
@@ -149,7 +150,10 @@ describe('while an application stops one pool', () => {
 
 describe('two stopped pools', () => {
   const bothStopped = (): WithApplications =>
-    resting().updateWith('os', 'a', 'web').updateWith('boot', 'b', 'api').crash('web', 'api');
+    settledCluster()
+      .updateWith('os', 'a', 'web')
+      .updateWith('boot', 'b', 'api')
+      .crash('web', 'api');
 
   it('start no healthy node', () => {
     const cluster = bothStopped().need('os/c', 'boot/d');
@@ -176,7 +180,7 @@ describe('two pools whose canaries have lost their GPUs', () => {
 
   /** The loss shows only after both canaries are back, so a limit of 1 has not prevented it. */
   function bothDegraded(limit: number): WithApplications {
-    const cluster = resting(withCanary(limit), withCanary(limit));
+    const cluster = settledCluster(withCanary(limit), withCanary(limit));
     for (const node of 'abcd') cluster.patch(node, gpus(8));
     cluster.need('os/a', 'os/c').settle().run('a').settle();
     cluster.need('boot/b', 'boot/d').settle().run('b').settle();

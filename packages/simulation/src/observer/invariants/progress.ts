@@ -42,7 +42,7 @@ const annotations = [
 ];
 
 /**
- * What is unfinished in a world that came to rest.
+ * What is unfinished once the cluster has stopped changing.
  * @param tainted the nodes that our programs gave the `PreferNoSchedule` taint
  */
 export const unfinished = (

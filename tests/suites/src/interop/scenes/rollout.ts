@@ -26,8 +26,8 @@ const called: Readonly<Record<Leader, string>> = {
 };
 
 /**
- * From the change of the Shoot to rest: the automatic pool first, then a person selects the nodes
- * of the manual one.
+ * From the change of the Shoot to the end of the rollout: the automatic pool first, then a user
+ * selects the nodes of the manual one.
  */
 export async function* rollout(
   stage: Stage,

@@ -58,7 +58,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     if (scaledDown.length > 0) {
       return given(deployment, 'delete-surplus', scaledDown, 'chosen by the cluster autoscaler');
     }
-    const wanted = isAtRest(deployment) ? deployment.replicas : wantedMachines(deployment);
+    const wanted = isPausedInOneSet(deployment) ? deployment.replicas : wantedMachines(deployment);
     // However large the surge, one template never has more machines than `replicas`.
     const missing = Math.min(
       wanted - numberLiving(deployment),
@@ -108,12 +108,12 @@ const nodesOf = (members: readonly Member[]): readonly string[] =>
  * Whether a deployment is paused with all its machines in one set, even an old one. It still scales
  * then: a pause only stops rollouts.
  */
-const isAtRest = ({ object: deployment, members }: DeploymentView): boolean =>
+const isPausedInOneSet = ({ object: deployment, members }: DeploymentView): boolean =>
   deployment.spec.paused === true && members.every(({ set }) => set === members[0]?.set);
 
 /** The set in which missing machines are created. Undefined while a rollout is paused. */
 function growingSet(deployment: DeploymentView): MachineSet | undefined {
-  if (isAtRest(deployment)) {
+  if (isPausedInOneSet(deployment)) {
     return deployment.members[0]?.set ?? deployment.newSet ?? deployment.sets.findLast(mayGrow);
   }
   return deployment.object.spec.paused === true ? undefined : deployment.newSet;

@@ -73,8 +73,8 @@ export function rest(stage: Stage, leader: Leader, play: Play, log: string[]): v
 }
 
 /**
- * What is wrong with a pool at rest, whose nodes were drained and updated so often; default once
- * each.
+ * What is wrong with a pool that has settled. `times` lists how often a node may have been drained
+ * and updated. Default: once.
  */
 export function complaints(
   stage: Stage,
