@@ -52,7 +52,7 @@ export const plainScene = (cluster: TestCluster, client: KubeClient, log: Logger
   },
 
   async begin(signal) {
-    const patience = { seconds: 120, pauseMilliseconds: 100, signal };
+    const waitOptions = { seconds: 120, pauseMilliseconds: 100, signal };
     const metadata = { name: 'web', namespace: 'default' };
     const selector = { matchLabels: labels };
     const template = {
@@ -62,7 +62,7 @@ export const plainScene = (cluster: TestCluster, client: KubeClient, log: Logger
     await until(
       'the nodes',
       async () => (await client.list(resources.nodes)).items.length === names.length,
-      patience,
+      waitOptions,
     );
     await client.create<Workload>(resources.deployments, {
       metadata,
@@ -76,14 +76,14 @@ export const plainScene = (cluster: TestCluster, client: KubeClient, log: Logger
       'the pods',
       async () =>
         (await client.list<Pod>(resources.pods)).items.filter(isReady).length === replicas,
-      patience,
+      waitOptions,
     );
     await client.create(resources.inPlacePools, pool);
     const stored = () => client.get<InPlacePool>(resources.inPlacePools, { name: 'reboot' });
     await until(
       'the pool',
       async () => findCondition(await stored(), 'Complete')?.status === 'True',
-      patience,
+      waitOptions,
     );
   },
 });

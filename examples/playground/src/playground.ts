@@ -164,7 +164,7 @@ async function beginUpdate(
   manifests: Manifests,
   signal: AbortSignal,
 ): Promise<void> {
-  const patience = { seconds: 120, pauseMilliseconds: 100, signal };
+  const waitOptions = { seconds: 120, pauseMilliseconds: 100, signal };
   const shoots = () => store.list(resources.shoots) as unknown as readonly Shoot[];
   const nodes = () => store.list(resources.nodes) as readonly Node[];
   const pods = () => store.list(resources.pods) as readonly Pod[];
@@ -176,16 +176,16 @@ async function beginUpdate(
   await until(
     'the nodes',
     () => shoots()[0]?.status?.lastOperation?.state === 'Succeeded',
-    patience,
+    waitOptions,
   );
   await createWorkloads(manifests, client);
-  await until('the pods', podsRun, patience);
+  await until('the pods', podsRun, waitOptions);
   const { metadata: { name = '', namespace = '' } = {}, spec } = withVersions(
     manifests.shoot,
     wanted,
   );
   await client.patch(resources.shoots, { name, namespace }, { type: 'merge', body: { spec } });
-  await until('the automatic pool', () => nodes().every(isSettled) && podsRun(), patience);
+  await until('the automatic pool', () => nodes().every(isSettled) && podsRun(), waitOptions);
 }
 
 function isSettled({ metadata, status }: Node): boolean {

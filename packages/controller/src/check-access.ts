@@ -23,7 +23,7 @@ export interface AccessCheck {
 }
 
 /** How long to wait for a server that is restarting. */
-const patienceMilliseconds = 120_000;
+const serverRestartMilliseconds = 120_000;
 
 /**
  * Checks the controller's permissions in both clusters. An unreachable server is not an error here.
@@ -41,7 +41,7 @@ export async function checkAccess({
   clock,
 }: AccessCheck): Promise<void> {
   const onFailure = (err: unknown): void => log.warn({ err }, 'Waiting for the API server');
-  const question = { signal, clock, patienceMilliseconds, onFailure };
+  const question = { signal, clock, patienceMilliseconds: serverRestartMilliseconds, onFailure };
   const results = await Promise.allSettled([
     requireAccess(control, inPlacePools ? ownNamespaceAccess : controlAccess, {
       ...question,

@@ -93,7 +93,7 @@ describe('exploration', () => {
       evictions: 'are always refused',
       deadlines: true,
     } as const;
-    const patient: Subject = {
+    const withoutForce: Subject = {
       ...stateMachine,
       planPool: (snapshot, policy, now) =>
         stateMachine
@@ -103,7 +103,7 @@ describe('exploration', () => {
           ),
     };
     expect(explore(stateMachine, refused)).toMatchObject({ end: 'exhausted', findings: [] });
-    expect(explore(patient, refused).findings[0]?.problem).toMatch(/^9 progress/);
+    expect(explore(withoutForce, refused).findings[0]?.problem).toMatch(/^9 progress/);
   });
 
   it('finds a pool that waits for a lost node and cannot set it aside', () => {

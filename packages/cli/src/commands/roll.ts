@@ -65,7 +65,7 @@ export const execute = (call: Call): Promise<number> =>
     const restart = {
       // A person should see a wrong address or login at once. A Deployment may start while the API
       // server is down.
-      isPatient: () => dryRun === 'none' && (isReached || call.flags.follow === true),
+      mayWait: () => dryRun === 'none' && (isReached || call.flags.follow === true),
       onFailure: warnOnce(call),
     };
     const work = async (cluster: Cluster): Promise<number> => {

@@ -69,7 +69,7 @@ const retryMilliseconds = 1000;
 
 interface Restart {
   /** Whether to wait for the server at all. */
-  readonly isPatient: () => boolean;
+  readonly mayWait: () => boolean;
   readonly onFailure: (error: unknown) => void;
 }
 
@@ -82,7 +82,7 @@ export async function outlastRestart<T>(
   cluster: Cluster,
   pool: string,
   policy: PoolPolicy,
-  { isPatient, onFailure }: Restart,
+  { mayWait, onFailure }: Restart,
 ): Promise<T> {
   const end = systemClock.monotonic() + startMilliseconds;
   for (;;) {
@@ -92,7 +92,7 @@ export async function outlastRestart<T>(
       const isMissing = error instanceof MissingAccessError;
       const mayPass = isMissing || (isKubeError(error) && retryFor(error).kind !== 'never');
       const left = end - systemClock.monotonic();
-      if (!mayPass || !isPatient() || left <= 0 || cluster.options.signal?.aborted === true) {
+      if (!mayPass || !mayWait() || left <= 0 || cluster.options.signal?.aborted === true) {
         throw error;
       }
       if (isMissing || (isKubeError(error) && error.code === 403)) {

@@ -114,10 +114,11 @@ export function createRivalTargets(
   }
 
   /**
-   * One that has answered, and has not said that it stopped, may only be cut off. Its nodes must
-   * not be updated twice for that.
+   * How long the replica in charge may be silent before it counts as gone. One that has answered,
+   * and has not said that it stopped, may only be cut off. Its nodes must not be updated twice for
+   * that.
    */
-  function patienceWith({ stored, answered, stopped }: Found, own: string): number {
+  function chooseSilenceTimeout({ stored, answered, stopped }: Found, own: string): number {
     if (stated !== own && stored === stopped) return afterStopMilliseconds;
     return Math.max(answerMilliseconds, answered === undefined ? 0 : timeoutMilliseconds);
   }
@@ -202,7 +203,7 @@ export function createRivalTargets(
       // A replica in charge would create a missing Lease again, so that is a question too.
       const isAwaited = question !== undefined || stored === undefined;
       const silence = isAwaited ? standby.silenceOf(resourceVersion) : 0;
-      const isGone = silence >= patienceWith(found, own);
+      const isGone = silence >= chooseSilenceTimeout(found, own);
       const takesOver = isGone && stated !== own;
       if (takesOver && !isInCharge && standby.hasWarned) {
         onWarning(

@@ -5,7 +5,7 @@ import { sleep } from '../clock/sleep.js';
 import type { InformerHealth } from './health.js';
 
 /** The program becomes unready if its credentials are refused for longer than this. */
-const patienceMilliseconds = 60_000;
+const refusalTimeoutMilliseconds = 60_000;
 
 /**
  * Creates a readiness check for informers. It returns the first problem, or undefined if all have
@@ -28,7 +28,7 @@ const describeInformerProblem = (
   if (!isRunning) return `the informer for ${name} is not running`;
   const failure = isKubeError(lastFailure) ? ` (${lastFailure.reason})` : '';
   if (!hasSynced) return `the informer for ${name} has not synced yet${failure}`;
-  return refusedMilliseconds > patienceMilliseconds
+  return refusedMilliseconds > refusalTimeoutMilliseconds
     ? `access to ${name} has been denied for ${Math.round(refusedMilliseconds / 1000)} s${failure}`
     : undefined;
 };

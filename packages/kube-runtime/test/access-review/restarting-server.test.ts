@@ -37,14 +37,14 @@ describe('an access review while the API server restarts', () => {
     [[403, false], 'ACCESS_MISSING'],
     [[403], 403],
     [[400, true], 400],
-  ])('with patience, the answers %j end in %s', async (answers, outcome) =>
+  ])('with time to retry, the answers %j end in %s', async (answers, outcome) =>
     expect(await outcomeOf(answers, 60_000)).toBe(outcome),
   );
 
   it.each<[readonly (boolean | number)[], unknown]>([
     [[500, true], 500],
     [[false, true], 'ACCESS_MISSING'],
-  ])('without patience, the answers %j end in %s', async (answers, outcome) =>
+  ])('without time to retry, the answers %j end in %s', async (answers, outcome) =>
     expect(await outcomeOf(answers, 0)).toBe(outcome),
   );
 });

@@ -18,5 +18,5 @@ export const withdrawnCause = 'the node was deselected, uncordoned or registered
  * How long to try to read the Node, in milliseconds. Then the update goes on: its next step may be
  * what brings the API server back.
  */
-export const readPatience = ({ poll, reboot }: Pick<Timeouts, 'poll' | 'reboot'>): number =>
+export const nodeReadTimeout = ({ poll, reboot }: Pick<Timeouts, 'poll' | 'reboot'>): number =>
   Math.min(30 * poll, reboot / 2);

@@ -1,7 +1,7 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { orderView, readiness } from '@gardener-inplace/node-state/agent';
-import { isWithdrawn, readPatience, withdrawnCause } from '../decide/withdrawn.js';
+import { isWithdrawn, nodeReadTimeout, withdrawnCause } from '../decide/withdrawn.js';
 import { precondition, withNotes } from '../notes.js';
 import type { CommandResult } from '../ports.js';
 import type { FailureCodeOf } from '../problems/failure-codes.js';
@@ -125,7 +125,7 @@ function unlessDrained(
 ): PoolAction | undefined {
   const { node, unreadSince, since, timeouts } = facts;
   if (unreadSince !== undefined) {
-    return since - unreadSince < readPatience(timeouts) ? wait(timeouts.poll) : undefined;
+    return since - unreadSince < nodeReadTimeout(timeouts) ? wait(timeouts.poll) : undefined;
   }
   return isWithdrawn(node, run.order) ? fail(facts, run, failure) : undefined;
 }
@@ -225,9 +225,9 @@ function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   const isDue = report.state === 'outdated' || (report.state === 'up-to-date' && isDueAnyway);
   if (isDue && run.step === 'ask') return goTo(facts, run, 'prepare');
   if (report.state === 'up-to-date') return goTo(facts, { ...run, report }, 'report');
-  const patience =
+  const settleTimeout =
     (bootID === run.order.attempt.bootID ? polls.settle : polls.settleAfterBoot) * timeouts.poll;
-  if (answer.since - run.since < patience) {
+  if (answer.since - run.since < settleTimeout) {
     const pause = answer.since + polls.askAgain * timeouts.poll - since;
     return pause > 0 ? wait(pause) : { do: 'ask', work: run.work };
   }

@@ -6,7 +6,7 @@ import {
   describeOutput,
 } from '../decide/command-output.js';
 import { decideOsUpdate, type OsUpdateFacts } from '../decide/os-update.js';
-import { isWithdrawn, readPatience, withdrawnCause } from '../decide/withdrawn.js';
+import { isWithdrawn, nodeReadTimeout, withdrawnCause } from '../decide/withdrawn.js';
 import type { Failure, OsUpdateRecord } from '../journal/journal.js';
 import { monotonic } from '../monotonic.js';
 import { osVersionOf } from '../plan/os-version.js';
@@ -148,7 +148,7 @@ async function hasLostOrder({
 }: StepContext): Promise<boolean> {
   const { order } = run();
   if (order === undefined) return false;
-  const end = monotonic(ports.clock) + readPatience(timeouts);
+  const end = monotonic(ports.clock) + nodeReadTimeout(timeouts);
   for (;;) {
     try {
       return isWithdrawn(await ports.api.getNode(), order);

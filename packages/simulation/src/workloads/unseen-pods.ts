@@ -25,7 +25,7 @@ interface Unseen {
   readonly since: number;
 }
 
-const patienceMilliseconds = 500;
+const cacheTimeoutMilliseconds = 500;
 
 export function createUnseenPods(
   client: KubeClient,
@@ -47,7 +47,7 @@ export function createUnseenPods(
     hasAny: async (owner, signal) => {
       let isWaiting = false;
       for (const [uid, entry] of [...unseen].filter(([, { owner: of }]) => of === owner)) {
-        const isLate = Date.now() - entry.since > patienceMilliseconds;
+        const isLate = Date.now() - entry.since > cacheTimeoutMilliseconds;
         if (isShown(entry) || (isLate && (await isGone(entry, signal)))) unseen.delete(uid);
         else isWaiting = true;
       }

@@ -32,9 +32,9 @@ export class TimedOut extends Error {
 export async function until(
   what: string,
   holds: () => boolean | Promise<boolean>,
-  patience: Patience = {},
+  options: Patience = {},
 ): Promise<void> {
-  const { seconds = 300, pauseMilliseconds = 50, mayThrow = false, wakeUp, signal } = patience;
+  const { seconds = 300, pauseMilliseconds = 50, mayThrow = false, wakeUp, signal } = options;
   const end = performance.now() + seconds * 1_000;
   for (;;) {
     let failure: ErrorOptions = {};

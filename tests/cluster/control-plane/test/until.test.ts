@@ -32,7 +32,7 @@ it.each<[string, readonly (boolean | Error)[], Patience, object]>([
     { signal: AbortSignal.abort(down) },
     { asked: 1, message: 'The operation was aborted', cause: down },
   ],
-])('until %s', async (_, answers, patience, expected) => {
+])('until %s', async (_, answers, options, expected) => {
   // Each answer takes a second on this clock.
   let asked = 0;
   jest.useFakeTimers({ doNotFake: ['nextTick', 'queueMicrotask', 'setImmediate'] });
@@ -46,7 +46,7 @@ it.each<[string, readonly (boolean | Error)[], Patience, object]>([
   const failure = await until('the node', holds, {
     seconds: 2,
     pauseMilliseconds: 0,
-    ...patience,
+    ...options,
   }).catch((error: Error) => error);
   expect({ asked, message: failure?.message, cause: failure?.cause }).toEqual(expected);
 });

@@ -111,13 +111,13 @@ const deploymentOf = (
     },
     template: {
       metadata: { labels: { name } },
-      spec: { class: { kind: 'MachineClass', name: 'v2' }, ...patience(evictions) },
+      spec: { class: { kind: 'MachineClass', name: 'v2' }, ...evictionRetries(evictions) },
     },
   },
 });
 
 /** Twice is enough, unless only the deadline is to end the asking. */
-const patience = (evictions: Configuration['evictions']): object =>
+const evictionRetries = (evictions: Configuration['evictions']): object =>
   evictions === 'are always refused' ? {} : { maxEvictRetries: 2 };
 
 function oldSet(subject: Subject, deployment: MachineDeployment): Stored {

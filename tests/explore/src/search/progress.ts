@@ -40,7 +40,7 @@ export function restless({ from, to, rests }: Paths, count: number): number | un
  * Turns after which a pool counts as restless: a hundred times what the longest rollout of the
  * configurations takes.
  */
-const patience = 5000;
+const maximumTurns = 5000;
 
 /**
  * Takes random steps, without faults, until no actor has anything to do. Returns the problems of
@@ -54,7 +54,7 @@ export function walkToRest(
 ): readonly string[] {
   const path: string[] = [];
   let state = start;
-  for (let turn = 0; turn < patience; turn += 1) {
+  for (let turn = 0; turn < maximumTurns; turn += 1) {
     const key = stateKey(state);
     if (known.has(key)) break;
     path.push(key);
@@ -68,7 +68,7 @@ export function walkToRest(
     if (step === undefined) break;
     state = step.next;
   }
-  if (path.length === patience) return [neverRests];
+  if (path.length === maximumTurns) return [neverRests];
   for (const key of path) known.add(key);
   return [];
 }

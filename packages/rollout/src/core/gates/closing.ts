@@ -17,7 +17,7 @@ import { windowWait } from './window.js';
  * How long a node stays closed while something else keeps it from starting. That may be a pod which
  * fits nowhere but on this node.
  */
-const patience = 60 * minute;
+const stuckTurnTimeout = 60 * minute;
 
 /** The nodes whose turn has come, by name. */
 export type Turns = ReadonlyMap<string, ClosedNode>;
@@ -175,7 +175,7 @@ export function closeForJobs(
     if (isMoving || isScheduled(late.get(name)) || (offered.includes(name) && time < endOf(turn))) {
       return { name, since };
     }
-    return time < Date.parse(stuckSince) + patience ? { name, since, stuckSince } : [];
+    return time < Date.parse(stuckSince) + stuckTurnTimeout ? { name, since, stuckSince } : [];
   });
   const idle = kept.filter(({ name }) => !offered.includes(name) && nodeNamed(name)!.isWorking);
   const returning = names.filter((name) => turns.has(name));
@@ -260,6 +260,6 @@ export const closingTimes = (
 ): readonly number[] =>
   (progress?.closed ?? [])
     .map(({ since, stuckSince }) =>
-      stuckSince === undefined ? Date.parse(since) : Date.parse(stuckSince) + patience,
+      stuckSince === undefined ? Date.parse(since) : Date.parse(stuckSince) + stuckTurnTimeout,
     )
     .filter((each) => each > time);

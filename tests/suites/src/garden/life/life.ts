@@ -16,7 +16,7 @@ import { firstWishes, type Step, steps, withPool } from './steps.js';
  * The Worker controller waits five minutes for an old MachineSet, which machine-controller-manager
  * deletes as soon as one zone is done. Only the next reconciliation succeeds.
  */
-const patienceSeconds = 600;
+const timeoutSeconds = 600;
 
 /** Plays every step. Both leaders are held to the same ends. */
 export async function* live(leader: Leader, context: SceneContext): AsyncIterable<Check> {
@@ -79,7 +79,7 @@ async function* play(
       ],
     };
   };
-  yield await eventually(step.title, look, patienceSeconds, 1_000);
+  yield await eventually(step.title, look, timeoutSeconds, 1_000);
 }
 
 const crashes = ({ garden, landscape, pods }: Stage): readonly string[] => [
@@ -135,7 +135,7 @@ async function deletionCheck(stage: Stage): Promise<Check> {
       ...crashes(stage),
     ],
   });
-  return eventually('delete', look, patienceSeconds, 1_000);
+  return eventually('delete', look, timeoutSeconds, 1_000);
 }
 
 /**

@@ -31,7 +31,7 @@ export interface Step {
   readonly boots?: number;
 }
 
-const patienceSeconds = 300;
+const timeoutSeconds = 300;
 
 export const withPool =
   (name: string, change: Partial<Pool>) =>
@@ -78,7 +78,7 @@ const someNode = (
   eventually(
     title,
     async () => ({ problems: unless((await nodesOf(stage, pool)).some(holds), 'none does') }),
-    patienceSeconds,
+    timeoutSeconds,
     1_000,
   );
 
@@ -113,7 +113,7 @@ async function* retryFailedNodes(stage: Stage): AsyncIterable<Check> {
       problems: unless(configs.join().includes(images.fixed), 'their config is still the old one'),
     };
   };
-  yield await eventually('the fix reaches the nodes', isPublished, patienceSeconds, 1_000);
+  yield await eventually('the fix reaches the nodes', isPublished, timeoutSeconds, 1_000);
   for (const node of (await nodesOf(stage, 'workers')).filter(hasFailed)) {
     const retry = await inplace(stage, 'retry', nameOf(node));
     if (!retry.problems.join().includes('NOT_FAILED')) yield retry;
@@ -152,7 +152,7 @@ async function* helpOriginal({ leader, landscape }: Stage): AsyncIterable<Check>
   yield await happens(
     'machine-controller-manager deletes all machines but those of the partly updated zone',
     isStalled,
-    patienceSeconds,
+    timeoutSeconds,
   );
   for (const { metadata } of await setsInUse()) {
     const set = { namespace: technicalID, name: metadata?.name ?? '' };

@@ -2,7 +2,7 @@ import { readFile } from 'node:fs/promises';
 import type { Program } from '@gardener-inplace-tests/cluster';
 import { falseIfLate, until } from '@gardener-inplace-tests/cluster/until';
 
-const patience = { seconds: 120, pauseMilliseconds: 200 };
+const waitOptions = { seconds: 120, pauseMilliseconds: 200 };
 
 /**
  * Waits until one of Gardener's programs answers on its port.
@@ -23,7 +23,7 @@ export async function untilListening(
       (answer) => answer.text().then(() => true),
       () => false,
     );
-  const isInTime = await until(log, async () => hasEnded || answers(), patience).then(
+  const isInTime = await until(log, async () => hasEnded || answers(), waitOptions).then(
     () => true,
     falseIfLate,
   );

@@ -151,12 +151,12 @@ export class Session {
     isWanted: (answer: Answer) => boolean,
   ): Promise<Answer> {
     let answer!: Answer;
-    const patience = { seconds: longestWait / 1_000, pauseMilliseconds: 100 };
+    const waitOptions = { seconds: longestWait / 1_000, pauseMilliseconds: 100 };
     const hasWantedAnswer = async (): Promise<boolean> => {
       answer = await ask();
       return isWanted(answer);
     };
-    const isInTime = await until(path, hasWantedAnswer, patience).then(() => true, falseIfLate);
+    const isInTime = await until(path, hasWantedAnswer, waitOptions).then(() => true, falseIfLate);
     if (isInTime) return answer;
     throw new Error(
       `${path} never became as wanted: ${answer.code} ${JSON.stringify(answer.body).slice(0, 400)}`,

@@ -34,7 +34,7 @@ export interface Written {
 
 const namespace = 'shoot--dev--demo';
 const customGroups = ['machine.sapcloud.io', 'extensions.gardener.cloud', 'core.gardener.cloud'];
-const patience = { seconds: 40, pauseMilliseconds: 20 };
+const waitOptions = { seconds: 40, pauseMilliseconds: 20 };
 
 /**
  * Fields that hold something, as paths without list positions: objects that agree in them ask the
@@ -101,7 +101,7 @@ export async function recordWrites(): Promise<readonly Written[]> {
     await until(
       'the first rollout in memory',
       () => updatedMachines(cluster, '1.35.4') === 2,
-      patience,
+      waitOptions,
     );
     const before = wantedClass(cluster);
     const workers = shoot.spec.provider.workers?.map((pool) => ({
@@ -121,7 +121,7 @@ export async function recordWrites(): Promise<readonly Written[]> {
     await until(
       'the second rollout in memory',
       () => wantedClass(cluster) !== before && updatedMachines(cluster, '1.36.2') === 2,
-      patience,
+      waitOptions,
     );
   } finally {
     stopping.abort();

@@ -25,24 +25,24 @@ interface Standstill {
   readonly note: DrainNote;
   readonly progressAt: number;
   /** The drain's timeout. */
-  readonly patience: number;
+  readonly idleTimeout: number;
 }
 
 /**
  * How long the drain may stand still, in milliseconds. A timeout that the user has stated is never
  * extended.
  */
-export function patienceWith(
+export function chooseIdleTimeout(
   rollout: RolloutContext,
   each: RolloutNode,
-  { remaining, note, progressAt, patience }: Standstill,
+  { remaining, note, progressAt, idleTimeout }: Standstill,
 ): number {
   const { policy } = rollout;
   const isDefault =
     (policy.onDrainTimeout ?? 'give-back') === 'give-back' &&
     !policy.isDrainTimeoutStated &&
     !each.settings.drainTimeout;
-  if (!isDefault) return patience;
+  if (!isDefault) return idleTimeout;
   const operated = remaining.filter((pod) => isLeftToOperator(rollout, each.name, pod, note));
   // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod
   // that it was asked for.
@@ -55,7 +55,7 @@ export function patienceWith(
   const restarts = operated.flatMap((pod) => restartsBeside(rollout, each.name, pod));
   // Later restarts do not count, so the wait has an end.
   const caughtUpAt = Math.min(progressAt, Math.max(...restarts)) + catchUpMilliseconds;
-  return Math.max(patience * (hasNewPod ? 2 ** Math.min(count, 3) : 1), caughtUpAt - progressAt);
+  return Math.max(idleTimeout * (hasNewPod ? 2 ** Math.min(count, 3) : 1), caughtUpAt - progressAt);
 }
 
 const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '');
