@@ -35,7 +35,7 @@ const beforeFirstRelease = [
   // POOL_OVERLAP. The controller never answers a control plane node's request to reboot.
   '19d03a028f167bf30e3257c5b6edaf03b7258dbd',
   // The programs forget that a failing workload has stopped the rollout.
-  // A drain does not store how long it has been asking pods to leave. A drain that runs during the
+  // A drain does not store how long it has been trying to evict pods. A drain that runs during the
   // upgrade gets its whole timeout again.
   '417bbd0b1aed7f0166ed6ae172a4797c89d206a6',
   // The programs take an exclusion label with the value `true` for another tool's, and do not

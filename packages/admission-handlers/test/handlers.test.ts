@@ -349,19 +349,19 @@ describe('an AdmissionReview', () => {
   });
 
   it('is refused when its handler throws: nothing passes unchecked', async () => {
-    const heard: unknown[] = [];
+    const reported: unknown[] = [];
     const handler = () => {
       throw new Error('cache of 10.0.0.1 is gone');
     };
     const answer = await answerReview(review({}), handler, (error, uid) =>
-      heard.push((error as Error).message, uid),
+      reported.push((error as Error).message, uid),
     );
     expect(answer.response).toEqual({
       uid: 'request-1',
       allowed: false,
       status: { code: 500, reason: 'InternalError', message: 'the request could not be checked' },
     });
-    expect(heard).toEqual(['cache of 10.0.0.1 is gone', 'request-1']);
+    expect(reported).toEqual(['cache of 10.0.0.1 is gone', 'request-1']);
   });
 
   it('carries short warnings only', async () => {

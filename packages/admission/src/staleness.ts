@@ -7,7 +7,7 @@ import {
 } from '@gardener-inplace/kube-runtime';
 
 /**
- * API servers send a bookmark about once a minute. A cache that has heard nothing for longer is
+ * API servers send a bookmark about once a minute. A cache that has received nothing for longer is
  * listed again.
  */
 export const idleMilliseconds = 75_000;

@@ -360,14 +360,14 @@ describe('with current caches', () => {
     const stray = { ...old, spec: { ...old.spec, cloudProfile: { name: 'nowhere' } } };
     const notFound = /^422 .*spec\.cloudProfile: Invalid value: "nowhere": CloudProfile not found$/;
     const workerless = { ...stray, spec: { ...stray.spec, provider: { type: 'metal' } } };
-    const asking = {
+    const withReconcileRequest = {
       ...stray,
       metadata: { annotations: { [operations.annotation]: 'reconcile' } },
     };
     const changed = { ...stray, spec: { ...stray.spec, region: 'elsewhere' } };
     expect(await ask('shoots', { oldObject: stray, object: changed })).toMatch(notFound);
     expect(await ask('shoots', { operation: 'CREATE', object: workerless })).toMatch(notFound);
-    expect(await ask('shoots', { oldObject: stray, object: asking })).toBe('allowed');
+    expect(await ask('shoots', { oldObject: stray, object: withReconcileRequest })).toBe('allowed');
     const going = {
       ...stray,
       metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' },

@@ -74,7 +74,7 @@ it.each([
   [403, 'blocked by the gateway'],
   [502, 'bad gateway'],
 ])(
-  'keeps asking while evictions are answered with %d %j, and selects the node once it is empty',
+  'keeps attempting evictions while they are answered with %d %j, and selects the node once it is empty',
   async (code, answer) => {
     let isFailing = true;
     const evict: KubeClient['evict'] = (...request) => {

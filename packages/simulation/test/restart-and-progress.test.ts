@@ -261,7 +261,7 @@ describe('the figures', () => {
     expect(observer.figures('auto', now).evictionsPerPod).toBe(1.5);
   });
 
-  it('close an absence that goes on at the time of asking', () => {
+  it('count an unavailability that has not ended up to the time of the query', () => {
     const observer = createObserver(pools);
     const away = { ...node({}), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
     [at('0', 'nodes', 'n1', node({})), at('1', 'nodes', 'n1', away)].forEach((each) =>

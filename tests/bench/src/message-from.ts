@@ -10,7 +10,7 @@ export async function messageFrom<T>(
   ...needed: readonly ChildProcess[]
 ): Promise<T> {
   const over = new AbortController();
-  const heard = once(child, 'message', over);
+  const nextMessage = once(child, 'message', over);
   const ends = [child, ...needed].map(async (each) => {
     if (each.exitCode === null && each.signalCode === null) await once(each, 'exit', over);
     throw new Error(
@@ -18,7 +18,7 @@ export async function messageFrom<T>(
     );
   });
   try {
-    const [message] = (await Promise.race([heard, ...ends])) as [T];
+    const [message] = (await Promise.race([nextMessage, ...ends])) as [T];
     return message;
   } finally {
     over.abort();

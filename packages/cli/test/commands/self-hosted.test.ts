@@ -3,8 +3,8 @@ import { describe, expect, it } from '@jest/globals';
 import { startLandscape } from '../landscape/landscape.js';
 import { runCommand } from '../run-command.js';
 
-const asking = { [marks.gardenletNeedsDrain]: 'true' };
-const draining = { ...asking, [marks.gardenletDrainStart]: '2026-11-30T11:58:00Z' };
+const needsDrain = { [marks.gardenletNeedsDrain]: 'true' };
+const draining = { ...needsDrain, [marks.gardenletDrainStart]: '2026-11-30T11:58:00Z' };
 
 const node = (
   annotations: Record<string, string>,
@@ -38,8 +38,14 @@ const node = (
 
 describe('a node that gardenlet updates', () => {
   it.each([
-    ['asks for its first drain', node(asking), 'Waiting', 'Candidate', 'waiting'],
-    ['asks for a later drain', node(asking, 'UpdateSuccessful'), 'Waiting', 'Candidate', 'waiting'],
+    ['asks for its first drain', node(needsDrain), 'Waiting', 'Candidate', 'waiting'],
+    [
+      'asks for a later drain',
+      node(needsDrain, 'UpdateSuccessful'),
+      'Waiting',
+      'Candidate',
+      'waiting',
+    ],
     [
       'is drained for the first time',
       node(draining, undefined, true),
@@ -84,7 +90,7 @@ describe('a node that gardenlet updates', () => {
   });
 
   it.each([
-    ['asks for a drain', node(asking, 'UpdateSuccessful'), 1],
+    ['asks for a drain', node(needsDrain, 'UpdateSuccessful'), 1],
     ['is drained', node(draining, 'UpdateSuccessful', true), 1],
     ['is back', node({}, 'UpdateSuccessful'), 0],
   ])('ends a wait only once it is back, and cannot be selected: it %s', async (_, given, code) => {

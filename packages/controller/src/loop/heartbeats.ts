@@ -104,10 +104,12 @@ export function createHeartbeatReader(
      */
     requeueAfter(work: Work): number | undefined {
       const isAnySilent = Object.values(heartbeats ?? {}).some(({ isSilent }) => isSilent);
-      const isAsking = ({ metadata }: KubeObject): boolean =>
+      const isWaitingToReboot = ({ metadata }: KubeObject): boolean =>
         !['ask', 'agreed'].includes(metadata?.annotations?.[marks.reboot] ?? 'ask');
       return isAnySilent ||
-        cached(work).some((node) => isAsking(node) || decodeNode(node).phase === 'Succeeded')
+        cached(work).some(
+          (node) => isWaitingToReboot(node) || decodeNode(node).phase === 'Succeeded',
+        )
         ? interval
         : undefined;
     },

@@ -142,7 +142,7 @@ function createOptionalCache<T extends KubeObject>(
   { serving, clock, onFailure, onRefused }: OptionalOptions,
 ): OptionalCache<T> {
   let refusal: KubeError | undefined;
-  let isAsking = false;
+  let isCheckingAccess = false;
   let stopped: AbortSignal | undefined;
   let startedAt = Infinity;
   let stopWaiting = (): void => undefined;
@@ -160,7 +160,7 @@ function createOptionalCache<T extends KubeObject>(
     indexers: { node: nodesOf },
     onFailure(error) {
       if (!isRefusal(error)) onFailure(error);
-      else if (!isRefused() && !isAsking) void confirm(error);
+      else if (!isRefused() && !isCheckingAccess) void confirm(error);
     },
   });
 
@@ -170,7 +170,7 @@ function createOptionalCache<T extends KubeObject>(
   }
 
   async function confirm(error: KubeError): Promise<void> {
-    isAsking = true;
+    isCheckingAccess = true;
     try {
       if (await mayList(target, resource, stopped)) return;
       if (!informer.hasSynced() && error.code === 403) {
@@ -181,7 +181,7 @@ function createOptionalCache<T extends KubeObject>(
     } catch (failure) {
       if (stopped?.aborted !== true) onFailure(failure);
     } finally {
-      isAsking = false;
+      isCheckingAccess = false;
     }
   }
 

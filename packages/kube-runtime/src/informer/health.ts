@@ -39,6 +39,7 @@ type ServerHealth = Omit<InformerHealth, 'hasSynced' | 'isRunning' | 'objects'>;
 export interface HealthTracker {
   started(what: 'list' | 'watch'): void;
   paged(pages: number): void;
+  /** A list, an event or a bookmark has arrived from the server. */
   heard(): void;
   failed(error: unknown): void;
   missed(objects: number): void;
@@ -51,7 +52,7 @@ const refusalGapMilliseconds = 60_000;
 /** Counts what happens between an informer and its server. */
 export const createHealthTracker = (clock: Clock): HealthTracker => {
   const totals = { lists: 0, watches: 0, failures: 0, missed: 0 };
-  let lastHeard = -Infinity;
+  let lastResponseAt = -Infinity;
   let furthest: { readonly pages: number; readonly at: number } | undefined;
   let consecutiveFailures = 0;
   let lastFailure: unknown;
@@ -65,7 +66,7 @@ export const createHealthTracker = (clock: Clock): HealthTracker => {
       if (pages > (furthest?.pages ?? 0)) furthest = { pages, at: clock.monotonic() };
     },
     heard: () => {
-      lastHeard = clock.monotonic();
+      lastResponseAt = clock.monotonic();
       consecutiveFailures = 0;
       refusals = undefined;
     },
@@ -85,8 +86,8 @@ export const createHealthTracker = (clock: Clock): HealthTracker => {
       const now = clock.monotonic();
       const isRefused = refusals !== undefined && now - refusals.last < refusalGapMilliseconds;
       return {
-        quietMilliseconds: now - lastHeard,
-        ...(lastHeard === -Infinity &&
+        quietMilliseconds: now - lastResponseAt,
+        ...(lastResponseAt === -Infinity &&
           furthest !== undefined && { stalledMilliseconds: now - furthest.at }),
         consecutiveFailures,
         lastFailure,

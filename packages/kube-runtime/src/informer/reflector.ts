@@ -79,7 +79,7 @@ export const reflect = async <T extends KubeObject>(
   /** When the server will have been silent for too long, over however many watches. */
   let silenceDue = Infinity;
 
-  const heard = (): void => {
+  const noteResponse = (): void => {
     if (options.relistAfterFailure) silenceDue = clock.monotonic() + options.idleMilliseconds;
     sink.heard();
   };
@@ -100,7 +100,7 @@ export const reflect = async <T extends KubeObject>(
     version = resourceVersion;
     listFrom = undefined;
     relistDue = clock.monotonic() + options.relistMilliseconds * (1 + random() * 0.1);
-    heard();
+    noteResponse();
     sink.replace(items, why);
   };
 
@@ -118,7 +118,7 @@ export const reflect = async <T extends KubeObject>(
     // While the client repeated a failed start, the cache would look healthy.
     for await (const event of client.watch<T>(resource, { ...request, retry: false })) {
       if (signal.aborted) return;
-      heard();
+      noteResponse();
       limit?.restart(idleMilliseconds);
       if (event.type === 'BOOKMARK') {
         version = event.resourceVersion ?? version;

@@ -34,7 +34,7 @@ export function createCredentialManager(
   const { ports, settings, signal } = agent;
   const { files, clock, logger } = ports;
   let loaded: Uint8Array | undefined;
-  let isAsking = false;
+  let isRenewing = false;
   let renewed: string | undefined;
   const logged = new Map<string, string | undefined>();
   let failures = 0;
@@ -42,7 +42,7 @@ export function createCredentialManager(
   let triedToken: Uint8Array | undefined;
 
   const renew = async (isOver: boolean): Promise<void> => {
-    isAsking = true;
+    isRenewing = true;
     try {
       const result = await newAgentKubeconfig(agent, (...wanted) =>
         requestByAnyMeans(agent, isOver, ...wanted),
@@ -62,7 +62,7 @@ export function createCredentialManager(
         new ProblemError({ code, place: settings.agentKubeconfig, detail, help }),
       );
     } finally {
-      isAsking = false;
+      isRenewing = false;
     }
   };
   const help =
@@ -146,7 +146,7 @@ export function createCredentialManager(
         const mustRenew = kubeconfig !== undefined && (isOver || isDue(validity, clock.now()));
         if (!mustRenew) ports.problems?.clear('certificate');
         const isTimeToTry = mustRenew && ((await hasNewToken()) || monotonic(clock) >= nextTry);
-        if (isTimeToTry && !isAsking) void renew(isOver);
+        if (isTimeToTry && !isRenewing) void renew(isOver);
         await bootstrapKubelet(agent);
         // The agent may need the token itself.
         if (!mustRenew) {

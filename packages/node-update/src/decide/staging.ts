@@ -97,8 +97,8 @@ export function decideStaging({
 const spreadMilliseconds = 5 * 60_000;
 
 /**
- * Keeps a pool from asking the registry all at once: the delay that Gardener gave the node, or else
- * one that follows from its name.
+ * Keeps the nodes of a pool from pulling from the registry all at once. It is the delay that
+ * Gardener gave the node, or else one derived from the node's name.
  */
 export function stagingDelay({ metadata }: Node): number {
   const stated = durationMilliseconds(metadata?.annotations?.[marks.reconciliationDelay] ?? '');

@@ -59,9 +59,9 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
   // Questions come last, or slow ones of several pools would leave no time for anything else.
   const due = pools.find(({ dueIn }) => dueIn <= 0)?.work;
   if (due !== undefined) return begin(given, withCommand(factsFor(due), 'prepare', due));
-  const [next] = pools.toSorted((a, b) => a.untilAsking - b.untilAsking);
-  if (next !== undefined && next.untilAsking <= 0) return { do: 'ask', work: next.work };
-  return wait(Math.min(...pools.flatMap(({ untilAsking, dueIn }) => [untilAsking, dueIn])));
+  const [next] = pools.toSorted((a, b) => a.untilNextCheck - b.untilNextCheck);
+  if (next !== undefined && next.untilNextCheck <= 0) return { do: 'ask', work: next.work };
+  return wait(Math.min(...pools.flatMap(({ untilNextCheck, dueIn }) => [untilNextCheck, dueIn])));
 }
 
 /**
@@ -82,7 +82,7 @@ function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, requ
     dueIn,
     noted: afterAnswer(facts, work, report),
     isMissing: hostReportOf(node) === undefined,
-    untilAsking:
+    untilNextCheck:
       answer.since +
       (report.state === 'error' ? Math.min(work.interval, minute) : work.interval) -
       facts.since,

@@ -74,7 +74,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
 > {
   readonly limit: Budget;
   /** How often the hosts of a standing pool ask whether they need the update, in milliseconds. */
-  readonly askingInterval?: number | undefined;
+  readonly hostCheckInterval?: number | undefined;
   /** Why the objects of the pool cannot be trusted. */
   readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
   /** What has to come before any further update. */

@@ -54,7 +54,7 @@ function answered(
   pool.evictions = {};
 }
 
-/** The minutes of asking that are left until the pod is deleted or handed over. */
+/** The minutes of eviction attempts that are left until the pod is deleted or handed over. */
 function minutesLeft(pool: Rollout): number {
   const start = pool.minute;
   for (pool.after(0); pool.drained().length === 0 && pool.minute < start + 30;) pool.after(1);
@@ -70,7 +70,7 @@ describe.each(matrix(['Machines', 'conductor', 'planNodes', 'InPlacePool']))('%s
     [{ drainTimeout: '10m' }, 0],
     [{ drainTimeout: '10m', drainDespiteImpossibleBudgets: true }, 0],
     [{ drainTimeout: '10m', onDrainTimeout: 'force' }, 2],
-  ])('under %j uses force after ten minutes of asking', (policy, later) => {
+  ])('under %j uses force after ten minutes of eviction attempts', (policy, later) => {
     it.each<[string, (pool: Rollout) => unknown, number]>([
       ['without a gap', (pool) => up(pool, 4), 5],
       ['across a short restart', (pool) => [up(pool, 4), down(pool, 2)], 3],

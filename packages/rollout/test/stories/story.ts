@@ -100,7 +100,7 @@ export function tell(
   const pool = kinds[kind](policy, size);
   const caller = new Caller(pool);
   const hasCalls = policy.checks !== undefined || policy.hooks !== undefined;
-  // Asking for calls costs a plan.
+  // Checking for due calls costs an extra plan.
   if (!hasCalls) pool.onRest = () => false;
   return steps.map(([happens], index) => {
     const before = pool.started.length;

@@ -116,18 +116,18 @@ const asInformers = async (): Promise<Caches> => {
 
 const measureLatencies = async ({ nodes }: Caches): Promise<readonly number[]> => {
   const latencies: number[] = [];
-  let heard: () => void = () => undefined;
+  let onUpdate: () => void = () => undefined;
   nodes.onChange({
     updated: ({ metadata }) => {
       latencies.push(
         performance.timeOrigin + performance.now() - Number(metadata?.annotations?.['written']),
       );
-      heard();
+      onUpdate();
     },
   });
   for (let index = 0; index < 500; index += 1) {
     const told = new Promise<void>((resolve) => {
-      heard = resolve;
+      onUpdate = resolve;
     });
     await read(`${server}/touch?node=${index}`);
     await told;

@@ -116,7 +116,7 @@ const deploymentOf = (
   },
 });
 
-/** Twice is enough, unless only the deadline is to end the asking. */
+/** Two retries are enough, unless only the deadline is meant to end the eviction attempts. */
 const evictionRetries = (evictions: Configuration['evictions']): object =>
   evictions === 'are always refused' ? {} : { maxEvictRetries: 2 };
 

@@ -95,8 +95,8 @@ const objects = (version: Version, kind: string): readonly Stored[] => {
 };
 
 /**
- * Ranks cannot measure how long pods were asked to leave, so every drain is shown as one that has
- * been asking all the time.
+ * Ranks cannot measure how long evictions have been attempted, so every drain is shown as one that
+ * has attempted them all the time.
  */
 const withoutGaps = once((node: Stored): Stored => {
   const { annotations = {} } = node.metadata;

@@ -7,7 +7,7 @@ export class Hosts {
   /** By node: since which minute it has been waiting for a reboot. */
   readonly waitingSince = new Map<string, number>();
   /** Hosts that ask the second pool too, until their next reboot. */
-  readonly askingSecondPool = new Set<string>();
+  readonly waitingForSecondPool = new Set<string>();
   readonly pools: InPlacePools;
   private readonly world: World;
 
@@ -17,7 +17,7 @@ export class Hosts {
       ...(hasSecondPool ? [rebootPool('firmware', {})] : []),
     ];
     const asks = (pool: string, name: string): boolean =>
-      (pool === 'reboot' ? this.waitingSince : this.askingSecondPool).has(name);
+      (pool === 'reboot' ? this.waitingSince : this.waitingForSecondPool).has(name);
     this.world = world;
     this.pools = new InPlacePools(world, specs, asks);
   }
@@ -34,7 +34,7 @@ export class Hosts {
     for (const name of this.waitingSince.keys()) {
       if (world.names.includes(name) && !world.isUpdated(name)) continue;
       this.waitingSince.delete(name);
-      this.askingSecondPool.delete(name);
+      this.waitingForSecondPool.delete(name);
     }
     return this.pools.act();
   }

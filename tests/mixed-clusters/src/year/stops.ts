@@ -125,7 +125,7 @@ export class Stops {
       });
     }
     calendar.add(world.minute + hour, () => {
-      for (const name of hosts.waitingSince.keys()) hosts.askingSecondPool.add(name);
+      for (const name of hosts.waitingSince.keys()) hosts.waitingForSecondPool.add(name);
     });
   }
 

@@ -57,7 +57,7 @@ async function start(): Promise<void> {
 }
 
 /** The body of a test. One that is harmful breaks the server on purpose. */
-const asking =
+const testBody =
   (ask: () => Promise<void>, { isHarmful = false } = {}) =>
   async (): Promise<void> => {
     if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
@@ -79,7 +79,7 @@ const limit = 10 * minutes;
 for (const row of rows) {
   test.concurrent(
     row.title,
-    asking(() => both.compare(row)),
+    testBody(() => both.compare(row)),
     limit,
   );
 }
@@ -87,14 +87,14 @@ for (const row of rows) {
 for (const row of afterForgetting) {
   test(
     row.title,
-    asking(() => both.compare(row), { isHarmful: true }),
+    testBody(() => both.compare(row), { isHarmful: true }),
     limit,
   );
 }
 for (const { title, run } of checks) {
   test(
     title,
-    asking(() => run(plane), { isHarmful: true }),
+    testBody(() => run(plane), { isHarmful: true }),
     limit,
   );
 }

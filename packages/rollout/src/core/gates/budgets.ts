@@ -199,9 +199,9 @@ const answerMilliseconds = 30_000;
  */
 export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { driver, nodes, now } = rollout;
-  if (driver.askingInterval === undefined || each.isOnRequest === true) return undefined;
+  if (driver.hostCheckInterval === undefined || each.isOnRequest === true) return undefined;
   const time = Date.parse(now);
-  const longest = driver.askingInterval + answerMilliseconds;
+  const longest = driver.hostCheckInterval + answerMilliseconds;
   const end = (waitingSince(each.node) ?? 0) + longest;
   // A time in the future is from a wrong clock.
   const last = time < end && end <= time + longest ? goesLast(rollout, each) : undefined;

@@ -253,16 +253,16 @@ export function agreementBlocker(
   each: RolloutNode,
 ): BlockerOfPolicy | undefined {
   if (controlPlane?.get(each.name)?.onlyEtcdPeer === undefined) return undefined;
-  const isAsking = each.phase === 'Updating' && rebootRequest(each) !== undefined;
+  const wantsReboot = each.phase === 'Updating' && rebootRequest(each) !== undefined;
   const isDraining =
     each.selection === 'handed-over'
       ? conductedSince(each.node) !== undefined
       : each.phase === 'Draining';
-  if (!isAsking && !isDraining) return undefined;
+  if (!wantsReboot && !isDraining) return undefined;
   const found = quorumBlocker(
     { controlPlane: () => controlPlane },
     each,
-    isAsking || isReady(each.node),
+    wantsReboot || isReady(each.node),
   );
   return needsAgreement(found) ? found : undefined;
 }
@@ -297,17 +297,17 @@ export function rebootBlocker(
 ): BlockerOfPolicy | undefined {
   const members = [...(rollout.controlPlane()?.keys() ?? [])];
   const { heartbeats } = rollout.cluster;
-  const isUnheard = (name: string): boolean =>
+  const lacksFreshHeartbeat = (name: string): boolean =>
     name !== each.name &&
     !(Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
   // A living kubelet creates its Lease again. Only where no member has one do the Nodes have to do.
-  const unheard = members.some((name) => own(heartbeats, name) !== undefined)
-    ? members.find(isUnheard)
+  const silentPeer = members.some((name) => own(heartbeats, name) !== undefined)
+    ? members.find(lacksFreshHeartbeat)
     : undefined;
   // Its agent has asked, so its etcd may be voting even if its kubelet is down.
   const found =
     quorumBlocker(rollout, each, true) ??
-    (unheard === undefined ? undefined : waitingFor(unheard, silent));
+    (silentPeer === undefined ? undefined : waitingFor(silentPeer, silent));
   return found && because(found.code, `${each.name} waits to reboot: ${found.cause}`, found);
 }
 

@@ -109,7 +109,7 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     };
     const first = firstInLine(open);
     // No free slot would help while a node waits for the control plane to agree to its reboot.
-    const asking = open.find(
+    const awaitingReboot = open.find(
       ({ member, reason }) =>
         member &&
         rebootRequest(member) !== undefined &&
@@ -119,7 +119,7 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
       if (!isAboutNodes(input.stop)) return input.stop;
       return first === undefined ? proof : reasonOf(first);
     };
-    const startBlocker = asking?.reason() ?? whyNoneStarts();
+    const startBlocker = awaitingReboot?.reason() ?? whyNoneStarts();
     const blocker =
       open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : startBlocker;
     const wayBack = wayBackOf(rollout.nodes, input.starts?.wayBack);

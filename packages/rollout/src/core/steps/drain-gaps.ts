@@ -19,9 +19,9 @@ interface Gap {
   readonly to: number;
 }
 
-export interface Asking {
+export interface EvictionAttempts {
   /** False while evictions fail before anything has decided about the pod. */
-  readonly isHeard: boolean;
+  readonly areEvictionsDecided: boolean;
   /** The last gap has not ended, so the time of force is not known. */
   readonly isInGap: boolean;
   /**
@@ -43,21 +43,23 @@ interface DrainSoFar {
   readonly timeout: number;
 }
 
-export function askingOf(
+export function observeEvictionAttempts(
   { cluster, policy, now }: RolloutContext,
   each: RolloutNode,
   drain: DrainSoFar,
-): Asking {
+): EvictionAttempts {
   const { begun, note, remaining, timeout } = drain;
   const mayEndByForce = hasDrainLimit(policy, each.settings) || Boolean(overriddenBudgets(policy));
-  if (!mayEndByForce) return { isHeard: true, isInGap: false, skipGaps: (moment) => moment };
+  if (!mayEndByForce) {
+    return { areEvictionsDecided: true, isInGap: false, skipGaps: (moment) => moment };
+  }
 
   const answers = remaining
     .flatMap((pod) =>
       whyLeaving(pod) === undefined ? (own(cluster.evictions, pod.metadata?.uid ?? '') ?? []) : [],
     )
     .filter(({ retryAt }) => Date.parse(retryAt) >= begun);
-  const isHeard = answers.every(isDecision);
+  const areEvictionsDecided = answers.every(isDecision);
   const time = Date.parse(now);
   const askedAt = note.askedAt === undefined ? begun : Math.max(begun, Date.parse(note.askedAt));
   // A note is due after half of this, so a change of leader or a slow plan leaves no gap.
@@ -71,7 +73,8 @@ export function askingOf(
       ? Math.max(0, ...recent.map((answer) => (answer.attempts ?? 0) - 1))
       : 1;
   const from = askedAt + attempts * evictionIntervalMilliseconds;
-  const isInGap = remaining.length > 0 && time > from && (!isHeard || time - askedAt > tolerance);
+  const isInGap =
+    remaining.length > 0 && time > from && (!areEvictionsDecided || time - askedAt > tolerance);
   const noted = (note.gaps ?? []).map((gap) => ({
     from: Date.parse(gap.from),
     to: Date.parse(gap.to),
@@ -80,10 +83,15 @@ export function askingOf(
   const skipGaps = (moment: number): number =>
     gaps.reduce((sum, gap) => sum + Math.max(0, gap.to - Math.max(gap.from, moment)), moment);
 
-  const isDue = remaining.length > 0 && isHeard && time - askedAt >= tolerance / 2;
-  if (!isDue) return { isHeard, isInGap, skipGaps };
+  const isDue = remaining.length > 0 && areEvictionsDecided && time - askedAt >= tolerance / 2;
+  if (!isDue) return { areEvictionsDecided, isInGap, skipGaps };
   const written = gaps.map((gap) => ({ from: isoTime(gap.from), to: isoTime(gap.to) }));
-  return { isHeard, isInGap, skipGaps, note: { askedAt: now, ...(isInGap && { gaps: written }) } };
+  return {
+    areEvictionsDecided,
+    isInGap,
+    skipGaps,
+    note: { askedAt: now, ...(isInGap && { gaps: written }) },
+  };
 }
 
 /**

@@ -69,10 +69,15 @@ export function planOrphanedNodes(
       );
     }
     // No pool is left to agree to its reboot.
-    const isAsking = isAtWork({ phase, marks: found }) && rebootRequest({ node }) !== undefined;
-    if (isTaken && isAtWork({ phase, marks: found }) && !isAsking) return undefined;
-    if (isTaken && !releasesFailed && (isAsking || isHalfUpdated({ phase, marks: found }))) {
-      const message = `POOL_DELETED: the pool was deleted while this node ${isAsking ? 'waited to reboot' : 'was half updated'}`;
+    const isWaitingToReboot =
+      isAtWork({ phase, marks: found }) && rebootRequest({ node }) !== undefined;
+    if (isTaken && isAtWork({ phase, marks: found }) && !isWaitingToReboot) return undefined;
+    if (
+      isTaken &&
+      !releasesFailed &&
+      (isWaitingToReboot || isHalfUpdated({ phase, marks: found }))
+    ) {
+      const message = `POOL_DELETED: the pool was deleted while this node ${isWaitingToReboot ? 'waited to reboot' : 'was half updated'}`;
       const isDue =
         phase !== 'Failed' && !pools.some(({ spec }) => spec && selectsNode({ spec }, node));
       const writes = isDue

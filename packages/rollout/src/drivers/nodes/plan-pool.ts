@@ -32,14 +32,14 @@ import { conditionsOf, wasComplete } from './conditions.js';
 import { formatUnhealthyMark } from './memory.js';
 import { planOf } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
-import { unheardSince } from './reports.js';
+import { unacknowledgedSince } from './reports.js';
 import { summaryOf } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 
 /** Reports expire without any change of an object. */
 const idleMilliseconds = 10 * minute;
 
-const unheard = blocked('AGENT', 'no pod is evicted until the agent has answered', {
+const waitingForAgent = blocked('AGENT', 'no pod is evicted until the agent has answered', {
   shownAs: 'DRAIN',
 });
 
@@ -88,8 +88,8 @@ export function planInPlacePool(
     whyNotUpdated(each) {
       const { name, phase, target } = each;
       if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
-      if (phase === 'Draining' && unheardSince(each.node) !== undefined) {
-        return unknown(name) ?? unheard;
+      if (phase === 'Draining' && unacknowledgedSince(each.node) !== undefined) {
+        return unknown(name) ?? waitingForAgent;
       }
       if (phase === 'Draining' && target === undefined) {
         return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
@@ -212,7 +212,9 @@ const callOffs = ({
     // A node that may be half updated waits behind its cordon.
     if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
     const refusal =
-      overlap ?? (unheardSince(node) === undefined ? undefined : whyUnknown) ?? refusalOf(name);
+      overlap ??
+      (unacknowledgedSince(node) === undefined ? undefined : whyUnknown) ??
+      refusalOf(name);
     if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
     if (!isOutdated) return undefined;
     const blocker =
@@ -302,7 +304,7 @@ function withoutEarlySteps(
     kind !== 'record' && foreign.has(subject.slice('Node/'.length));
   const awaitsAgent = (each: RolloutNode): boolean =>
     each.phase === 'Draining' &&
-    unheardSince(each.node) !== undefined &&
+    unacknowledgedSince(each.node) !== undefined &&
     whyUnwanted(rollout, each) === undefined;
   const silent = rollout.nodes.filter(awaitsAgent).map(({ name }) => `Node/${name}`);
   const isDrain = ({ kind, subject }: Decision): boolean =>

@@ -352,7 +352,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policyBlocker,
         staging: { checksum: revision },
         isStanding: true,
-        askingInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,
+        hostCheckInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,
         statedVersion:
           [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
         statesTarget: Boolean(pool.spec.target),

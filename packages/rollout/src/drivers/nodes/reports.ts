@@ -112,12 +112,12 @@ export function askedSince(pool: InPlacePool, now: string): number {
  * When the node got its latest claim, if its agent has not seen that yet. A claim that was given
  * back counts until the agent answers.
  */
-export function unheardSince(node: Node): number | undefined {
+export function unacknowledgedSince(node: Node): number | undefined {
   const { phase, marks: found } = decodeNode(node);
-  const heard = hostReportOf(node)?.heard;
+  const acknowledged = hostReportOf(node)?.heard;
   const latest = found.claim === undefined ? (found.lastUpdate ?? '') : claimId(found.claim);
   const hasBegun = found.claim !== undefined && (phase !== 'Draining' || hasOpenAttempt(found));
-  return heard === undefined || heard === latest || hasBegun
+  return acknowledged === undefined || acknowledged === latest || hasBegun
     ? undefined
     : Date.parse(latest.slice(latest.lastIndexOf('@') + 1)) || undefined;
 }
@@ -154,7 +154,7 @@ export function answerOf(
     });
   }
   if (
-    Date.parse(now) >= (unheardSince(node) ?? Infinity) + answerDelay ||
+    Date.parse(now) >= (unacknowledgedSince(node) ?? Infinity) + answerDelay ||
     isUnanswered(node, now)
   ) {
     return blocked('NO_REPORT', `the agent on ${name} does not answer, so the node keeps its pods`);

@@ -7,7 +7,7 @@ import { first, podOf, second, third } from '../../stories/world.js';
 import { budget } from '../../support/builders.js';
 
 /** Only these hosts ask. The budget of the pod on the first allows no disruption. */
-function asking(
+function withOutdatedHosts(
   names: readonly string[],
   policy: PoolPolicy = { canary: 1 },
   interval?: string,
@@ -24,7 +24,7 @@ function asking(
 }
 
 it('a free node that asks within the interval becomes the canary', () => {
-  const pool = asking([first]);
+  const pool = withOutdatedHosts([first]);
   expect([pool.stateAfter(0), pool.stateAfter(5)]).toEqual(['', '']);
   expect(pool.said()).toContain('the other hosts have until');
   expect(pool.report().poolStatus.needsPerson).toBeUndefined();
@@ -39,7 +39,7 @@ it.each([
 ])(
   'with the interval %s, the blocked node is tried after %d minutes if no other asks',
   (interval, minutes) => {
-    const pool = asking([first], undefined, interval);
+    const pool = withOutdatedHosts([first], undefined, interval);
     expect([pool.stateAfter(0), pool.stateAfter(minutes)]).toEqual(['', '']);
     expect(pool.report().poolStatus.needsPerson).toBeUndefined();
     expect(pool.stateAfter(1)).toBe('away 1');
@@ -47,9 +47,13 @@ it.each([
 );
 
 it.each<[string, () => InPlace, string]>([
-  ['a free node', () => asking([second]), 'away 2'],
-  ['a pool without a canary', () => asking([first], {}), 'away 1'],
-  ['the only node of a pool', () => asking([first]).removeNode(second).removeNode(third), 'away 1'],
+  ['a free node', () => withOutdatedHosts([second]), 'away 2'],
+  ['a pool without a canary', () => withOutdatedHosts([first], {}), 'away 1'],
+  [
+    'the only node of a pool',
+    () => withOutdatedHosts([first]).removeNode(second).removeNode(third),
+    'away 1',
+  ],
 ])('%s does not wait', (_, start, state) => {
   const pool = start();
   pool.otherNodes = [

@@ -209,7 +209,7 @@ describe.each(matrix(driven))('%s', (kind, it) => {
     const answer = (pool: Rollout): string | undefined =>
       pool.node(first).metadata?.annotations?.[marks.reboot]?.split(' ')[0];
 
-    function asking(members: readonly string[]): Rollout {
+    function beforeReboot(members: readonly string[]): Rollout {
       const pool = read(kinds[kind]({ updateTimeout: '20m' }, 4));
       for (const name of members) {
         pool.change(name, { metadata: { labels: { 'node-role.kubernetes.io/etcd': 'true' } } });
@@ -226,14 +226,14 @@ describe.each(matrix(driven))('%s', (kind, it) => {
 
     it('has to ask only if it has peers', () => {
       expect([
-        answer(asking([first, second])),
-        answer(asking([first])),
-        answer(asking([second, third])),
+        answer(beforeReboot([first, second])),
+        answer(beforeReboot([first])),
+        answer(beforeReboot([second, third])),
       ]).toEqual(['ask', undefined, undefined]);
     });
 
     it('gets its answer once the others have shown life since, however long that takes', () => {
-      const pool = ask(read(later(asking([first, second, third]), 10)));
+      const pool = ask(read(later(beforeReboot([first, second, third]), 10)));
       pool.after(0);
       expect(answer(pool)).toBe('seen');
       read(later(pool, 60), third).after(0);
@@ -248,7 +248,7 @@ describe.each(matrix(driven))('%s', (kind, it) => {
     });
 
     it('waits for a member that has no Lease, if others have one', () => {
-      const pool = ask(read(later(asking([first, second, third]), 10)));
+      const pool = ask(read(later(beforeReboot([first, second, third]), 10)));
       pool.after(0);
       const { [third]: _, ...heartbeats } = read(later(pool, 1)).facts.heartbeats!;
       Object.assign(pool, { facts: { heartbeats } }).after(0);
@@ -259,7 +259,7 @@ describe.each(matrix(driven))('%s', (kind, it) => {
     });
 
     it('goes by the Nodes where there are no Leases', () => {
-      const pool = Object.assign(asking([first, second]), { facts: {} });
+      const pool = Object.assign(beforeReboot([first, second]), { facts: {} });
       const voter = (status: string) => ({
         status: { conditions: [{ type: 'EtcdIsVoter', status }] },
       });

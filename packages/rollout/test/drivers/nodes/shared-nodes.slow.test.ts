@@ -21,7 +21,7 @@ describe('a node in several pools', () => {
     expect(cluster.states()).toEqual([complete, complete, complete]);
   });
 
-  it('is not kept from one pool by another whose hosts never stop asking', () => {
+  it('is not kept from one pool by another whose hosts keep requesting updates', () => {
     const cluster = new Shared('abc', { boot: {}, os: {} });
     for (let round = 1; round <= 8; round += 1) {
       cluster.roll(round);

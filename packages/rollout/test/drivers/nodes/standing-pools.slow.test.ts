@@ -255,7 +255,7 @@ describe('a control plane node that asks to reboot', () => {
     cluster.node('a').metadata?.annotations?.[marks.reboot]?.split(' ')[0];
   const down = { status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
 
-  function asking(disturb: (cluster: Cluster) => unknown): Cluster {
+  function withRebootRequest(disturb: (cluster: Cluster) => unknown): Cluster {
     const cluster = new Cluster('abc');
     for (const name of 'abc') cluster.patch(name, label(marks.controlPlane, ''));
     disturb(cluster.report('abc', 'outdated').settle().event('a', 'attempt-started'));
@@ -266,15 +266,19 @@ describe('a control plane node that asks to reboot', () => {
   }
 
   it('gets its answer although it has left the pool', () => {
-    expect(answer(asking((cluster) => cluster.patch('a', label('pool', null))))).toBe('agreed');
+    expect(answer(withRebootRequest((cluster) => cluster.patch('a', label('pool', null))))).toBe(
+      'agreed',
+    );
   });
 
   it('waits for a member that is down, although its own kubelet is down too', () => {
-    expect(answer(asking((cluster) => cluster.patch('a', down).patch('b', down)))).toBe('seen');
+    expect(answer(withRebootRequest((cluster) => cluster.patch('a', down).patch('b', down)))).toBe(
+      'seen',
+    );
   });
 
   it('fails with the reason if its pool is gone', () => {
-    const cluster = asking((each) => each.pools.clear());
+    const cluster = withRebootRequest((each) => each.pools.clear());
     expect([cluster.away(), readMarks(cluster.node('a')).failureMessage]).toEqual([
       'a',
       expect.stringContaining('waited to reboot'),

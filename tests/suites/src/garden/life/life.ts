@@ -148,7 +148,7 @@ function* webhookChecks({ reviews }: Stage): Iterable<Check> {
   for (const side of ['garden', 'seed'] as const) {
     const all = reviews[side]();
     const refused = all.filter(({ user, refusal }) => user !== member && refusal !== undefined);
-    const unheard = expectedWriters[side].filter(
+    const missingWriters = expectedWriters[side].filter(
       (writer) => !all.some(({ user }) => user === writer),
     );
     yield {
@@ -156,7 +156,7 @@ function* webhookChecks({ reviews }: Stage): Iterable<Check> {
       figures: `${all.length} reviews`,
       problems: [
         ...new Set(refused.map(({ user, refusal }) => `${user}: ${refusal}`)),
-        ...unheard.map((user) => `it never heard of ${user}`),
+        ...missingWriters.map((user) => `it never heard of ${user}`),
       ],
     };
   }

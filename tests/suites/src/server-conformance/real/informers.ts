@@ -15,8 +15,8 @@ const versions = (objects: readonly KubeObject[]): Readonly<Record<string, strin
   Object.fromEntries(objects.map((object) => [keyOf(object), object.metadata?.resourceVersion]));
 
 /**
- * Breaks the server under a running informer and writes on both sides of it; in the end cache,
- * store and what handlers heard agree.
+ * Breaks the server under a running informer, and writes before and after that. In the end, the
+ * cache, the store and the events that the handlers received agree.
  */
 const survives = (
   title: string,
@@ -29,16 +29,16 @@ const survives = (
       for (const each of ['kept', 'changed', 'deleted']) {
         await client.create(configMaps, configMap(each, namespace));
       }
-      const heard = new Map<string, string | undefined>();
+      const received = new Map<string, string | undefined>();
       const informer = createInformer(client, configMaps, { namespace, freeze: true });
       const hear = (object: KubeObject): void => {
-        heard.set(keyOf(object), object.metadata?.resourceVersion);
+        received.set(keyOf(object), object.metadata?.resourceVersion);
       };
       informer.onChange({
         added: hear,
         updated: hear,
         deleted: (object) => {
-          heard.delete(keyOf(object));
+          received.delete(keyOf(object));
         },
       });
       const stop = new AbortController();
@@ -49,7 +49,7 @@ const survives = (
         return (
           'written' in data(stored) &&
           isDeepStrictEqual(versions(informer.list()), stored) &&
-          isDeepStrictEqual(Object.fromEntries(heard), stored)
+          isDeepStrictEqual(Object.fromEntries(received), stored)
         );
       };
       try {

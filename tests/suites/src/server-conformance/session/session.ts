@@ -199,7 +199,7 @@ export class Session {
     const response = await this.http.send({ method: 'GET', path, signal });
     const events: Json[] = [];
     const doing = during?.();
-    // Heard below; a watch that breaks first is what the row fails with.
+    // It is awaited below. If the watch breaks first, the row fails with that error.
     doing?.catch(() => undefined);
     let rest = '';
     for await (const part of response as AsyncIterable<Buffer>) {
