@@ -18,8 +18,8 @@ interface Rule {
 export interface Matching {
   readonly rules: readonly Rule[];
   /**
-   * In CEL. Reading an absent field is an error that refuses the write, so every optional field is
-   * guarded.
+   * In CEL. Reading an absent field is an error that refuses the write, so the expressions test for
+   * every optional field first.
    */
   readonly matchConditions: readonly { readonly name: string; readonly expression: string }[];
 }

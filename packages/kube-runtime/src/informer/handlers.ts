@@ -32,7 +32,7 @@ export interface HandlerSet<T> extends Required<ChangeHandlers<T>> {
 /** Combines handlers into one that never throws. */
 export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerSet<T> => {
   const all = new Set<ChangeHandlers<T>>();
-  const guarded = (call: () => unknown) => {
+  const callSafely = (call: () => unknown) => {
     try {
       const result = call();
       if (result instanceof Promise) result.catch(onError);
@@ -42,15 +42,15 @@ export const createHandlerSet = <T>(onError: (error: unknown) => void): HandlerS
   };
   return {
     added: (object, facts) =>
-      all.forEach((handlers) => guarded(() => handlers.added?.(object, facts))),
+      all.forEach((handlers) => callSafely(() => handlers.added?.(object, facts))),
     updated: (object, previous) =>
-      all.forEach((handlers) => guarded(() => handlers.updated?.(object, previous))),
+      all.forEach((handlers) => callSafely(() => handlers.updated?.(object, previous))),
     deleted: (object, facts) =>
-      all.forEach((handlers) => guarded(() => handlers.deleted?.(object, facts))),
+      all.forEach((handlers) => callSafely(() => handlers.deleted?.(object, facts))),
     add: (handlers, existing) => {
       const own = { ...handlers };
       all.add(own);
-      existing.forEach((object) => guarded(() => own.added?.(object, { isInitial: true })));
+      existing.forEach((object) => callSafely(() => own.added?.(object, { isInitial: true })));
       return () => {
         all.delete(own);
       };

@@ -95,7 +95,7 @@ const attemptOr = <R>(call: () => R, fallback: R, onError: (error: unknown) => v
   }
 };
 
-const guardedIndexers = <T>(
+const catchIndexerErrors = <T>(
   indexers: Indexers<T> = {},
   onError: (error: unknown) => void,
 ): Indexers<T> =>
@@ -145,7 +145,7 @@ export const createInformer = <T extends KubeObject>(
   } = options;
   const onHandlerError = (error: unknown) => options.onHandlerError?.(error);
   const tracker = createHealthTracker(clock);
-  const store = createStore<T>(guardedIndexers(options.indexers, onHandlerError));
+  const store = createStore<T>(catchIndexerErrors(options.indexers, onHandlerError));
   const handlers = createHandlerSet<T>(onHandlerError);
   const applier = createApplier(store, handlers);
   const enter = (object: T): T => {

@@ -33,7 +33,7 @@ export const createLeaseServer = (initial?: Lease): LeaseServer => {
       store(change(lease!));
     },
     client: (fault = () => undefined) => {
-      const guarded = async <T>(signal: AbortSignal | undefined, work: () => T): Promise<T> => {
+      const withFault = async <T>(signal: AbortSignal | undefined, work: () => T): Promise<T> => {
         const failure = fault();
         if (failure instanceof KubeError) throw failure;
         if (failure === 'hang') {
@@ -52,14 +52,14 @@ export const createLeaseServer = (initial?: Lease): LeaseServer => {
       };
       return {
         get: <T extends KubeObject>(...[, , options]: Parameters<KubeClient['get']>) =>
-          guarded(options?.signal, () => {
+          withFault(options?.signal, () => {
             if (lease === undefined) {
               throw new KubeError({ code: 404, reason: 'NotFound', message: 'not found' });
             }
             return lease as unknown as T;
           }),
         create: <T extends KubeObject>(...[, object, options]: Parameters<KubeClient['create']>) =>
-          guarded(options?.signal, () => {
+          withFault(options?.signal, () => {
             if (lease !== undefined) {
               throw new KubeError({ code: 409, reason: 'AlreadyExists', message: 'exists' });
             }
@@ -68,7 +68,7 @@ export const createLeaseServer = (initial?: Lease): LeaseServer => {
         replace: <T extends KubeObject>(
           ...[, object, options]: Parameters<KubeClient['replace']>
         ) =>
-          guarded(options?.signal, () => {
+          withFault(options?.signal, () => {
             if (object.metadata?.resourceVersion !== lease?.metadata?.resourceVersion) {
               throw conflict();
             }

@@ -39,7 +39,7 @@ export interface DrainInput {
 
 /** How the drain treats such a pod. */
 interface Hold {
-  /** The deadline of the drain does not delete it. */
+  /** The pod is protected: the deadline of the drain does not delete it. */
   readonly isGuarded: boolean;
   /**
    * @deprecated Pass false. With true, other pods stay until this one can leave, but its budget may
@@ -198,24 +198,24 @@ function stepFor(
   if (isDeletedForGood(pod)) return { why: whyLeaving(pod)!, answer: undefined };
   if (force !== undefined && (force !== 'deadline' || time === undefined)) return 'remove';
   const isOver = force !== undefined;
-  const isGuarded =
+  const isProtected =
     held?.get(podName(pod))?.isGuarded === true ||
     first.some((each) => held?.get(podName(each))?.isGuarded === true);
   if (
     isOver &&
-    !isGuarded &&
+    !isProtected &&
     (isTerminating(pod) ? hasHadItsTime(pod, now, time) : isMoving(pod))
   ) {
     return 'remove';
   }
-  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isGuarded))) {
+  if (isTerminating(pod) || (isMoving(pod) && !(asksAll && isProtected))) {
     return { why: whyLeaving(pod)!, answer: undefined };
   }
   if (areOthersLeft && isCritical(pod) && !first.includes(pod)) {
     return { why: leftForLast, answer: undefined };
   }
 
-  if (!isGuarded && (isOver || isTimeToEnd(pod, now, time))) {
+  if (!isProtected && (isOver || isTimeToEnd(pod, now, time))) {
     if (answer === undefined && isOwedEviction(pod, input)) return 'evict';
     // The turn of a critical pod may come only after the deadline, and it still gets its grace
     // period.
@@ -239,7 +239,7 @@ function stepFor(
   const isAnswered = answer.outcome === 'blocked' || answer.outcome === 'accepted';
   // The count may include refusals from an earlier drain of the node.
   const attempts = Math.min(answer.attempts ?? 0, intervalsPassed(input));
-  return isAnswered && attempts >= limits.evictions && !isGuarded ? 'remove' : 'evict';
+  return isAnswered && attempts >= limits.evictions && !isProtected ? 'remove' : 'evict';
 }
 
 /** How many eviction attempts fit into the drain so far. */

@@ -101,7 +101,9 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const controlPlane = nodes.filter((node) =>
     isControlPlaneNode({ metadata: readableMetadata(node) }),
   );
-  const guarded = new Set(budgets.map((budget) => readableMetadata(budget).namespace));
+  const namespacesWithBudgets = new Set(
+    budgets.map((budget) => readableMetadata(budget).namespace),
+  );
   const twinOf = indexTwins(nodes.map(readableNode));
   const pools = byKeys(
     deployments.filter((deployment) => deployment?.spec?.strategy?.type === 'InPlaceUpdate'),
@@ -150,7 +152,9 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const hasControlPlane = controlPlane.some((node) => names.has(nameOf(node)));
       const peers = hasControlPlane ? controlPlane.filter((node) => !names.has(nameOf(node))) : [];
       // Pods need another node only for the sake of a budget.
-      const isCovered = ownPods.some(({ pod }) => guarded.has(readableMetadata(pod).namespace));
+      const isCovered = ownPods.some(({ pod }) =>
+        namespacesWithBudgets.has(readableMetadata(pod).namespace),
+      );
       // A drain also asks whether another node takes traffic.
       const isClaimed = ownNodes.some(
         (node) => readableMetadata(node).annotations?.[marks.target] !== undefined,

@@ -20,7 +20,7 @@ const app = named('app');
 const store = named('store', { spec: critical });
 const leaving = (until: number, more: Pod = {}): Pod =>
   named('app', { ...more, metadata: { deletionTimestamp: at(until), ...more.metadata } });
-const guardedApp = named('app', { metadata: { labels: { app: 'store' } } });
+const protectedApp = named('app', { metadata: { labels: { app: 'store' } } });
 const osd = named('osd', { spec: critical });
 const refused = (uid: string) => ({
   evictions: { [uid]: { outcome: 'blocked' as const, retryAt: begun, detail: 'no' } },
@@ -110,28 +110,28 @@ describe('a critical pod', () => {
     [
       'stays while a budget keeps another pod',
       10,
-      [guardedApp, osd],
+      [protectedApp, osd],
       { budgets: closedSince },
       'evict app',
     ],
     [
       'passes it after half an hour',
       30,
-      [guardedApp, osd],
+      [protectedApp, osd],
       { budgets: closedSince },
       'evict app, evict osd',
     ],
     [
       'waits a minute for a pod whose budget is closed',
       0.5,
-      [guardedApp, osd],
+      [protectedApp, osd],
       { budgets: [budget({ most: 0 })] },
       'evict app',
     ],
     [
       'then passes it',
       1,
-      [guardedApp, osd],
+      [protectedApp, osd],
       { budgets: [budget({ most: 0 })] },
       'evict app, evict osd',
     ],

@@ -228,7 +228,7 @@ export function refuses(
 }
 
 /** Each job has a closed budget of its own. When it ends, the next one starts. */
-export function guardedJobs(world: World, app: string, homes: Homes, duration: number): void {
+export function protectedJobs(world: World, app: string, homes: Homes, duration: number): void {
   for (const home of homes) {
     let job: ModelPod | undefined;
     world.controllers.push(() => {

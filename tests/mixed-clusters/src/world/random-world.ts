@@ -65,7 +65,7 @@ export function randomWorld(seed: number): {
         anywhere(pick(2, 5)),
         pick(1, 2),
       ),
-    () => add(behaviours.guardedJobs, 'job', anywhere(pick(1, 3)), pick(10, 70, 200)),
+    () => add(behaviours.protectedJobs, 'job', anywhere(pick(1, 3)), pick(10, 70, 200)),
     () => add(behaviours.littleRoom, pods('large'), pick(1, 1, 2), pick(0, 60, 200, 100_000)),
     () =>
       add(

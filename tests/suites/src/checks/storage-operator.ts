@@ -83,15 +83,15 @@ export async function startStorageOperator(
   nodes: readonly string[],
   undo: StoryContext['undo'],
 ): Promise<void> {
-  const guarded = new Set(nodes);
+  const protectedNodes = new Set(nodes);
   const stopping = new AbortController();
   async function operate(): Promise<void> {
     for (
       ;
-      guarded.size > 0 && !stopping.signal.aborted;
+      protectedNodes.size > 0 && !stopping.signal.aborted;
       await sleep(systemClock, 250, stopping.signal)
     ) {
-      for (const node of guarded) {
+      for (const node of protectedNodes) {
         const { spec } = await client.get<Node>(resources.nodes, { name: node });
         if (
           spec?.unschedulable !== true ||
@@ -100,7 +100,7 @@ export async function startStorageOperator(
           continue;
         }
         await client.delete(resources.podDisruptionBudgets, { namespace, name: storageOn(node) });
-        guarded.delete(node);
+        protectedNodes.delete(node);
       }
     }
   }

@@ -16,7 +16,7 @@ export interface Move {
   readonly pod: Pod;
   /** The budget that gains an eviction once the pod runs again. */
   readonly budget: PodDisruptionBudget | undefined;
-  /** Whether that budget must allow it to leave. */
+  /** Whether that budget protects the pod, which can then leave only if the budget allows it. */
   readonly isGuarded: boolean;
 }
 
@@ -88,6 +88,8 @@ export function indexDepartures(
 
 /** Whether the drain has to wait for a replacement before its last eviction. */
 export function needsReplacements({ moves, slacks }: Departure): boolean {
-  const guarded = groupBy(moves, ({ budget, isGuarded }) => (isGuarded ? budget : undefined));
-  return [...guarded].some(([budget, { length }]) => length > slacks.get(budget)!);
+  const protectedMoves = groupBy(moves, ({ budget, isGuarded }) =>
+    isGuarded ? budget : undefined,
+  );
+  return [...protectedMoves].some(([budget, { length }]) => length > slacks.get(budget)!);
 }

@@ -53,7 +53,7 @@ const pool: ConductorSnapshot = {
   pods: [],
   budgets: [],
 };
-const guarded = { ...pool, pods: ['a', 'b', 'c'].map(podOn), budgets: [budget] };
+const withBudget = { ...pool, pods: ['a', 'b', 'c'].map(podOn), budgets: [budget] };
 
 const selected = ({ writes }: ConductorPlan): string =>
   writes.flatMap(({ purpose, object }) => (purpose === 'select' ? object.name : [])).join('');
@@ -82,7 +82,7 @@ it.each<[string, ConductorSnapshot, PoolPolicy, string]>([
   ['leaves the other slots to other nodes', pool, { maxUnavailable: 2 }, 'b'],
   ['keeps the only slot', pool, { maxUnavailable: 1 }, ''],
   ['keeps its place as the canary', pool, { maxUnavailable: 3, canary: 1 }, ''],
-  ['keeps its share of a disruption budget', guarded, { maxUnavailable: 3 }, ''],
+  ['keeps its share of a disruption budget', withBudget, { maxUnavailable: 3 }, ''],
 ])(
   'since a late patch may still select it, one that has a slot %s',
   (_, snapshot, policy, expected) => {
@@ -113,7 +113,7 @@ it('says that it cannot select the canary, not that it waits for its update', ()
 });
 
 it('evictedWorkloads names the workloads that the record waits for', () => {
-  const lease = leaseAfterDenial(guarded, { waitForPods: true });
+  const lease = leaseAfterDenial(withBudget, { waitForPods: true });
   expect([
     evictedWorkloads({ lease }),
     evictedWorkloads({ lease: undefined }),

@@ -113,7 +113,7 @@ describe('a rollout of nodes without Machines', () => {
 });
 
 describe('disruption budgets', () => {
-  const guarded = (allowed: number, policy: PoolPolicy = {}): Pool => {
+  const withBudget = (allowed: number, policy: PoolPolicy = {}): Pool => {
     const pool = new Pool('ab', { maxUnavailable: 2, ...policy }, {}, [web('a'), web('b')]);
     pool.facts = { budgets: [budget(2, allowed)] };
     return pool;
@@ -123,7 +123,7 @@ describe('disruption budgets', () => {
     [1, 'a'],
     [2, 'ab'],
   ])('a budget that allows %i starts "%s"', (allowed, away) => {
-    const pool = guarded(allowed);
+    const pool = withBudget(allowed);
     pool.isProtected = true;
     expect(pool.settle().away()).toBe(away);
   });
@@ -143,7 +143,7 @@ describe('disruption budgets', () => {
   });
 
   it('gives a node back if its budget closes during the drain, and deletes no pod', () => {
-    const pool = guarded(1, { maxUnavailable: 1 });
+    const pool = withBudget(1, { maxUnavailable: 1 });
     pool.isProtected = true;
     pool.settle().facts = { budgets: [budget(1, 0)] };
     // The other node is behind the same budget.
@@ -154,7 +154,7 @@ describe('disruption budgets', () => {
   });
 
   it('waits with a refused eviction until its answer says so', () => {
-    const pool = guarded(1);
+    const pool = withBudget(1);
     pool.isProtected = true;
     const evictions = {
       'web-a': { outcome: 'blocked', detail: 'not now', retryAt: '2026-12-01T12:00:07Z' },

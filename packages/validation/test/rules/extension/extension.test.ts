@@ -152,7 +152,7 @@ describe('V-EXT-02b and 02c: what does not change', () => {
     expect(ask(worker({}, { deletionTimestamp }), worker())).toEqual([]);
   });
 
-  it('lets images, versions and strategies go anywhere: only the Shoot is guarded', () => {
+  it('lets images, versions and strategies go anywhere: they are checked only in the Shoot', () => {
     const other = {
       pools: [
         {

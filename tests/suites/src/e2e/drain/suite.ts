@@ -43,8 +43,8 @@ const nodeLabels = {
 export const drain: Story = async function* (context) {
   const stage = await raiseStage(context);
   const { client, kubectl, inplace, calls } = stage;
-  const guarded = new Set(drainers.map(guestOn));
-  await startEvictionWebhook(client, guarded, context.undo);
+  const protectedPods = new Set(drainers.map(guestOn));
+  await startEvictionWebhook(client, protectedPods, context.undo);
   for (const node of drainers) {
     for (const pod of [webOn(node), guestOn(node)]) await createOperatedPod(client, pod, node);
   }
@@ -79,7 +79,7 @@ export const drain: Story = async function* (context) {
     return unless(output.replaceAll(/\s+/g, ' ').includes(refusal), output);
   });
 
-  guarded.clear();
+  protectedPods.clear();
   const { code, output } = await oracle;
   yield {
     title: 'the webhook relents, and kubectl drain ends',

@@ -23,14 +23,14 @@ const configurations = {
  */
 export async function startEvictionWebhook(
   client: KubeClient,
-  guarded: ReadonlySet<string>,
+  protectedPods: ReadonlySet<string>,
   undo: StoryContext['undo'],
 ): Promise<void> {
   async function answer(incoming: IncomingMessage, outgoing: ServerResponse): Promise<void> {
     const { request, ...review } = (await json(incoming)) as {
       readonly request: { readonly uid: string; readonly name: string };
     };
-    const verdict = guarded.has(request.name)
+    const verdict = protectedPods.has(request.name)
       ? { allowed: false, status: { code: 429, message: refusal } }
       : { allowed: true };
     // Node would close an idle connection after five seconds, just as kubectl asks again.
