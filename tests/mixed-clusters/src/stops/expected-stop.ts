@@ -164,7 +164,7 @@ export class ExpectedStop {
 
   /** A pod that has stayed ready beside a failing one shows nothing. */
   private clearsVersion(pod: ModelPod): boolean {
-    const isTelling = this.failedPods.has(pod) || pod.createdAt >= this.lastFailureAt;
-    return isTelling && this.isOnVersion(pod) && this.setting.world.isHealthy(pod);
+    const isInformative = this.failedPods.has(pod) || pod.createdAt >= this.lastFailureAt;
+    return isInformative && this.isOnVersion(pod) && this.setting.world.isHealthy(pod);
   }
 }

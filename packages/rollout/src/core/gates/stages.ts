@@ -170,12 +170,13 @@ function canary(queue: Queue, seen: Observation, { notYetCanary, nodeNamed }: St
 /** A node whose pods can try the canary goes first, and alone. */
 function trial(queue: Queue, seen: Observation) {
   const isTrial = queue.room > 0 ? dueTrial(seen.context, seen.progress, seen) : undefined;
-  const telling = isTrial === undefined ? [] : eligible(queue).filter(({ name }) => isTrial(name));
-  const best = telling.filter(
+  const trialNodes =
+    isTrial === undefined ? [] : eligible(queue).filter(({ name }) => isTrial(name));
+  const best = trialNodes.filter(
     ({ name, node }) =>
       movesPodsThatFailed(seen.context, seen, name) && !seen.context.isBlocked?.(node),
   );
-  const loaded = new Set((best.length > 0 ? best : telling).map(({ node }) => node));
+  const loaded = new Set((best.length > 0 ? best : trialNodes).map(({ node }) => node));
   return loaded.size === 0 ? {} : { room: 1, loaded };
 }
 

@@ -193,8 +193,8 @@ function familyOf(pod: Pod): string {
 export function nothingStarts(pods: readonly Pod[], workloads: number): boolean {
   const landed = pods.filter((pod) => staysBecause(pod) === undefined && isActive(pod));
   const isDown = (pod: Pod): boolean => diagnosePod(pod, 0, undefined) !== undefined;
-  const telling = landed.filter((pod) => shouldBeReady(pod) || pod.status?.phase === 'Pending');
-  return landed.every(isDown) && new Set(telling.map(familyOf)).size >= workloads;
+  const informative = landed.filter((pod) => shouldBeReady(pod) || pod.status?.phase === 'Pending');
+  return landed.every(isDown) && new Set(informative.map(familyOf)).size >= workloads;
 }
 
 export const problemOf = (pod: Pod): string =>

@@ -353,13 +353,13 @@ export function createWorkloadHealth(
     });
     if (suspects.length === 0) return [];
     const isDead = nothingStarts(podsOn(name), 1);
-    const telling = isDead ? suspects.map(({ pod }) => pod).filter(testsNode) : [];
-    const areSeveral = nothingStarts(telling, 2);
+    const informative = isDead ? suspects.map(({ pod }) => pod).filter(testsNode) : [];
+    const areSeveral = nothingStarts(informative, 2);
     return suspects
       .flatMap(({ pod, ...found }) => {
         const isStuck = isDead && !belongsToNode(pod);
         const compared = comparison(pod, found.kind, track);
-        const isOneOfSeveral = isStuck && areSeveral && telling.includes(pod);
+        const isOneOfSeveral = isStuck && areSeveral && informative.includes(pod);
         const why =
           compared ?? (isOneOfSeveral ? 'no other workload starts there either' : undefined);
         // Pods come and go all the time, so a slow one holds nodes back only if its workload misses

@@ -110,10 +110,10 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
   const hasWorker = health.updated.some(({ node }) => !isControlPlaneNode(node));
   // A canary's own drain tries the nodes of an earlier round, and a control plane node has none of
   // the workers' pods.
-  const isTelling = (name: string) =>
+  const isInformative = (name: string) =>
     !canaries.includes(name) &&
     !(hasWorker && isControlPlaneNode(context.nodeNamed(name)?.node ?? {}));
-  const isOver = trial?.outcome !== undefined && isTelling(trial.node);
+  const isOver = trial?.outcome !== undefined && isInformative(trial.node);
   if (
     context.rules.canary === 0 ||
     isOver ||

@@ -8,7 +8,7 @@ import { findCondition, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
-import { isTelling } from '../steps/drain-progress.js';
+import { isInformative } from '../steps/drain-progress.js';
 import type { Drain } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 
@@ -58,7 +58,7 @@ export function allAwaitTheirTurn(
   { stuck, refusal, idleMilliseconds }: Drain,
 ): boolean {
   if (idleMilliseconds > startupAllowance) return false;
-  if (refusal !== undefined && isTelling(refusal)) return false;
+  if (refusal !== undefined && isInformative(refusal)) return false;
   const evictions = new Map(
     rollout.disruptions.on(each.name).map((eviction) => [podName(eviction.pod), eviction]),
   );

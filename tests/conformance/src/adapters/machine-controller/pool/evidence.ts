@@ -67,7 +67,7 @@ export function nodeOf(
   const isTold =
     inPlace?.reason === 'ReadyForUpdate' || (isInPlace && inPlace === undefined && !hasResult);
   const copied = machine?.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition);
-  const isPastTelling =
+  const wasOrdered =
     [inPlace, copied].some((each) => over.includes(each?.reason ?? '')) || isInPlace;
   const since =
     inPlace?.reason === 'SelectedForUpdate' ? (inPlace.lastTransitionTime ?? now) : ago(3600);
@@ -79,7 +79,7 @@ export function nodeOf(
         [marks.selectedSince]: since,
         ...(form.spec?.unschedulable === true ? { [marks.cordonOwner]: 'gardener-inplace' } : {}),
         ...(isTold ? { [marks.readyFor]: claimId(claim), [marks.readySince]: toldAt } : {}),
-        ...(hasResult && (isTold || isPastTelling)
+        ...(hasResult && (isTold || wasOrdered)
           ? {
               [marks.attempt]: formatAttempt({
                 target,
