@@ -242,7 +242,7 @@ it.each([
   ['the right is gone', () => false, 'bind a ClusterRole'],
   ['the roles allow it', () => true, 'your roles allow this request'],
   ['the server refuses the review too', refuse, 'check that it is ready'],
-])('the advice for a lasting 403 is true if %s', async (_, answer, help) => {
+])('the advice for a persistent 403 is true if %s', async (_, answer, help) => {
   const { facts } = await throwWithAdvice(
     { flags: {} },
     forbidden,

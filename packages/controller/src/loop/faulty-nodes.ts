@@ -13,7 +13,7 @@ const shortestMilliseconds = 15_000;
  */
 const longestMilliseconds = 10 * 60_000;
 /** A restarting API server refuses writes too, but not for this long. */
-const lastingMilliseconds = 90_000;
+const permanentAfterMilliseconds = 90_000;
 /**
  * These are mostly answers to every request. A rollout continues soon after such an outage, so
  * their pause does not grow.
@@ -26,7 +26,7 @@ interface Fault {
   readonly last: number;
   readonly until: number;
   readonly cause: string;
-  readonly isLasting: boolean;
+  readonly isPersistent: boolean;
   /** The step that was denied; a policy may allow all others. Undefined after a conflict. */
   readonly denied: Decision['kind'] | undefined;
   /** The version of the node that the write expected. */
@@ -38,12 +38,12 @@ export const nodeOf = ({ resource, verb, object }: Write): string | undefined =>
   resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
 
 /**
- * For one pool. Its state is safe to lose. `onLasting` is called once, when the refusals have
- * lasted.
+ * For one pool. Its state is safe to lose. `onPermanentFault` is called once, when a node's writes
+ * have been refused for longer than a restart of the API server would explain.
  */
 export function createFaultyNodes(
   clock: Pick<Clock, 'monotonic'>,
-  onLasting: (node: string, cause: string) => void,
+  onPermanentFault: (node: string, cause: string) => void,
 ) {
   const known = new Map<string, Fault>();
   const skipped = () => [...known].filter(([, { until }]) => until > clock.monotonic());
@@ -78,7 +78,7 @@ export function createFaultyNodes(
       const cause = isOvertaken
         ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
         : `writes to the node fail with ${why}`;
-      const isLasting = pause > 0 && now - since >= lastingMilliseconds;
+      const isPersistent = pause > 0 && now - since >= permanentAfterMilliseconds;
       const isOutage = outageCodes.has(error?.code);
       const until = now + Math.min(pause, isOutage ? shortestMilliseconds : longestMilliseconds);
       const denied = isOvertaken ? undefined : kind;
@@ -89,11 +89,11 @@ export function createFaultyNodes(
         last: now,
         until,
         cause,
-        isLasting,
+        isPersistent,
         denied,
         version,
       });
-      if (isLasting && !before?.isLasting) onLasting(node, cause);
+      if (isPersistent && !before?.isPersistent) onPermanentFault(node, cause);
     },
     written(kind: Decision['kind'], writes: readonly Write[]): void {
       for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) {
@@ -103,7 +103,7 @@ export function createFaultyNodes(
     /** Whether the write tries a node again that has been refusing for long. */
     isRetry: (write: Write): boolean => {
       const fault = known.get(nodeOf(write) ?? '');
-      return fault?.isLasting === true && fault.until <= clock.monotonic();
+      return fault?.isPersistent === true && fault.until <= clock.monotonic();
     },
     /** The nodes to leave out for now, each with the reason. */
     unwritable: (): Readonly<Record<string, string>> =>

@@ -61,10 +61,10 @@ const lease = () =>
 describe('two replicas over the wire', () => {
   it('one leads; on SIGTERM it releases and the other follows', async () => {
     // The lease cannot run out, so only its release lets the other follow.
-    const lasting = { leaseMilliseconds: 3_600_000, renewDeadlineMilliseconds: 1_800_000 };
-    const a = await candidate('a', lasting);
+    const longLease = { leaseMilliseconds: 3_600_000, renewDeadlineMilliseconds: 1_800_000 };
+    const a = await candidate('a', longLease);
     await until(() => a.state() === 'leading');
-    const b = await candidate('b', lasting);
+    const b = await candidate('b', longLease);
     await new Promise((resolve) => setTimeout(resolve, 100));
     expect([a.state(), b.state(), lease()?.spec['holderIdentity']]).toEqual([
       'leading',

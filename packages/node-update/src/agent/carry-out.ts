@@ -155,9 +155,9 @@ async function overdue(
 }
 
 /**
- * Whether lasting errors in a step fail the attempt. Only an ordered run can fail, and only until
- * it is applied or has failed; after that, its result must reach the Node. Steps that only call the
- * API server are retried forever: an outage says nothing about the node.
+ * Whether persistent errors in a step fail the attempt. Only an ordered run can fail, and only
+ * until it is applied or has failed; after that, its result must reach the Node. Steps that only
+ * call the API server are retried forever: an outage says nothing about the node.
  */
 const canFail = ({ name }: Step, { run }: StepContext): boolean =>
   run().order !== undefined &&

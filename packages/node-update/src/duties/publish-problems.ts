@@ -10,8 +10,8 @@ const gatherFor = 500;
 
 /**
  * Keeps the Node's annotation equal to the list. Unlike a condition, it needs no right that an
- * agent could work without. The loop begins with a pause, so that a restarted agent finds a lasting
- * problem again before it would withdraw it.
+ * agent could work without. The loop begins with a pause, so that a restarted agent finds a
+ * persistent problem again before it would withdraw it.
  */
 export async function publishProblems(
   problems: ProblemList,

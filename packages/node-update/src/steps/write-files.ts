@@ -80,7 +80,7 @@ export async function writeChanged(
         { path: file.path, detail: errorDetail(error) },
         'cannot restore a missing file',
       );
-      if (!isLasting(error)) problems.push(error);
+      if (!isPermanent(error)) problems.push(error);
     }
   }
   return problems;
@@ -119,7 +119,7 @@ export const removeFiles: Step = {
 class GoneError extends ProblemError {}
 
 /** No wait brings back a Secret that is gone, or that the agent may not read. */
-const isLasting = (error: unknown): boolean =>
+const isPermanent = (error: unknown): boolean =>
   error instanceof GoneError || (isKubeError(error) && error.code === 403);
 
 async function writeFile(file: File, context: StepContext): Promise<void> {

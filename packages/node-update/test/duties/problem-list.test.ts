@@ -40,7 +40,7 @@ it('the list is bounded', () => {
   expect(problems.map(({ detail }) => detail.length)).toEqual(Array(10).fill(1000));
 });
 
-it('a lasting problem is listed once, is reworded every five minutes at most, and ends with its last source', async () => {
+it('a persistent problem is listed once, is reworded every five minutes at most, and ends with its last source', async () => {
   const { clock } = createMemoryNode().ports;
   const list = createProblemList(clock, () => undefined);
   const since = '2026-01-01T00:00:00.000Z';

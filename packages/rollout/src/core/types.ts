@@ -192,11 +192,11 @@ export type Removal = 'intended' | 'unexplained' | 'unseen' | 'elsewhere';
 /** A control plane node, as the others see it. */
 export interface ControlPlaneNode {
   /**
-   * Why no other may start, as a phrase that follows its name. A forecast expects that to end,
-   * unless it `isLasting`.
+   * The problem that keeps the other control plane nodes from starting, as a phrase that follows
+   * this node's name. A forecast expects it to end, unless it `isPermanent`.
    */
   readonly problem?:
-    | { readonly cause: string; readonly help?: string; readonly isLasting?: boolean }
+    | { readonly cause: string; readonly help?: string; readonly isPermanent?: boolean }
     | undefined;
   /** It is labelled as selected, and has yet to start. */
   readonly isSelected?: boolean;

@@ -78,11 +78,11 @@ export function evictionBlocker(
   const [budget] = budgets as [PodDisruptionBudget];
   if (passesUnready(pod, budget)) return undefined;
   if (!isImpossible(budget) && allowedBy(budget) !== 0) return undefined;
-  const lasting = lastingRefusal(budget);
+  const permanentReason = permanentRefusal(budget);
   return {
     ...about,
     code: isImpossible(budget) ? 'IMPOSSIBLE_BUDGET' : 'BUDGET_USED_UP',
-    detail: `its disruption budget allows no ${lasting === undefined ? 'further eviction now' : `eviction ${lasting}`}`,
+    detail: `its disruption budget allows no ${permanentReason === undefined ? 'further eviction now' : `eviction ${permanentReason}`}`,
     help: refusalHelp(pod, budget),
   };
 }
@@ -91,7 +91,7 @@ const unreadyHelp =
   "the pod itself is not ready, so repair it or set the PodDisruptionBudget's unhealthyPodEvictionPolicy to AlwaysAllow";
 
 function refusalHelp(pod: Pod, budget: PodDisruptionBudget): string {
-  const change = lastingRefusal(budget) === undefined ? undefined : changeHelp(pod, budget);
+  const change = permanentRefusal(budget) === undefined ? undefined : changeHelp(pod, budget);
   if (isUnready(pod)) {
     return change === undefined ? unreadyHelp : `${unreadyHelp}; once it is ready, ${change}`;
   }
@@ -118,7 +118,7 @@ export const isUnready = ({ status }: Pod): boolean =>
  * Why a budget will allow no eviction even after its pods have recovered. It completes "allows no
  * eviction".
  */
-export function lastingRefusal(budget: PodDisruptionBudget): string | undefined {
+export function permanentRefusal(budget: PodDisruptionBudget): string | undefined {
   const failure = syncFailure(budget.status);
   if (failure !== undefined) {
     return `because Kubernetes cannot compute it (${failure.message ?? 'SyncFailed'})`;

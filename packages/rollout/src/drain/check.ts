@@ -14,7 +14,7 @@ import { indexEvictions } from './evictions.js';
 import { longestGrace } from './force.js';
 import { jobRisks } from './jobs.js';
 import { indexLocalClaims, readVolumes } from './local-volumes.js';
-import { lastingBlocker, overriddenBudgets, bindingBlocker } from './override.js';
+import { permanentDrainBlocker, overriddenBudgets, bindingBlocker } from './override.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import { podsToDrain } from './pods.js';
 import { checksFor, type DrainFacts, type DrainRisk } from './risks.js';
@@ -146,7 +146,7 @@ export function drainFacts(
     budgetsOf: indexBudgets(budgets),
     deadlockOf: (pod) => evictionOf(pod)?.deadlock,
     isOverridden: (pod, eviction = evictionOf(pod)) =>
-      Boolean(eviction && lastingBlocker(eviction) && !bindingBlocker(eviction, override)),
+      Boolean(eviction && permanentDrainBlocker(eviction) && !bindingBlocker(eviction, override)),
     replicasOf: indexReplicas(pods),
     localClaims: indexLocalClaims(volumes, nodes),
     missingFeatures: indexFeatures(nodes, requiredFeatures),

@@ -33,7 +33,7 @@ function isPlacedAnew({ metadata }: Pod): boolean {
 }
 
 /** The part of a pod's `nodeSelector` that its replacement is known to have too. */
-export function lastingSelector(pod: Pod): Readonly<Record<string, string>> | undefined {
+export function replacementSelector(pod: Pod): Readonly<Record<string, string>> | undefined {
   const selector = pod.spec?.nodeSelector;
   if (selector === undefined || !isPlacedAnew(pod)) return selector;
   const { [hostname]: host, ...others } = selector;

@@ -30,7 +30,7 @@ export function overriddenBudgets(
 }
 
 /** Why waiting will not let the pod leave, whatever the policy says. */
-export const lastingBlocker = ({ blocker, deadlock }: Eviction): DrainBlocker | undefined =>
+export const permanentDrainBlocker = ({ blocker, deadlock }: Eviction): DrainBlocker | undefined =>
   deadlock ?? (blocker?.code === 'BUDGET_USED_UP' ? undefined : blocker);
 
 /** The same, unless the policy overrides it. */
@@ -38,7 +38,7 @@ export function bindingBlocker(
   eviction: Eviction,
   { budgets: chosen, rolloutStart = Infinity }: Override,
 ): DrainBlocker | undefined {
-  const blocker = lastingBlocker(eviction);
+  const blocker = permanentDrainBlocker(eviction);
   if (blocker === undefined || !chosen) return blocker;
   if (chosen !== true) {
     return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;

@@ -12,7 +12,7 @@ import { matches } from '@gardener-inplace/api/helpers';
 import { poolNodeOf } from '../node/pool-node.js';
 import { startingTaint } from '../node/taints.js';
 import { findCondition, lazy, nameOf } from '../objects/helpers.js';
-import { lastingSelector } from './kueue.js';
+import { replacementSelector } from './kueue.js';
 import { cordonTaint, tolerates } from './pods.js';
 
 type Requirements = NonNullable<LabelSelector['matchExpressions']>;
@@ -58,13 +58,13 @@ export const selects = (
   matchFields.every((each) => meets(each, { 'metadata.name': nameOf(node) }));
 
 /** All that `isSelectedBy` reads of a pod, as a key for replicas that share a search. */
-export const selectionOf = (pod: Pod): unknown => [lastingSelector(pod), requiredAffinity(pod)];
+export const selectionOf = (pod: Pod): unknown => [replacementSelector(pod), requiredAffinity(pod)];
 
 /**
  * Whether a node matches the node selector and the required node affinity of the pod's replacement.
  */
 export function isSelectedBy(pod: Pod, node: Node): boolean {
-  const matchLabels = lastingSelector(pod);
+  const matchLabels = replacementSelector(pod);
   if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) {
     return false;
   }
@@ -79,7 +79,7 @@ export const schedulingFailure = (pod: Pod): Condition | undefined =>
   pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled');
 
 /** The taints that keep pods off, without those that end with a running update. */
-export function lastingTaints(node: Node): readonly Taint[] {
+export function permanentTaints(node: Node): readonly Taint[] {
   const { taints = [], unschedulable } = node.spec ?? {};
   const hard = [...taints, ...(unschedulable ? [cordonTaint] : [])].filter(
     ({ key, effect }) =>
@@ -92,7 +92,7 @@ export function lastingTaints(node: Node): readonly Taint[] {
 
 /** Returns a function that names the nodes which could take a pod. Replicas share one search. */
 export function indexHosts(nodes: () => readonly Node[]): (pod: Pod) => readonly string[] {
-  const all = lazy(() => nodes().map((node) => ({ node, taints: lastingTaints(node) })));
+  const all = lazy(() => nodes().map((node) => ({ node, taints: permanentTaints(node) })));
   const known = new Map<string, readonly string[]>();
   return (pod) => {
     const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean =>

@@ -120,8 +120,8 @@ export function doNotDisturbMark(
   time = -Infinity,
 ): DoNotDisturbMark | undefined {
   const annotations = metadata?.annotations;
-  const lasting = doNotDisturbAnnotations.find(([key, value]) => annotations?.[key] === value);
-  if (lasting !== undefined) return { key: lasting[0], value: lasting[1], end: Infinity };
+  const permanent = doNotDisturbAnnotations.find(([key, value]) => annotations?.[key] === value);
+  if (permanent !== undefined) return { key: permanent[0], value: permanent[1], end: Infinity };
   const value = annotations?.[karpenterMark];
   if (value === undefined) return undefined;
   const duration = durationMilliseconds(value);

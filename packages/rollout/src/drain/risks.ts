@@ -2,7 +2,7 @@ import type { Pod, PodDisruptionBudget, PodVolume } from '@gardener-inplace/api'
 import { durationText } from '@gardener-inplace/api/helpers';
 import { controllerOf } from '../objects/helpers.js';
 import { openingHelp } from './budget-help.js';
-import { type DrainBlocker, evictionBlocker, lastingRefusal } from './budgets.js';
+import { type DrainBlocker, evictionBlocker, permanentRefusal } from './budgets.js';
 import { graceOf } from './grace.js';
 import { doNotDisturbMark } from './pods.js';
 
@@ -149,7 +149,7 @@ const budget: Check = (pod, facts) => {
     };
   }
   const refuses = `is covered by disruption budget ${names}, which allows no eviction`;
-  const [lasting] = budgets.map(lastingRefusal);
+  const [permanentReason] = budgets.map(permanentRefusal);
   if (kind === 'IMPOSSIBLE_BUDGET' && end === '' && hasOperator(pod, facts)) {
     return {
       kind,
@@ -158,11 +158,11 @@ const budget: Check = (pod, facts) => {
       help: `most operators do so during the drain; if this one does not, ${openingHelp(pod, budgets[0]!)}`,
     };
   }
-  if (lasting !== undefined) {
+  if (permanentReason !== undefined) {
     return {
       kind: 'IMPOSSIBLE_BUDGET',
       effect: 'blocks',
-      detail: `${refuses} ${lasting}${end}`,
+      detail: `${refuses} ${permanentReason}${end}`,
       help,
     };
   }

@@ -23,7 +23,7 @@ export class Life {
   private readonly world: World;
   private readonly hosts: Hosts;
   private readonly pick: Picker;
-  private readonly lastingNodes: readonly string[];
+  private readonly permanentNodes: readonly string[];
   private readonly specs: ReadonlyMap<string, Spec>;
   private readonly previews = new Set<() => void>();
   /** By application: what is wrong with it now. */
@@ -36,7 +36,7 @@ export class Life {
     this.world = world;
     this.hosts = hosts;
     this.pick = picker(`year ${seed}`);
-    this.lastingNodes = world.names;
+    this.permanentNodes = world.names;
     this.specs = new Map(applications.map((each) => [each.name, runApplication(world, each)]));
     for (const name of world.names) this.startNetwork(name);
     world.controllers.push(() => {
@@ -56,7 +56,7 @@ export class Life {
     const { world } = this;
     const kernel = Math.min(...world.names.map(world.versionOf));
     const remaining = world.names.filter((name) => !name.startsWith('extra')).length;
-    for (let index = remaining; index < this.lastingNodes.length; index += 1) {
+    for (let index = remaining; index < this.permanentNodes.length; index += 1) {
       const name = `node-${world.minute + index}`;
       world.join(name, kernel);
       this.startNetwork(name);
@@ -85,7 +85,7 @@ export class Life {
     calendar.add(at, () => {
       world.target += 1;
     });
-    for (const name of this.lastingNodes) {
+    for (const name of this.permanentNodes) {
       calendar.add(at + this.pick(0, 10, 30), () => hosts.installKernel(name));
     }
     calendar.add(at + hour, () => world.names.forEach((name) => hosts.installKernel(name)));
@@ -118,7 +118,7 @@ export class Life {
   }
 
   private planOutage(at: number): void {
-    const name = this.pick(...this.lastingNodes);
+    const name = this.pick(...this.permanentNodes);
     this.calendar.add(at, () => this.world.takeDown(name));
     this.calendar.add(at + this.pick(5, 20, 45), () => this.world.revive(name));
   }

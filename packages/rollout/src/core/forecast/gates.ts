@@ -56,17 +56,17 @@ export const withStop = (gates: ForecastGates, stop: Blocker | undefined): Forec
 function firstOpening(
   ask: (now: string) => Blocker | undefined,
   from: string,
-): { readonly opensAt?: string; readonly lasting?: Blocker | undefined } {
+): { readonly opensAt?: string; readonly permanent?: Blocker | undefined } {
   let now = from;
   for (let extensions = 0; extensions < mostExtensions; extensions += 1) {
     const found = ask(now);
     if (found === undefined) return { opensAt: now };
     if (found.until === undefined || endOfWait(found, Date.parse(now)) === Infinity) {
-      return { lasting: found };
+      return { permanent: found };
     }
     now = found.until;
   }
-  return { lasting: ask(from) };
+  return { permanent: ask(from) };
 }
 
 /**
@@ -122,10 +122,13 @@ const backoffBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | u
  * Why a node never starts: neither waiting nor the return of other nodes opens its gates. Staging
  * that is under way succeeds.
  */
-export function lastingBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+export function permanentGateBlocker(
+  rollout: RolloutContext,
+  each: RolloutNode,
+): Blocker | undefined {
   if ((rollout.obstacleOf(each) ?? backoffBlocker(rollout, each)) === undefined) return undefined;
-  const { lasting } = firstOpening((now) => nodeWait(rollout, each, now, noneAway), rollout.now);
-  return lasting ?? stagingFailure(each.node, rollout);
+  const { permanent } = firstOpening((now) => nodeWait(rollout, each, now, noneAway), rollout.now);
+  return permanent ?? stagingFailure(each.node, rollout);
 }
 
 /** When a node that needs no free slot can start. Undefined if it never can. */

@@ -15,7 +15,7 @@ import type { UpdateContext } from '../steps/driver.js';
 import { isOutdatedClaim } from '../steps/update.js';
 import type { RolloutContext, StartInput } from '../types.js';
 import { recovered } from './assumptions.js';
-import { type ForecastGates, forecastGates, lastingBlocker } from './gates.js';
+import { type ForecastGates, forecastGates, permanentGateBlocker } from './gates.js';
 
 /**
  * A part of the pool with a size of its own. Once it has that many updated nodes, its outdated ones
@@ -144,7 +144,7 @@ function forecastFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forec
     minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
     awayUntil: minReadyWait(rollout, each)?.until,
   };
-  if (state === 'waiting') return { ...facts, obstacle: lastingObstacle(rollout, each) };
+  if (state === 'waiting') return { ...facts, obstacle: permanentObstacle(rollout, each) };
   if (isRetried(each)) return { ...facts, state: 'updating', stage: 'granted' };
   return {
     ...facts,
@@ -175,7 +175,7 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
   if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
-  const obstacle = isByPerson(each) ? reasons.manual : lastingObstacle(rollout, each);
+  const obstacle = isByPerson(each) ? reasons.manual : permanentObstacle(rollout, each);
   return {
     since,
     stage: success && 'over',
@@ -184,8 +184,8 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
 }
 
 /** Why a waiting node never starts. */
-export function lastingObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const obstacle = lastingBlocker(rollout, each);
+export function permanentObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+  const obstacle = permanentGateBlocker(rollout, each);
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;
   if (obstacle !== undefined || !isByPerson(each)) return obstacle;
   if (rollout.isPaused) return reasons.paused;

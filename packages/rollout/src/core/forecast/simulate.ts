@@ -148,12 +148,15 @@ function startingPoint(input: ForecastInput, now: string) {
       return opensAt === undefined ? [] : [[name, Date.parse(opensAt)] as const];
     }),
   );
-  const lasting = [...seen.unreleasedSlots].filter(
+  const permanentSlots = [...seen.unreleasedSlots].filter(
     ([name, { isFailed }]) =>
       (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
   );
   const unreleasedSlots = new Map(
-    lasting.map(([name, unreleasedSlot]) => [name, unreleasedSlotBlocker(name, unreleasedSlot)]),
+    permanentSlots.map(([name, unreleasedSlot]) => [
+      name,
+      unreleasedSlotBlocker(name, unreleasedSlot),
+    ]),
   );
   const nodes = seen.context.nodes.map((each): RolloutNode =>
     seen.unreleasedSlots.has(nameOf(each.node))
@@ -194,7 +197,7 @@ function startingPoint(input: ForecastInput, now: string) {
       [...input.controlPlane].map(([name, { problem, onlyEtcdPeer, goesLast }]) => [
         name,
         {
-          problem: problem?.isLasting === true && !recovers(name) ? problem : undefined,
+          problem: problem?.isPermanent === true && !recovers(name) ? problem : undefined,
           onlyEtcdPeer,
           goesLast,
         },

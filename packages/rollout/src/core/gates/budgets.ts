@@ -3,7 +3,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
-import { causeOf, exhaustedSince, isUnready, lastingRefusal } from '../../drain/budgets.js';
+import { causeOf, exhaustedSince, isUnready, permanentRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
@@ -57,7 +57,7 @@ function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blo
 
 /** Whether a budget that is used up may still refuse the pod once the running updates are over. */
 const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
-  blocker?.code === 'BUDGET_USED_UP' && (isUnready(pod) || budgets.some(lastingRefusal));
+  blocker?.code === 'BUDGET_USED_UP' && (isUnready(pod) || budgets.some(permanentRefusal));
 
 /** How long after an update its evicted pods may take to become ready again. */
 const recoveryMilliseconds = 30 * minute;
@@ -75,11 +75,11 @@ function usedByUpdates(
   const { running, endedAfter } = updatesAround();
   if (running.length > 0) {
     const cause = `its disruption budget ${short.budget} allows no further disruption while these nodes are updated: ${listed(running, 5)}`;
-    const lasting = disruptions.on(name).find(outlastsUpdates)?.blocker;
+    const persistentBlocker = disruptions.on(name).find(outlastsUpdates)?.blocker;
     return blocked(
       'BUDGET_IN_USE',
-      lasting === undefined ? `pod ${short.pod}: ${cause}` : causeOf(lasting),
-      lasting ?? { shownAs: 'QUEUED' },
+      persistentBlocker === undefined ? `pod ${short.pod}: ${cause}` : causeOf(persistentBlocker),
+      persistentBlocker ?? { shownAs: 'QUEUED' },
     );
   }
   // Pods that are tied to a node start only once it is released, so an update uses their budget for

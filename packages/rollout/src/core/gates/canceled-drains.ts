@@ -5,7 +5,7 @@ import { drainNoteOf, type Obstacle, type Room } from '@gardener-inplace/node-st
 import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { isFailing } from '../../drain/force.js';
-import { lastingTaints } from '../../drain/placement.js';
+import { permanentTaints } from '../../drain/placement.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { formatRefusal, refusalOf, backoffUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -94,7 +94,7 @@ function roomAround(
     [...(facts.otherNodes?.() ?? []), ...facts.nodes].map((node) => [nameOf(node), node]),
   );
   const taints = [...all].flatMap(([other, node]) =>
-    other === name ? [] : [lastingTaints(node).map(({ key }) => key)],
+    other === name ? [] : [permanentTaints(node).map(({ key }) => key)],
   );
   const usable = taints.filter(
     (keys) => !keys.some((key) => key?.startsWith('node.kubernetes.io/')),

@@ -34,10 +34,10 @@ import {
 type ControlPlaneProblem = NonNullable<ControlPlaneNode['problem']>;
 type Tracks = Iterable<Omit<NonNullable<RolloutProgress['tracked']>[number], 'baseline'>>;
 
-const lasting = (cause: string, help: string): ControlPlaneProblem => ({
+const permanentProblem = (cause: string, help: string): ControlPlaneProblem => ({
   cause,
   help,
-  isLasting: true,
+  isPermanent: true,
 });
 
 const updating: ControlPlaneProblem = { cause: 'is being updated' };
@@ -46,8 +46,8 @@ const silent: ControlPlaneProblem = {
   cause: 'has not renewed its Lease',
   help: 'if this lasts, check its kubelet',
 };
-const failed = lasting('has failed its update', 'fix the cause, then retry its update');
-const lost = lasting(
+const failed = permanentProblem('has failed its update', 'fix the cause, then retry its update');
+const lost = permanentProblem(
   'was lost in an update',
   'bring it back, or replace its etcd member and set it aside as gone',
 );
@@ -132,10 +132,12 @@ export function controlPlaneOf(
 }
 
 function findNodeProblem(node: Node): ControlPlaneProblem | undefined {
-  if (!isReady(node)) return lasting('is not ready', `repair it, or ${removalAdvice(node)}`);
+  if (!isReady(node)) {
+    return permanentProblem('is not ready', `repair it, or ${removalAdvice(node)}`);
+  }
   if (whyBeingRemoved(node) !== undefined) return { cause: 'is being removed' };
   return node.spec?.unschedulable === true
-    ? lasting('is cordoned', `uncordon it, or ${removalAdvice(node)}`)
+    ? permanentProblem('is cordoned', `uncordon it, or ${removalAdvice(node)}`)
     : undefined;
 }
 

@@ -60,14 +60,14 @@ export function useOfLimit({
   const surge = Math.min(wantedSurge, spare);
   const down = Math.max(0, replicas - available - selected);
   // A node that may be deleted in the same plan pays for no slot.
-  const lasting = Math.min(surge, Math.max(0, spare - leaving));
+  const remainingSurge = Math.min(surge, Math.max(0, spare - leaving));
   return {
     replicas,
     maxUnavailable,
     surge,
     selected,
     down,
-    free: Math.max(0, maxUnavailable + lasting - selected - down),
+    free: Math.max(0, maxUnavailable + remainingSurge - selected - down),
   };
 }
 

@@ -72,7 +72,7 @@ const firstTime = (times: readonly number[]): string | undefined =>
 function betweenRollouts(seen: Observation): Starts {
   const { alert, calls, failedWorkloads } = planAlert(seen);
   const blocker = blockerFor('idle', seen);
-  const memory = lastingMemory(seen, failedWorkloads);
+  const memory = persistentMemory(seen, failedWorkloads);
   return {
     ...nothing,
     blocker,
@@ -114,7 +114,7 @@ export function decideStarts(given: StartContext): Starts {
     blocker: byCheck,
   } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)) {
-    return { ...nothing, reliesOn, memory: lastingMemory(seen, observed.failedWorkloads) };
+    return { ...nothing, reliesOn, memory: persistentMemory(seen, observed.failedWorkloads) };
   }
 
   const { alert, calls: notifications, failedWorkloads } = planAlert(seen);
@@ -166,14 +166,14 @@ export function decideStarts(given: StartContext): Starts {
     warnings: [...windowWarnings(context, observed), ...idleCanary(observed), ...lapsedStops(seen)],
     memory:
       given.isStanding && given.progress === undefined
-        ? lastingMemory(seen, failedWorkloads)
+        ? persistentMemory(seen, failedWorkloads)
         : undefined,
     drains: drainOrdersOf(seen),
   };
 }
 
 /** A pool without nodes may only have a mistake in its selector. */
-function lastingMemory(
+function persistentMemory(
   seen: Observation,
   failedWorkloads: PoolMemory['failedWorkloads'],
 ): PoolMemory | undefined {

@@ -7,7 +7,7 @@ import type { Regression } from '../outcome.js';
 import type { Baseline } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { draDevices, lostDevices } from './dra-devices.js';
-import { isOfDaemonSet, lastingNameOf } from './pods.js';
+import { isOfDaemonSet, stableNameOf } from './pods.js';
 import { namedWorkloadOf } from './workload-names.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
@@ -101,7 +101,7 @@ const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
 const titleOfDaemon = (pod: Pod): string =>
   isStatic(pod)
     ? `static pod ${podName(pod)}`
-    : `pod ${podName(pod)} of DaemonSet ${lastingNameOf(pod)}`;
+    : `pod ${podName(pod)} of DaemonSet ${stableNameOf(pod)}`;
 
 /** The DRA part of a baseline. */
 function deviceCounts(
@@ -129,7 +129,7 @@ export const baselineOf = (
         deviceCounts(draDevices(resourceSlices, name, rules.mayChange))),
     },
   }),
-  unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(lastingNameOf))].sort()),
+  unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(stableNameOf))].sort()),
 });
 
 /**
@@ -222,7 +222,7 @@ export function compareWithBaseline(
       .filter(({ key }) => !wanted.includes(key))
       .map((taint) => ({ subject: taint.key, text: `taint ${taintName(taint)} is new` })),
     ...unreadyDaemons(pods)
-      .filter((pod) => !unready.includes(lastingNameOf(pod)) && !mayChange(lastingNameOf(pod)))
+      .filter((pod) => !unready.includes(stableNameOf(pod)) && !mayChange(stableNameOf(pod)))
       .map((pod) => ({
         subject: namedWorkloadOf(pod).name,
         text: `${titleOfDaemon(pod)} is not ready`,

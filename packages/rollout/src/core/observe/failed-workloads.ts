@@ -11,7 +11,7 @@ import type { StartContext } from '../types.js';
 import { followUnaffectedPods, hasFailed, isUnaffectedPod } from './unaffected-pods.js';
 import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
 import { followFailedVersions, hasLaterVersion } from './later-versions.js';
-import { isActive, lastingNameOf, startupAllowance, diagnosePod } from './pods.js';
+import { isActive, stableNameOf, startupAllowance, diagnosePod } from './pods.js';
 import { endOf, isAccepted } from './stop-ends.js';
 import {
   type Finding,
@@ -112,7 +112,7 @@ const firstSeen = (
   now: string,
 ): FailedWorkload => ({
   ...namedWorkloadOf(pod),
-  lastingName: lastingNameOf(pod),
+  lastingName: stableNameOf(pod),
   witness: templateKey(pod),
   trouble: problemKind,
   nodes: [],

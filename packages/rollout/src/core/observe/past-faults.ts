@@ -90,10 +90,10 @@ export function findCurrentFaults(
     (each) => isNodeDown(context, each) && isCompared(each) && !isStarting(each),
   );
   // A failure that ended while no controller was running may have lasted until now.
-  const lasting = failedWorkloads.filter(
+  const persistent = failedWorkloads.filter(
     (each) => each.failingSince !== undefined && failureTime(each, time) >= startupAllowance,
   );
-  const ofThisTarget = [...facts.stops, ...lasting].filter(
+  const ofThisTarget = [...facts.stops, ...persistent].filter(
     ({ hasNewTarget }) => hasNewTarget !== true,
   );
   const signs = [

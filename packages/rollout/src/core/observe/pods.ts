@@ -27,7 +27,7 @@ export const provingTime = ({ soak }: Rules): number => Math.max(120 * minute, s
 /**
  * One rejection may be a race between the scheduler and the kubelet. This many in a row are not.
  */
-const lastingRejections = 3;
+const persistentRejectionCount = 3;
 
 /** The UID of the pod's controller. */
 export const workloadOf = (pod: Pod): string | undefined => controllerOf(pod)?.uid;
@@ -38,7 +38,7 @@ export const isOfDaemonSet = (pod: Pod): boolean => controllerOf(pod)?.kind === 
  * A name that a pod's replacement has too, as `namespace/name`: that of its controller, unless the
  * pod's own name comes back.
  */
-export function lastingNameOf(pod: Pod): string {
+export function stableNameOf(pod: Pod): string {
   const { kind, name } = controllerOf(pod) ?? {};
   return name === undefined || kind === 'StatefulSet' || kind === 'Node'
     ? podName(pod)
@@ -227,7 +227,7 @@ export function rejectionProblem(
     isActive(pod) &&
     isReady(pod) &&
     (timeOf(pod.metadata?.creationTimestamp) ?? 0) > arrivalOf(last);
-  if (rejected.length >= lastingRejections && !pods.some(isAdmittedSince)) {
+  if (rejected.length >= persistentRejectionCount && !pods.some(isAdmittedSince)) {
     return `${rejectionOf(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
   }
   return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;

@@ -85,8 +85,8 @@ export function provenWorkloads(
   const updates = recentUpdates(context);
   const earliest = updates.reduce((first, { endedAt }) => Math.min(first, endedAt), Infinity);
   const coverOf = new Map(updates.map(({ endedAt, covers }) => [endedAt, covers]));
-  const lasting = Object.entries(proven).filter(([, covered]) => covered >= earliest);
-  const found = new Map(lasting.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]));
+  const stillValid = Object.entries(proven).filter(([, covered]) => covered >= earliest);
+  const found = new Map(stillValid.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]));
   for (const { witness } of activeStops(context, failedWorkloads)) found.delete(witness);
   // The record does not say where a workload has proved itself. If that was on another node, it is
   // added again below.

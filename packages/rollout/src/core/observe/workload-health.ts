@@ -26,7 +26,7 @@ import {
   isActive,
   isServing,
   lacksImage,
-  lastingNameOf,
+  stableNameOf,
   longestBackoff,
   nothingStarts,
   provingTime,
@@ -111,7 +111,7 @@ function templateName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
   return kind === 'StatefulSet'
     ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionOf(pod)}`
-    : lastingNameOf(pod);
+    : stableNameOf(pod);
 }
 
 /** Letters first, so that no key is an integer and the order of the keys is kept. */
@@ -122,7 +122,7 @@ export const templateKey = (pod: Pod): string => `w${fnv32a(templateName(pod)).t
  * a whole workload has.
  */
 const podEntry = (pod: Pod): string =>
-  belongsToNode(pod) ? `${lastingNameOf(pod)} on ${pod.spec?.nodeName}` : lastingNameOf(pod);
+  belongsToNode(pod) ? `${stableNameOf(pod)} on ${pod.spec?.nodeName}` : stableNameOf(pod);
 const workloadEntry = (pod: Pod, kind: Kind): string => `${templateName(pod)} ${kind}`;
 
 /**
@@ -300,7 +300,7 @@ export function createWorkloadHealth(
     return (
       known.has(podEntry(pod)) ||
       known.has(`${podName(pod)} ${kind}`) ||
-      track?.baseline?.unready.includes(lastingNameOf(pod)) === true
+      track?.baseline?.unready.includes(stableNameOf(pod)) === true
     );
   }
 
@@ -412,7 +412,7 @@ export function createWorkloadHealth(
       for (const each of old) {
         const isDown = belongsToNode(each)
           ? diagnose(each) !== undefined
-          : lastingNameOf(each) === podName(each) && has(each, 'unready');
+          : stableNameOf(each) === podName(each) && has(each, 'unready');
         if (isDown) entries.set(podEntry(each), 0);
         else entries.delete(podEntry(each));
         if (has(each, 'restarts')) entries.set(workloadEntry(each, 'restarts'), 0);

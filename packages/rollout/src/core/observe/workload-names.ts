@@ -2,7 +2,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, nameOf, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';
-import { lastingNameOf } from './pods.js';
+import { stableNameOf } from './pods.js';
 
 /** The same for all releases of a workload. */
 export interface NamedWorkload {
@@ -41,4 +41,4 @@ export const isPodOf = (workload: NamedWorkload, pod: Pod | undefined): boolean 
  */
 export const mayChange = (rules: Rules, pod: Pod): boolean =>
   rules.policy.mayChange !== undefined &&
-  (rules.mayChange(namedWorkloadOf(pod).name) || rules.mayChange(lastingNameOf(pod)));
+  (rules.mayChange(namedWorkloadOf(pod).name) || rules.mayChange(stableNameOf(pod)));

@@ -21,7 +21,8 @@ export interface FailedWorkload {
   readonly kind: string;
   readonly name: string;
   /**
-   * The other name that `mayChange` takes: that of its ReplicaSet, or of the pod of a StatefulSet.
+   * The stable name, which a pod's replacement has too: that of its ReplicaSet, or of the pod of a
+   * StatefulSet. `mayChange` also takes this name.
    */
   readonly lastingName: string;
   /** The template key: a hash of the template that failed. */

@@ -1,7 +1,7 @@
 // Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This
 // tells those from a drain that is stuck. It changes only what people are shown.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, covers, isUnready, lastingRefusal } from '../../drain/budgets.js';
+import { allowedBy, covers, isUnready, permanentRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { findCondition, podName } from '../../objects/helpers.js';
@@ -44,7 +44,7 @@ export function awaitsItsTurn(
  * recovering.
  */
 function isSound({ unplaced }: Facts, budget: PodDisruptionBudget): boolean {
-  if (allowedBy(budget) === undefined || lastingRefusal(budget) !== undefined) return false;
+  if (allowedBy(budget) === undefined || permanentRefusal(budget) !== undefined) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   return currentHealthy >= desiredHealthy && !unplaced().some((pod) => covers(budget, pod));
 }

@@ -3,7 +3,7 @@ import { isDenial } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
 import { causeOf } from '../../drain/budgets.js';
 import { isUnreachable } from '../../drain/force.js';
-import { lastingBlocker } from '../../drain/override.js';
+import { permanentDrainBlocker } from '../../drain/override.js';
 import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
@@ -259,7 +259,7 @@ const podsAre = (count: number): string => (count === 1 ? '1 pod is' : `${count}
 
 /** A disruption budget that blocks the node's drain however long it waits. */
 export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
-  const found = disruptions.on(name).map(lastingBlocker).find(Boolean);
+  const found = disruptions.on(name).map(permanentDrainBlocker).find(Boolean);
   return found && blocked(found.code, causeOf(found), { help: found.help });
 }
 

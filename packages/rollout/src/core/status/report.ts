@@ -232,13 +232,13 @@ export function startWarnings(
   now: string,
   canBeStopped: boolean,
 ): readonly PoolWarning[] {
-  const isLasting = (pod: Pod): boolean =>
+  const hasPersistentProblem = (pod: Pod): boolean =>
     (diagnosePod(pod, Date.parse(now), node)?.stage ?? 'starting') !== 'starting';
   const detail = `none of the pods that were scheduled to node ${name} has started since its update`;
   const help = canBeStopped
     ? 'check their events, and stop the rollout if the update is the cause'
     : 'check their events';
-  return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(isLasting)
+  return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(hasPersistentProblem)
     ? [{ code: 'NOTHING_STARTS', detail, help }]
     : [];
 }
@@ -274,7 +274,7 @@ export const closedWarnings = (nodes: readonly { readonly node: Node }[]): reado
     help: `if that rollout is no longer running, start it again or remove the taint ${marks.closed}`,
   }));
 
-export function lastingSilence(
+export function nothingStartsWarnings(
   { nodes, podsOn, now }: RolloutContext,
   status: PoolStatus,
 ): readonly PoolWarning[] {

@@ -4,7 +4,7 @@ import type { Node, Pod, Taint } from '@gardener-inplace/api';
 import { poolNodeOf } from '../../node/pool-node.js';
 import { findCondition, lazy, nameOf } from '../../objects/helpers.js';
 import type { PersistentVolume } from '../local-volumes.js';
-import { isSelectedBy, lastingTaints, selectionOf, selects, toleratesAll } from '../placement.js';
+import { isSelectedBy, permanentTaints, selectionOf, selects, toleratesAll } from '../placement.js';
 import { claimsOf } from '../volumes.js';
 import { amountOf, type Amounts, anyAddress, type HostPort, type Needs, needsOf } from './needs.js';
 
@@ -70,7 +70,7 @@ export function hostOf(node: Node, pods: readonly Pod[]): Host {
     name: nameOf(node),
     node,
     labels: node.metadata?.labels ?? {},
-    taints: lastingTaints(node),
+    taints: permanentTaints(node),
     isDown: isUnready && poolNodeOf(node).away === 'not-ready',
     allocatable,
     space: lazy(() => spaceBeside(pods, allocatable)),

@@ -3,7 +3,7 @@ import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { recovered, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
 import { forecastGates } from '../../core/forecast/gates.js';
-import { hasBegun, lastingObstacle } from '../../core/forecast/input.js';
+import { hasBegun, permanentObstacle } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
 import { startInput } from '../../core/gates/candidates.js';
@@ -30,7 +30,7 @@ export function forecastConductor(
   );
   const rollout = rolloutOfConductor({ ...view, started }, snapshot, policy, now);
   const nodes = rollout.nodes.map((each) => {
-    const obstacle = each.state === 'waiting' ? lastingObstacle(rollout, each) : undefined;
+    const obstacle = each.state === 'waiting' ? permanentObstacle(rollout, each) : undefined;
     const isDown =
       each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true);
     return { ...each, obstacle: obstacle && asConducted(obstacle, each), isDown };

@@ -2,7 +2,11 @@ import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
 import { needsHistory, rulesOf } from '../../policy/rules.js';
-import { closedWarnings, lastingSilence, type PoolWarning } from '../../core/status/report.js';
+import {
+  closedWarnings,
+  nothingStartsWarnings,
+  type PoolWarning,
+} from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';
@@ -10,7 +14,7 @@ import { statedLimitsOf } from './fenceposts.js';
 import type { PoolView } from './view.js';
 
 export const warningsOf = (context: StepContext, status: PoolStatus): readonly PoolWarning[] => [
-  ...lastingSilence(context, status),
+  ...nothingStartsWarnings(context, status),
   ...closedWarnings(context.nodes),
   ...settingWarnings(context),
   ...(context.view.snapshot.leader === 'nobody' ? [nobodyLeads] : []),

@@ -14,7 +14,7 @@ import { evidenceOf } from '../../core/status/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
 import {
   closedWarnings,
-  lastingSilence,
+  nothingStartsWarnings,
   nodeReport,
   setAsideWarnings,
 } from '../../core/status/report.js';
@@ -137,7 +137,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     return {
       nodes: reports.sort((a, b) => (a.node < b.node ? -1 : 1)),
       warnings: [
-        ...lastingSilence(rollout, judged.status()),
+        ...nothingStartsWarnings(rollout, judged.status()),
         ...(starts.warnings ?? []),
         // The caller is running, so its own taints are not left over.
         ...closedWarnings(nodes.filter(({ node }) => !isClosedBy(node, policy.owner))),

@@ -24,8 +24,8 @@ export async function* live(leader: Leader, context: SceneContext): AsyncIterabl
   let wishes = firstWishes;
   for (const step of steps) {
     const written = step.edit(wishes);
-    const { operation: _, ...lasting } = step.follow?.(written) ?? written;
-    for await (const check of play(stage, step, written, lasting)) {
+    const { operation: _, ...persistent } = step.follow?.(written) ?? written;
+    for await (const check of play(stage, step, written, persistent)) {
       yield check;
       if (check.problems.length === 0) continue;
       // Later steps would only wait.
@@ -34,10 +34,10 @@ export async function* live(leader: Leader, context: SceneContext): AsyncIterabl
     }
     yield await impactCheck(stage, {
       'as applied': written,
-      'as it is now': lasting,
-      ...probes(lasting),
+      'as it is now': persistent,
+      ...probes(persistent),
     });
-    wishes = lasting;
+    wishes = persistent;
   }
   yield await deletionCheck(stage);
   yield* webhookChecks(stage);
@@ -47,7 +47,7 @@ async function* play(
   stage: Stage,
   step: Step,
   written: Wishes,
-  lasting: Wishes,
+  persistent: Wishes,
 ): AsyncIterable<Check> {
   const { garden, landscape } = stage;
   const bootedBefore = landscape.bootedMachines().length;
@@ -58,7 +58,7 @@ async function* play(
   yield* step.after?.(stage) ?? [];
   const report = step.stopsAt ?? {
     state: 'Succeeded',
-    isHibernated: lasting.isHibernated === true,
+    isHibernated: persistent.isHibernated === true,
     pending: [],
   };
   const look = async (): Promise<Finding> => {
@@ -70,7 +70,7 @@ async function* play(
       figures: `${report.state}, ${landscape.runningMachines().length} machines`,
       problems: [
         ...reported,
-        ...(isAtRest ? await restProblems(stage, lasting) : []),
+        ...(isAtRest ? await restProblems(stage, persistent) : []),
         ...unless(
           booted === (step.boots ?? 0),
           `${booted} machines were booted instead of ${step.boots ?? 0}`,

@@ -35,7 +35,7 @@ const settleSeconds = 20;
 
 /**
  * Returns a check that compares the nodes. It counts the jobs since its last call, and reports a
- * lasting difference only once.
+ * persistent difference only once.
  */
 function createComparison(participants: readonly Participant[]): (title: string) => Promise<Check> {
   const reported = new Set<string>();
