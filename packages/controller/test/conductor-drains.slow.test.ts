@@ -96,7 +96,7 @@ it.each([
   },
 );
 
-it('does not hand a pod over at a stated timeout if a proxy has answered its evictions', async () => {
+it('does not hand a pod over at a configured timeout if a proxy has answered its evictions', async () => {
   pool.cluster.faults.add({
     match: { subresource: 'eviction' },
     effect: { type: 'error', code: 404, message: '404 page not found' },
@@ -106,7 +106,7 @@ it('does not hand a pod over at a stated timeout if a proxy has answered its evi
   expect([pool.selections, hasPod(), isCordoned()]).toEqual([[], true, true]);
 });
 
-it('hands a pod over at a stated timeout if a webhook has refused its evictions', async () => {
+it('hands a pod over at a configured timeout if a webhook has refused its evictions', async () => {
   refuseEvictions(429);
   await pool.start({ policy: { drainTimeout: '4m' } });
   await pool.wait(150_000);

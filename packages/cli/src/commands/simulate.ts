@@ -25,7 +25,7 @@ const minutesText = (minutes: number): string => durationText(minutes * 60_000);
  */
 export async function execute(call: Call): Promise<void> {
   formatOf(call);
-  const assumptions = { now: nowOf(call), ...statedPace(call) };
+  const assumptions = { now: nowOf(call), ...parsePace(call) };
   const policy = await readPolicy(call);
   const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
   tellUnknowns(call, loaded);
@@ -61,7 +61,7 @@ const blocksOf = (
   ),
 ];
 
-function statedPace({ flags: { 'minutes-per-node': text } }: Call): {
+function parsePace({ flags: { 'minutes-per-node': text } }: Call): {
   readonly minutesPerNode?: number;
 } {
   if (text === undefined) return {};

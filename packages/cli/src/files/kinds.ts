@@ -29,7 +29,7 @@ const known = [
  * Other projects have a Machine or a Node too. A group that resembles ours is a typo, which the
  * structure check reports.
  */
-function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
+function candidatesFor({ apiVersion, kind: givenKind }: Plain): typeof known {
   if (
     typeof apiVersion !== 'string' ||
     !apiVersion.includes('/') ||
@@ -39,7 +39,7 @@ function candidatesFor({ apiVersion, kind: stated }: Plain): typeof known {
   }
   return known.filter(
     ({ group, kind }) =>
-      (group === 'core.gardener.cloud' && kind === stated) ||
+      (group === 'core.gardener.cloud' && kind === givenKind) ||
       isNear(apiVersion.split('/')[0] ?? '', group),
   );
 }

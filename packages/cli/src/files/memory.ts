@@ -15,12 +15,12 @@ const reserved = 24 * mebibyte;
  */
 function heapLimit(): number {
   const flags = [process.env['NODE_OPTIONS'], ...process.execArgv].join(' ');
-  const stated =
+  const configuredLimit =
     Number([...flags.matchAll(/--max[-_]old[-_]space[-_]size=(\d+)/g)].at(-1)?.[1]) * mebibyte ||
     Infinity;
   // Loading `node:v8` would slow down the start for small files, which never ask.
   return Math.min(
-    stated,
+    configuredLimit,
     process.getBuiltinModule('node:v8').getHeapStatistics().heap_size_limit - 48 * mebibyte,
   );
 }

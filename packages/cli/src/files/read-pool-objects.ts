@@ -125,15 +125,15 @@ function checkedKind(object: FileObject, warn: (line: () => string) => void): Ki
   if (given === 'ConfigMap') {
     return namespace === shootInfoName.namespace && name === shootInfoName.name ? given : undefined;
   }
-  const stated = kindOf(value);
-  const error = stated === undefined ? kindError(value) : undefined;
+  const recognized = kindOf(value);
+  const error = recognized === undefined ? kindError(value) : undefined;
   if (error?.type === 'NotSupported') throw structureProblem(object, error);
   // kubectl writes the kind of a List last.
   if (error !== undefined && 'apiVersion' in value && 'items' in value) {
     throw cutOff(where(), 'the list has no kind');
   }
   if (error !== undefined) warn(() => `${where()}: skipping an object without a kind`);
-  const kind = kinds.find((each) => each === stated);
+  const kind = kinds.find((each) => each === recognized);
   if (kind !== undefined) typed(object, kind);
   if (kind === 'Node' && name === '') warn(() => `${where()}: the Node has no metadata.name`);
   return kind;

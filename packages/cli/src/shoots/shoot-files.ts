@@ -102,8 +102,8 @@ export function assumedVersions(
   manifest: Shoot | undefined,
   completed: readonly string[],
 ): string | undefined {
-  const stated = versionsIn(manifest);
-  const assumed = new Set(completed.filter((version, index) => version !== stated[index]));
+  const configured = versionsIn(manifest);
+  const assumed = new Set(completed.filter((version, index) => version !== configured[index]));
   if (assumed.size === 0) return undefined;
   return `assuming that the Shoot runs ${[...assumed].join(', ')} today, which its file does not specify; pass the stored Shoot to be sure`;
 }

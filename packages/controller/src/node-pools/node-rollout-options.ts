@@ -179,10 +179,10 @@ function* ignoredOptions(options: Fields, signal: unknown): Generator<string> {
   if (policy['updateStrategy'] !== undefined) {
     yield '"updateStrategy" is not a key of the policy; write it beside "policy".';
   }
-  const stated = Object.entries(options).filter(
+  const otherOptions = Object.entries(options).filter(
     ([key, value]) => value !== undefined && !optionNames.includes(key),
   );
-  for (const [key, value] of stated) {
+  for (const [key, value] of otherOptions) {
     const isDryRun =
       key === 'dryRun' || nearMisses({ [key]: value }, ['dryRun'], 'option').length > 0;
     if (isDryRun && value) {

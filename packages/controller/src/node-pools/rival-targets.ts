@@ -85,7 +85,7 @@ export function createRivalTargets(
    * This replica's target, once it has had its turn: the Lease has held it, or the replica in
    * charge has answered it.
    */
-  let stated: string | undefined;
+  let announcedTarget: string | undefined;
   let standby: Standby | undefined;
   let isInCharge = true;
   let abandoned: string | undefined;
@@ -108,9 +108,9 @@ export function createRivalTargets(
   function mayPlan({ stored, answered, replaced }: Found, own: string): boolean {
     if (stored === own) return true;
     // Deleting the Lease does not bring a replaced target back.
-    if (stated === own) return stored === undefined && isInCharge;
+    if (announcedTarget === own) return stored === undefined && isInCharge;
     const isNewTarget = !replaced.includes(own) && answered !== own;
-    return isNewTarget || stored === stated;
+    return isNewTarget || stored === announcedTarget;
   }
 
   /**
@@ -119,7 +119,7 @@ export function createRivalTargets(
    * that.
    */
   function chooseSilenceTimeout({ stored, answered, stopped }: Found, own: string): number {
-    if (stated !== own && stored === stopped) return afterStopMilliseconds;
+    if (announcedTarget !== own && stored === stopped) return afterStopMilliseconds;
     return Math.max(answerMilliseconds, answered === undefined ? 0 : timeoutMilliseconds);
   }
 
@@ -127,7 +127,7 @@ export function createRivalTargets(
     if (waiting.hasWarned) return;
     waiting.hasWarned = true;
     const next =
-      stated === own
+      announcedTarget === own
         ? `. To return to ${own}, stop the other replica and restart this one`
         : ', and waits for its answer';
     onWarning(
@@ -143,15 +143,15 @@ export function createRivalTargets(
 
     /** What this replica changes in the Lease's annotations when it stops. */
     resignation(): Changes | undefined {
-      if (!isInCharge || stated === undefined) return undefined;
+      if (!isInCharge || announcedTarget === undefined) return undefined;
       return mayHaveRivals
-        ? { [answeredAnnotation]: null, [stoppedAnnotation]: stated }
+        ? { [answeredAnnotation]: null, [stoppedAnnotation]: announcedTarget }
         : undefined;
     },
 
     /** Notes that this replica has written its target. */
     stored: (own: string): void => {
-      stated = own;
+      announcedTarget = own;
     },
 
     /** Notes that the question is written. */
@@ -192,7 +192,7 @@ export function createRivalTargets(
       abandoned = undefined;
       const hasAnswer =
         standby?.askedWith === own && question === undefined && stored !== undefined;
-      if (stored === own || hasAnswer) stated = own;
+      if (stored === own || hasAnswer) announcedTarget = own;
       if (mayPlan(found, own)) {
         standby = undefined;
         isInCharge = true;
@@ -204,7 +204,7 @@ export function createRivalTargets(
       const isAwaited = question !== undefined || stored === undefined;
       const silence = isAwaited ? standby.silenceOf(resourceVersion) : 0;
       const isGone = silence >= chooseSilenceTimeout(found, own);
-      const takesOver = isGone && stated !== own;
+      const takesOver = isGone && announcedTarget !== own;
       if (takesOver && !isInCharge && standby.hasWarned) {
         onWarning(
           `the replica with the target ${stored} no longer answers; this one goes on with ${own}`,
@@ -212,7 +212,7 @@ export function createRivalTargets(
       }
       isInCharge = takesOver;
       if (takesOver) return 'plan';
-      if (stated === own || silence >= afterStopMilliseconds) warnOnce(standby, own);
+      if (announcedTarget === own || silence >= afterStopMilliseconds) warnOnce(standby, own);
       if (isGone && (isUnfinished || stored === undefined)) abandoned = standby.rival;
       if (abandoned !== undefined) return 'plan';
       if (isGone && !standby.isAlone) {

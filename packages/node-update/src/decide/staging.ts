@@ -101,8 +101,8 @@ const spreadMilliseconds = 5 * 60_000;
  * Gardener gave the node, or else one derived from the node's name.
  */
 export function stagingDelay({ metadata }: Node): number {
-  const stated = durationMilliseconds(metadata?.annotations?.[marks.reconciliationDelay] ?? '');
-  if (stated.ok) return stated.value;
+  const configured = durationMilliseconds(metadata?.annotations?.[marks.reconciliationDelay] ?? '');
+  if (configured.ok) return configured.value;
   const hash = createHash('sha256').update(metadata?.name ?? '');
   return hash.digest().readUInt32BE() % spreadMilliseconds;
 }

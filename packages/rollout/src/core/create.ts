@@ -77,14 +77,14 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
 
 function scheduleOf({ policy, isAuto, size, record, cluster, driver }: RolloutContext): PoolPolicy {
   // A caller that makes no calls, such as a report, cannot lift the checks that the record names.
-  const stated =
+  const configured =
     cluster.answers === undefined && !driver.recordsAll
       ? withRecorded(policy, recordedActions(record?.progress))
       : policy;
-  if (!isAuto) return withoutIgnored(stated, 'by-hand');
-  return stated.failureBudget === undefined
-    ? stated
-    : { ...stated, failureBudget: resolveLimit(stated.failureBudget, size) };
+  if (!isAuto) return withoutIgnored(configured, 'by-hand');
+  return configured.failureBudget === undefined
+    ? configured
+    : { ...configured, failureBudget: resolveLimit(configured.failureBudget, size) };
 }
 
 /** The evictions of a pool. `known` is what the driver knows better. */

@@ -70,7 +70,12 @@ export interface NodeGroup {
  */
 export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   StartInput,
-  'staging' | 'restartsOpenNodes' | 'missingCount' | 'isStanding' | 'statedVersion' | 'statesTarget'
+  | 'staging'
+  | 'restartsOpenNodes'
+  | 'missingCount'
+  | 'isStanding'
+  | 'configuredVersion'
+  | 'statesTarget'
 > {
   readonly limit: Budget;
   /** How often the hosts of a standing pool ask whether they need the update, in milliseconds. */
@@ -235,7 +240,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** The pool's hosts ask for updates one by one, again and again. */
   readonly isStanding?: boolean | undefined;
   /** The version that such a pool names, if any. A host that is up to date then has it. */
-  readonly statedVersion?: string | undefined;
+  readonly configuredVersion?: string | undefined;
   /** It has a `target`, which a person can set back. */
   readonly statesTarget?: boolean | undefined;
   /** The pods that drains evict. Default: all. */

@@ -57,7 +57,7 @@ export interface EvictionFacts {
   /** The start of the node's drain, if it has begun. */
   readonly drainSince?: ((node: string) => string | undefined) | undefined;
   /**
-   * Whether a stated limit or the node's health ends its drain. That overrides a budget that is
+   * Whether a configured limit or the node's health ends its drain. That overrides a budget that is
    * used up, unless volumes are the cause.
    */
   readonly hasLimit?: (node: string) => boolean;

@@ -1,5 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
-import { isTimeoutStated, timeoutOf } from '../objects/time.js';
+import { isTimeoutConfigured, timeoutOf } from '../objects/time.js';
 import type { ResolvedPolicy } from '../policy/policy.js';
 
 /** Why pods are deleted instead of evicted. */
@@ -120,27 +120,30 @@ export const drainLimits = (
         ),
       };
 
-/** What a machine states about its drain. */
-interface Stated {
+/** The drain limits that are configured for a machine. */
+interface ConfiguredDrainLimits {
   readonly drainTimeout?: string | undefined;
   readonly maxEvictRetries?: number | undefined;
 }
 
 /**
- * Without `onDrainTimeout`, a stated timeout or number of evictions means that pods are deleted
+ * Without `onDrainTimeout`, a configured timeout or number of evictions means that pods are deleted
  * after it.
  */
 export const hasDrainLimit = (
   policy: ResolvedPolicy,
-  { drainTimeout, maxEvictRetries }: Stated,
+  { drainTimeout, maxEvictRetries }: ConfiguredDrainLimits,
 ): boolean =>
   policy.onDrainTimeout === undefined &&
   (policy.isDrainTimeoutStated === true ||
-    isTimeoutStated(drainTimeout) ||
+    isTimeoutConfigured(drainTimeout) ||
     maxEvictRetries !== undefined);
 
 /** The longest grace period that a drain respects, in milliseconds. */
-export const longestGrace = (policy: ResolvedPolicy, stated: Stated = {}): number =>
-  policy.onDrainTimeout === 'force' || hasDrainLimit(policy, stated)
-    ? timeoutOf(stated.drainTimeout, policy.drainTimeoutMilliseconds)
+export const longestGrace = (
+  policy: ResolvedPolicy,
+  configured: ConfiguredDrainLimits = {},
+): number =>
+  policy.onDrainTimeout === 'force' || hasDrainLimit(policy, configured)
+    ? timeoutOf(configured.drainTimeout, policy.drainTimeoutMilliseconds)
     : Infinity;

@@ -60,8 +60,8 @@ export function observeLeases(
   const entries = leases.flatMap((lease) => {
     const { metadata: { name = '' } = {}, spec } = readAs<NodeLease>(lease, leaseShape).value ?? {};
     if (!ready.has(name)) return [];
-    const stated: unknown = lease.spec?.renewTime;
-    const written = stated instanceof Date ? stated.toJSON() : stated;
+    const rawRenewTime: unknown = lease.spec?.renewTime;
+    const written = rawRenewTime instanceof Date ? rawRenewTime.toJSON() : rawRenewTime;
     const renewTime = typeof written === 'string' && isMoment(written) ? written : '';
     const last = own(before, name);
     const { seenAt = now, aliveAfter } =

@@ -84,8 +84,8 @@ const usualProblems: readonly string[] = [
  * The conditions that make a node unhealthy when they are true, from a list that is separated by
  * commas.
  */
-export const problemConditionsOf = (stated: string | undefined): readonly string[] =>
-  stated?.split(',').map((type) => type.trim()) ?? usualProblems;
+export const problemConditionsOf = (configured: string | undefined): readonly string[] =>
+  configured?.split(',').map((type) => type.trim()) ?? usualProblems;
 
 export const isHealthyNode = (node: Node, problemConditions: string | undefined): boolean =>
   !isTerminating(node) &&

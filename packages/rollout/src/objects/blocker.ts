@@ -98,9 +98,9 @@ export const blocked = <Code extends BlockerCode>(
 export const because = <Code extends BlockerCode>(
   code: Code,
   cause: string,
-  { shownAs, cause: stated, help, detail, action }: Blocker,
+  { shownAs, cause: originalCause, help, detail, action }: Blocker,
 ): Blocker<Code> =>
-  blockerOf({ code, shownAs, cause, help: detail === stated ? undefined : help, action });
+  blockerOf({ code, shownAs, cause, help: detail === originalCause ? undefined : help, action });
 
 /** The blocker with more to say about its cause. */
 export function withFacts<Code extends string>(

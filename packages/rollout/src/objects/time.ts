@@ -39,11 +39,11 @@ export const isoTime = (milliseconds: number): string =>
   new Date(Math.min(milliseconds, lastTime)).toISOString();
 
 /** Whether a duration is set and valid. */
-export const isTimeoutStated = (stated: string | undefined): boolean =>
-  stated !== undefined && durationMilliseconds(stated).ok;
+export const isTimeoutConfigured = (configured: string | undefined): boolean =>
+  configured !== undefined && durationMilliseconds(configured).ok;
 
 /** A duration in milliseconds, or the fallback if it is missing or malformed. */
-export const timeoutOf = (stated: string | undefined, fallback: number): number => {
-  const parsed = stated === undefined ? undefined : durationMilliseconds(stated);
+export const timeoutOf = (configured: string | undefined, fallback: number): number => {
+  const parsed = configured === undefined ? undefined : durationMilliseconds(configured);
   return parsed?.ok ? parsed.value : fallback;
 };

@@ -76,8 +76,8 @@ export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
   resolved['isDrainTimeoutStated'] =
     policy.drainTimeoutMilliseconds !== undefined || policy.drainTimeout !== undefined;
   // An option that is undefined keeps its default.
-  const stated = toPlain<PoolPolicy>(policy);
-  return { ...resolved, ...withParsedWindow(stated) } as ResolvedPolicy;
+  const configured = toPlain<PoolPolicy>(policy);
+  return { ...resolved, ...withParsedWindow(configured) } as ResolvedPolicy;
 }
 
 /** A key of a policy that has no effect under a driver. */
@@ -202,7 +202,7 @@ export function policyWarnings(
  * Without what `resolvePolicy` derives, which a stored policy may not contain. A default drain
  * timeout would read as one that was set.
  */
-export function statedEntries(policy: object): readonly [string, unknown][] {
+export function configuredEntries(policy: object): readonly [string, unknown][] {
   function isDerived(key: string): boolean {
     if (
       key === 'drainTimeoutMilliseconds' &&

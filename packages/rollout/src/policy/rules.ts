@@ -57,11 +57,11 @@ function matcherOf(patterns: readonly string[]) {
  *   the wrong time.
  */
 export function rulesOf(written: PoolPolicy): Rules {
-  const stated = scheduleNames.filter((key) => written[key] !== undefined);
+  const configured = scheduleNames.filter((key) => written[key] !== undefined);
   const checked =
-    stated.length === 0
+    configured.length === 0
       ? undefined
-      : checkPolicyInUse(Object.fromEntries(stated.map((key) => [key, written[key]])));
+      : checkPolicyInUse(Object.fromEntries(configured.map((key) => [key, written[key]])));
   if (checked?.ok === false) {
     throw new TypeError(
       checked.errors.map(({ field, detail }) => `policy.${field} ${detail}`).join('; '),

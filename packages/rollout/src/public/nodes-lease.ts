@@ -14,7 +14,7 @@ import type { NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { groupBy, nameOf, parseJson } from '../objects/helpers.js';
 import { withoutDefinitions } from '../policy/actions.js';
 import { checkPolicyInUse } from '../policy/check.js';
-import { type CanonicalPolicy, type PoolPolicy, statedEntries } from '../policy/policy.js';
+import { type CanonicalPolicy, type PoolPolicy, configuredEntries } from '../policy/policy.js';
 import type { Gate } from '../core/gate.js';
 import { setAsideKinds } from '../core/record/set-aside.js';
 
@@ -75,8 +75,8 @@ function looksUpdated(node: Node, target: string): boolean {
 }
 
 /** JSON drops a comparator. */
-const statedPolicy = (policy: PoolPolicy): object =>
-  Object.fromEntries(statedEntries(withoutDefinitions(policy)));
+const configuredPolicy = (policy: PoolPolicy): object =>
+  Object.fromEntries(configuredEntries(withoutDefinitions(policy)));
 
 /**
  * The label and annotation with which a Lease describes a pool under `planNodes`, so that
@@ -111,7 +111,7 @@ export function describeNodesLease(
   const least = { labels, target, isSteered: pool.steering && true, isManual };
   const whole = JSON.stringify({
     ...least,
-    policy: statedPolicy(pool.policy),
+    policy: configuredPolicy(pool.policy),
     setAside,
     ...answers,
   });

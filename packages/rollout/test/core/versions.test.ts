@@ -105,13 +105,17 @@ describe('the versions of a pool with machines', () => {
       template: { ...each.spec.template, spec: { ...each.spec.template.spec, nodeTemplate } },
     },
   }));
-  const stated = { ...change([35, 36]), kubelet: change([35, 36], 37).kubelet };
+  const withConfiguredKubelet = { ...change([35, 36]), kubelet: change([35, 36], 37).kubelet };
 
   it.each<[string, Partial<PoolSnapshot>, unknown]>([
     ['a newer node is no target while its machine is outdated', {}, change([35, 36])],
     ['a machine has the desired template', { deployments: [first!, updated] }, change([35], 36)],
-    ['the template names the kubelet', { deployments: labelled }, stated],
-    ['the caller names the kubelet', { expected: { kubeletVersion: 'v1.37.0' } }, stated],
+    ['the template names the kubelet', { deployments: labelled }, withConfiguredKubelet],
+    [
+      'the caller names the kubelet',
+      { expected: { kubeletVersion: 'v1.37.0' } },
+      withConfiguredKubelet,
+    ],
   ])('%s', (_, changes, versions) => {
     expect(explain({ ...pool, ...changes }, {}, now).versions).toEqual(versions);
   });

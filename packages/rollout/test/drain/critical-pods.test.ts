@@ -27,7 +27,7 @@ const refused = (uid: string) => ({
 });
 const closedBefore = [budget({ most: 1, missing: 1, closed: at(-60) })];
 const closedSince = [budget({ most: 1, missing: 1, closed: at(1) })];
-const stated = { drainTimeout: '2h' };
+const configuredTimeout = { drainTimeout: '2h' };
 
 interface Facts extends Partial<PoolSnapshot> {
   readonly policy?: PoolPolicy;
@@ -135,19 +135,25 @@ describe('a critical pod', () => {
       { budgets: [budget({ most: 0 })] },
       'evict app, evict osd',
     ],
-    ['keeps its grace period after the deadline', 121, [store], { policy: stated }, 'end store'],
+    [
+      'keeps its grace period after the deadline',
+      121,
+      [store],
+      { policy: configuredTimeout },
+      'end store',
+    ],
     [
       'keeps it if its eviction was refused',
       130,
       [store],
-      { budgets: closedSince, policy: stated, ...refused('store') },
+      { budgets: closedSince, policy: configuredTimeout, ...refused('store') },
       'end store',
     ],
     [
       'is removed if the caller never ends it',
       246,
       [store],
-      { budgets: closedSince, policy: stated, ...refused('store') },
+      { budgets: closedSince, policy: configuredTimeout, ...refused('store') },
       'remove store',
     ],
     [
@@ -161,7 +167,7 @@ describe('a critical pod', () => {
       'goes last if the timeout overrides that budget',
       0,
       [app, store],
-      { budgets: closedBefore, policy: stated },
+      { budgets: closedBefore, policy: configuredTimeout },
       'evict app',
     ],
     [

@@ -329,7 +329,7 @@ describe.each(matrix(draining))('%s', (kind, it) => {
     ]).toEqual([['away 1', 'away 1', ''], 2]);
   });
 
-  it('spares tied pods under a stated timeout if their budget opens a little during the drain', () => {
+  it('spares tied pods under a configured timeout if their budget opens a little during the drain', () => {
     const pods = ['web1', 'web2'].map((name) =>
       replica(name, first, { volumes: [{ name, persistentVolumeClaim: { claimName: name } }] }),
     );

@@ -32,7 +32,7 @@ it('a pool that drains no pod deletes none', () => {
   expect(policyWarnings({ drainTimeout: '2h', drainPodSelector: 'none' }, 'nodes')).toEqual([]);
 });
 
-it('a Lease does not turn a resolved default into a stated timeout', () => {
+it('a Lease does not turn a resolved default into a configured timeout', () => {
   const pool = {
     labels: {},
     target: 'v2',

@@ -15,7 +15,7 @@ import { ageColumn, ageOf, type Cell, type Column, nameColumn } from './column.j
  * own.
  */
 export function customColumns(version: JsonObject): readonly Column[] {
-  const stated = objectsAt(version, 'additionalPrinterColumns').map((column): Column => {
+  const configured = objectsAt(version, 'additionalPrinterColumns').map((column): Column => {
     const type = stringAt(column, 'type') ?? '';
     const path = stringAt(column, 'jsonPath') ?? '';
     return {
@@ -26,7 +26,7 @@ export function customColumns(version: JsonObject): readonly Column[] {
       cell: (object, now) => cellOf(type, valuesAt(object, path)[0], now),
     };
   });
-  return [nameColumn, ...(stated.length > 0 ? stated : [{ ...ageColumn, type: 'date' }])];
+  return [nameColumn, ...(configured.length > 0 ? configured : [{ ...ageColumn, type: 'date' }])];
 }
 
 /** A value of another type leaves the cell empty, but anything can be shown as a string. */

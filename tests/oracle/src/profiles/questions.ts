@@ -95,14 +95,14 @@ function drawing(random: Random, rate: number) {
     version: string,
     index: number,
     offered: readonly string[] | undefined,
-    stated: number,
+    fieldProbability: number,
   ): Json => ({
     version: slip(version, () =>
       random.chance(0.5) ? anyVersion(random) : random.pick(['1592.4.0', '1592.4', 'v1592.3.1']),
     ),
     ...life(index === 0),
-    ...sometimes(stated, 'cri', () => slip([cri()], () => random.list(2, cri))),
-    ...sometimes(offered ? rate * 5 : stated, 'architectures', () => [
+    ...sometimes(fieldProbability, 'cri', () => slip([cri()], () => random.list(2, cri))),
+    ...sometimes(offered ? rate * 5 : fieldProbability, 'architectures', () => [
       architecture(offered ?? ['amd64', 'arm64']),
     ]),
     ...sometimes(offered ? 1 - rate * 5 : rate, 'capabilityFlavors', () => [
@@ -121,14 +121,14 @@ function drawing(random: Random, rate: number) {
     name: string,
     versions: readonly string[],
     offered: readonly string[] | undefined,
-    stated = 0.5,
+    fieldProbability = 0.5,
   ): Json => ({
     name: slip(name, () => random.pick(oddNames)),
-    ...sometimes(stated, 'updateStrategy', () =>
+    ...sometimes(fieldProbability, 'updateStrategy', () =>
       slip(random.pick(['patch', 'minor', 'major']), () => 'always'),
     ),
     versions: slip(versions, () => []).map((version, index) =>
-      imageVersion(version, index, offered, stated),
+      imageVersion(version, index, offered, fieldProbability),
     ),
   });
 

@@ -49,7 +49,7 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
     members: () =>
       view.members.flatMap(({ node, state, phase, isUpdated, deployment, machine }) => {
         if (node === undefined || state === undefined) return [];
-        const stated = durationMilliseconds(machine.spec.drainTimeout ?? '');
+        const configuredTimeout = durationMilliseconds(machine.spec.drainTimeout ?? '');
         return {
           name: nameOf(node),
           pool,
@@ -62,7 +62,7 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
           target: snapshot.leader === 'machine-controller-manager' ? undefined : deployment.hash,
           drainPolicy: (policy) => ({
             ...forGardener(policy),
-            ...(stated.ok && { drainTimeoutMilliseconds: stated.value }),
+            ...(configuredTimeout.ok && { drainTimeoutMilliseconds: configuredTimeout.value }),
             ...(snapshot.leader === 'machine-controller-manager' && { onDrainTimeout: 'force' }),
           }),
         };

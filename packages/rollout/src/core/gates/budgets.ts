@@ -36,8 +36,8 @@ export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Block
 
 /**
  * A drain that plainly cannot end. One that is left to machine-controller-manager must be able to
- * begin right away, because that deletes what it cannot evict. A conductor's stated timeout has
- * never been meant for a budget that was used up before the drain.
+ * begin right away, because that deletes what it cannot evict. A timeout that is configured for a
+ * conductor does not apply to a budget that was used up before the drain.
  */
 function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { canGiveBack } = disruptions.facts;

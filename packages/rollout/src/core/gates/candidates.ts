@@ -52,7 +52,7 @@ export function startInput(rollout: RolloutContext) {
     progress,
     memory,
     isStanding: driver.isStanding,
-    statedVersion: driver.statedVersion,
+    configuredVersion: driver.configuredVersion,
     statesTarget: driver.statesTarget,
     podSelector: rollout.disruptions.facts.podSelector,
     isNewRollout,

@@ -41,8 +41,8 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
  * cannot go back to its old image.
  */
 export function otherHostAt({ context, progress, stops }: Observation): number {
-  const { isStanding, statedVersion, nodes, setAside } = context;
-  const hostsChooseVersion = isStanding === true && statedVersion === undefined;
+  const { isStanding, configuredVersion, nodes, setAside } = context;
+  const hostsChooseVersion = isStanding === true && configuredVersion === undefined;
   if (!hostsChooseVersion || stops.length === 0) return Infinity;
   const isAffected = createAffectedNodeTest(progress);
   if (nodes.some(({ name }) => isAffected(name) && !isLeftOut(setAside, name))) return Infinity;

@@ -71,7 +71,7 @@ export function knownVersions(
   progress: RolloutProgress,
   tracks: readonly Track[],
 ): KnownVersions {
-  const { members = context.nodes, isStanding = false, statedVersion } = context;
+  const { members = context.nodes, isStanding = false, configuredVersion } = context;
   const isAffected = createAffectedNodeTest(progress);
   const touched = new Set(
     tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name),
@@ -92,9 +92,12 @@ export function knownVersions(
       .reduce((first, each) => Math.min(first, createdAt(each)), Infinity),
   );
 
-  /** Where no version is stated, a host that says it is up to date may only not have asked yet. */
+  /**
+   * Where no version is configured, a host that says it is up to date may just not have asked for
+   * the update yet.
+   */
   function hasYetToAsk(each: RolloutNode): boolean {
-    if (!isStanding || statedVersion !== undefined || isRecent(context, each)) return false;
+    if (!isStanding || configuredVersion !== undefined || isRecent(context, each)) return false;
     const mayHaveJoinedWithIt =
       successTime(each.marks) === undefined && createdAt(each) > beforeVersion();
     const kernel = kernelOf(each);

@@ -134,10 +134,10 @@ export const quoted = (text: string): string =>
 
 function badConditions(
   node: Node,
-  stated: string | undefined,
+  configured: string | undefined,
   isUpdating: boolean,
 ): readonly string[] {
-  const problems = problemConditionsOf(stated);
+  const problems = problemConditionsOf(configured);
   const isBad = ({ type, status, reason, lastTransitionTime }: Condition): boolean =>
     // Without a reason or a time, `Ready` says no more than the blocker does.
     type === 'Ready'

@@ -149,12 +149,12 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
 /** Advice to wait no longer holds. */
 function asStuck(blocker: Blocker): Blocker {
   const cause = `${blocker.cause}; the pool has made no progress for an hour or more`;
-  const isStated = blocker.detail !== blocker.cause;
+  const hasOwnHelp = blocker.detail !== blocker.cause;
   if (blocker.help === 'no action needed') {
     const help = "check that the pool's program is running, and its log";
     return blockerOf({ ...blocker, cause, help });
   }
-  return blockerOf({ ...blocker, cause, help: isStated ? blocker.help : undefined });
+  return blockerOf({ ...blocker, cause, help: hasOwnHelp ? blocker.help : undefined });
 }
 
 function withStates(

@@ -29,8 +29,8 @@ interface Standstill {
 }
 
 /**
- * How long the drain may stand still, in milliseconds. A timeout that the user has stated is never
- * extended.
+ * How long the drain may make no progress, in milliseconds. A timeout that the user has configured
+ * is never extended.
  */
 export function chooseIdleTimeout(
   rollout: RolloutContext,

@@ -60,11 +60,13 @@ function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Sp
 }
 
 export function hostOf(node: Node, pods: readonly Pod[]): Host {
-  const stated = Object.entries(node.status?.allocatable ?? {}).map(
+  const reported = Object.entries(node.status?.allocatable ?? {}).map(
     ([name, quantity]) => [name, amountOf(quantity)] as const,
   );
   const allocatable =
-    stated.length > 0 && stated.every(([, amount]) => amount >= 0) ? new Map(stated) : undefined;
+    reported.length > 0 && reported.every(([, amount]) => amount >= 0)
+      ? new Map(reported)
+      : undefined;
   const isUnready = (findCondition(node, 'Ready')?.status ?? 'True') !== 'True';
   return {
     name: nameOf(node),

@@ -102,9 +102,13 @@ interface Avoidance {
  * compared with few.
  */
 function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonly Avoidance[] {
-  const stated = pods.flatMap((owner) => antiAffinityOf(owner).map((term) => ({ owner, term })));
+  const ownedTerms = pods.flatMap((owner) =>
+    antiAffinityOf(owner).map((term) => ({ owner, term })),
+  );
   const entries = [
-    ...groupBy(stated, ({ owner, term }) => JSON.stringify([namespaceOf(owner), term])).values(),
+    ...groupBy(ownedTerms, ({ owner, term }) =>
+      JSON.stringify([namespaceOf(owner), term]),
+    ).values(),
   ].flatMap((alike) => {
     const [{ owner, term }] = alike;
     const owners = alike.map((each) => each.owner);

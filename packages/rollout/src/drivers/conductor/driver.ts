@@ -40,13 +40,13 @@ export interface Abilities {
 export function rolloutOfConductor(
   view: ConductorView,
   snapshot: DrainingSnapshot,
-  stated: PoolPolicy,
+  configuredPolicy: PoolPolicy,
   now: string,
   abilities: Abilities = {},
 ) {
   const { stages = false, drains = view.stored.ok && view.stored.value?.drainsFirst === true } =
     abilities;
-  const policy = resolvePolicy(withPodHold(stated));
+  const policy = resolvePolicy(withPodHold(configuredPolicy));
   const others = view.budgets.length === 0 ? [] : view.otherNodes.map(observeNode);
   const { stored, record, setAside, byName, pending, started, stalled, maxUnavailable } = view;
   const before = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;

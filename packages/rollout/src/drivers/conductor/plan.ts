@@ -118,15 +118,15 @@ const selectsOnly = {
 /** The plan, with no more about each node than its cause. */
 export function decideConductor(
   snapshot: DrainingSnapshot,
-  stated: PoolPolicy,
+  configuredPolicy: PoolPolicy,
   now: string,
   abilities: Abilities,
 ): { view: ConductorView; rollout: ConductorRollout; plan: DrainingPlan } {
-  const view = viewConductor('planConductor', snapshot, stated, now);
+  const view = viewConductor('planConductor', snapshot, configuredPolicy, now);
   const { maxUnavailable, stored } = view;
   // Only `runningPolicyWrites` takes a check or hook out of a running rollout.
   const policy = withRecorded(
-    stated,
+    configuredPolicy,
     stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined,
   );
   const rollout = rolloutOfConductor(view, snapshot, policy, now, abilities);

@@ -2,7 +2,7 @@
 // it alone.
 import { isRecord } from '@gardener-inplace/api';
 import { checkPolicyInUse } from '../../policy/check.js';
-import { type CanonicalPolicy, type PoolPolicy, statedEntries } from '../../policy/policy.js';
+import { type CanonicalPolicy, type PoolPolicy, configuredEntries } from '../../policy/policy.js';
 import { formatProgress, parseProgress, readProgress } from '../../core/record/progress.js';
 
 /**
@@ -25,7 +25,7 @@ export function splitPolicy(policy: PoolPolicy | undefined): {
   readonly morePolicy?: object;
 } {
   if (policy === undefined) return {};
-  const entries = statedEntries(policy);
+  const entries = configuredEntries(policy);
   const more = entries.filter((entry) => !isFirst(entry));
   return {
     policy: Object.fromEntries(entries.filter(isFirst)),
@@ -41,7 +41,7 @@ export function joinPolicy(
   if (policy === undefined && more === undefined) return {};
   const parts = [policy, more].filter((part) => part !== undefined);
   const checked = checkPolicyInUse(
-    parts.every(isRecord) ? Object.fromEntries(parts.flatMap(statedEntries)) : null,
+    parts.every(isRecord) ? Object.fromEntries(parts.flatMap(configuredEntries)) : null,
   );
   if (checked.ok) return { policy: checked.value };
   const [{ field, detail } = { field: '', detail: '' }] = checked.errors;

@@ -71,7 +71,7 @@ export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean 
   return limits !== undefined && limits.surge === 0 && limits.unavailable === 0;
 }
 
-/** Both limits as stated, before the raise to 1. Undefined if there is nothing to limit. */
+/** Both limits as configured, before the raise to 1. Undefined if there is nothing to limit. */
 function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
   const limits = view.deployments
     .map(({ object }) => limitsOf(object))

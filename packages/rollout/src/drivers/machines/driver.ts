@@ -43,21 +43,29 @@ const lastContexts = new WeakMap<
 >();
 
 /** The rollout of a pool of MachineDeployments. */
-export function contextOf(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
-  if (!(snapshot instanceof CheckedSnapshot) || !data.fits(stated)) {
-    return createContext(snapshot, stated, now);
+export function contextOf(
+  snapshot: SnapshotInput,
+  configuredPolicy: PoolPolicy,
+  now: string,
+): StepContext {
+  if (!(snapshot instanceof CheckedSnapshot) || !data.fits(configuredPolicy)) {
+    return createContext(snapshot, configuredPolicy, now);
   }
-  const question = now + JSON.stringify(stated);
+  const question = now + JSON.stringify(configuredPolicy);
   if (lastContexts.get(snapshot)?.[0] !== question) {
-    lastContexts.set(snapshot, [question, createContext(snapshot, stated, now)]);
+    lastContexts.set(snapshot, [question, createContext(snapshot, configuredPolicy, now)]);
   }
   return lastContexts.get(snapshot)![1];
 }
 
-function createContext(snapshot: SnapshotInput, stated: PoolPolicy, now: string): StepContext {
-  refuseStayingPods(stated);
+function createContext(
+  snapshot: SnapshotInput,
+  configuredPolicy: PoolPolicy,
+  now: string,
+): StepContext {
+  refuseStayingPods(configuredPolicy);
   const view = viewPool(snapshot);
-  const policy = resolvePolicy(stated);
+  const policy = resolvePolicy(configuredPolicy);
   const memberNodes = view.members.map((member) => machineNodeOf(view, member));
   const nodes = memberNodes.filter((each) => each !== undefined);
   const {

@@ -16,7 +16,7 @@ export interface Fenceposts {
 }
 
 /**
- * The limits of a rollout as a MachineDeployment states them: numbers, or percentages of
+ * The limits of a rollout as configured in a MachineDeployment: numbers, or percentages of
  * `replicas`.
  */
 export interface StatedLimits {
@@ -64,16 +64,16 @@ function resolveLimits({
 }
 
 /** A deployment's limits as written. Undefined for the strategy `Recreate`, which has none. */
-export function statedLimitsOf({
+export function readConfiguredLimits({
   spec: { strategy, replicas = 0 },
 }: MachineDeployment): StatedLimits | undefined {
   if (strategy?.type === 'Recreate') return undefined;
-  const stated =
+  const configured =
     strategy?.type === 'RollingUpdate' ? strategy.rollingUpdate : strategy?.inPlaceUpdate;
   return {
     replicas: Math.max(0, replicas),
-    maxSurge: stated?.maxSurge,
-    maxUnavailable: stated?.maxUnavailable,
+    maxSurge: configured?.maxSurge,
+    maxUnavailable: configured?.maxUnavailable,
   };
 }
 
@@ -82,10 +82,10 @@ export function statedLimitsOf({
  * the strategy `Recreate`.
  */
 export function limitsOf(deployment: MachineDeployment): Fenceposts | undefined {
-  const stated = statedLimitsOf(deployment);
-  if (stated === undefined) return undefined;
-  const { replicas } = stated;
-  const resolved = resolveLimits(stated);
+  const configured = readConfiguredLimits(deployment);
+  if (configured === undefined) return undefined;
+  const { replicas } = configured;
+  const resolved = resolveLimits(configured);
   const { surge, unavailable } = resolved.ok ? resolved.value : { surge: 0, unavailable: 0 };
   return {
     surge: orchestrationTypeOf(deployment).value === 'Manual' ? 0 : Math.min(surge, replicas),

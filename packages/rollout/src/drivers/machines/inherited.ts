@@ -42,7 +42,7 @@ const fields: Readonly<Record<Inherited, Same>> = {
 };
 
 /** The inherited settings that a template sets. */
-export const statedBy = (parent: MachineSpec): readonly Inherited[] =>
+export const listConfiguredFields = (parent: MachineSpec): readonly Inherited[] =>
   (Object.keys(fields) as readonly Inherited[]).filter(
     (field) => (parent[field] ?? undefined) !== undefined,
   );
@@ -54,12 +54,12 @@ export const statedBy = (parent: MachineSpec): readonly Inherited[] =>
 export function inheritedChange(
   spec: MachineSpec,
   parent: MachineSpec,
-  stated = statedBy(parent),
+  configuredFields = listConfiguredFields(parent),
 ): object | undefined {
   // Compare the JSON first. That is fast, and nearly always equal.
   const isSameText = (field: Inherited): boolean =>
     JSON.stringify(spec[field]) === JSON.stringify(parent[field]);
-  const differing = stated.filter(
+  const differing = configuredFields.filter(
     (field) => !isSameText(field) && !fields[field](spec[field], parent[field]),
   );
   if (differing.length === 0) return undefined;

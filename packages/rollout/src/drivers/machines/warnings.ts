@@ -10,7 +10,7 @@ import {
 import type { PoolStatus } from '../../core/status/status.js';
 import { isBudgetRaised } from './budget.js';
 import type { StepContext } from './context.js';
-import { statedLimitsOf } from './fenceposts.js';
+import { readConfiguredLimits } from './fenceposts.js';
 import type { PoolView } from './view.js';
 
 export const warningsOf = (context: StepContext, status: PoolStatus): readonly PoolWarning[] => [
@@ -31,7 +31,7 @@ const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] 
   ...(isPolicyMissing(view, policy) ? [policyUnknown] : []),
   ...(view.isAuto && isBudgetRaised(view, policy) ? [budgetRaised] : []),
   ...view.deployments.flatMap(({ object: deployment }) => {
-    const { maxUnavailable, maxSurge } = statedLimitsOf(deployment) ?? {};
+    const { maxUnavailable, maxSurge } = readConfiguredLimits(deployment) ?? {};
     const limits = unreadable({ maxUnavailable, maxSurge });
     return limits.length === 0
       ? []

@@ -353,7 +353,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         staging: { checksum: revision },
         isStanding: true,
         hostCheckInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,
-        statedVersion:
+        configuredVersion:
           [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,
         statesTarget: Boolean(pool.spec.target),
         statesKubernetesVersion: Boolean(pool.spec.kubernetesVersion),

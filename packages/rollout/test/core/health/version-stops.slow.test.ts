@@ -427,7 +427,7 @@ it.each(automatic)('%s: after an unhealthy canary has gone, one node starts, and
   expect([pool.after(0), pool.update(second), pool.after(10)]).toEqual([2, 2, 5]);
 });
 
-it.each(automatic)('%s: a canary without a stated soak soaks for a minute', (kind) => {
+it.each(automatic)('%s: a canary without a configured soak soaks for a minute', (kind) => {
   const started = (policy: PoolPolicy) =>
     [kinds[kind](policy, 2)].flatMap((pool) => [pool.update(first), pool.after(1)]);
   expect([started({ canary: 1 }), started({ canary: 1, soak: '0s' })]).toEqual([

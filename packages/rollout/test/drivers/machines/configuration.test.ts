@@ -5,11 +5,11 @@ import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
 /** A settled pool whose deployment, set and machine have these settings. */
-const settledPool = (stated: Partial<MachineSpec>, had: Partial<MachineSpec>): PoolDriver => {
+const settledPool = (configured: Partial<MachineSpec>, had: Partial<MachineSpec>): PoolDriver => {
   const pool = drive(poolBeforeUpdate({ nodes: 1 }));
   pool.useClass('metal-v1');
   pool.settle();
-  pool.patchDeployment({ spec: { template: { spec: stated } } });
+  pool.patchDeployment({ spec: { template: { spec: configured } } });
   pool.world.change('machinesets', 'pool-z1-old', { spec: { template: { spec: had } } });
   pool.world.change('machines', 'machine-01', { spec: had });
   return pool;
@@ -31,8 +31,8 @@ describe('settings that start no update', () => {
       { nodeTemplate: { metadata: { labels: { a: '1', b: '2' } }, spec: {} } },
       { nodeTemplate: { metadata: { labels: { b: '2', a: '1' }, annotations: {} } } },
     ],
-  ])('are not written where they say the same: %s', (_, stated, had) => {
-    const pool = settledPool(stated, had);
+  ])('are not written where they say the same: %s', (_, configured, had) => {
+    const pool = settledPool(configured, had);
     expect(planPool(pool.world.snapshot(), {}, pool.now())).toEqual([]);
   });
 
@@ -49,13 +49,13 @@ describe('settings that start no update', () => {
       { nodeTemplate: { metadata: { labels: { a: '1' } } } },
       { nodeTemplate: { metadata: { labels: { a: '1', b: '2' } }, spec: { taints: [taint] } } },
     ],
-  ])('are copied down, and then it is quiet: %s', (_, stated, had) => {
-    const pool = settledPool(stated, had);
+  ])('are copied down, and then it is quiet: %s', (_, configured, had) => {
+    const pool = settledPool(configured, had);
     pool.settle();
     const { machines, machineSets } = pool.world.snapshot();
     for (const spec of [machines[0]!.spec, machineSets[0]!.spec.template!.spec]) {
-      expect(spec.drainTimeout).toBe(stated.drainTimeout);
-      expect(spec.nodeTemplate?.metadata).toEqual(stated.nodeTemplate?.metadata);
+      expect(spec.drainTimeout).toBe(configured.drainTimeout);
+      expect(spec.nodeTemplate?.metadata).toEqual(configured.nodeTemplate?.metadata);
       expect(spec.nodeTemplate?.spec?.taints).toBeUndefined();
     }
   });

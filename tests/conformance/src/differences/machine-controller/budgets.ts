@@ -172,9 +172,11 @@ export const budgetDifferences: readonly Difference[] = [
     mark: 'negative-limits-count-as-zero',
     when: (test) => {
       const { maxSurge, maxUnavailable, deployment } = fieldsOf(test);
-      const stated = deployment?.strategy?.inPlaceUpdate;
+      const configured = deployment?.strategy?.inPlaceUpdate;
       return (
-        [maxSurge, maxUnavailable, stated?.maxSurge, stated?.maxUnavailable].some(isNegative) &&
+        [maxSurge, maxUnavailable, configured?.maxSurge, configured?.maxUnavailable].some(
+          isNegative,
+        ) &&
         ['fenceposts', 'max-unavailable', 'new-set-size', 'reconcile-old', 'select-count'].includes(
           test.area,
         )

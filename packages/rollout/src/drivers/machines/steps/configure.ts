@@ -2,7 +2,7 @@ import { marks } from '@gardener-inplace/api';
 import { nameOf } from '../../../objects/helpers.js';
 import { decideEach, type Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
-import { inheritedChange, statedBy } from '../inherited.js';
+import { inheritedChange, listConfiguredFields } from '../inherited.js';
 import type { DeploymentView } from '../view.js';
 import { machinePatch, setPatch } from '../writes.js';
 
@@ -46,18 +46,19 @@ function configureSet({ object: deployment, newSet }: DeploymentView): readonly 
 }
 
 function configureMachines({ members, sets }: DeploymentView): readonly Decision[] {
-  const stated = new Map(
+  const configuredFields = new Map(
     sets.map((set) => [
       set,
-      set.spec.template === undefined ? [] : statedBy(set.spec.template.spec),
+      set.spec.template === undefined ? [] : listConfiguredFields(set.spec.template.spec),
     ]),
   );
   const inheriting = members.filter(
-    ({ set, isJustMoved }) => isJustMoved || (stated.get(set)?.length ?? 0) > 0,
+    ({ set, isJustMoved }) => isJustMoved || (configuredFields.get(set)?.length ?? 0) > 0,
   );
   return decideEach(inheriting, ({ machine, set, isJustMoved }) => {
     const spec =
-      set.spec.template && inheritedChange(machine.spec, set.spec.template.spec, stated.get(set));
+      set.spec.template &&
+      inheritedChange(machine.spec, set.spec.template.spec, configuredFields.get(set));
     const metadata = cleared(isJustMoved);
     if (spec === undefined && metadata === undefined) return undefined;
     return {

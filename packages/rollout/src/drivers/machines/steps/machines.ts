@@ -178,9 +178,16 @@ function create(deployment: DeploymentView, set: MachineSet, count: number): rea
 const creationTimeout = 'node.machine.sapcloud.io/effective-creation-timeout';
 
 function machineOf({ object }: DeploymentView, set: MachineSet, name: string): Machine {
-  const { labels, annotations: stated, finalizers } = set.spec.template?.metadata ?? {};
+  const {
+    labels,
+    annotations: templateAnnotations,
+    finalizers,
+  } = set.spec.template?.metadata ?? {};
   const timeout = object.metadata?.annotations?.[creationTimeout];
-  const annotations = timeout === undefined ? stated : { ...stated, [creationTimeout]: timeout };
+  const annotations =
+    timeout === undefined
+      ? templateAnnotations
+      : { ...templateAnnotations, [creationTimeout]: timeout };
   return {
     apiVersion: 'machine.sapcloud.io/v1alpha1',
     kind: 'Machine',

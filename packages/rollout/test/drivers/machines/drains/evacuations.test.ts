@@ -55,7 +55,7 @@ describe('workloads that are moved in their own time', () => {
     expect(evict.map(({ metadata }) => metadata?.name)).toEqual(['a']);
   });
 
-  it('nothing is forced before a stated deadline, and the move does not hold the node for ever', () => {
+  it('nothing is forced before a configured deadline, and the move does not hold the node for ever', () => {
     const pool = evacuating({ drainTimeout: '2h' });
     pool.settle();
     pool.run(120);

@@ -55,7 +55,7 @@ describe('drains', () => {
     });
   });
 
-  it('a stated deadline holds for a pod on its way out too', () => {
+  it('a configured deadline holds for a pod on its way out too', () => {
     const leaving = {
       metadata: { name: 'web', namespace: 'default', uid: 'uid-web', deletionTimestamp: now },
     };

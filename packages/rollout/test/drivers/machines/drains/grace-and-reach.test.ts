@@ -16,8 +16,8 @@ const named = (name: string, graceMinutes: number, metadata: object = {}): Pod =
 const refused = { outcome: 'blocked' as const, retryAt: at(10_000), detail: 'no' };
 
 /**
- * What happens to the pods of a node that is drained since 12:00, with a stated timeout of two
- * hours.
+ * What happens to the pods of a node that has been draining since 12:00, with a configured timeout
+ * of two hours.
  */
 function planAt(
   minutes: number,

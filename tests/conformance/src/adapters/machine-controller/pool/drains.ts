@@ -92,8 +92,8 @@ interface BudgetCase {
 }
 
 export function budget({
-  pdbStatus: { generation: stated = 1, ...status },
-  generation = stated,
+  pdbStatus: { generation: statusGeneration = 1, ...status },
+  generation = statusGeneration,
 }: BudgetCase): object {
   return { misconfigured: isImpossible(budgetOf(status, generation)) };
 }

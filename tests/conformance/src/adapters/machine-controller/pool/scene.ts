@@ -157,12 +157,12 @@ export function sceneOf({
   machines = [],
   nodes = [],
 }: PoolForm): PoolSnapshot {
-  const stated = machineSets ?? [
+  const setForms = machineSets ?? [
     { name: 'old', role: 'old' as const, replicas: machines.length },
     { name: 'new', role: 'new' as const, replicas: 0 },
   ];
-  const sets = stated.map(setOf);
-  const owner = (machine: MachineForm): MachineSet => sets[ownerIndex(machine, stated)]!;
+  const sets = setForms.map(setOf);
+  const owner = (machine: MachineForm): MachineSet => sets[ownerIndex(machine, setForms)]!;
   const bare = {
     deployments: [deploymentOf({ ...oneByOne, replicas: machines.length, ...deployment })],
     machineSets: sets,
