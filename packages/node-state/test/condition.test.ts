@@ -99,8 +99,8 @@ describe('the condition that marks call for', () => {
       'SelectedForUpdate',
       'SelectedForUpdate',
     ],
-  ] as const)('%s', (_, labels, standing, reason) => {
-    expect(conditionOf(node(labels, standing))?.reason).toBe(reason);
+  ] as const)('%s', (_, labels, existing, reason) => {
+    expect(conditionOf(node(labels, existing))?.reason).toBe(reason);
   });
 
   it('says why an update failed', () => {
@@ -110,7 +110,7 @@ describe('the condition that marks call for', () => {
   });
 });
 
-describe('a condition over a standing one', () => {
+describe('a condition merged into an existing one', () => {
   const at = (
     reason: string,
     status: Condition['status'],

@@ -28,10 +28,10 @@ export interface PoolJournal {
       }
     | undefined;
   /** The same three for the node's other pools. */
-  readonly others?: readonly Standing[] | undefined;
+  readonly others?: readonly PoolEntries[] | undefined;
 }
 
-type Standing = Pick<PoolJournal, 'staged' | 'success' | 'unfinished'>;
+type PoolEntries = Pick<PoolJournal, 'staged' | 'success' | 'unfinished'>;
 
 /**
  * The journal with the entries of one pool in front. Those of pools that the node no longer obeys
@@ -44,7 +44,7 @@ export function journalFor(
 ): PoolJournal {
   const all = [journal, ...others];
   const heirOf = (owner = ''): string | undefined => (obeyed.includes(owner) ? owner : pool);
-  const standingOf = (name: string): Standing => ({
+  const collectEntries = (name: string): PoolEntries => ({
     staged: all.map(({ staged }) => staged).find((each) => each && poolOf(each) === name),
     success: all.map(({ success }) => success).find((each) => each && poolOf(each) === name),
     unfinished: all
@@ -52,9 +52,9 @@ export function journalFor(
       .find((each) => each && heirOf(each.pool) === name),
   });
   const kept = obeyed
-    .flatMap((name) => (name === pool ? [] : standingOf(name)))
+    .flatMap((name) => (name === pool ? [] : collectEntries(name)))
     .filter((each) => Object.values(each).some(Boolean));
-  return { ...journal, ...standingOf(pool), others: kept.length === 0 ? undefined : kept };
+  return { ...journal, ...collectEntries(pool), others: kept.length === 0 ? undefined : kept };
 }
 
 /**
@@ -154,7 +154,7 @@ const order = object({
 });
 const starts = object({ prepare: number, apply: number });
 const report = object({ revision: string, state: string, at: string });
-const standing = {
+const poolEntrySchemas = {
   staged: object({ revision: string, failures: number, at: number }, { detail: string }),
   success: object({ revision: string, relapses: number }, { at: number }),
   unfinished: object({ step: { enum: ['apply', 'reboot'] }, bootID: string }, { pool: string }),
@@ -177,8 +177,8 @@ const format = defineConfig<PoolJournal>(
         },
       ),
       command: object({ ...moment, id: string, name: { enum: ['prepare', 'apply'] }, work }),
-      ...standing,
-      others: { type: 'array', items: object({}, standing) },
+      ...poolEntrySchemas,
+      others: { type: 'array', items: object({}, poolEntrySchemas) },
     },
   ),
 );

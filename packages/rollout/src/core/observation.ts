@@ -139,7 +139,7 @@ function unplacedPod(
 
 /** What outlasts a new target, and the end of a rollout. */
 export function memoryOf(
-  { isStanding }: Pick<StartContext, 'isStanding'>,
+  { isRecurring }: Pick<StartContext, 'isRecurring'>,
   progress: RolloutProgress,
 ): PoolMemory {
   const { wasReady, broken, ill, failedWorkloads, exposed, proven, harms, lastEndedAt } = progress;
@@ -151,7 +151,7 @@ export function memoryOf(
     exposed,
     proven,
     harms,
-    lastEndedAt: isStanding === true ? lastEndedAt : undefined,
+    lastEndedAt: isRecurring === true ? lastEndedAt : undefined,
   };
 }
 

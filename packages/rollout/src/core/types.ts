@@ -73,12 +73,14 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   | 'staging'
   | 'restartsOpenNodes'
   | 'missingCount'
-  | 'isStanding'
+  | 'isRecurring'
   | 'configuredVersion'
   | 'statesTarget'
 > {
   readonly limit: Budget;
-  /** How often the hosts of a standing pool ask whether they need the update, in milliseconds. */
+  /**
+   * How often the hosts of a recurring pool check whether they need the update, in milliseconds.
+   */
   readonly hostCheckInterval?: number | undefined;
   /** Why the objects of the pool cannot be trusted. */
   readonly unreadable?: Blocker<'UNREADABLE' | 'RECORD_UNREADABLE' | 'POOL_INVALID'> | undefined;
@@ -238,7 +240,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** What the previous call returned. It is read if there is no `progress`. */
   readonly memory?: PoolMemory | undefined;
   /** The pool's hosts ask for updates one by one, again and again. */
-  readonly isStanding?: boolean | undefined;
+  readonly isRecurring?: boolean | undefined;
   /** The version that such a pool names, if any. A host that is up to date then has it. */
   readonly configuredVersion?: string | undefined;
   /** It has a `target`, which a person can set back. */
@@ -300,7 +302,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly controlPlane?: ControlPlane | undefined;
   /** The pool has a new target since `progress` was stored. */
   readonly isNewRollout?: boolean | undefined;
-  /** That target is only the next round of a standing pool, with the same commands. */
+  /** That target is only the next round of a recurring pool, with the same commands. */
   readonly isNewRound?: boolean | undefined;
   /** A drain can be canceled. Default: false. */
   readonly canGiveBack?: boolean | undefined;

@@ -119,10 +119,10 @@ function judgeKubeletServing({ facts, usages, username, node }: QuestionInput): 
   if (facts.dnsNames.length + facts.ipAddresses.length === 0) {
     return denied('at least one DNS name or IP address is required');
   }
-  const standing = node(username.slice(nodePrefix.length));
-  if (standing === undefined) return denied('node does not exist');
+  const existingNode = node(username.slice(nodePrefix.length));
+  if (existingNode === undefined) return denied('node does not exist');
   const addressesOf = (...types: readonly string[]): readonly string[] =>
-    (standing.status?.addresses ?? [])
+    (existingNode.status?.addresses ?? [])
       .filter(({ type }) => types.includes(type))
       .map(({ address }) => address);
   if (!isSameSet(facts.dnsNames, addressesOf('Hostname', 'InternalDNS', 'ExternalDNS'))) {

@@ -19,18 +19,18 @@ export function checkInventory(
         ? [{ zone: undefined, wanted: minimum }]
         : zones.map((zone, index) => ({ zone, wanted: shareOf(minimum, index, zones.length) }));
     for (const { zone, wanted } of shares) {
-      const standing =
+      const existing =
         zone === undefined
           ? inPool
           : inPool.filter(({ metadata }) => metadata?.labels?.[marks.zone] === zone);
-      if (standing.length >= wanted) continue;
+      if (existing.length >= wanted) continue;
       const labels = [
         `${marks.pool}: ${name}`,
         ...(zone === undefined ? [] : [`${marks.zone}: ${zone}`]),
       ];
       throw new ClusterProblem('MANIFEST_MISSING', {
         where,
-        detail: `pool ${name} wants ${wanted} nodes${zone === undefined ? '' : ` in zone ${zone}`}, ${standing.length} are there`,
+        detail: `pool ${name} wants ${wanted} nodes${zone === undefined ? '' : ` in zone ${zone}`}, ${existing.length} are there`,
         help: `add Nodes labelled ${labels.join(' and ')}, or lower the pool's minimum`,
       });
     }

@@ -51,7 +51,7 @@ export function startInput(rollout: RolloutContext) {
     rules: rollout.rules(),
     progress,
     memory,
-    isStanding: driver.isStanding,
+    isRecurring: driver.isRecurring,
     configuredVersion: driver.configuredVersion,
     statesTarget: driver.statesTarget,
     podSelector: rollout.disruptions.facts.podSelector,
@@ -185,9 +185,9 @@ function withoutHistory(
   before: StartInput,
 ): RolloutProgress | undefined {
   const { tracked, baselines, podHoldSince, closed, unplacedSince } = progress;
-  const memory = memoryOf({ isStanding: false }, progress);
+  const memory = memoryOf({ isRecurring: false }, progress);
   // Until its first node starts, a recurring pool keeps the health of its workloads in its memory.
-  const isInMemory = before.isStanding === true && before.progress === undefined;
+  const isInMemory = before.isRecurring === true && before.progress === undefined;
   const isEmpty =
     (tracked ?? podHoldSince ?? closed) === undefined &&
     (isInMemory || !Object.values(memory).some(Boolean));

@@ -19,7 +19,7 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
   if (each.isOnRequest === true) return false;
   if (mayBringLaterVersion(seen, each)) return true;
   if (ill !== undefined || stops.length === 0) return own(ill, each.name) !== undefined;
-  const isNextReboot = context.isStanding === true && createAffectedNodeTest(progress)(each.name);
+  const isNextReboot = context.isRecurring === true && createAffectedNodeTest(progress)(each.name);
   const isDue =
     isNextReboot ||
     stops.every(({ hasNewTarget }) => hasNewTarget) ||
@@ -41,8 +41,8 @@ export function takesFix(seen: Observation, each: RolloutNode): boolean {
  * cannot go back to its old image.
  */
 export function otherHostAt({ context, progress, stops }: Observation): number {
-  const { isStanding, configuredVersion, nodes, setAside } = context;
-  const hostsChooseVersion = isStanding === true && configuredVersion === undefined;
+  const { isRecurring, configuredVersion, nodes, setAside } = context;
+  const hostsChooseVersion = isRecurring === true && configuredVersion === undefined;
   if (!hostsChooseVersion || stops.length === 0) return Infinity;
   const isAffected = createAffectedNodeTest(progress);
   if (nodes.some(({ name }) => isAffected(name) && !isLeftOut(setAside, name))) return Infinity;
@@ -68,11 +68,11 @@ export function cannotNoticeFix(
   return !members.some(({ isOfThisRollout }) => isOfThisRollout === true);
 }
 
-/** Whether all that stops a standing pool would lapse if it had a later version. */
+/** Whether everything that stops a recurring pool would lapse if the pool had a later version. */
 function awaitsLaterVersion({ context, stops, findings }: Observation): boolean {
   const areGone = stops.length > 0 && stops.every((each) => context.time >= lapsesAt(each));
   return (
-    context.isStanding === true && areGone && findings.every(({ stage }) => stage === 'starting')
+    context.isRecurring === true && areGone && findings.every(({ stage }) => stage === 'starting')
   );
 }
 

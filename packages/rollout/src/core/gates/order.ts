@@ -136,7 +136,7 @@ export function workersFirst(
   if (workers.some(({ state }) => state === 'failed')) {
     return wait('retry the worker that has failed, or set it aside');
   }
-  // The agents of a standing pool answer one by one, so a worker's request may be on its way.
+  // The agents of a recurring pool report one by one, so a worker's request may be on its way.
   const end = (waitingSince(node) ?? 0) + together;
   const isEarly = context.time < end && end <= context.time + together;
   const mayAsk =

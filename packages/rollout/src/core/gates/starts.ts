@@ -68,7 +68,7 @@ const nothing: Starts = {
 const firstTime = (times: readonly number[]): string | undefined =>
   times.length === 0 ? undefined : timestamp(Math.min(...times));
 
-/** A standing pool keeps judging the nodes of its last rounds. */
+/** A recurring pool keeps judging the nodes of its last rounds. */
 function betweenRollouts(seen: Observation): Starts {
   const { alert, calls, failedWorkloads } = planAlert(seen);
   const blocker = blockerFor('idle', seen);
@@ -92,7 +92,7 @@ function betweenRollouts(seen: Observation): Starts {
  */
 export function decideStarts(given: StartContext): Starts {
   if (given.progress === undefined && given.nodes.every(isDone)) {
-    return given.isStanding ? betweenRollouts(observe(given)) : nothing;
+    return given.isRecurring ? betweenRollouts(observe(given)) : nothing;
   }
   const seen = observe(given);
   const { context, progress: observed, unreleasedSlots } = seen;
@@ -165,7 +165,7 @@ export function decideStarts(given: StartContext): Starts {
     toStage: next.toStage,
     warnings: [...windowWarnings(context, observed), ...idleCanary(observed), ...lapsedStops(seen)],
     memory:
-      given.isStanding && given.progress === undefined
+      given.isRecurring && given.progress === undefined
         ? persistentMemory(seen, failedWorkloads)
         : undefined,
     drains: drainOrdersOf(seen),

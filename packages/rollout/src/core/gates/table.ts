@@ -41,7 +41,7 @@ export const purposes = [
 
   // Is the pool complete?
   'end', // No node is left to start.
-  'idle', // A standing pool is between two rounds.
+  'idle', // A recurring pool is between two rounds.
 ] as const;
 
 export type Purpose = (typeof purposes)[number];

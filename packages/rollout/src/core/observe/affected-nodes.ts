@@ -1,5 +1,6 @@
-// The nodes that have a version on which a workload has failed. After a new target their marks no
-// longer show that, and in a standing pool they have to be told from the hosts of earlier rounds.
+// The affected nodes: those that have a version on which a workload has failed. After a new target
+// their marks no longer show that, and in a recurring pool they have to be distinguished from the
+// hosts of earlier rounds.
 import { fnv32a } from '@gardener-inplace/api/helpers';
 import { successTime } from '../../node/history.js';
 import type { RolloutNode } from '../node.js';
@@ -35,7 +36,7 @@ export function followAffectedNodes(
   );
   const hasVersion = (each: RolloutNode): boolean =>
     each.state === 'done' &&
-    (context.isStanding !== true ||
+    (context.isRecurring !== true ||
       each.isOfThisRollout === true ||
       (updatedAt(each) ?? 0) >= earliest);
   const names = [...nodesWithFailures, ...context.nodes.filter(hasVersion).map(({ name }) => name)];

@@ -63,8 +63,8 @@ export const activeStops = (
   workloads.filter(({ stands, name }) => stands === true && !isAccepted(context, name));
 
 /**
- * A new target may be the fix. An acceptance was about the old one, but a standing pool's next
- * round may bring the same version.
+ * Carries the failed workloads over to a new rollout. A new target may be the fix. An acceptance
+ * was about the old target, but a recurring pool's next round may bring the same version.
  */
 export function inNewRollout(
   context: StartContext,
@@ -217,12 +217,12 @@ export const hasRecoveredThere = (
   );
 
 /**
- * Returns a function that says whether a pod is on a node with the pool's target. In a standing
+ * Returns a function that says whether a pod is on a node with the pool's target. In a recurring
  * pool, a host that has not asked for the update is done too, and counts only if the pool has gone
  * back to what that host runs.
  */
 function runsOnTarget(
-  { nodeNamed, isStanding }: StartContext,
+  { nodeNamed, isRecurring }: StartContext,
   workload: FailedWorkload,
   facts: Facts,
 ) {
@@ -240,7 +240,7 @@ function runsOnTarget(
     }
     // A person who has taken the way back decides when the workload is tried again.
     if (hasWayBackCordon(each)) return false;
-    return isStanding !== true || isReplaced || hasVersion(each);
+    return isRecurring !== true || isReplaced || hasVersion(each);
   };
 }
 

@@ -71,7 +71,7 @@ export function knownVersions(
   progress: RolloutProgress,
   tracks: readonly Track[],
 ): KnownVersions {
-  const { members = context.nodes, isStanding = false, configuredVersion } = context;
+  const { members = context.nodes, isRecurring = false, configuredVersion } = context;
   const isAffected = createAffectedNodeTest(progress);
   const touched = new Set(
     tracks.filter(({ state }) => state !== 'updating').map(({ name }) => name),
@@ -97,7 +97,7 @@ export function knownVersions(
    * the update yet.
    */
   function hasYetToAsk(each: RolloutNode): boolean {
-    if (!isStanding || configuredVersion !== undefined || isRecent(context, each)) return false;
+    if (!isRecurring || configuredVersion !== undefined || isRecent(context, each)) return false;
     const mayHaveJoinedWithIt =
       successTime(each.marks) === undefined && createdAt(each) > beforeVersion();
     const kernel = kernelOf(each);
@@ -134,7 +134,7 @@ export function knownVersions(
   return {
     isOld,
     isNew: (each) =>
-      each.state === 'done' && !isOld(each.name) && !(isStanding && mayLackVersion(each)),
+      each.state === 'done' && !isOld(each.name) && !(isRecurring && mayLackVersion(each)),
     mayBeNew: (each) => isUnknown(each) && newKernels().has(kernelOf(each)),
   };
 }

@@ -23,11 +23,11 @@ const isAmong = (known: readonly string[], version: Version): boolean =>
   version !== undefined && known.includes(shortHash(version));
 
 function targetOf(
-  { isStanding, configuredVersion, isTargetKnown }: StartContext,
+  { isRecurring, configuredVersion, isTargetKnown }: StartContext,
   { target, state, node }: RolloutNode,
 ): Version {
   // The target of such a pool's nodes changes with each round, and with each edit of a command.
-  if (isStanding === true) return configuredVersion;
+  if (isRecurring === true) return configuredVersion;
   if (isTargetKnown !== false) return target;
   // A conductor learns what the Shoot asks for only from the nodes that have it.
   const { kernelVersion, osImage, kubeletVersion } = node.status?.nodeInfo ?? {};
@@ -130,9 +130,9 @@ export function hasLaterVersion(
   context: StartContext,
   { accused, hasNewTarget }: FailedWorkload,
 ): boolean {
-  const { nodes, isStanding, configuredVersion } = context;
+  const { nodes, isRecurring, configuredVersion } = context;
   if (accused === undefined) return false;
-  if (isStanding === true && configuredVersion === undefined) return accused.isLeft === true;
+  if (isRecurring === true && configuredVersion === undefined) return accused.isLeft === true;
   return (
     hasNewTarget === true &&
     !nodes.some((each) => isAmong(accused.targets, targetOf(context, each)))

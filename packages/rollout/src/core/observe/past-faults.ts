@@ -188,17 +188,17 @@ export function followPastFaults(
 }
 
 /**
- * A new target is another version, and has its own canary. But a standing pool's next round may
+ * A new target is another version, and has its own canary. But a recurring pool's next round may
  * bring the same version, and a downgraded host may not ask for a new target.
  */
 export function faultsInNewRollout(
   context: StartContext,
   { harms }: RolloutProgress,
 ): RolloutProgress['harms'] {
-  const { isNewRollout, isNewRound, isStanding, time } = context;
+  const { isNewRollout, isNewRound, isRecurring, time } = context;
   const recent = harms?.filter(
     ({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day,
   );
   if (isNewRollout !== true || isNewRound === true) return recent;
-  return isStanding === true ? answered(recent) : undefined;
+  return isRecurring === true ? answered(recent) : undefined;
 }

@@ -39,10 +39,10 @@ interface Update {
  * with another kernel.
  */
 function recentUpdates(context: StartContext): readonly Update[] {
-  const { members = [], isStanding = false } = context;
+  const { members = [], isRecurring = false } = context;
   const found = members.flatMap((node) => {
     const endedAt =
-      isStanding || node.isOfThisRollout === true ? successTime(node.marks) : undefined;
+      isRecurring || node.isOfThisRollout === true ? successTime(node.marks) : undefined;
     return endedAt !== undefined && isRecent(context, node) ? { node, endedAt } : [];
   });
   const lastByKernel = new Map<string | undefined, number>();

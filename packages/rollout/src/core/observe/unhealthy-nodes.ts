@@ -142,7 +142,7 @@ function findingsOn(
   { tracks, unreleasedSlots, workloadHealth }: Tracking,
   each: RolloutNode,
 ): readonly Omit<Finding, 'node'>[] {
-  const { rules, time, isStanding = false } = context;
+  const { rules, time, isRecurring = false } = context;
   const { name, state } = each;
   const track = tracks.get(name);
   const unreleasedSlot = unreleasedSlots.get(name);
@@ -166,7 +166,7 @@ function findingsOn(
     state === 'waiting' &&
     track === undefined &&
     !wasUnhealthy &&
-    !isStanding &&
+    !isRecurring &&
     progress.exposed === undefined
   ) {
     return [];

@@ -50,7 +50,7 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
  */
 function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const decision = transition(rollout, each, ['release', 'template-reverted']);
-  if (decision === undefined || rollout.driver.isStanding !== true) return decision;
+  if (decision === undefined || rollout.driver.isRecurring !== true) return decision;
   const changedAt = findCondition(each.node, 'Ready')?.lastTransitionTime ?? '';
   const wasDown =
     Date.parse(changedAt) > Date.parse(annotationsOf(each.node)[marks.waitingSince] ?? '');
@@ -65,7 +65,7 @@ function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
 
 function markCandidate(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
-  const queue = rollout.driver.isStanding === true ? (['join queue'] as const) : [];
+  const queue = rollout.driver.isRecurring === true ? (['join queue'] as const) : [];
   return decide(
     'candidate',
     `Node/${each.name}`,

@@ -244,7 +244,7 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
     const isOthers =
       (claim?.target ?? slot.target) !== slot.target ||
       (!isInUse && poolNamedIn(slot.target) !== poolNamedIn(rollout.id));
-    if (rollout.driver.isStanding === true && isOthers && node !== undefined) continue;
+    if (rollout.driver.isRecurring === true && isOthers && node !== undefined) continue;
     if (node === undefined) {
       closing.set(name, {
         store: 'target',

@@ -26,8 +26,8 @@ export function planStaging(rollout: UpdateContext): readonly Decision[] {
         ? write('the node has nothing to stage', null)
         : undefined;
     }
-    // A standing pool asks another node instead, so agents that return must not all stage at once.
-    if (rollout.driver.isStanding === true && isAsked(node) && isUnanswered(node, now)) {
+    // A recurring pool asks another node instead, so agents that return must not all stage at once.
+    if (rollout.driver.isRecurring === true && isAsked(node) && isUnanswered(node, now)) {
       return write(
         'the agent has not answered the request to stage',
         requestText(node, policy.owner, now, withdrawn),

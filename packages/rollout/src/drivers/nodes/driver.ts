@@ -52,7 +52,7 @@ export interface NodesRecord extends PoolRecord {
   readonly completed?: number | undefined;
   /** The round of an InPlacePool is over, and only requested updates keep the rollout open. */
   readonly onlyRequests?: true | undefined;
-  /** What a standing pool keeps between its rounds. */
+  /** What a recurring pool keeps between its rounds. */
   readonly memory?: PoolMemory | undefined;
   /** Since when an InPlacePool waits for a slot that other pools use, and which pools those are. */
   readonly queued?: { readonly since: string; readonly behind: readonly string[] } | undefined;

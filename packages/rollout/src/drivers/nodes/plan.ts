@@ -114,7 +114,9 @@ export function planOf(
         id: isOver && left.length === 0 && rollout.setAside.size === 0 ? undefined : rollout.id,
         ...ofPool,
         memory:
-          rollout.driver.isStanding && progress === undefined ? rollout.starts().memory : undefined,
+          rollout.driver.isRecurring && progress === undefined
+            ? rollout.starts().memory
+            : undefined,
         stall,
       },
       rollout.isAuto,

@@ -351,7 +351,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       driver: {
         unreadable: isDamaged ? recordUnreadable(`status.record of pool ${name}`) : policyBlocker,
         staging: { checksum: revision },
-        isStanding: true,
+        isRecurring: true,
         hostCheckInterval: readDuration(pool.spec.interval ?? '') ?? defaultInterval,
         configuredVersion:
           [pool.spec.target, pool.spec.kubernetesVersion].filter(Boolean).join(' ') || undefined,

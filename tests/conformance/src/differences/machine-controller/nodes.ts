@@ -125,15 +125,15 @@ export const nodeDifferences: readonly Difference[] = [
       fieldsOf(test).nodes?.[0]?.annotations?.[autoscaler] !== undefined &&
       !isMarked(test),
     expected: (test) => {
-      const standing = fieldsOf(test).nodes?.[0]?.annotations ?? {};
+      const existing = fieldsOf(test).nodes?.[0]?.annotations ?? {};
       return {
         duringRollout: {
-          ...standing,
+          ...existing,
           [autoscaler]: 'true',
           [`${autoscaler}-by-mcm`]: 'true',
-          'inplace.gardener.cloud/autoscaler-previous': standing[autoscaler],
+          'inplace.gardener.cloud/autoscaler-previous': existing[autoscaler],
         },
-        afterRollout: standing,
+        afterRollout: existing,
       };
     },
   },

@@ -53,7 +53,7 @@ export function stageOf(start: PoolSnapshot, checksum: string): Stage {
     deployment: () => world.snapshot().deployments[0]!,
     patch: (kind, name, patch) => world.change(kind, name, patch),
     tell: (name, reason) => {
-      const standing =
+      const existing =
         stage.nodes().find(({ metadata }) => metadata?.name === name)?.status?.conditions ?? [];
       // Servers keep whole seconds.
       const lastTransitionTime = stage.now().replace(/\.\d+Z$/, 'Z');
@@ -65,7 +65,7 @@ export function stageOf(start: PoolSnapshot, checksum: string): Stage {
         lastTransitionTime,
       };
       world.change('nodes', name, {
-        status: { conditions: [...standing.filter(({ type }) => type !== 'InPlaceUpdate'), told] },
+        status: { conditions: [...existing.filter(({ type }) => type !== 'InPlaceUpdate'), told] },
       });
     },
     isCurrent: ({ metadata }) =>

@@ -91,7 +91,7 @@ export function nodeOf(
           : {}),
       }
     : {};
-  const standing =
+  const impliedConditions =
     isTold && inPlace === undefined
       ? [
           {
@@ -117,7 +117,7 @@ export function nodeOf(
     status: {
       conditions: [
         ...conditions,
-        ...standing,
+        ...impliedConditions,
         ...(isReadinessTold ? [] : [toCondition({ type: 'Ready', status: 'True' })]),
       ],
     },

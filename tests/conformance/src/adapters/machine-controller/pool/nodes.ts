@@ -137,8 +137,8 @@ function withEffect(node: Node, effect: 'protect from autoscaler' | 'release aut
   return world.snapshot().nodes[0]!;
 }
 
-function underOwnNames(standing: Texts, set: Texts): Texts {
-  const entries = Object.entries(standing).map(
+function underOwnNames(existing: Texts, set: Texts): Texts {
+  const entries = Object.entries(existing).map(
     ([key, value]) => [key in set ? marks.autoscalerScaleDownDisabled : key, value] as const,
   );
   const protectedNode = withEffect(

@@ -14,9 +14,9 @@ export interface Summary {
   readonly preservedFailed?: number;
 }
 
-type Standing = 'idle' | 'candidate' | 'draining' | 'updating' | 'down' | 'done';
+type MachineState = 'idle' | 'candidate' | 'draining' | 'updating' | 'down' | 'done';
 
-const machinePhases: Readonly<Record<Standing, MachinePhase>> = {
+const machinePhases: Readonly<Record<MachineState, MachinePhase>> = {
   idle: 'Running',
   candidate: 'Running',
   draining: 'Running',
@@ -44,20 +44,20 @@ export function sceneOfCounts({
   machineSets.forEach((set, index) => {
     const name = setName(set, index);
     const standings = standingsOf(set, inFlightIn[index]!);
-    standings.forEach((standing, each) => {
-      const isDone = set.role === 'old' && standing === 'idle' && toMove > 0;
+    standings.forEach((state, each) => {
+      const isDone = set.role === 'old' && state === 'idle' && toMove > 0;
       if (isDone) toMove -= 1;
       const node = `${name}-node-${String(each).padStart(3, '0')}`;
-      const isPreserved = standing === 'down' && toPreserve > 0;
+      const isPreserved = state === 'down' && toPreserve > 0;
       if (isPreserved) toPreserve -= 1;
-      const phase = isPreserved ? 'Failed' : machinePhases[standing];
+      const phase = isPreserved ? 'Failed' : machinePhases[state];
       machines.push({
         name: `${name}-${String(each).padStart(3, '0')}`,
         ownerSet: name,
         labels: { [marks.machineNode]: node },
         status: { phase, ...(isPreserved ? { preserveExpiresInSeconds: 3600 } : {}) },
       });
-      nodes.push({ name: node, ...forms[isDone ? 'done' : standing] });
+      nodes.push({ name: node, ...forms[isDone ? 'done' : state] });
     });
   });
   return sceneOf({ deployment, machineSets, machines, nodes });
@@ -81,13 +81,13 @@ function inFlight(sets: readonly SetForm[], undergoing: number | undefined): rea
 function standingsOf(
   { role, replicas, statusReplicas, available, nodesWithCandidateLabel }: SetForm,
   selected: number,
-): readonly Standing[] {
+): readonly MachineState[] {
   const size = statusReplicas ?? replicas ?? 0;
   const unavailable = size - (available ?? size);
   const updating = Math.min(selected, unavailable);
   const down = unavailable - updating;
   const candidates = Math.max(0, (nodesWithCandidateLabel ?? 0) - selected);
-  return Array.from({ length: size }, (_, index): Standing => {
+  return Array.from({ length: size }, (_, index): MachineState => {
     if (index < updating) return 'updating';
     if (index < selected) return 'draining';
     if (index >= size - down) return 'down';
@@ -102,7 +102,7 @@ const condition = (reason: string) => ({
   reason,
 });
 
-const forms: Readonly<Record<Standing, Omit<NodeForm, 'name'>>> = {
+const forms: Readonly<Record<MachineState, Omit<NodeForm, 'name'>>> = {
   idle: {},
   candidate: { labels: { [marks.candidate]: 'true' } },
   draining: {
