@@ -25,7 +25,7 @@ import { runIn, scope, writeFiles } from './sandbox.mjs';
 /**
  * These stand in for the previous release until there is one, oldest first. They are also baselines
  * of `npm run check -- api`. Each comment says what that build and the older ones lack. These are
- * the reasons for the steps for going back in docs/upgrading.md.
+ * the reasons for the rollback steps in docs/upgrading.md.
  */
 const beforeFirstRelease = [
   // The controller does not delete pools, so it never removes the finalizer of a MachineDeployment.

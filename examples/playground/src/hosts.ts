@@ -18,7 +18,7 @@ function podBehaviorOn(kernel: string) {
   return (pod: Pod) => (crashes(pod) ? 'crash-looping' : 'healthy');
 }
 
-/** Registers a host, and keeps its agent going until the signal aborts. */
+/** Registers a host, and runs its agent until the signal aborts. */
 export async function runHost(
   name: string,
   client: KubeClient,

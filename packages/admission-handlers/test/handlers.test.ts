@@ -88,7 +88,7 @@ describe('the handler for Shoots', () => {
   });
 
   it('lets a Shoot whose CloudProfile is gone lose its finalizer', async () => {
-    const going = {
+    const beingDeleted = {
       ...stray('1443.8.0'),
       metadata: {
         name: 'demo',
@@ -98,8 +98,8 @@ describe('the handler for Shoots', () => {
     };
     expect(
       await refusal({
-        oldObject: going,
-        object: { ...going, metadata: { ...going.metadata, finalizers: [] } },
+        oldObject: beingDeleted,
+        object: { ...beingDeleted, metadata: { ...beingDeleted.metadata, finalizers: [] } },
       }),
     ).toEqual([]);
   });

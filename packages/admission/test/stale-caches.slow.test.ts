@@ -368,12 +368,12 @@ describe('with current caches', () => {
     expect(await ask('shoots', { oldObject: stray, object: changed })).toMatch(notFound);
     expect(await ask('shoots', { operation: 'CREATE', object: workerless })).toMatch(notFound);
     expect(await ask('shoots', { oldObject: stray, object: withReconcileRequest })).toBe('allowed');
-    const going = {
+    const beingDeleted = {
       ...stray,
       metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' },
       spec: { ...stray.spec, extensions: [] },
     };
-    expect(await ask('shoots', { oldObject: stray, object: going })).toBe('allowed');
+    expect(await ask('shoots', { oldObject: stray, object: beingDeleted })).toBe('allowed');
   });
 
   it('finds no object of a kind that the cluster has never had', async () => {

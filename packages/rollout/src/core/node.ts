@@ -51,7 +51,7 @@ export interface NodeFacts {
   readonly isReady: boolean;
   /** It takes pods, and its marks show no slot. */
   readonly isAvailable: boolean;
-  /** It is available, has no slot in the record either, and is going to stay. */
+  /** It is available, has no slot in the record either, and will stay. */
   readonly isWorking: boolean;
   /** Another InPlacePool has taken it out of service, and judges it meanwhile. */
   readonly isInOtherPool?: boolean;

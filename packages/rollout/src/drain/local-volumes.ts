@@ -35,7 +35,7 @@ export const volumesByClaim = (
   );
 
 /**
- * The claims of a pod whose volumes no other node can mount. Going by node affinity covers local
+ * The claims of a pod whose volumes no other node can mount. Checking node affinity covers local
  * volumes, CSI drivers for local disks, and a zonal disk on the only node of its zone.
  */
 export function indexLocalClaims(

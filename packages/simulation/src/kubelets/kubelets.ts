@@ -45,8 +45,8 @@ export interface KubeletsOptions extends SimulationOptions {
 /** Kubelets of many nodes over one pair of watches. */
 export interface Kubelets {
   /**
-   * Registers a node (as a machine's first boot does) and keeps its status and pods going from then
-   * on.
+   * Registers a node (as a machine's first boot does) and from then on reports its status and runs
+   * its pods.
    */
   join(node: Node, host: Host): void;
   /** Looks at the host again now: it rebooted, or its kubelet was restarted. */
@@ -60,8 +60,8 @@ export interface Kubelets {
 /** {@link Kubelets} that also take a Node as a client provides it. */
 type StartedKubelets = Kubelets & {
   /**
-   * Registers a node (as a machine's first boot does) and keeps its status and pods going from then
-   * on.
+   * Registers a node (as a machine's first boot does) and from then on reports its status and runs
+   * its pods.
    */
   join(node: Input<Node>, host: Host): void;
 };

@@ -20,8 +20,8 @@ export interface PoolFigures {
   /** The highest number of nodes selected at the same time. */
   readonly mostAtOnce: number;
   /**
-   * The longest time that a node was not ready or cordoned, including outages that are still going
-   * on.
+   * The longest time that a node was not ready or cordoned, including outages that have not ended
+   * yet.
    */
   readonly longestUnavailableMilliseconds: number;
   /**

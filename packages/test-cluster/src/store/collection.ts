@@ -6,7 +6,7 @@ export interface Collection {
   get(reference: Reference): Stored | undefined;
   set(value: Stored): void;
   delete(value: Stored): void;
-  /** Changes with the next write: whoever writes while going through it goes through a copy. */
+  /** The list changes with the next write, so copy it before you write while iterating over it. */
   list(namespace?: string): readonly Stored[];
 }
 

@@ -44,7 +44,7 @@ export interface SeedObject {
 export interface StoreEngine extends Store {
   readonly revision: number;
   entry(resource: ResourceDefinition, reference: Reference): Stored | undefined;
-  /** Changes with the next write: whoever writes while going through it goes through a copy. */
+  /** The list changes with the next write, so copy it before you write while iterating over it. */
   entries(resource: ResourceDefinition, namespace?: string): readonly Stored[];
   /** The entries as they were at a revision, or undefined when that is forgotten. */
   entriesAt(

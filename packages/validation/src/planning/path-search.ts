@@ -14,9 +14,9 @@ export interface Stop {
 export interface Costs {
   /** The axis on which a way may end anywhere. */
   readonly open: keyof Stop | undefined;
-  /** For each Kubernetes version: the cost of going there, from each. */
+  /** For each Kubernetes version: the cost of updating to it from each version. */
   readonly kubernetes: readonly Float64Array[];
-  /** For each image: the cost of going there, from each. */
+  /** For each image: the cost of updating to it from each image. */
   readonly image: readonly Float64Array[];
   /** For each Kubernetes version: the cost of running it, on each image. */
   readonly together: readonly Float64Array[];

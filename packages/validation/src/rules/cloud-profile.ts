@@ -95,7 +95,7 @@ export const readableVersion: Rule<ProfileState> = {
     }),
 };
 
-/** A version below its own minimum can only be reached by going back, which V-SHOOT-15 refuses. */
+/** A version below its own minimum can only be reached by a downgrade, which V-SHOOT-15 refuses. */
 export const minimumWithinReach: Rule<ProfileState> = {
   id: 'STRICT-05',
   sentence: 'The minimum of an image version is not above the version.',

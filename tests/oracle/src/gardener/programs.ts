@@ -68,7 +68,7 @@ export function releaseOf(module: string): string {
 /**
  * Builds a program once per machine. The first one takes minutes, since it compiles Gardener and
  * Kubernetes' libraries.
- * @param report told what is going to take long
+ * @param report called before each step that takes long
  */
 export function buildGardenerProgram(
   name: GardenerProgram,

@@ -147,7 +147,7 @@ export function rolloutOfConductor(
     removalOf(name, uid) {
       const seen = byName.get(name);
       const hasLeft = seen === undefined || seen.node.metadata?.uid !== uid;
-      // Its going says nothing about an update that had not begun.
+      // If the node's update had not begun, its removal says nothing about that update.
       if (
         hasLeft &&
         before?.slots.some((slot) => slot.node === name && slot.uid === uid && isOnlyDrained(slot))

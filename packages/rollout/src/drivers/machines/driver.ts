@@ -240,9 +240,9 @@ function rolloutStart({ deployments }: PoolView): number {
 
 /** Why a tracked node is leaving or gone, as far as the machines show it. */
 function removalsOf(view: PoolView): Driver['removalOf'] {
-  const goingFirst = (a: Member, b: Member): number => Number(b.isGoing) - Number(a.isGoing);
+  const deletedFirst = (a: Member, b: Member): number => Number(b.isGoing) - Number(a.isGoing);
   const members = lazy(
-    () => new Map(view.members.toSorted(goingFirst).map((each) => [nodeNameOf(each), each])),
+    () => new Map(view.members.toSorted(deletedFirst).map((each) => [nodeNameOf(each), each])),
   );
   return (name, uid) => {
     const member = members().get(name);

@@ -248,7 +248,7 @@ function viewMember(
   const marked = state?.phase ?? 'Idle';
   const machinePhase = machine.status?.currentStatus?.phase ?? '';
   const phase = phaseBeside(machine, marked);
-  const isGoing = machine.metadata?.deletionTimestamp !== undefined;
+  const isBeingDeleted = machine.metadata?.deletionTimestamp !== undefined;
   const isUp = node !== undefined && isReady(node) && !isTerminating(node);
   const isInService = isUp && !node.spec?.unschedulable && startingTaint(node) === undefined;
   return {
@@ -261,8 +261,8 @@ function viewMember(
     phase,
     isUpdated: set === deployment.newSet,
     isReady: isUp,
-    isAvailable: isInService && !holdsSlot(phase) && !isGoing && machinePhase !== 'Failed',
-    isGoing,
+    isAvailable: isInService && !holdsSlot(phase) && !isBeingDeleted && machinePhase !== 'Failed',
+    isGoing: isBeingDeleted,
     isJustMoved: isJustMoved(machine),
     isScaledDown: deployment.scaledDown.has(machine.metadata?.name ?? ''),
     machinePhase,

@@ -300,9 +300,9 @@ function rolloutNodeOf(
   options: NodesOptions,
 ): NodeFacts {
   const name = nameOf(node);
-  const isGoing = isTerminating(node);
+  const isBeingDeleted = isTerminating(node);
   const isAvailable =
-    !isGoing &&
+    !isBeingDeleted &&
     isReady(node) &&
     !found.cordoned &&
     startingTaint(node) === undefined &&
@@ -328,8 +328,8 @@ function rolloutNodeOf(
     isOverdue: false,
     isPaused: false,
     isLeaving: false,
-    isGoing,
-    isReady: !isGoing && isReady(node),
+    isGoing: isBeingDeleted,
+    isReady: !isBeingDeleted && isReady(node),
     isAvailable,
     isWorking: isAvailable && !slots.has(name),
     settings: {},

@@ -231,12 +231,12 @@ describe('a machine whose drain does not end', () => {
 });
 
 describe('a machine that is being deleted', () => {
-  const going = { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } };
+  const beingDeleted = { metadata: { deletionTimestamp: '2026-11-30T12:00:00Z' } };
 
   it('is not told ready, although its node is empty by now', () => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 2 }), pods: [pod('web', 'node-01')] });
     while (pool.phases()['node-01'] !== 'Draining') pool.writeOnly(100);
-    pool.world.change('machines', 'machine-01', going);
+    pool.world.change('machines', 'machine-01', beingDeleted);
     for (let round = 0; round < 10; round += 1) pool.writeOnly(100);
     expect(pool.phases()['node-01']).toBe('Draining');
     expect(pool.writes.filter(({ verb }) => verb === 'evict')).toEqual([]);
@@ -250,7 +250,7 @@ describe('a machine that is being deleted', () => {
   it('gets no slot that the record granted before', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2 }));
     while (readRecord(pool.world.snapshot().deployments[0]!) === undefined) pool.writeOnly(1);
-    pool.world.change('machines', 'machine-01', going);
+    pool.world.change('machines', 'machine-01', beingDeleted);
     for (let round = 0; round < 10; round += 1) pool.writeOnly(100);
     expect(pool.selected()).toEqual([]);
   });
@@ -260,7 +260,7 @@ describe('a machine that is being deleted', () => {
     pool.settle();
     pool.report('node-01', 'successful');
     while (readiness(pool.world.snapshot().nodes[0]!).ready) pool.writeOnly(1);
-    pool.world.change('machines', 'machine-01', going);
+    pool.world.change('machines', 'machine-01', beingDeleted);
     for (let round = 0; round < 10; round += 1) pool.writeOnly(100);
     const [set] = pool.world
       .snapshot()

@@ -79,7 +79,7 @@ export const controlPlaneVersion: Rule<ShootUpdate> = {
 };
 
 /**
- * Kubernetes does not support going back: the node would read state that a newer kubelet wrote.
+ * Kubernetes does not support downgrades: the node would read state that a newer kubelet wrote.
  * Suffixes are ignored.
  */
 export const noPoolDowngrade: Rule<ShootUpdate> = {

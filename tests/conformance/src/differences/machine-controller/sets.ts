@@ -18,11 +18,12 @@ const ownedBy = ({ machines = [] }: Fields, name: string | undefined): number =>
 const nodeOf = ({ nodes = [] }: Fields, { labels }: Machines): Nodes | undefined =>
   nodes.find(({ name }) => name === labels?.['node']);
 
-const isGoing = ({ deletionTimestamp }: Machines): boolean => deletionTimestamp !== undefined;
+const isBeingDeleted = ({ deletionTimestamp }: Machines): boolean =>
+  deletionTimestamp !== undefined;
 
 /** Its node reported success, which is what a move is decided on here. */
 const isMovable = (fields: Fields, machine: Machines): boolean =>
-  !isGoing(machine) &&
+  !isBeingDeleted(machine) &&
   nodeOf(fields, machine)?.labels?.[updateResult] === 'successful' &&
   machine.status?.phase !== 'InPlaceUpdating' &&
   fields.machineSets?.some(({ name, role }) => role === 'old' && name === machine.ownerSet) ===
@@ -208,7 +209,8 @@ export const setDifferences: readonly Difference[] = [
   },
   {
     mark: 'a-machine-that-goes-is-not-moved',
-    when: (test) => test.area === 'transfer' && (fieldsOf(test).machines ?? []).some(isGoing),
+    when: (test) =>
+      test.area === 'transfer' && (fieldsOf(test).machines ?? []).some(isBeingDeleted),
     expected: (test) => afterMove(fieldsOf(test)),
   },
   {
