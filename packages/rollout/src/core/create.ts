@@ -69,7 +69,7 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
       ),
     ),
     candidates: lazy(() => candidatesOf(rollout)),
-    halt: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
+    selectionBlocker: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
     starts: lazy(() => startsOf(rollout)),
   };
   return rollout;

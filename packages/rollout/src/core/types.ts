@@ -168,7 +168,7 @@ export interface RolloutContext<
   /** The nodes that could begin now, if the pool and the policy allow it. */
   readonly candidates: () => readonly N[];
   /** Why the state of the pool lets us select no node. */
-  readonly halt: () => Blocker<BlockerCode> | undefined;
+  readonly selectionBlocker: () => Blocker<BlockerCode> | undefined;
   /** Which nodes start now. */
   readonly starts: () => Starts;
 }

@@ -176,11 +176,11 @@ export class SimulatedPool {
         (each.state === 'waiting'
           ? (quorum(each.node) ?? labelLimitBlocker(this.context.policy, each.node, away))
           : undefined);
-      const halt = isByPerson(each) ? stopForPeople : stop;
+      const selectionBlocker = isByPerson(each) ? stopForPeople : stop;
       return (
         own ??
         (turn?.code === 'HELD_BY_POD' ? turn : undefined) ??
-        halt ??
+        selectionBlocker ??
         limits.get(each.group) ??
         turn
       );

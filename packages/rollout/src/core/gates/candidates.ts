@@ -77,14 +77,16 @@ export function startsOf(rollout: RolloutContext): Starts {
     resourceSlices,
   } = rollout.cluster;
   const { targets, changing } = rollout.targets();
-  const halt = rollout.halt();
+  const selectionBlocker = rollout.selectionBlocker();
   const candidates = rollout.candidates();
   const waits = minReadyWaits(rollout);
-  const isHalted =
-    (halt !== undefined && halt.code !== 'NO_FREE_SLOT') ||
+  const isSelectionBlocked =
+    (selectionBlocker !== undefined && selectionBlocker.code !== 'NO_FREE_SLOT') ||
     changing !== undefined ||
     isDegradedNodeDue(rollout);
-  const free = isHalted ? -1 : Math.min(driver.limit.free, halt === undefined ? Infinity : 0);
+  const free = isSelectionBlocked
+    ? -1
+    : Math.min(driver.limit.free, selectionBlocker === undefined ? Infinity : 0);
   const ours = automatic(candidates);
   const open = ours.filter((each) => groupOf(rollout, each).free > 0 || needsNoRoom(rollout, each));
   const counted = new Set(ours.filter((each) => isCounted(rollout, each)).map(({ node }) => node));
@@ -119,7 +121,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     away: rollout.away(),
     gates: driver.gates,
     isSurplus: (node: Node) => surplus().has(node),
-    isStopped: halt !== undefined && needsPerson(halt),
+    isStopped: selectionBlocker !== undefined && needsPerson(selectionBlocker),
     restartsOpenNodes: driver.restartsOpenNodes ?? true,
     now,
   });

@@ -9,17 +9,22 @@ import { none, type Queue } from './queue.js';
 import { type Stage, stages, stagesByPerson } from './stages.js';
 
 /**
- * @param halt why no node that we select may start
+ * @param selectionBlocker why no node that we select may start
  * @param free slots under the limit
  */
 export function nextNodes(
   given: StartContext,
   seen: Observation,
-  halt: BlockerOfPolicy | undefined,
+  selectionBlocker: BlockerOfPolicy | undefined,
   free: number,
 ): Queue {
   const waiting = seen.context.nodes.filter(({ state }) => state === 'waiting');
-  const ours = run(stages, { nodes: automatic(waiting), halt, free, ahead: [] }, seen, given);
+  const ours = run(
+    stages,
+    { nodes: automatic(waiting), selectionBlocker, free, ahead: [] },
+    seen,
+    given,
+  );
   if (given.freeForPeople === undefined) return ours;
   // A node that is degraded or lost keeps its slot here too.
   const judged = countOf(
@@ -28,7 +33,7 @@ export function nextNodes(
   );
   const queue = {
     nodes: waiting.filter(isByPerson),
-    halt: undefined,
+    selectionBlocker: undefined,
     free: given.freeForPeople - judged,
     ahead: ours.picked,
   };
@@ -44,7 +49,12 @@ export function nextNodes(
 
 function run(
   list: readonly Stage[],
-  { nodes, halt, free, ahead }: Pick<Queue, 'nodes' | 'halt' | 'free' | 'ahead'>,
+  {
+    nodes,
+    selectionBlocker,
+    free,
+    ahead,
+  }: Pick<Queue, 'nodes' | 'selectionBlocker' | 'free' | 'ahead'>,
   seen: Observation,
   given: StartContext,
 ) {
@@ -55,7 +65,7 @@ function run(
     skipped: none,
     free,
     room: free,
-    halt,
+    selectionBlocker,
     only: [],
     places: Infinity,
     turns: none,

@@ -23,7 +23,7 @@ export interface Queue {
   readonly free: number;
   readonly room: number;
   /** Why no node of the pool may start. */
-  readonly halt: BlockerOfPolicy | undefined;
+  readonly selectionBlocker: BlockerOfPolicy | undefined;
   /** If there are some, no other node is picked. */
   readonly only: readonly RolloutNode[];
   /** The next node is only drained, so it has nothing to stage. */

@@ -102,8 +102,12 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
  * Only another update helps a node that the last version broke. So it waits neither for the pods
  * that it lost nor for its own slot, and a fix does not wait for what it may end.
  */
-function repairs({ nodes, free, halt }: Queue, seen: Observation, { isCounted }: StartContext) {
-  const room = halt === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
+function repairs(
+  { nodes, free, selectionBlocker }: Queue,
+  seen: Observation,
+  { isCounted }: StartContext,
+) {
+  const room = selectionBlocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
     !isWorking && isReady(node) && node.spec?.unschedulable !== true;
@@ -180,8 +184,8 @@ function trial(queue: Queue, seen: Observation) {
   return loaded.size === 0 ? {} : { room: 1, loaded };
 }
 
-function turns({ nodes, halt }: Queue, { context, progress }: Observation) {
-  return { turns: turnsOf(context, progress, nodes, halt) };
+function turns({ nodes, selectionBlocker }: Queue, { context, progress }: Observation) {
+  return { turns: turnsOf(context, progress, nodes, selectionBlocker) };
 }
 
 /**
@@ -218,14 +222,14 @@ function podMarks(queue: Queue, { context, progress }: Observation) {
  * whether it fits the window or not.
  */
 function windows(queue: Queue, { context, progress }: Observation) {
-  const { room, halt, skipped } = queue;
+  const { room, selectionBlocker, skipped } = queue;
   const found = windowTurns(context, progress, eligible(queue));
   return {
     late: found.skipped,
     first: found.first,
     turns: yieldTurns(context, queue.turns, { fitting: found.passed, late: found.skipped, room }),
     skipped:
-      found.skipped.size > 0 && (halt === undefined || room > 0)
+      found.skipped.size > 0 && (selectionBlocker === undefined || room > 0)
         ? new Map([...skipped, ...found.skipped])
         : skipped,
     blocker: found.blocker,
@@ -315,7 +319,7 @@ function staging(queue: Queue, seen: Observation) {
     inOrder: inOrderOf(queue, seen),
     places: queue.places,
     freeSlots: queue.isByPerson ? queue.free : seen.context.freeSlots,
-    blocker: queue.halt,
+    blocker: queue.selectionBlocker,
   });
   const blocker = queue.blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined);
   const skipped = waits.size === 0 ? queue.skipped : new Map([...queue.skipped, ...waits]);
@@ -323,13 +327,13 @@ function staging(queue: Queue, seen: Observation) {
 }
 
 function jobs(queue: Queue, { context }: Observation) {
-  const { nodes, picked, room, late, halt, skipped } = queue;
+  const { nodes, picked, room, late, selectionBlocker, skipped } = queue;
   const found = closeForJobs(context, queue.turns, {
     candidates: nodes,
     chosen: picked,
     room,
     late,
-    blocker: halt,
+    blocker: selectionBlocker,
   });
   return {
     picked: found.picked.filter(({ name }) => !late.has(name)),

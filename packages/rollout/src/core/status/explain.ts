@@ -41,7 +41,7 @@ import { isAboutNodes, unwritableNodes } from './wait.js';
 export function selectionStop(
   rollout: RolloutContext,
 ): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {
-  const stop = rollout.halt();
+  const stop = rollout.selectionBlocker();
   const found = stop && { code: stop.code, blocker: stop };
   if (stop !== undefined && stop.code !== 'NO_FREE_SLOT' && stop.code !== 'NOTHING_TO_SELECT') {
     return found;
@@ -176,12 +176,14 @@ const slotReason = (
     : undefined) ?? stop;
 
 function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const halt = poolBlocker(rollout, undefined);
+  const selectionBlocker = poolBlocker(rollout, undefined);
   if (each.phase === 'Candidate') {
-    return halt !== undefined && needsPerson(halt) ? halt : reasons.manual;
+    return selectionBlocker !== undefined && needsPerson(selectionBlocker)
+      ? selectionBlocker
+      : reasons.manual;
   }
   const { start, unreleasedSlots, blocker } = rollout.starts();
-  if (halt !== undefined || start.includes(each.name)) return halt;
+  if (selectionBlocker !== undefined || start.includes(each.name)) return selectionBlocker;
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
   const holders = [
     ...new Set([...slotHolders(rollout), ...unreleasedSlots.keys(), ...start]),

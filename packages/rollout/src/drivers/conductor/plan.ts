@@ -200,7 +200,7 @@ export function decideConductor(
     ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
     ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),
   ]);
-  const status = course.isHalted ? course : waitingFor([...unwritten], view, course);
+  const status = course.isSelectionStopped ? course : waitingFor([...unwritten], view, course);
   const warned = gate.warnings?.length ? { warnings: gate.warnings } : {};
   const isDraining = view.nodes.some(({ node }) => conductedSince(node) !== undefined);
   const nextEviction = isDraining
@@ -232,7 +232,7 @@ export function decideConductor(
         view,
         gate,
         [
-          Date.parse(rollout.halt()?.until ?? ''),
+          Date.parse(rollout.selectionBlocker()?.until ?? ''),
           judged.requeueAt,
           nextEviction,
           ...blockerEndTimes,

@@ -133,26 +133,27 @@ export function courseOf(
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],
 ) {
-  const found = rollout.halt();
+  const found = rollout.selectionBlocker();
   // The conductor has always named the limit, and the failures that stop it, in its own words.
-  const halt = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(
+  const selectionBlocker = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(
     found?.code ?? '',
   )
     ? undefined
     : (found as BlockerOfConductor | undefined);
-  if (halt !== undefined && needsPerson(halt)) {
-    return { state: 'stopped', blocker: halt, isHalted: true } as const;
+  if (selectionBlocker !== undefined && needsPerson(selectionBlocker)) {
+    return { state: 'stopped', blocker: selectionBlocker, isSelectionStopped: true } as const;
   }
   const { blocker } = rollout.starts();
-  const byPolicy = blocker !== undefined && needsPerson(blocker) ? blocker : (halt ?? blocker);
+  const byPolicy =
+    blocker !== undefined && needsPerson(blocker) ? blocker : (selectionBlocker ?? blocker);
   if (isStoppedByWorkload(rollout, nodes)) {
     return {
       state: 'stopped',
       blocker: byPolicy ?? (rollout.starts().alert as BlockerOfConductor),
-      isHalted: false,
+      isSelectionStopped: false,
     } as const;
   }
-  return { ...sumUp(nodes, maxUnavailable, byPolicy), isHalted: false };
+  return { ...sumUp(nodes, maxUnavailable, byPolicy), isSelectionStopped: false };
 }
 
 /**

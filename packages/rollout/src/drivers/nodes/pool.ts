@@ -255,7 +255,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const hasRequests = requests.due.size > 0 || record?.onlyRequests === true;
   const onlyRequests =
     hasRequests && outdated.length === 0 && silence === undefined && isRoundSettled(record, ours);
-  const halt =
+  const selectionBlocker =
     silenced && silence
       ? { ...silence, cause: `no node follows ${nameOf(silenced)} yet: ${silence.cause}` }
       : awaited;
@@ -330,7 +330,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const gate: Gate = (node, facts) =>
     refusalOf(nameOf(node)) ??
     unknown(nameOf(node)) ??
-    halt ??
+    selectionBlocker ??
     sharing?.gate(nameOf(node), (facts.away ?? []).map(nameOf));
   const stored = { target, record: pool.status?.record };
   const isDamaged = stored.record !== undefined && record === undefined;
@@ -396,7 +396,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     unknown,
     refusalOf,
     pauseOf,
-    isPlanned: isPlanned && halt === awaited,
+    isPlanned: isPlanned && selectionBlocker === awaited,
   };
 }
 

@@ -4,7 +4,7 @@ import { poolBeforeUpdate } from '../../support/pool-builder.js';
 import { drive } from '../../support/pool-driver.js';
 
 describe('failures', () => {
-  it('a failed node keeps its slot, and halts the pool when the budget is used up', () => {
+  it('a failed node keeps its slot, and blocks the pool when the limit is reached', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 4, maxUnavailable: 2 }));
     pool.settle();
     pool.report('node-01', 'failed');
@@ -17,7 +17,7 @@ describe('failures', () => {
     expect(pool.phases()['node-04']).toBe('Candidate');
   });
 
-  it('a failure budget halts earlier', () => {
+  it('a failure budget stops the pool earlier', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 4, maxUnavailable: 2 }), { failureBudget: 0 });
     pool.settle();
     pool.report('node-01', 'failed');

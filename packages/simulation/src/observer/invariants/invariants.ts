@@ -4,7 +4,7 @@ import { conservation } from './conservation.js';
 import { cordon } from './cordon.js';
 import { features } from './features.js';
 import { foreignMarks } from './foreign-marks.js';
-import { halt } from './halt.js';
+import { failures } from './failures.js';
 import type { Invariant, Sight } from './invariant.js';
 import { manual } from './manual.js';
 import { order } from './order.js';
@@ -17,7 +17,7 @@ export const invariants: readonly Invariant[] = [
   cordon,
   target,
   conservation,
-  halt,
+  failures,
   manual,
   foreignMarks,
   features,

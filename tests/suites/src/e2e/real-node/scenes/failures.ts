@@ -42,13 +42,13 @@ const missingCgroup = {
   systemReservedCgroup: '/not-there',
 };
 /** Longer than the controller needs to select the next node. */
-const haltMilliseconds = 10_000;
+const noSelectionMilliseconds = 10_000;
 
 export const crashLoop: Scene = async (stage) => {
   const before = stage.state();
   await stage.update({ kubeletSettings: missingCgroup });
   await fails(stage, 'a node whose kubelet keeps restarting has failed', /KUBELET_UNHEALTHY/);
-  await sleep(haltMilliseconds);
+  await sleep(noSelectionMilliseconds);
   const others = (await listNodes(stage)).filter((node) => !hasFailed(node));
   stage.check('the pool halts, and the other node stays as it was', [
     ...same('other nodes', others.length, 1),

@@ -9,7 +9,7 @@ import { getNode, same, type Scene, settles, type Stage } from '../stage.js';
 import { createDaemonSet, readyPods } from '../workloads.js';
 
 /** Longer than the controller needs to select a node. */
-const haltMilliseconds = 10_000;
+const noSelectionMilliseconds = 10_000;
 
 const reports = (stage: Stage, title: string, state: string | undefined): Promise<void> =>
   stage.eventually(title, async () => {
@@ -69,7 +69,7 @@ export const staging: Scene = async (stage) => {
   );
   await stage.update({});
   await reports(stage, 'the Node names the image that is missing', 'failed');
-  await sleep(haltMilliseconds);
+  await sleep(noSelectionMilliseconds);
   const explained = await stage.inplace('explain', machine.name);
   stage.check('the node is not drained, and explain says why', [
     ...unless((await getNode(stage)).spec?.unschedulable !== true, 'it is cordoned'),

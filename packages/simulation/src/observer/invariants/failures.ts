@@ -2,7 +2,7 @@ import { isPerson } from '../programs.js';
 import { annotation, hasSucceeded, isTaken, label, type Observed } from '../world.js';
 import { type Invariant, isNode } from './invariant.js';
 
-export const halt: Invariant = {
+export const failures: Invariant = {
   number: 6,
   title: 'Failures: a failed node keeps counting as unavailable',
   isBroken: (sight) => {
