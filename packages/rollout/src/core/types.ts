@@ -89,7 +89,7 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
   /** Whether the node is in line for a slot. Default: by its phase. */
   isInLine?(node: N): boolean;
   /** The driver's reason against one node. */
-  objection?(node: N): Cause | undefined;
+  nodeBlocker?(node: N): Cause | undefined;
   /** The caller's gates. */
   readonly gates: readonly Gate[];
   groupOf?(node: N): NodeGroup;

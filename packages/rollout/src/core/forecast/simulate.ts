@@ -121,12 +121,12 @@ function nextTime(pool: SimulatedPool, decided: Starts): number {
  * open. `restarts` has that time.
  */
 function startingPoint(input: ForecastInput, now: string) {
-  const hindered = new Set(
+  const blockedNodes = new Set(
     input.nodes.filter(({ obstacle }) => obstacle !== undefined).map(({ node }) => node),
   );
   const actual = startContext({
     ...input,
-    isBlocked: (node) => hindered.has(node),
+    isBlocked: (node) => blockedNodes.has(node),
     freeSlots: 0,
     now,
   });

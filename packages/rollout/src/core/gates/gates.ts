@@ -93,7 +93,7 @@ const slotGates: readonly PoolGate[] = [
 // 2. The rollout policy, and the health of the updated nodes: table.ts.
 
 /**
- * 3. What people asked for. The driver's own objection comes before these, and the caller's gates
+ * 3. What users asked for. The driver's own blocker comes before these, and the caller's gates
  *    after them.
  */
 export const requestGate = (
@@ -206,8 +206,8 @@ export const obstacleOf = (rollout: RolloutContext, each: RolloutNode): Blocker 
 export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const { driver, policy, cluster, podsOn, now } = rollout;
   const { node, name, selection } = each;
-  const objection = driver.objection?.(each);
-  if (objection !== undefined) return blockerOf(objection);
+  const driverBlocker = driver.nodeBlocker?.(each);
+  if (driverBlocker !== undefined) return blockerOf(driverBlocker);
   const facts = {
     pods: podsOn(name),
     now,

@@ -8,7 +8,7 @@ import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import type { Observation } from '../observation.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { runningTrial } from '../proof/state.js';
-import { objections } from '../proof/trial.js';
+import { findTrialProblems } from '../proof/trial.js';
 import type { Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 
@@ -65,7 +65,7 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
  * drain would send more pods.
  */
 export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
-  const found = objections(seen.progress, seen).find(({ stage }) => stage === 'failed');
+  const found = findTrialProblems(seen.progress, seen).find(({ stage }) => stage === 'failed');
   if (found !== undefined) {
     return blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
   }

@@ -15,7 +15,7 @@ import type { RolloutProgress } from '../record/progress.js';
 import { needsNextCanary } from './canaries.js';
 import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from './soak.js';
 import { hasSoaked, type ProofFacts, runningTrial } from './state.js';
-import { mostTrials, objections, trialBlocker } from './trial.js';
+import { mostTrials, findTrialProblems, trialBlocker } from './trial.js';
 
 export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined {
   const { context, progress } = seen;
@@ -81,7 +81,7 @@ export function trialsSpent({
 export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
   const trial = runningTrial(seen.progress);
   if (trial === undefined) return undefined;
-  const found = objections(seen.progress, seen);
+  const found = findTrialProblems(seen.progress, seen);
   const blocker: Blocker = blockerOf({
     ...trialBlocker(trial, found),
     help: outlookOf(seen, found),

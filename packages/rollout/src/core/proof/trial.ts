@@ -77,7 +77,7 @@ const triedWorkloads = (
  * caused anything else that makes such a node unhealthy, and a canary that takes no pods can prove
  * nothing.
  */
-export function objections(
+export function findTrialProblems(
   { trial, canaries }: RolloutProgress,
   { findings, updated }: Health,
 ): readonly Finding[] {
@@ -244,7 +244,9 @@ export function observeTrials(context: StartContext, progress: RolloutProgress, 
   const trial = observeTrial(context, { ...progress, awaitsFirstPod }, health);
   const isAboutNode = ({ stage, pod }: Finding): boolean => stage === 'failed' && pod === undefined;
   const hasFailed =
-    before !== undefined && trial === undefined && objections(progress, health).some(isAboutNode);
+    before !== undefined &&
+    trial === undefined &&
+    findTrialProblems(progress, health).some(isAboutNode);
   return {
     trial,
     awaitsFirstPod,
@@ -278,7 +280,7 @@ function isFirstPodAwaited(
   const proving = provingNodes(progress, health);
   const isPending = ({ node, pod, wasWell }: Finding): boolean =>
     wasWell === true && pod?.status?.phase === 'Pending' && proving.includes(node);
-  const hasLanded = triesCanary && objections(progress, health).some(isPending);
+  const hasLanded = triesCanary && findTrialProblems(progress, health).some(isPending);
   return (awaitsFirstPod || hasLanded) && !hasPodIn('Running', context, proving);
 }
 
@@ -312,7 +314,7 @@ function observeTrial(
       time >= evictionStartOf(each, drainStartOf(each) ?? now, time) + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
     const isStable =
-      objections(progress, health).length === 0 &&
+      findTrialProblems(progress, health).length === 0 &&
       !(awaitsFirstPod && hasPodIn('Pending', context, health.updated));
     const isOver = isStable
       ? time >= Date.parse(calmSince) + stableMilliseconds

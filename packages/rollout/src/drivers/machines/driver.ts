@@ -108,7 +108,7 @@ function driverOf(
     limit: budgetOf(view, policy),
     unreadable: view.isUnclear ? malformedDeployment : unreadableRecord(view),
     prerequisite: () => surgeBlocker(view),
-    objection({ member }) {
+    nodeBlocker({ member }) {
       if (member.isScaledDown) {
         return {
           code: 'SCALED_DOWN',

@@ -87,7 +87,7 @@ export function planInPlacePool(
   const summary = summaryOf(rollout, awaited, {
     whyNotUpdated(each) {
       const { name, phase, target } = each;
-      if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.hindranceOf(name, []);
+      if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.findBlocker(name, []);
       if (phase === 'Draining' && unacknowledgedSince(each.node) !== undefined) {
         return unknown(name) ?? waitingForAgent;
       }
@@ -297,7 +297,7 @@ function withoutEarlySteps(
     const isStored = own(record?.selected, name)?.since === slot.since;
     if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isStored;
     const away = [...rollout.away().keys()].filter((other) => other !== name);
-    return !isStored || sharing.hindranceOf(name, away) !== undefined;
+    return !isStored || sharing.findBlocker(name, away) !== undefined;
   };
   const early = grants.filter(isEarly);
   const isForeign = ({ kind, subject }: Decision): boolean =>

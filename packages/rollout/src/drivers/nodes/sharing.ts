@@ -196,7 +196,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
 type Sharer = ReturnType<typeof readPool>;
 
 /** `behind` are the pools whose running updates the node waits for. */
-type Hindrance = Blocker & { readonly behind?: readonly string[] };
+type SharingBlocker = Blocker & { readonly behind?: readonly string[] };
 
 /** Whether a node comes back without a person. One that no pool uses is down. */
 const comesBack = (use: Use | undefined): boolean =>
@@ -304,7 +304,7 @@ export function sharingOf(
             (name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name),
           ),
         ];
-        return (name: string, away: readonly string[]): Hindrance | undefined => {
+        return (name: string, away: readonly string[]): SharingBlocker | undefined => {
           if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) {
             return undefined;
           }
@@ -376,7 +376,7 @@ export function sharingOf(
         self.members.has(name) && !self.setAside.has(name) ? { name, by } : [],
       ),
     );
-    return (name: string, away: readonly string[]): Hindrance | undefined => {
+    return (name: string, away: readonly string[]): SharingBlocker | undefined => {
       const { pool: by, use } = holderOf(name, among) ?? {};
       if (by !== undefined && use !== 'suspect') {
         return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
@@ -436,7 +436,7 @@ export function sharingOf(
     };
   }
 
-  const hindranceOf = gateAmong(everyone);
+  const findBlocker = gateAmong(everyone);
   // If two pools have stored slots at the same time, the one with the later name withdraws.
   const yielding = (each: Sharer): Sharer => ({
     ...each,
@@ -457,15 +457,15 @@ export function sharingOf(
     );
   }
 
-  function gate(name: string, away: readonly string[]): Hindrance | undefined {
-    if (self.used.get(name) !== 'granted') return hindranceOf(name, away);
+  function gate(name: string, away: readonly string[]): SharingBlocker | undefined {
+    if (self.used.get(name) !== 'granted') return findBlocker(name, away);
     const stillAway = away.filter((each) => !isYielded(each));
     return inTie()(name, stillAway);
   }
 
   return {
     rivalsOn,
-    hindranceOf,
+    findBlocker,
     awaitsFixElsewhere,
     gate,
     /** A slot of our own lasts until the other pool has claimed the node. */
@@ -483,7 +483,7 @@ export function sharingOf(
     /** The entry for the record, given the nodes that wait and those that are away. */
     queuedFor(waiting: readonly string[], away: readonly string[]): NodesRecord['queued'] {
       const behind = [
-        ...new Set(waiting.flatMap((name) => hindranceOf(name, away)?.behind ?? [])),
+        ...new Set(waiting.flatMap((name) => findBlocker(name, away)?.behind ?? [])),
       ].sort();
       return behind.length === 0 ? undefined : { since: self.queued?.since ?? now, behind };
     },
