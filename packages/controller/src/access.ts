@@ -1,5 +1,5 @@
 import type { AccessRule } from '@gardener-inplace/kube-runtime';
-import { machineControllerLease, rivalLeases } from './machines/rival-guard.js';
+import { machineControllerLease, rivalLeases } from './machines/competing-controller.js';
 
 const machines = 'machine.sapcloud.io';
 const leases = { apiGroups: ['coordination.k8s.io'], resources: ['leases'] };

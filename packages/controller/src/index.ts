@@ -48,7 +48,7 @@ export {
 export { type ConductorOptions, runConductor } from './node-pools/conductor.js';
 export { runNodeRollout } from './node-pools/node-rollout.js';
 export type { NodeRolloutOptions } from './node-pools/node-rollout-options.js';
-export { rivalLeases } from './machines/rival-guard.js';
+export { rivalLeases } from './machines/competing-controller.js';
 export { createPoolRecorder, type PoolRecorderOptions } from './pool-recorder.js';
 export {
   type ClusterConnection,

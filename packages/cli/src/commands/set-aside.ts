@@ -148,14 +148,14 @@ async function decide(
   );
   const known = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   // A node counts in each of its InPlacePools, so each gets the decision in turn.
-  const sharers = inPlacePoolsOf(loaded, name);
+  const overlappingPools = inPlacePoolsOf(loaded, name);
   const where = subjectOf(name);
   const open = [
     ...known.filter(({ result }) => !result.ok),
     ...known.filter(({ result }) => result.ok && result.value),
     ...known,
   ];
-  const [found, other] = known.every(({ pool }) => sharers.includes(pool.name))
+  const [found, other] = known.every(({ pool }) => overlappingPools.includes(pool.name))
     ? open.slice(0, 1)
     : known;
   // A node that is gone is unknown once it counts again.

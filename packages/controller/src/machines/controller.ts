@@ -16,7 +16,10 @@ import { createPlanPodReader } from '../loop/cached-objects.js';
 import { createLoop } from '../loop/loop.js';
 import { type Caches, createCaches } from './caches.js';
 import { createMachineDriver } from './driver.js';
-import { createRivalGuard, type RivalGuard } from './rival-guard.js';
+import {
+  createCompetingControllerGuard,
+  type CompetingControllerGuard,
+} from './competing-controller.js';
 import { createUnmanagedReporter } from './unmanaged-pools.js';
 
 /** The clusters and the namespace that `runPoolController` works on, and how it rolls out pools. */
@@ -47,8 +50,8 @@ export interface ControllerOptions {
    */
   readonly clock?: Clock | undefined;
   /**
-   * Milliseconds between reads of machine-controller-manager's Leases, which it renews every 2 s.
-   * Default: 4,000.
+   * Milliseconds between the checks for a competing controller. Each reads
+   * machine-controller-manager's Leases, which it renews every 2 s. Default: 4,000.
    */
   readonly rivalCheckMilliseconds?: number | undefined;
   /** Called for every decision that was applied. */
@@ -130,7 +133,7 @@ export async function runPoolController(
     concurrency: options.concurrency ?? 4,
   });
   const caches = createCaches(loop, control, namespace);
-  const guard = createRivalGuard(control, namespace, clock);
+  const guard = createCompetingControllerGuard(control, namespace, clock);
   const driver = createMachineDriver(loop, {
     caches,
     kubernetesVersion,
@@ -140,16 +143,16 @@ export async function runPoolController(
     onDecision: options.onDecision,
   });
 
-  await refuseRivals(guard, options, stopping.signal);
+  await refuseCompetingController(guard, options, stopping.signal);
   void logWhenSynced(log, caches, namespace);
-  const rival = watchForRivals(guard, options, stopping);
+  const competingLease = watchForCompetingController(guard, options, stopping);
   try {
     await loop.run(driver, stopping.signal, cancelled);
   } finally {
     stop();
     signal.removeEventListener('abort', stop);
   }
-  const lease = await rival;
+  const lease = await competingLease;
   if (lease !== undefined) throw new RivalControllerError(lease, namespace);
 }
 
@@ -171,8 +174,8 @@ const readsAtStart = 15;
  * Runs before any write. A Lease that changes between two reads has a live holder. A Lease that
  * stays unreadable prevents the start.
  */
-async function refuseRivals(
-  guard: RivalGuard,
+async function refuseCompetingController(
+  guard: CompetingControllerGuard,
   { namespace, log, rivalCheckMilliseconds = 4000, clock = systemClock }: ControllerOptions,
   signal: AbortSignal,
 ): Promise<void> {
@@ -206,11 +209,11 @@ async function refuseRivals(
 }
 
 /**
- * If a rival starts later, stops the controller and resolves with the rival's Lease. Resolves with
- * undefined at shutdown.
+ * If a competing controller starts later, stops this one and resolves with the other's Lease.
+ * Resolves with undefined at shutdown.
  */
-async function watchForRivals(
-  guard: RivalGuard,
+async function watchForCompetingController(
+  guard: CompetingControllerGuard,
   { rivalCheckMilliseconds = 4000, log, clock = systemClock }: ControllerOptions,
   stopping: AbortController,
 ): Promise<string | undefined> {

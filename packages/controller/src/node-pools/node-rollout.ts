@@ -19,11 +19,11 @@ import type { NodePoolKind } from './driver.js';
 import { type NodeRolloutOptions, requireValidOptions } from './node-rollout-options.js';
 import { hasLabels } from './reader.js';
 import {
-  createRivalTargets,
-  rivalAnnotation,
-  type RivalTargets,
+  createCompetingTargets,
+  questionAnnotation,
+  type CompetingTargets,
   targetAnnotation,
-} from './rival-targets.js';
+} from './competing-targets.js';
 import { runNodePool } from './run.js';
 import { startUpdates, type Update } from './updates.js';
 import { describeError, warnOnStandardError } from './warnings.js';
@@ -80,8 +80,8 @@ export async function runNodeRollout(
   const { updateTimeoutMilliseconds: timeoutMilliseconds, drainPodSelector } = resolvePolicy(
     options.policy ?? {},
   );
-  const rivals = createRivalTargets(clock, timeoutMilliseconds, onWarning);
-  const { isStandingBy } = rivals;
+  const competingTargets = createCompetingTargets(clock, timeoutMilliseconds, onWarning);
+  const { isStandingBy } = competingTargets;
   function warnOfUpdate(text: string): void {
     try {
       onWarning(text);
@@ -102,7 +102,9 @@ export async function runNodeRollout(
 
   let lastAlert: string | undefined;
   const onApplied: NodeRolloutOptions['onApplied'] = (plan, snapshot) => {
-    if (plan.record !== snapshot.record && !isStandingBy()) rivals.stored(snapshot.target);
+    if (plan.record !== snapshot.record && !isStandingBy()) {
+      competingTargets.stored(snapshot.target);
+    }
     updates?.follow(snapshot.target, snapshot.nodes as readonly Node[]);
     // The policy cannot change, so `runNodePool` warns of deletions once.
     for (const { code, detail, help } of plan.warnings) {
@@ -130,7 +132,7 @@ export async function runNodeRollout(
   let plan: NodesPlan | undefined;
   try {
     plan = await runNodePool(
-      labelledPool(options, rivals),
+      labelledPool(options, competingTargets),
       shared,
       AbortSignal.any([stop, guard.signal]),
     );
@@ -144,7 +146,7 @@ export async function runNodeRollout(
     throw error;
   } finally {
     await updates?.close();
-    await resign(options, rivals.resignation());
+    await resign(options, competingTargets.resignation());
     guard.end();
   }
   guard.signal.throwIfAborted();
@@ -166,7 +168,7 @@ async function resign(
 
 function labelledPool(
   options: NodeRolloutOptions,
-  rivals: RivalTargets,
+  competingTargets: CompetingTargets,
 ): NodePoolKind<NodesPlan, NodesSnapshot> {
   const { labels, policy = {}, gates = [], isUpdated } = options;
   const address = { namespace: options.lease.namespace, name: options.lease.name };
@@ -184,14 +186,14 @@ function labelledPool(
     followsLeavers: true,
     standBy(lease) {
       const { target } = settings();
-      const next = rivals.decide(
+      const next = competingTargets.decide(
         lease,
         target,
         annotationOf(lease, updatingAnnotation) !== undefined,
       );
       if (next !== 'ask') return next === 'wait' ? [] : undefined;
-      const question = leaseStep(address, lease, { annotations: { [rivalAnnotation]: target } });
-      return [{ ...question, isRecord: false, onApplied: () => rivals.asked(target) }];
+      const question = leaseStep(address, lease, { annotations: { [questionAnnotation]: target } });
+      return [{ ...question, isRecord: false, onApplied: () => competingTargets.asked(target) }];
     },
     async plan(
       { lease, ...objects },
@@ -213,7 +215,7 @@ function labelledPool(
         replicas: await replicas(stored),
       };
       const { updateStrategy, setAside, target: own } = settings();
-      const abandoned = rivals.abandonedTarget();
+      const abandoned = competingTargets.abandonedTarget();
       const target = abandoned ?? own;
       const snapshot = {
         ...objects,
@@ -255,7 +257,7 @@ function labelledPool(
           [targetAnnotation]: target,
           [updatingAnnotation]: updating,
         }),
-        ...rivals.annotationsFor(lease, target),
+        ...competingTargets.annotationsFor(lease, target),
       };
       const described = describeNodesLease(lease, {
         ...snapshot,

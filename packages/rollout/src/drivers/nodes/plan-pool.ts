@@ -259,8 +259,8 @@ function planUnhealthyMarks({ rollout, sharing }: PoolRollout): readonly Decisio
   return decideEach(rollout.nodes, ({ name, node }) => {
     if (
       sharing
-        ?.rivalsOn(name)
-        .some((rival) => rival.name === poolNamedIn(annotationsOf(node)[marks.ill]))
+        ?.overlappingPoolsOn(name)
+        .some((overlapping) => overlapping.name === poolNamedIn(annotationsOf(node)[marks.ill]))
     ) {
       return undefined;
     }

@@ -96,7 +96,7 @@ const notSelected = (node: string): Blocker =>
 export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string) {
   const { pool, pools, nodes: given, review, ...facts } = snapshot;
   const name = nameOf(pool);
-  const rivals = pools.filter((each) => nameOf(each) !== name);
+  const otherPools = pools.filter((each) => nameOf(each) !== name);
   const all = inOrder(given.map(readableNode));
   const selected = all.filter((node) => selectsNode(pool, node));
   const revision = revisionOf(pool);
@@ -115,11 +115,11 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     ...tracks.filter(({ state }) => state === 'worse').map((each) => each.name),
     ...Object.keys(ill),
   ]);
-  const isUnbacked = unbackedClaims([pool, ...rivals]);
+  const isUnbacked = unbackedClaims([pool, ...otherPools]);
   const hasOurClaim = (node: Node): boolean =>
     parseTarget(readMarks(node).claim?.target)?.pool === name;
   const hasClaimed = (node: Node): boolean => hasOurClaim(node) && !isUnbacked(node);
-  const sharing = sharingOf(pool, rivals, all, selected, now);
+  const sharing = sharingOf(pool, otherPools, all, selected, now);
   const seen = (node: Node): Node => poolView(node, name).node;
   const wanted = {
     revision,
@@ -127,7 +127,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     since: askedSince(pool, now),
   };
   const overlapOf = (node: Node) =>
-    sharing?.rivalsOn(nameOf(node)).length ? overlapOn(node, pool, [pool, ...rivals]) : undefined;
+    sharing?.overlappingPoolsOn(nameOf(node)).length
+      ? overlapOn(node, pool, [pool, ...otherPools])
+      : undefined;
   // A node may join with a later patch. One that a pool has taken there is another matter: the user
   // may be hoping for a downgrade.
   const isReached = lazy(() =>
@@ -148,7 +150,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const requests = requestsOf(
     {
       pool,
-      pools: [pool, ...rivals],
+      pools: [pool, ...otherPools],
       revision,
       stored: { ...memory, ...record?.progress },
       setAside,
@@ -170,7 +172,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     pools.some(
       (each) =>
         selectsNode(each, node) &&
-        sharing?.rivalsOn(nameOf(node)).some((rival) => rival.name === nameOf(each)) !== true,
+        sharing
+          ?.overlappingPoolsOn(nameOf(node))
+          .some((overlapping) => overlapping.name === nameOf(each)) !== true,
     );
   // A mistyped selector must not cost an updated node its baseline and its soak.
   const isUnproven = (node: Node): boolean =>
@@ -209,7 +213,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       (isOutdated && !setAside.has(each)) || own(record?.selected, each) !== undefined;
     return (
       useOf(each) !== undefined ||
-      (!isWanted && sharing!.rivalsOn(each).some((rival) => rival.name === owner))
+      (!isWanted &&
+        sharing!.overlappingPoolsOn(each).some((overlapping) => overlapping.name === owner))
     );
   }
   const foreign = new Set(sharing === undefined ? [] : members.filter(isForeign).map(nameOf));
@@ -267,7 +272,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   function pauseOf({ node, phase, marks: found }: NodeFacts): Blocker | undefined {
     const isAwaited =
       isControlPlaneNode(node) ||
-      sharing?.holdsUp(nameOf(node), poolsBefore(pool, rivals)) === true;
+      sharing?.holdsUp(nameOf(node), poolsBefore(pool, otherPools)) === true;
     const isRepair = isAwaited && (phase !== 'Draining' || hasOpenAttempt(found));
     if (isPaused) return reasons.paused;
     return isRepair ? undefined : awaited;
@@ -376,8 +381,11 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       lost: usedAs('claimed', 'failed'),
       hasClaimed,
       isUnbacked,
-      otherRecords: rivals.flatMap(({ status }) => status?.record ?? []),
-      awayElsewhere: [...rivals.flatMap((each) => possiblyAway(each, all)), ...usedAs('claimed')],
+      otherRecords: otherPools.flatMap(({ status }) => status?.record ?? []),
+      awayElsewhere: [
+        ...otherPools.flatMap((each) => possiblyAway(each, all)),
+        ...usedAs('claimed'),
+      ],
     },
   );
   return {

@@ -193,7 +193,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   };
 }
 
-type Sharer = ReturnType<typeof readPool>;
+type OverlappingPool = ReturnType<typeof readPool>;
 
 /** `behind` are the pools whose running updates the node waits for. */
 type SharingBlocker = Blocker & { readonly behind?: readonly string[] };
@@ -209,7 +209,7 @@ const waitFor = (cause: string, isPlanned = true): Blocker =>
         help: 'retry or repair the nodes that are named, or set them aside',
       });
 
-const waitForStop = ({ name, stoppedBy }: Sharer): Blocker =>
+const waitForStop = ({ name, stoppedBy }: OverlappingPool): Blocker =>
   blocked(
     'OTHER_POOL_FIRST',
     `the failure of ${stoppedBy} has stopped pool ${name}, and any update may bring the same version`,
@@ -230,11 +230,12 @@ export function sharingOf(
   if (overlapping.length === 0) return undefined;
   const byName = new Map(nodes.map((node) => [nameOf(node), node]));
   const self = readPool(pool, byName, now);
-  // A pool that has no node in common with this one may still use up the limit of a rival.
+  // A pool that has no node in common with this one may still use up the limit of an overlapping
+  // pool.
   const everyone = others.map((each) => readPool(each, byName, now));
-  const rivals = everyone.filter((_, at) => overlapping.includes(others[at]!));
-  const rivalsOn = (name: string): readonly Sharer[] =>
-    rivals.filter(({ members }) => members.has(name));
+  const overlappingPools = everyone.filter((_, at) => overlapping.includes(others[at]!));
+  const overlappingPoolsOn = (name: string): readonly OverlappingPool[] =>
+    overlappingPools.filter(({ members }) => members.has(name));
   const hasSlot = (name: string): boolean =>
     ['granted', 'claimed', 'failed'].includes(self.used.get(name) ?? '');
 
@@ -244,16 +245,16 @@ export function sharingOf(
    */
   function holderOf(
     name: string,
-    among: readonly Sharer[] = rivals,
-  ): { readonly pool: Sharer; readonly use: Use } | undefined {
-    const sharers = among.filter(({ members, used }) => used.has(name) && members.has(name));
+    among: readonly OverlappingPool[] = overlappingPools,
+  ): { readonly pool: OverlappingPool; readonly use: Use } | undefined {
+    const usingPools = among.filter(({ members, used }) => used.has(name) && members.has(name));
     const updater =
-      sharers.length === 0
+      usingPools.length === 0
         ? undefined
         : poolNamedIn(annotationsOf(byName.get(name)!)[marks.attempt]);
     for (const use of Object.keys(uses) as Use[]) {
       const isSlot = ['failed', 'claimed', 'granted', 'returning'].includes(use);
-      const found = sharers.find(
+      const found = usingPools.find(
         (each) => each.used.get(name) === use && (isSlot || each.name === updater),
       );
       if (found !== undefined) return { pool: found, use };
@@ -262,10 +263,10 @@ export function sharingOf(
   }
 
   /**
-   * Who has which node out of service. A node that no longer exists may have been in any that
-   * shares nodes with its own.
+   * The nodes that are out of service and count against a pool's limit, each with the pool that has
+   * it. A node that no longer exists may have been in any pool that shares nodes with its own.
    */
-  const awayUnder = (among: readonly Sharer[], { members, setAside }: Sharer) =>
+  const awayUnder = (among: readonly OverlappingPool[], { members, setAside }: OverlappingPool) =>
     new Map(
       among.flatMap((by) =>
         [...by.used]
@@ -293,72 +294,68 @@ export function sharingOf(
    *
    * @param counts whether a node that is unavailable counts against the limits
    */
-  function limitsFor(among: readonly Sharer[], counts: (name: string) => boolean) {
-    return [self, ...rivals.filter(({ isComplete, limit }) => !isComplete && limit > 0)].map(
-      (of) => {
-        const taken = new Map([...awayUnder(among, of)].filter(([name]) => counts(name)));
-        const down = of === self ? [] : of.down();
-        const base = [
-          ...taken.keys(),
-          ...down.filter(
-            (name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name),
+  function limitsFor(among: readonly OverlappingPool[], counts: (name: string) => boolean) {
+    return [
+      self,
+      ...overlappingPools.filter(({ isComplete, limit }) => !isComplete && limit > 0),
+    ].map((of) => {
+      const taken = new Map([...awayUnder(among, of)].filter(([name]) => counts(name)));
+      const down = of === self ? [] : of.down();
+      const base = [
+        ...taken.keys(),
+        ...down.filter((name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name)),
+      ];
+      return (name: string, away: readonly string[]): SharingBlocker | undefined => {
+        if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) {
+          return undefined;
+        }
+        const names = [
+          ...new Set([
+            ...base,
+            ...away.filter(counts).filter((each) => of === self || of.members.has(each)),
+          ]),
+        ].sort();
+        const perLabel = labelLimitBlocker(
+          of.policy,
+          byName.get(name)!,
+          new Map(names.map((each) => [each, byName.get(each)])),
+        );
+        if (names.length < of.limit && perLabel === undefined) return undefined;
+        const pools = names.map(
+          (each) =>
+            taken.get(each) ?? (hasSlot(each) || !of.down().includes(each) ? self : undefined),
+        );
+        const working = pools.filter((by, at) =>
+          comesBack(by && (by.used.get(names[at]!) ?? 'granted')),
+        );
+        const behind = working.flatMap((by) => (by === self ? [] : by!.name));
+        const users = names.map(
+          (each, at) => `${each} (${pools[at] === undefined ? 'down' : `pool ${pools[at].name}`})`,
+        );
+        const key =
+          of.limit === of.policy.manualMaximumParallel ? 'manualMaximumParallel' : 'maxUnavailable';
+        const cause = `${key} (${of.limit}) of pool ${of.name} is used up by ${listed(users, 5)}`;
+        return {
+          ...waitFor(
+            names.length < of.limit ? `in pool ${of.name}, ${perLabel!.cause}` : cause,
+            working.length > 0,
           ),
-        ];
-        return (name: string, away: readonly string[]): SharingBlocker | undefined => {
-          if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) {
-            return undefined;
-          }
-          const names = [
-            ...new Set([
-              ...base,
-              ...away.filter(counts).filter((each) => of === self || of.members.has(each)),
-            ]),
-          ].sort();
-          const perLabel = labelLimitBlocker(
-            of.policy,
-            byName.get(name)!,
-            new Map(names.map((each) => [each, byName.get(each)])),
-          );
-          if (names.length < of.limit && perLabel === undefined) return undefined;
-          const pools = names.map(
-            (each) =>
-              taken.get(each) ?? (hasSlot(each) || !of.down().includes(each) ? self : undefined),
-          );
-          const working = pools.filter((by, at) =>
-            comesBack(by && (by.used.get(names[at]!) ?? 'granted')),
-          );
-          const behind = working.flatMap((by) => (by === self ? [] : by!.name));
-          const users = names.map(
-            (each, at) =>
-              `${each} (${pools[at] === undefined ? 'down' : `pool ${pools[at].name}`})`,
-          );
-          const key =
-            of.limit === of.policy.manualMaximumParallel
-              ? 'manualMaximumParallel'
-              : 'maxUnavailable';
-          const cause = `${key} (${of.limit}) of pool ${of.name} is used up by ${listed(users, 5)}`;
-          return {
-            ...waitFor(
-              names.length < of.limit ? `in pool ${of.name}, ${perLabel!.cause}` : cause,
-              working.length > 0,
-            ),
-            behind,
-          };
+          behind,
         };
-      },
-    );
+      };
+    });
   }
 
   /**
    * A pool that has waited longer goes first if we are in its way, or if the slot that it waits for
    * has come free.
    */
-  const keyOf = ({ queued, name }: Sharer): string => `${queued?.since ?? '~'} ${name}`;
+  const keyOf = ({ queued, name }: OverlappingPool): string => `${queued?.since ?? '~'} ${name}`;
   const isIdle = (name: string): boolean =>
     [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every(
       (use) => !isOutOfService(use),
     );
-  const ahead = rivals.filter(
+  const ahead = overlappingPools.filter(
     (each) => keyOf(each) < keyOf(self) && each.queued?.behind.some(isIdle) === true,
   );
 
@@ -367,7 +364,7 @@ export function sharingOf(
    * exception for a node may depend on its use, which the slot itself changes: the slot would be
    * granted and withdrawn without end.
    */
-  function gateAmong(among: readonly Sharer[]) {
+  function gateAmong(among: readonly OverlappingPool[]) {
     const limits = limitsFor(among, () => true);
     // If unhealthy nodes counted against each other's fixes, they could use up a limit for good.
     const limitsOfFix = lazy(() => limitsFor(among, (name) => !awaitsFixElsewhere(name)));
@@ -381,7 +378,7 @@ export function sharingOf(
       if (by !== undefined && use !== 'suspect') {
         return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
       }
-      const chosen = rivalsOn(name).find(
+      const chosen = overlappingPoolsOn(name).find(
         (each) =>
           each.isManual && each.name === annotationsOf(byName.get(name)!)[marks.selectedFor],
       );
@@ -396,9 +393,9 @@ export function sharingOf(
         return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;
       }
       // All that a stopped pool starts is its own fix.
-      const stopsUs = (other: Sharer): boolean =>
+      const stopsUs = (other: OverlappingPool): boolean =>
         other.stoppedBy === undefined || self.stoppedBy === undefined;
-      const stopped = rivalsOn(name).find(
+      const stopped = overlappingPoolsOn(name).find(
         (each) => each.stoppedBy !== undefined && stopsUs(each) && !each.suspects.includes(name),
       );
       if (stopped !== undefined) return waitForStop(stopped);
@@ -420,9 +417,9 @@ export function sharingOf(
           comesBack(holderOf(canaryInOtherPool, among)?.use),
         );
       }
-      const isPreparing = (each: Sharer): boolean =>
+      const isPreparing = (each: OverlappingPool): boolean =>
         stagingOf(poolView(byName.get(name)!, each.name).node).report?.state === 'staging';
-      const preparing = rivalsOn(name).find(isPreparing);
+      const preparing = overlappingPoolsOn(name).find(isPreparing);
       if (preparing !== undefined) {
         return waitFor(`${name} runs the prepare of pool ${preparing.name}`);
       }
@@ -438,7 +435,7 @@ export function sharingOf(
 
   const findBlocker = gateAmong(everyone);
   // If two pools have stored slots at the same time, the one with the later name withdraws.
-  const yielding = (each: Sharer): Sharer => ({
+  const yielding = (each: OverlappingPool): OverlappingPool => ({
     ...each,
     used: new Map([...each.used].filter(([, use]) => use !== 'granted' && use !== 'returning')),
   });
@@ -464,7 +461,7 @@ export function sharingOf(
   }
 
   return {
-    rivalsOn,
+    overlappingPoolsOn,
     findBlocker,
     awaitsFixElsewhere,
     gate,

@@ -16,7 +16,7 @@ export const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
  * Lease annotation, set by `runNodeRollout`. A standby replica with another target asks whether the
  * active replica still runs. The value is the standby's target.
  */
-export const rivalAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
+export const questionAnnotation = 'inplace.gardener.cloud/nodes-rival-target';
 /**
  * Lease annotation, set by `runNodeRollout`. The last `nodes-rival-target` that the active replica
  * answered. It shows that a replaced replica exists. The active replica removes the annotation when
@@ -49,7 +49,7 @@ const longestPauseMilliseconds = 4 * 60_000;
 
 interface Standby {
   /** The target of the replica in charge, as last seen. */
-  rival: string;
+  activeTarget: string;
   readonly silenceOf: ReturnType<typeof measureSilence>;
   pause: number;
   askAt: number;
@@ -63,7 +63,7 @@ function readLease(lease: KubeObject | undefined) {
   const { annotations = {}, resourceVersion = '' } = lease?.metadata ?? {};
   return {
     stored: annotations[targetAnnotation],
-    question: annotations[rivalAnnotation],
+    question: annotations[questionAnnotation],
     answered: annotations[answeredAnnotation],
     replaced: annotations[replacedAnnotation]?.split(' ') ?? [],
     stopped: annotations[stoppedAnnotation],
@@ -76,7 +76,7 @@ type Found = ReturnType<typeof readLease>;
 /**
  * @param timeoutMilliseconds for how long a replica that has not said that it stopped may be silent
  */
-export function createRivalTargets(
+export function createCompetingTargets(
   clock: Pick<Clock, 'monotonic'>,
   timeoutMilliseconds: number,
   onWarning: (text: string) => void,
@@ -89,14 +89,14 @@ export function createRivalTargets(
   let standby: Standby | undefined;
   let isInCharge = true;
   let abandoned: string | undefined;
-  let mayHaveRivals = false;
+  let mayHaveCompetitors = false;
   /** The replaced targets, for a Lease that has to be created again. */
   let remembered: readonly string[] = [];
 
-  function beginStandby(rival: string): Standby {
+  function beginStandby(activeTarget: string): Standby {
     const silenceOf = measureSilence(clock, answerMilliseconds);
     return {
-      rival,
+      activeTarget,
       silenceOf,
       pause: shortestPauseMilliseconds,
       askAt: clock.monotonic(),
@@ -131,7 +131,7 @@ export function createRivalTargets(
         ? `. To return to ${own}, stop the other replica and restart this one`
         : ', and waits for its answer';
     onWarning(
-      `another replica has changed the target from ${own} to ${waiting.rival}; this one stands by${next}`,
+      `another replica has changed the target from ${own} to ${waiting.activeTarget}; this one stands by${next}`,
     );
   }
 
@@ -144,7 +144,7 @@ export function createRivalTargets(
     /** What this replica changes in the Lease's annotations when it stops. */
     resignation(): Changes | undefined {
       if (!isInCharge || announcedTarget === undefined) return undefined;
-      return mayHaveRivals
+      return mayHaveCompetitors
         ? { [answeredAnnotation]: null, [stoppedAnnotation]: announcedTarget }
         : undefined;
     },
@@ -170,9 +170,9 @@ export function createRivalTargets(
       remembered = [...new Set([...earlier, stored])]
         .filter((each) => each !== own)
         .slice(-mostReplaced);
-      mayHaveRivals = remembered.length > 0 || answer !== undefined;
+      mayHaveCompetitors = remembered.length > 0 || answer !== undefined;
       return {
-        ...(question !== undefined && { [rivalAnnotation]: null }),
+        ...(question !== undefined && { [questionAnnotation]: null }),
         ...(stopped !== undefined && { [stoppedAnnotation]: null }),
         ...(answer !== answered && { [answeredAnnotation]: answer ?? null }),
         ...(remembered.join(' ') !== replaced.join(' ') && {
@@ -199,7 +199,7 @@ export function createRivalTargets(
         return 'plan';
       }
       standby ??= beginStandby(stored ?? own);
-      standby.rival = stored ?? standby.rival;
+      standby.activeTarget = stored ?? standby.activeTarget;
       // A replica in charge would create a missing Lease again, so that is a question too.
       const isAwaited = question !== undefined || stored === undefined;
       const silence = isAwaited ? standby.silenceOf(resourceVersion) : 0;
@@ -213,7 +213,7 @@ export function createRivalTargets(
       isInCharge = takesOver;
       if (takesOver) return 'plan';
       if (announcedTarget === own || silence >= afterStopMilliseconds) warnOnce(standby, own);
-      if (isGone && (isUnfinished || stored === undefined)) abandoned = standby.rival;
+      if (isGone && (isUnfinished || stored === undefined)) abandoned = standby.activeTarget;
       if (abandoned !== undefined) return 'plan';
       if (isGone && !standby.isAlone) {
         onWarning(
@@ -226,4 +226,4 @@ export function createRivalTargets(
   };
 }
 
-export type RivalTargets = ReturnType<typeof createRivalTargets>;
+export type CompetingTargets = ReturnType<typeof createCompetingTargets>;

@@ -1,6 +1,6 @@
 import { expect, it } from '@jest/globals';
 import { type Clock, KubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
-import { createRivalGuard } from '../src/machines/rival-guard.js';
+import { createCompetingControllerGuard } from '../src/machines/competing-controller.js';
 
 type Renewals = Readonly<Record<string, string | undefined>>;
 
@@ -23,8 +23,10 @@ async function lookAt(looks: readonly Renewals[]) {
       };
     },
   } as unknown as KubeClient;
-  const guard = createRivalGuard(control, 'shoot', { monotonic: () => seconds * 1000 } as Clock);
-  const told: (readonly [rival: string | undefined, runs: boolean])[] = [];
+  const guard = createCompetingControllerGuard(control, 'shoot', {
+    monotonic: () => seconds * 1000,
+  } as Clock);
+  const told: (readonly [competingLease: string | undefined, runs: boolean])[] = [];
   for (const look of looks) {
     renewals = look;
     told.push([await guard.look(new AbortController().signal), guard.isMachineControllerRunning()]);
@@ -55,7 +57,7 @@ it.each<readonly [string, readonly Renewals[], Awaited<ReturnType<typeof lookAt>
     ],
   ],
   [
-    "the provider's machine controller is no rival",
+    "the provider's machine controller is not a competing controller",
     [{ [provider]: '1' }, { [provider]: '2' }, { [provider]: '3' }],
     [
       [undefined, true],

@@ -114,7 +114,7 @@ describe('beside machine-controller-manager', () => {
     await expect(runPoolController(options, stopping.signal)).resolves.toBeUndefined();
   });
 
-  it('a lease that nobody renews is no rival', async () => {
+  it('a lease that is not renewed does not count as a competing controller', async () => {
     const stopping = new AbortController();
     const ended = start(stopping.signal);
     await new Promise((resolve) => setTimeout(resolve, 200));

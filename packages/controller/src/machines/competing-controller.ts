@@ -16,8 +16,8 @@ interface Lease extends KubeObject {
 }
 
 /**
- * Leases of machine-controller-manager. Two controllers of the same deployments would undo each
- * other's work.
+ * Leases of a competing controller: machine-controller-manager. Two controllers of the same
+ * deployments would undo each other's work.
  */
 export const rivalLeases = ['machine-controller-manager'] as const;
 
@@ -28,11 +28,12 @@ export const rivalLeases = ['machine-controller-manager'] as const;
 export const machineControllerLease = 'machine-controller';
 
 /** Treats a Lease as live if it changes between two reads, so clock skew does not matter. */
-export interface RivalGuard {
-  /** The rival's Lease that changed since the last read, if any. */
+export interface CompetingControllerGuard {
+  /** The Lease of a competing controller that changed since the last read, if any. */
   look(signal: AbortSignal): Promise<string | undefined>;
   /**
-   * Whether the last read found a rival's Lease with a holder. Otherwise no second read is needed.
+   * Whether the last read found a competing controller's Lease with a holder. Otherwise no second
+   * read is needed.
    */
   hasSeenAny(): boolean;
   /**
@@ -51,11 +52,11 @@ interface Seen {
 
 const defaultDurationSeconds = 15;
 
-export function createRivalGuard(
+export function createCompetingControllerGuard(
   control: KubeClient,
   namespace: string,
   clock: Clock = systemClock,
-): RivalGuard {
+): CompetingControllerGuard {
   const seen = new Map<string, Seen>();
   const specOf = async (name: string, signal: AbortSignal): Promise<Lease['spec']> => {
     try {
