@@ -22,7 +22,7 @@ export async function execute(call: Call): Promise<void> {
   const names = nodeNames(call);
   await withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
-    refuseLeavers(call, loaded, names);
+    refuseDepartedNodes(call, loaded, names);
     const members = names.map(indexMembers(call, loaded));
     const late = timedOutNodes(members, nowOf(call));
     const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
@@ -53,7 +53,7 @@ export async function execute(call: Call): Promise<void> {
  * Alerts and conditions advise a retry of every failed node, also of one that is gone or was
  * relabelled. Its pool knows what helps.
  */
-function refuseLeavers(call: Call, loaded: LoadedPools, names: readonly string[]): void {
+function refuseDepartedNodes(call: Call, loaded: LoadedPools, names: readonly string[]): void {
   const members = new Set(membersOf(loaded).map(({ name }) => name));
   const node = names.find((name) => !members.has(name));
   if (node === undefined) return;

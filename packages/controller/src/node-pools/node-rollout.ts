@@ -183,7 +183,7 @@ function labelledPool(
     labels,
     policy,
     settings,
-    followsLeavers: true,
+    followsDepartedNodes: true,
     standBy(lease) {
       const { target } = settings();
       const next = competingTargets.decide(

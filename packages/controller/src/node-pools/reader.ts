@@ -41,7 +41,7 @@ export interface NodePoolSource {
    * Whether to read a node that has just left the pool, to tell it from one that is gone. That
    * takes the right to get nodes.
    */
-  readonly followsLeavers?: boolean;
+  readonly followsDepartedNodes?: boolean;
   readonly storedIn: (lease: KubeObject | undefined) => StoredRollout;
 }
 
@@ -146,7 +146,7 @@ export function createNodePoolReader(
       const roles = members.some(isControlPlaneNode) ? controlPlaneLabels : [];
       const controlPlane = (await Promise.all(roles.map((label) => list(label, signal)))).flat();
       const names = new Set(members.map(nameOf));
-      const missing = source.followsLeavers
+      const missing = source.followsDepartedNodes
         ? cached.nodes.filter((node) => isMember(node) && !names.has(nameOf(node)))
         : [];
       const left = await Promise.all(

@@ -137,14 +137,14 @@ export function decideConductor(
   const judged = judgeConducted(rollout, nodes, course.blocker, gate.start);
 
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
-  const leavers = view.otherNodes
+  const departedNodes = view.otherNodes
     .filter(({ metadata }) => metadata?.annotations?.[marks.cordonOwner] === view.owner)
     .map(observeNode);
   const draining: readonly DrainingWrite[] = !stored.ok
     ? []
     : [
         ...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)),
-        ...leavers.flatMap((seen) => releaseWrites(seen, view.owner)),
+        ...departedNodes.flatMap((seen) => releaseWrites(seen, view.owner)),
       ];
   const drained = draining
     .filter(({ purpose }) => purpose === 'select')

@@ -39,7 +39,7 @@ import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Budget, Pool } from '../../core/types.js';
 import { callerAnswer, judgeSuccess } from './success.js';
-import type { Leavers } from './summary.js';
+import type { DepartedNodes } from './summary.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
 /** The pool record of this driver. Its `templateHash` is the target. */
@@ -340,7 +340,7 @@ function rolloutNodeOf(
 function limitOf(
   { nodes, size, slots, setAside }: Pool,
   policy: PoolPolicy,
-  left: Leavers,
+  left: DepartedNodes,
 ): Budget {
   const isAside = (name: string): boolean => isLeftOut(setAside, name);
   const leaving = countOf(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));

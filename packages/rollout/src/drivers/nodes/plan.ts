@@ -102,7 +102,7 @@ export function planOf(
   const closed = [...rollout.slots].filter(
     ([name]) => selection.closing.get(name)?.verb === 'patch',
   );
-  const progress = withClosedLeavers(rollout, selection.progress);
+  const progress = withClosedDepartedNodes(rollout, selection.progress);
   const format = (stall: Stall | undefined): string =>
     formatNodesRecord(
       {
@@ -141,7 +141,7 @@ export function planOf(
  * Other pools may have the same owner, so only the record shows that the taint on a node outside
  * the pool is ours.
  */
-const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
+const closedDepartedNodes = ({ record, nodes, cluster, policy }: RolloutContext): readonly Node[] =>
   (record?.progress?.closed ?? [])
     .filter(({ name }) => !nodes.some((each) => each.name === name))
     .flatMap(({ name }) =>
@@ -152,11 +152,11 @@ const closedLeavers = ({ record, nodes, cluster, policy }: RolloutContext): read
  * They stay in the record until they are open, because the caller stores it before it sends that
  * write.
  */
-function withClosedLeavers(
+function withClosedDepartedNodes(
   rollout: RolloutContext,
   progress: RolloutProgress | undefined,
 ): RolloutProgress | undefined {
-  const names = closedLeavers(rollout).map(nameOf);
+  const names = closedDepartedNodes(rollout).map(nameOf);
   const kept = rollout.record?.progress?.closed?.filter(({ name }) => names.includes(name)) ?? [];
   return kept.length === 0
     ? progress
@@ -192,7 +192,7 @@ function decisionsOf(
       isAtWork(each) ? undefined : giveBack(rollout, each.node, 'the node left the pool'),
     ),
     ...rejoinings(rollout),
-    ...decideEach(closedLeavers(rollout), (node) => opening(rollout, node)),
+    ...decideEach(closedDepartedNodes(rollout), (node) => opening(rollout, node)),
     ...planOpenings(rollout),
     ...planCandidates(rollout),
     ...planCanceledDrains(rollout),

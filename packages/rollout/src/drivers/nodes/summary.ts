@@ -32,7 +32,7 @@ import type { RolloutContext } from '../../core/types.js';
 import type { NodesPlan } from './types.js';
 
 /** The nodes that left the pool and still have our marks. */
-export type Leavers = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks'>[];
+export type DepartedNodes = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks'>[];
 
 /** What an InPlacePool adds. */
 interface Remarks extends Pick<StatusInput, 'alert' | 'isPlanned' | 'isEdited'> {
@@ -49,7 +49,7 @@ const emptyPool = blocked('NOTHING_TO_SELECT', 'the pool has no nodes', {
 });
 
 /** A caller that stops at the end of the rollout would leave these nodes cordoned. */
-const notGivenBack = (left: Leavers): Blocker =>
+const notGivenBack = (left: DepartedNodes): Blocker =>
   blocked(
     'AGENT',
     `${listed(left.map(({ node }) => nameOf(node)))} left the pool, and returns to service once its update has ended`,
@@ -59,7 +59,7 @@ const notGivenBack = (left: Leavers): Blocker =>
   );
 
 /** No step fails a node that has left the pool. */
-const isOverdue = ({ policy, now }: RolloutContext, each: Leavers[number]): boolean =>
+const isOverdue = ({ policy, now }: RolloutContext, each: DepartedNodes[number]): boolean =>
   isAtWork(each) &&
   !(
     Date.parse(now) - Date.parse(readyMarkSince(each.marks) ?? '') <=
@@ -70,7 +70,7 @@ const isOverdue = ({ policy, now }: RolloutContext, each: Leavers[number]): bool
  * The selection of a plan, the status that follows from it, and the report, which is computed when
  * it is asked for.
  */
-export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remarks) {
+export function summaryOf(rollout: UpdateContext, left: DepartedNodes, remarks?: Remarks) {
   const { nodes, setAside, podsOn, driver, policy } = rollout;
   const selection = selectNodes(rollout, driver.unreadable === undefined);
   const starts = rollout.starts();
@@ -101,12 +101,12 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
     const refused = refusedWrites(unwritableNodes(rollout), nameOf(node));
     return refused === undefined ? [] : withNode(refused, nameOf(node));
   });
-  const isLeaverAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAtWork);
+  const isDepartedNodeAtWork = stop?.code === 'NO_FREE_SLOT' && awaited.some(isAtWork);
   const emptyPoolBlocker = nodes.length === 0 ? (remarks?.whenEmpty ?? emptyPool) : undefined;
   const judged = judgePool(rollout, {
     lines,
     starts,
-    stop: isLeaverAtWork ? notGivenBack(awaited) : stop,
+    stop: isDepartedNodeAtWork ? notGivenBack(awaited) : stop,
     starting: selection.grants.map(({ node }) => node.name),
     unfinished: awaited.length > 0 ? notGivenBack(awaited) : emptyPoolBlocker,
     chore:
@@ -114,7 +114,7 @@ export function summaryOf(rollout: UpdateContext, left: Leavers, remarks?: Remar
         ? undefined
         : (refusing ?? notGivenBack(awaited)),
     alert: remarks?.alert ?? (overdue.length > 0 ? notGivenBack(overdue) : undefined),
-    isPlanned: isLeaverAtWork || remarks?.isPlanned === true,
+    isPlanned: isDepartedNodeAtWork || remarks?.isPlanned === true,
     isEdited: remarks?.isEdited === true,
   });
   const report = lazy((): Pick<NodesPlan, 'nodes' | 'warnings'> => {
