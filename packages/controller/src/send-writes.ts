@@ -102,7 +102,7 @@ export async function sendWrites(
   return {
     applied: false,
     reason: refusal.why,
-    isConflict: refusal.isOvertaken,
+    isConflict: refusal.isConflictOrGone,
     retryAfterSeconds: refusal.retryAfterSeconds,
   };
 }

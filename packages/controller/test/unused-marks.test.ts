@@ -16,7 +16,13 @@ it('a conductor does without a mark for a minute after the server has denied it,
   expect(denied()).toEqual([]);
 
   expect(
-    marks.isDenied(write, { done: false, write, why: error.message, isOvertaken: false, error }),
+    marks.isDenied(write, {
+      done: false,
+      write,
+      why: error.message,
+      isConflictOrGone: false,
+      error,
+    }),
   ).toBe(true);
   await clock.advance(59_999);
   expect(denied()).toEqual(['close']);

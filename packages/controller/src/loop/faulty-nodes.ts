@@ -53,17 +53,17 @@ export function createFaultyNodes(
       ? undefined
       : known.get(node);
   return {
-    refused(kind: Decision['kind'], { write, isOvertaken, why, error }: Refusal): void {
+    refused(kind: Decision['kind'], { write, isConflictOrGone, why, error }: Refusal): void {
       const node = nodeOf(write);
       const now = clock.monotonic();
       if (node === undefined) return;
       const version =
         'body' in write ? (write.body as KubeObject).metadata?.resourceVersion : undefined;
       // A conflict is routine, and does not continue old refusals.
-      const before = isOvertaken ? recent(node) : known.get(node);
+      const before = isConflictOrGone ? recent(node) : known.get(node);
       // The cache is behind, which is not the node's fault.
       if (
-        isOvertaken &&
+        isConflictOrGone &&
         before !== undefined &&
         before.version === version &&
         now - before.last < shortestMilliseconds
@@ -75,13 +75,13 @@ export function createFaultyNodes(
         refusals < toleratedRefusals
           ? 0
           : shortestMilliseconds * 2 ** (refusals - toleratedRefusals);
-      const cause = isOvertaken
+      const cause = isConflictOrGone
         ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
         : `writes to the node fail with ${why}`;
       const isPersistent = pause > 0 && now - since >= permanentAfterMilliseconds;
       const isOutage = outageCodes.has(error?.code);
       const until = now + Math.min(pause, isOutage ? shortestMilliseconds : longestMilliseconds);
-      const denied = isOvertaken ? undefined : kind;
+      const denied = isConflictOrGone ? undefined : kind;
       const counted = isOutage && pause > 0 ? refusals : refusals + 1;
       known.set(node, {
         refusals: counted,

@@ -26,7 +26,7 @@ export interface Refusal {
    * The object has changed or is gone, which is routine. Otherwise the server failed or denied the
    * request.
    */
-  readonly isOvertaken: boolean;
+  readonly isConflictOrGone: boolean;
   /** The server's Retry-After, if any. */
   readonly retryAfterSeconds?: number | undefined;
   /** Absent if a check found that the object has changed. */
@@ -41,7 +41,7 @@ export interface Performer {
 }
 
 const done: Performed = { done: true };
-const overtaken = (why: string): Performed => ({ done: false, why, isOvertaken: true });
+const conflictOrGone = (why: string): Performed => ({ done: false, why, isConflictOrGone: true });
 
 /** Performs the writes of a decision in order, up to the first refusal, which it returns. */
 export async function performWrites(
@@ -71,8 +71,14 @@ async function perform(
   } catch (error) {
     if (signal.aborted || !isKubeError(error)) throw error;
     const { code, reason, message, retryAfterSeconds } = error;
-    const isOvertaken = code === 409 || (code === 404 && write.verb !== 'create');
-    return { done: false, why: `${reason}: ${message}`, isOvertaken, retryAfterSeconds, error };
+    const isConflictOrGone = code === 409 || (code === 404 && write.verb !== 'create');
+    return {
+      done: false,
+      why: `${reason}: ${message}`,
+      isConflictOrGone,
+      retryAfterSeconds,
+      error,
+    };
   }
 }
 
@@ -127,12 +133,12 @@ async function request(
       const { metadata } = await client.get<KubeObject>(resource, object, { signal });
       return metadata?.resourceVersion === write.resourceVersion
         ? done
-        : overtaken(`${resource.kind} ${object.name} changed meanwhile`);
+        : conflictOrGone(`${resource.kind} ${object.name} changed meanwhile`);
     }
     case 'check-gone': {
       const found = await find(client, resource, object, signal);
       return found?.metadata?.uid === write.uid
-        ? overtaken(`${resource.kind} ${object.name} is still there`)
+        ? conflictOrGone(`${resource.kind} ${object.name} is still there`)
         : done;
     }
     case 'check-drained': {
@@ -143,7 +149,7 @@ async function request(
       const left = podsToDrain(items, write.cordonedSince, write.podSelector);
       return left.length === 0
         ? done
-        : overtaken(`${left.length} pods are on node ${object.name} again`);
+        : conflictOrGone(`${left.length} pods are on node ${object.name} again`);
     }
   }
 }

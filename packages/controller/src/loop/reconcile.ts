@@ -158,7 +158,7 @@ export function createReconciler(
       if (isCounted) faulty.written(decision, writes);
       return undefined;
     }
-    log[refusal.isOvertaken ? 'debug' : 'warn'](
+    log[refusal.isConflictOrGone ? 'debug' : 'warn'](
       { pool, decision, subject, refusal: refusal.why },
       'Decision refused',
     );

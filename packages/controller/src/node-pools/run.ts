@@ -113,17 +113,20 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     else endWith({ error });
   }
 
-  function onRefused({ subject, isRecord }: Step, { write, error, isOvertaken }: Refusal): void {
+  function onRefused(
+    { subject, isRecord }: Step,
+    { write, error, isConflictOrGone }: Refusal,
+  ): void {
     if (dryRun !== undefined) return endWith({ error });
     if (error === undefined) return;
     // The loop goes on without a node that refuses every write.
     if (!isRecord) {
-      return isOvertaken
+      return isConflictOrGone
         ? undefined
         : onWarning(`${subject.toLowerCase()}: ${error.message}; retrying`);
     }
     const lease = `the Lease ${write.object.namespace}/${write.object.name}`;
-    if (isOvertaken) {
+    if (isConflictOrGone) {
       const why = `${lease} changes faster than it can be written to`;
       conflicts += 1;
       if (conflicts > toleratedConflicts) {

@@ -74,8 +74,8 @@ export function startActor(
     reconcile: (key, context) => reconcile(key, context.signal),
     onReconciled: ({ key, error }) => {
       if (error === undefined || signal.aborted) return;
-      const isOvertaken = isKubeError(error) && (error.code === 409 || error.code === 404);
-      log[isOvertaken ? 'debug' : 'warn'](
+      const isConflictOrGone = isKubeError(error) && (error.code === 409 || error.code === 404);
+      log[isConflictOrGone ? 'debug' : 'warn'](
         { actor: name, key, err: error },
         'Simulation step failed',
       );

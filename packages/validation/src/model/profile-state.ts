@@ -37,7 +37,7 @@ export interface NamespacedProfileState extends ProfileState {
   readonly isUpdate: boolean;
   /** Versions of the parent that are given another expiration date here. */
   readonly overrides: readonly OverriddenVersion[];
-  /** Versions that were made here before the parent got them. */
+  /** Image versions that this profile defined first, and that its parent has added since. */
   readonly overtaken: readonly (OverriddenVersion & { readonly before: ImageVersion })[];
 }
 
@@ -158,7 +158,7 @@ export function namespacedProfileState(
       before: isUpdate ? old.find(version.image, version.version) : undefined,
       offered: stored.find(version.image, version.version),
     }));
-  const isOvertaken = (
+  const wasDefinedBeforeParent = (
     each: OverriddenVersion,
   ): each is OverriddenVersion & { readonly before: ImageVersion } =>
     each.before !== undefined && saysMore(each.before);
@@ -179,8 +179,8 @@ export function namespacedProfileState(
       offered: offered.get(each.version),
       isInParent: inherited.has(each.version),
     })),
-    overrides: shared.filter((each) => !isOvertaken(each)),
-    overtaken: shared.filter(isOvertaken),
+    overrides: shared.filter((each) => !wasDefinedBeforeParent(each)),
+    overtaken: shared.filter(wasDefinedBeforeParent),
     defects,
     contradictions,
   };

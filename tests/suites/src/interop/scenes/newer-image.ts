@@ -19,7 +19,11 @@ const limitSeconds = 240;
  * A node is ordered to update for `first`, and its agent finds `second` in the Secret. Gardener's
  * agent would never answer another order for what it has applied.
  */
-export async function* overtake(stage: Stage, first: Change, second: Change): AsyncIterable<Check> {
+export async function* supersedeOrder(
+  stage: Stage,
+  first: Change,
+  second: Change,
+): AsyncIterable<Check> {
   const { landscape, history } = stage;
   const { clusters, directory } = landscape;
   yield await restCheck(

@@ -13,7 +13,7 @@ import { exchangeBetweenUpdates, exchangeWithinRollouts, twoNodes } from './exch
 import { compareWrites } from './figures.js';
 import { deletePoolAfterTakeOver, preserveMachines } from './machines.js';
 import { moments } from './moments.js';
-import { overtake } from './newer-image.js';
+import { supersedeOrder } from './newer-image.js';
 import { failAndRetry } from './retry.js';
 import { rollout } from './rollout.js';
 import type { SceneContext, Stage, StagePlay } from './stage.js';
@@ -231,7 +231,7 @@ export const scenes: readonly Scene[] = [
   underOurController(
     'newer-image',
     'a newer image is asked for after a node got its order',
-    (stage) => overtake(stage, image('1592.4.0'), image('1877.2.0')),
+    (stage) => supersedeOrder(stage, image('1592.4.0'), image('1877.2.0')),
   ),
   underOurController(
     'scale-down',
