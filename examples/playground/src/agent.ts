@@ -61,7 +61,7 @@ export function createAgent(): (
 }
 
 /** What each pool that the node obeys asks of it. */
-function dutiesOf(node: Node, pools: readonly InPlacePool[]) {
+function listAssignments(node: Node, pools: readonly InPlacePool[]) {
   const { obeyed = [], request } = assignmentOf(node, pools);
   return obeyed.map((pool) => {
     const { revision = '', isClaimed, isClaimedOnRequest } = assignmentOf(node, [pool]);
@@ -77,14 +77,15 @@ function dutiesOf(node: Node, pools: readonly InPlacePool[]) {
 }
 
 function orderedRun(node: Node, pools: readonly InPlacePool[], host: HostState): Run | undefined {
-  const duty = dutiesOf(node, pools).find(({ isClaimed }) => isClaimed);
-  if (duty === undefined || !mayStart(node)) return undefined;
+  const assignment = listAssignments(node, pools).find(({ isClaimed }) => isClaimed);
+  if (assignment === undefined || !mayStart(node)) return undefined;
   const order = orderOf(node, host);
   const isFirstTryOnRequest =
-    duty.isClaimedOnRequest === true && readiness(node).attempt?.target !== order.attempt.target;
+    assignment.isClaimedOnRequest === true &&
+    readiness(node).attempt?.target !== order.attempt.target;
   // A new kernel must not get past the canaries under a request.
   if (isFirstTryOnRequest && isOutdated(host)) return undefined;
-  return { order, request: duty.request ?? (isFirstTryOnRequest ? '' : undefined) };
+  return { order, request: assignment.request ?? (isFirstTryOnRequest ? '' : undefined) };
 }
 
 /** Undefined when the run has nothing left to write. */
@@ -136,7 +137,7 @@ function changedReports(
   const heard = claim === undefined ? lastUpdate : claimId(claim);
   const shownKeys = poolView(node, '').keys.filter((key) => key.startsWith(marks.hostReport));
   const wanted = new Map<string, string | null>(shownKeys.map((key) => [key, null]));
-  for (const { view, revision, request } of dutiesOf(node, pools)) {
+  for (const { view, revision, request } of listAssignments(node, pools)) {
     const onRequest = (request !== undefined && !isOutdated(host)) || undefined;
     const state = isOutdated(host) || onRequest ? 'outdated' : 'up-to-date';
     const textAt = (at: string): string =>

@@ -4,12 +4,17 @@
 export { createNotifier, type Notifier } from './agent/notifier.js';
 export { writeFirstKubeconfig } from './credentials/first-kubeconfig.js';
 export { isBusy } from './decide/unit-job.js';
-export { currentNode, type Duty, type DutyContext, repeat } from './duties/duty.js';
-export { publishProblems } from './duties/publish-problems.js';
-export { runDuties, type SharedPorts } from './duties/run-duties.js';
-export { shareServices } from './duties/supervision.js';
-export { createTokenKeeper, type GardenerTokens } from './duties/tokens.js';
-export type { SetCondition } from './duties/unit-check.js';
+export {
+  currentNode,
+  type PeriodicTask,
+  type PeriodicTaskContext,
+  repeat,
+} from './periodic-tasks/task.js';
+export { publishProblems } from './periodic-tasks/publish-problems.js';
+export { runPeriodicTasks, type SharedPorts } from './periodic-tasks/run-tasks.js';
+export { shareServices } from './periodic-tasks/supervision.js';
+export { createTokenKeeper, type GardenerTokens } from './periodic-tasks/tokens.js';
+export type { SetCondition } from './periodic-tasks/unit-check.js';
 export { exists, readText } from './journal/files.js';
 export { linkedSignal } from './linked-signal.js';
 export { monotonic } from './monotonic.js';

@@ -3,8 +3,8 @@ import { resources } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient, microTime } from '@gardener-inplace/kube-runtime';
 import {
   currentNode,
-  type Duty,
-  type DutyContext,
+  type PeriodicTask,
+  type PeriodicTaskContext,
   type SetCondition,
 } from '@gardener-inplace/node-update/internal';
 
@@ -19,7 +19,7 @@ export const heartbeatInterval = 10_000;
  * @source gardener-node-agent, lease controller
  */
 export const heartbeat =
-  (client: KubeClient, { ports, signal }: DutyContext): Duty =>
+  (client: KubeClient, { ports, signal }: PeriodicTaskContext): PeriodicTask =>
   async () => {
     const { name, uid } = (await currentNode(ports))?.metadata ?? {};
     if (name === undefined || uid === undefined) return;

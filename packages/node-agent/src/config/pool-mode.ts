@@ -25,7 +25,7 @@ import { layout } from '../install/layout.js';
 import { type AgentConfig, defaultHealth } from './agent-config.js';
 import { withKubeconfig } from './kubelet-kubeconfig.js';
 import { openClient } from './ports-from-config.js';
-import type { RunningProgram } from './start-duties.js';
+import type { RunningProgram } from './start-periodic-tasks.js';
 
 /**
  * The kubelet writes its kubeconfig only when the node joins. Resolves to nothing after the signal.

@@ -25,7 +25,7 @@ import { readGardenerConfig } from './gardener-config.js';
 import { awaitClient, obeyPools } from './pool-mode.js';
 import { openClient, portsFromConfig, portsWithoutClient } from './ports-from-config.js';
 import { settingsOf } from './settings-of.js';
-import { type RunningProgram, startDuties, startReporting } from './start-duties.js';
+import { type RunningProgram, startPeriodicTasks, startReporting } from './start-periodic-tasks.js';
 
 /** Runs the agent until the signal aborts, or until it asks to be restarted. */
 export async function runFromConfig(context: ProgramContext<AgentConfig>): Promise<void> {
@@ -51,19 +51,19 @@ export async function runFromConfig(context: ProgramContext<AgentConfig>): Promi
   const report = (): void => {
     reporting ??= startReporting(program, changes);
   };
-  let duties: Promise<unknown> | undefined;
+  let periodicTasks: Promise<unknown> | undefined;
   let release: (() => Promise<void>) | undefined;
   try {
     release = await takeLock(program, report);
     if (release === undefined) return;
     log.info({ root: config.root, probes: await context.serveProbes() }, 'node agent started');
     report();
-    if (!isForPools) duties = startDuties(program, end);
+    if (!isForPools) periodicTasks = startPeriodicTasks(program, end);
     await (isForPools ? obeyPools(program, end) : applyConfigs(program));
     log.info({ end: context.signal.aborted ? 'stopped' : 'restart' }, 'node agent ended');
   } finally {
     end();
-    await Promise.all([reporting, duties]);
+    await Promise.all([reporting, periodicTasks]);
     // A lock that stays on a read-only disk names a dead process, and blocks no one.
     await release?.().catch((error: unknown) =>
       log.error({ detail: messageOf(error) }, 'cannot remove the lock'),

@@ -18,8 +18,8 @@ export interface PoolFacts extends Moment {
    * clock.
    */
   readonly unreadSince?: number | undefined;
-  /** One for each pool that the node obeys. Read only between runs. */
-  readonly duties?: readonly Duty[];
+  /** The pools that the node obeys, each with its work. Read only between runs. */
+  readonly duties?: readonly ObeyedPool[];
   /** Node and pools come from consistent reads that were made for this decision. */
   readonly isConfirmed?: boolean;
   /**
@@ -52,7 +52,7 @@ export interface Answer {
   readonly since: number;
 }
 
-export interface Duty {
+export interface ObeyedPool {
   readonly work: Work;
   /** The node is claimed for that work. */
   readonly isClaimed: boolean;

@@ -12,7 +12,14 @@ import {
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import { stagingBackoff } from '../decide/staging.js';
 import { notesPatch } from '../notes.js';
-import { type Duty, type PoolAction, type PoolFacts, save, wait, withCommand } from './facts.js';
+import {
+  type ObeyedPool,
+  type PoolAction,
+  type PoolFacts,
+  save,
+  wait,
+  withCommand,
+} from './facts.js';
 import { journalFor, type PoolJournal, type PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
 import {
@@ -45,8 +52,12 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
     ({ work }) => answers.get(poolOf(work))?.report.revision !== work.revision,
   );
   if (unasked !== undefined) return { do: 'ask', work: unasked.work };
-  const pools = duties.map((duty) =>
-    stateOf(factsFor(duty.work), poolView(node, poolOf(duty.work), duties.length > 1).node, duty),
+  const pools = duties.map((obeyedPool) =>
+    stateOf(
+      factsFor(obeyedPool.work),
+      poolView(node, poolOf(obeyedPool.work), duties.length > 1).node,
+      obeyedPool,
+    ),
   );
   const noted = pools.find((each) => each.noted !== undefined)?.noted;
   if (noted !== undefined) return save(noted);
@@ -68,7 +79,7 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
  * The host's state for one pool whose `upToDate` check has a result. Times are in milliseconds from
  * now.
  */
-function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, request }: Duty) {
+function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, request }: ObeyedPool) {
   const answer = facts.answers.get(poolOf(work))!;
   const report = shownReport(facts, answer.report, request);
   // The pool that has claimed the node must not wait for the downloads of another.
@@ -108,9 +119,9 @@ const begin = ({ isConfirmed }: PoolFacts, journal: PoolJournal): PoolAction =>
   isConfirmed === true ? { do: 'begin', journal } : { do: 'confirm' };
 
 /** The run that the Node's marks ask for, if any. */
-function orderedRun(facts: PoolFacts, node: Node, duty: Duty): PoolRun | undefined {
+function orderedRun(facts: PoolFacts, node: Node, obeyedPool: ObeyedPool): PoolRun | undefined {
   const { journal, bootID, since, now } = facts;
-  const { work, isClaimedOnRequest: isOnRequest } = duty;
+  const { work, isClaimedOnRequest: isOnRequest } = obeyedPool;
   const { ready, result, target, attempt } = readiness(node);
   if (!ready || result !== undefined || target === undefined) return undefined;
   const run = {
@@ -130,7 +141,7 @@ function orderedRun(facts: PoolFacts, node: Node, duty: Duty): PoolRun | undefin
   if (!mayStart(node)) return undefined;
   const isFirstTry = isFirstTryOnRequest(node, run);
   if (isFirstTry && facts.answers.get(poolOf(work))?.report.state === 'outdated') return undefined;
-  const request = duty.request ?? (isFirstTry ? '' : undefined);
+  const request = obeyedPool.request ?? (isFirstTry ? '' : undefined);
   const isLooping = journal.success?.revision === work.revision && journal.success.relapses > 1;
   return { ...run, request, step: 'record', failure: isLooping ? looping : undefined };
 }

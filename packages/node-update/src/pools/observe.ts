@@ -1,6 +1,6 @@
 import type { InPlacePool, Node } from '@gardener-inplace/api';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
-import { currentNode } from '../duties/duty.js';
+import { currentNode } from '../periodic-tasks/task.js';
 import { exists, readText } from '../journal/files.js';
 import { monotonic } from '../monotonic.js';
 import type { CommandResult, CommandRunner, Ports } from '../ports.js';

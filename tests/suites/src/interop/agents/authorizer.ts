@@ -126,7 +126,7 @@ async function enforcedCheck({ cluster }: TestNode): Promise<Check> {
   }
 }
 
-async function dutyProblems(node: TestNode, token: string): Promise<readonly string[]> {
+async function periodicTaskProblems(node: TestNode, token: string): Promise<readonly string[]> {
   const { cluster, disk } = node;
   const { metadata, status } = (await node.get()) ?? {};
   await cluster.client.get(resources.leases, {
@@ -203,7 +203,7 @@ export async function* liveUnderAuthorizer(context: SceneContext): AsyncIterable
     const expected = token;
     yield await eventually(
       'the heartbeat, unit health and token are in place',
-      async () => ({ problems: await dutyProblems(node, expected) }),
+      async () => ({ problems: await periodicTaskProblems(node, expected) }),
       60,
     );
   }

@@ -1,6 +1,6 @@
 import type { ClusterPlan } from '../apart.js';
 import type { Scene } from '../stage.js';
-import { containerd, hung, idle } from './duties.js';
+import { containerd, hung, idle } from './periodic-tasks.js';
 import { brokenKubelet, crashLoop } from './failures.js';
 import { executable, takeover } from './installation.js';
 import { cutDownload, kill } from './interruptions.js';

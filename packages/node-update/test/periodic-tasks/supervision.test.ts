@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { unitStatesFrom } from '../../../node-agent/src/adapters/unit-properties.js';
-import { createNodeState } from '../../src/duties/node-state.js';
-import { shareServices, supervise } from '../../src/duties/supervision.js';
+import { createNodeState } from '../../src/periodic-tasks/node-state.js';
+import { shareServices, supervise } from '../../src/periodic-tasks/supervision.js';
 import { createMemoryNode, type MemoryNode, paths } from '../../src/index.js';
 import { emptyPlan } from '../../src/plan/plan.js';
 import { config, settledNode } from '../fixture.js';
@@ -30,7 +30,7 @@ async function restartsIn(script: string, { ports, jobs }: MemoryNode): Promise<
     if (now === 'b') await journal({ order });
     return { healthy: now === '.', detail: 'no answer' };
   };
-  const duty = supervise(
+  const task = supervise(
     { unit, probe: { check }, restartAfter: 60_000 },
     services,
     createNodeState(ports.files),
@@ -42,7 +42,7 @@ async function restartsIn(script: string, { ports, jobs }: MemoryNode): Promise<
     if (now === 'r') await services.restart(unit);
     if (now === 's') await services.stop(unit);
     const before = jobs.length;
-    await duty().catch(() => undefined);
+    await task().catch(() => undefined);
     restarts += jobs.length > before ? 'R' : '-';
     await ports.clock.sleep(30_000, signal);
   }

@@ -1,5 +1,5 @@
 import { messageOf, UnitBusy } from '../problems/problem.js';
-import { currentNode, type Duty, type DutyContext } from './duty.js';
+import { currentNode, type PeriodicTask, type PeriodicTaskContext } from './task.js';
 import type { NodeState } from './node-state.js';
 
 /**
@@ -21,8 +21,8 @@ export const requestedRestarts =
   (
     state: NodeState,
     own: { readonly unit: string; readonly restart: () => void },
-    { ports, signal }: DutyContext,
-  ): Duty =>
+    { ports, signal }: PeriodicTaskContext,
+  ): PeriodicTask =>
   async () => {
     const { annotations, resourceVersion } = (await currentNode(ports))?.metadata ?? {};
     const request = annotations?.[annotation];

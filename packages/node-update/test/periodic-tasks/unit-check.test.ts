@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { unitStatesFrom } from '../../../node-agent/src/adapters/unit-properties.js';
-import { createNodeState, expectedUnitsOf } from '../../src/duties/node-state.js';
-import { conditionOf, judgeUnit, unitCheck } from '../../src/duties/unit-check.js';
+import { createNodeState, expectedUnitsOf } from '../../src/periodic-tasks/node-state.js';
+import { conditionOf, judgeUnit, unitCheck } from '../../src/periodic-tasks/unit-check.js';
 import { createMemoryNode, paths } from '../../src/index.js';
 
 it.each([

@@ -3,7 +3,7 @@ import { monotonic } from '../monotonic.js';
 import type { Clock, KubeletProbe, ServiceManager } from '../ports.js';
 import { UnitBusy, unitProblem } from '../problems/problem.js';
 import { stateOf } from '../steps/unit-jobs.js';
-import type { Duty, DutyContext } from './duty.js';
+import type { PeriodicTask, PeriodicTaskContext } from './task.js';
 import type { NodeState } from './node-state.js';
 
 /** The service manager that configs and supervision share. */
@@ -62,8 +62,8 @@ export function supervise(
   { unit, probe, restartAfter }: Supervised,
   services: SharedServices,
   state: NodeState,
-  { ports: { clock, logger }, signal }: DutyContext,
-): Duty {
+  { ports: { clock, logger }, signal }: PeriodicTaskContext,
+): PeriodicTask {
   let failingSince: number | undefined;
   const isSupervised = async (): Promise<boolean> =>
     (await state.expectedUnits())?.get(unit) === true &&

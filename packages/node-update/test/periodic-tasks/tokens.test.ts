@@ -1,8 +1,8 @@
 import { describe, expect, it } from '@jest/globals';
 import type { Secret } from '@gardener-inplace/api';
 import { KubeError } from '@gardener-inplace/kube-runtime';
-import { repeat } from '../../src/duties/duty.js';
-import { createTokenKeeper } from '../../src/duties/tokens.js';
+import { repeat } from '../../src/periodic-tasks/task.js';
+import { createTokenKeeper } from '../../src/periodic-tasks/tokens.js';
 import { createMemoryNode } from '../../src/index.js';
 
 const tokens = [{ secretName: 'gardener-valitail', path: '/token' }];

@@ -5,7 +5,7 @@ import {
   type Notifier,
   publishProblems,
   repeat,
-  runDuties,
+  runPeriodicTasks,
 } from '@gardener-inplace/node-update/internal';
 import { createContainerdProbe } from '../adapters/containerd-program.js';
 import { checkDisk } from '../adapters/disk-check.js';
@@ -22,8 +22,8 @@ export interface RunningProgram {
 }
 
 /**
- * Starts the duties that need neither the disk nor the agent's lock. Resolves once the signal has
- * ended them.
+ * Starts the periodic tasks that need neither the disk nor the agent's lock. Resolves once the
+ * signal has ended them.
  */
 export function startReporting(program: RunningProgram, changes: Notifier): Promise<unknown> {
   const { config, client, ports } = program;
@@ -36,8 +36,8 @@ export function startReporting(program: RunningProgram, changes: Notifier): Prom
   ]);
 }
 
-/** Starts the duties on the host. Resolves once the signal has ended them. */
-export function startDuties(
+/** Starts the periodic tasks on the host. Resolves once the signal has ended them. */
+export function startPeriodicTasks(
   { config, client, ports, signal }: RunningProgram,
   restart: () => void,
 ): Promise<void> {
@@ -47,7 +47,7 @@ export function startDuties(
     kubelet: root === '/' || kubeletHealthURL !== undefined ? ports.kubelet : undefined,
     containerd: root === '/' || ctr !== undefined ? createContainerdProbe(root, ctr) : undefined,
   };
-  return runDuties({
+  return runPeriodicTasks({
     ...settingsOf(config),
     ports: {
       ...ports,

@@ -2,32 +2,35 @@ import type { Node } from '@gardener-inplace/api';
 import type { Ports } from '../ports.js';
 import { messageOf, ProblemError } from '../problems/problem.js';
 
-/** What the agent needs for its recurring work beside applying configs. */
-export interface DutyContext {
+/**
+ * What the agent needs for its periodic tasks: the recurring work that it does besides applying
+ * configs.
+ */
+export interface PeriodicTaskContext {
   readonly ports: Ports;
   readonly signal: AbortSignal;
 }
 
 /**
- * One round of a duty. It rejects with what is wrong, or resolves to `skipped` if it cannot tell
- * now.
+ * One run of a periodic task. It rejects with the problem that it finds, or resolves to `skipped`
+ * if it cannot tell now.
  */
-export type Duty = () => Promise<void | 'skipped'>;
+export type PeriodicTask = () => Promise<void | 'skipped'>;
 
 /**
- * Runs a duty now and after each pause, until the signal aborts. A failure is logged once, and
- * reported until a round succeeds.
+ * Runs a periodic task now and after each pause, until the signal aborts. A failure is logged once,
+ * and reported until a run succeeds.
  */
 export async function repeat(
   name: string,
-  duty: Duty,
+  task: PeriodicTask,
   pause: number,
-  { ports, signal }: DutyContext,
+  { ports, signal }: PeriodicTaskContext,
 ): Promise<void> {
   let logged: string | undefined;
   while (!signal.aborted) {
     try {
-      if ((await duty()) !== 'skipped') {
+      if ((await task()) !== 'skipped') {
         if (logged !== undefined) ports.logger.info({ check: name }, 'a problem is over');
         logged = undefined;
         ports.problems?.clear(name);

@@ -2,7 +2,7 @@ import { readJournal } from '../journal/journal-file.js';
 import { kubeletUnit } from '../paths.js';
 import type { KubeletProbe, Ports } from '../ports.js';
 import { defaultSettings, type Settings } from '../settings.js';
-import { type Duty, repeat } from './duty.js';
+import { type PeriodicTask, repeat } from './task.js';
 import { createNodeState } from './node-state.js';
 import { requestedRestarts } from './requested-restarts.js';
 import { requireSecretLabel } from './secret-label.js';
@@ -11,15 +11,15 @@ import type { TokenKeeper } from './tokens.js';
 import { type SetCondition, unitCheck } from './unit-check.js';
 
 /**
- * The ports that the duties share with `runNodeAgent`. Both have to get the same `services` and
- * `tokens`.
+ * The ports that the periodic tasks share with `runNodeAgent`. Both have to get the same `services`
+ * and `tokens`.
  */
 export interface SharedPorts extends Ports {
   readonly services: SharedServices;
   readonly tokens: TokenKeeper;
 }
 
-interface DutyPorts extends SharedPorts {
+interface PeriodicTaskPorts extends SharedPorts {
   /** A unit without a probe is not supervised. */
   readonly probes: Readonly<Record<'kubelet' | 'containerd', KubeletProbe | undefined>>;
   /** Rejects if the journal's disk is full or read-only. */
@@ -29,8 +29,10 @@ interface DutyPorts extends SharedPorts {
   readonly restart: () => void;
 }
 
-interface DutyOptions extends Partial<Pick<Settings, 'secretName' | 'ownUnit' | 'unmanagedUnits'>> {
-  readonly ports: DutyPorts;
+interface PeriodicTaskOptions extends Partial<
+  Pick<Settings, 'secretName' | 'ownUnit' | 'unmanagedUnits'>
+> {
+  readonly ports: PeriodicTaskPorts;
   /** The host's name in lower case, if the Node is found by it. */
   readonly hostName: string | undefined;
   /** As in the agent's config file, with times in milliseconds. */
@@ -44,10 +46,10 @@ interface DutyOptions extends Partial<Pick<Settings, 'secretName' | 'ownUnit' | 
 }
 
 /**
- * Runs the duties on the host until the signal aborts. Each has a loop of its own, so that one that
- * hangs does not hold up the others.
+ * Runs the periodic tasks on the host until the signal aborts. Each has a loop of its own, so that
+ * one that hangs does not hold up the others.
  */
-export async function runDuties(options: DutyOptions): Promise<void> {
+export async function runPeriodicTasks(options: PeriodicTaskOptions): Promise<void> {
   const {
     ports,
     secretName,
@@ -58,7 +60,7 @@ export async function runDuties(options: DutyOptions): Promise<void> {
   const { units, supervision, interval, restartAfter } = options.health;
   const unmanaged = [ownUnit, defaultSettings.ownUnit, ...unmanagedUnits];
   const state = createNodeState(ports.files);
-  const supervised = (unit: string, probe: KubeletProbe | undefined): Duty | false => {
+  const supervised = (unit: string, probe: KubeletProbe | undefined): PeriodicTask | false => {
     const isWanted = supervision && !unmanaged.includes(unit);
     return (
       isWanted &&
@@ -67,10 +69,10 @@ export async function runDuties(options: DutyOptions): Promise<void> {
     );
   };
   // A new machine may get its name from DHCP after the agent has started.
-  const followHostName: Duty = async () => {
+  const followHostName: PeriodicTask = async () => {
     if ((await ports.host.hostname()).toLowerCase() !== hostName) ports.restart();
   };
-  const duties: Readonly<Record<string, Duty | false>> = {
+  const tasks: Readonly<Record<string, PeriodicTask | false>> = {
     tokens: ports.tokens.keep,
     disk: ports.checkDisk,
     // An idle agent may not open its journal for minutes. The report changes the Node, which wakes
@@ -87,8 +89,8 @@ export async function runDuties(options: DutyOptions): Promise<void> {
       supervision && requestedRestarts(state, { unit: ownUnit, restart: ports.restart }, options),
   };
   await Promise.all(
-    Object.entries(duties).flatMap(([name, duty]) =>
-      duty ? [repeat(name, duty, interval, options)] : [],
+    Object.entries(tasks).flatMap(([name, task]) =>
+      task ? [repeat(name, task, interval, options)] : [],
     ),
   );
 }

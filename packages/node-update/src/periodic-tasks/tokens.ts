@@ -2,7 +2,7 @@ import { oneAtATime, type TokenFile, writeTokens } from '../credentials/secret-t
 import { monotonic } from '../monotonic.js';
 import type { Ports, TokenSync } from '../ports.js';
 import { isForbidden, ProblemError } from '../problems/problem.js';
-import { type Duty, throwAll } from './duty.js';
+import { type PeriodicTask, throwAll } from './task.js';
 
 const defaultPeriod = 12 * 3600_000;
 /** Nothing is known about the lifetime of the tokens in the agent's own config. */
@@ -19,7 +19,7 @@ export interface TokenKeeper extends TokenSync {
   /**
    * Writes the tokens at the start, once a period, when their list changes, and after a failure.
    */
-  readonly keep: Duty;
+  readonly keep: PeriodicTask;
 }
 
 /**

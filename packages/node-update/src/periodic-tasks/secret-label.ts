@@ -1,13 +1,13 @@
 import { marks } from '@gardener-inplace/api';
 import { ProblemError } from '../problems/problem.js';
-import { currentNode, type Duty, type DutyContext } from './duty.js';
+import { currentNode, type PeriodicTask, type PeriodicTaskContext } from './task.js';
 
 /**
  * For an agent without `secretName`. If its Node names no Secret either, it applies nothing and
  * would still look healthy.
  */
 export const requireSecretLabel =
-  ({ ports }: DutyContext): Duty =>
+  ({ ports }: PeriodicTaskContext): PeriodicTask =>
   async () => {
     const { name, labels } = (await currentNode(ports))?.metadata ?? {};
     if (name === undefined) return 'skipped';

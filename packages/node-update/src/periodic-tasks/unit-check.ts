@@ -4,7 +4,7 @@ import { isBusy } from '../decide/unit-job.js';
 import { monotonic } from '../monotonic.js';
 import type { UnitState } from '../ports.js';
 import { unitProblem } from '../problems/problem.js';
-import { currentNode, type Duty, type DutyContext, throwAll } from './duty.js';
+import { currentNode, type PeriodicTask, type PeriodicTaskContext, throwAll } from './task.js';
 import type { NodeState } from './node-state.js';
 
 /**
@@ -88,8 +88,8 @@ export function unitCheck(
   setCondition: SetCondition,
   state: Pick<NodeState, 'isUpdating' | 'expectedUnits'>,
   ignored: readonly string[],
-  context: DutyContext,
-): Duty {
+  context: PeriodicTaskContext,
+): PeriodicTask {
   let suspects = new Set<string>();
   return async () => {
     const { services, clock } = context.ports;
@@ -126,7 +126,7 @@ export function unitCheck(
 async function writeCondition(
   setCondition: SetCondition,
   findings: readonly Finding[],
-  { ports }: DutyContext,
+  { ports }: PeriodicTaskContext,
 ): Promise<void> {
   const node = await currentNode(ports);
   const name = node?.metadata?.name;

@@ -2,7 +2,7 @@ import { marks } from '@gardener-inplace/api';
 import type { Notifier } from '../agent/notifier.js';
 import type { ProblemList } from '../problems/problem-list.js';
 import { messageOf } from '../problems/problem.js';
-import { currentNode, type DutyContext } from './duty.js';
+import { currentNode, type PeriodicTaskContext } from './task.js';
 
 const checkEvery = 5000;
 /** Gathers changes, and limits the writes of a problem that comes and goes. */
@@ -16,7 +16,7 @@ const gatherFor = 500;
 export async function publishProblems(
   problems: ProblemList,
   changes: Notifier,
-  { ports, signal }: DutyContext,
+  { ports, signal }: PeriodicTaskContext,
 ): Promise<void> {
   let logged: string | undefined;
   let wasAbsent = false;
