@@ -29,7 +29,7 @@ spec:
       test "$newest" = "$running" || { echo "runs $running instead of $newest"; exit 1; }
   # With --best, an update that cannot be installed fails before the drain.
   prepare: [dnf, --assumeyes, --best, upgrade, --downloadonly]
-  # A transaction that was interrupted leaves duplicates, which need a person.
+  # A transaction that was interrupted leaves duplicates, which need manual repair.
   apply: [sh, -ec, 'dnf --assumeyes upgrade; dnf check --duplicates; touch /var/lib/pool-patched']
   interval: 1h
   reboot: Always

@@ -1,5 +1,5 @@
 /**
- * A duration as people write it: `0.4 s`, `42 s`, `5 min 40 s`, `1 h 25 min`.
+ * A human-readable duration: `0.4 s`, `42 s`, `5 min 40 s`, `1 h 25 min`.
  * @param {number} seconds
  */
 export const formatDuration = (seconds) => {

@@ -83,7 +83,7 @@ const patch = (world: PoolWorld, name: string, spec: object) =>
     { type: 'merge', body: { spec } },
   );
 
-/** Rolled, made smaller and rolled again; no kubelet lets a pod end, so a person asks for force. */
+/** Rolled, made smaller and rolled again; no kubelet lets a pod end, so a user asks for force. */
 const rollTwice = async (world: PoolWorld, hasAsked: (right: string) => boolean): Promise<void> => {
   const isAt = (className: string, replicas: number): boolean =>
     world.machines().length === replicas &&

@@ -99,7 +99,7 @@ describe.each(programs)('%s', (program) => {
     expect(eventsOf(pool)).toEqual(['RolloutStarted', 'NodeReleased c', 'RolloutCompleted']);
   });
 
-  it('asks for a person while other nodes are still rolling', async () => {
+  it('raises an alert while other nodes are still rolling', async () => {
     pool = await startAnyPool(program, { maxUnavailable: 2 });
     pool.outcomes = { a: 'fails', b: 'hangs' };
     await pool.start();
@@ -181,7 +181,7 @@ describe.each(programs)('%s', (program) => {
     await pool.until(happened('RolloutCompleted'));
   });
 
-  it('asks for a person once, when such a node has kept the pool waiting for an hour', async () => {
+  it('raises an alert once, when such a node has kept the pool waiting for an hour', async () => {
     pool = await startAnyPool(program, { maxUnavailable: 2 });
     deny('a');
     await pool.start();

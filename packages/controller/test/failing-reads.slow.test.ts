@@ -13,7 +13,8 @@ const failLeases = (code = 500) =>
 const stops = (): readonly string[] =>
   pool.events.flatMap(({ reason, note }) => (reason === 'RolloutStopped' ? note : []));
 const isComplete = (): boolean => eventsOf(pool).includes('RolloutCompleted');
-const needsPerson = async (): Promise<boolean> => (await pool.gauges()).includes('needs a person');
+const needsManualAction = async (): Promise<boolean> =>
+  (await pool.gauges()).includes('needs a person');
 const stored = () =>
   (pool.cluster.store.list(resources.inPlacePools) as unknown as readonly InPlacePool[])[0]?.status
     ?.conditions ?? [];
@@ -29,15 +30,15 @@ async function start(program: (typeof programs)[number], code?: number) {
 }
 
 describe.each(programs)('while the Leases cannot be listed, %s', (program) => {
-  it('starts no node, and calls a person after ten minutes', async () => {
+  it('starts no node, and raises an alert after ten minutes', async () => {
     await start(program);
     await pool.wait(9);
-    expect([stops(), await needsPerson()]).toEqual([[], false]);
+    expect([stops(), await needsManualAction()]).toEqual([[], false]);
     await pool.wait(3);
     expect(stops()).toEqual([
       expect.stringMatching(/^READ_FAILED: .*cannot list the Leases in kube-node-lease \(500\)/),
     ]);
-    expect([await needsPerson(), pool.updated]).toEqual([true, []]);
+    expect([await needsManualAction(), pool.updated]).toEqual([true, []]);
     // A program for a single pool ends with an error, as in any other outage.
     const endsWithError = program === 'runConductor' || program === 'runNodeRollout';
     const named = pool.warnings.filter((text) => text.includes('cannot list the Leases'));
@@ -47,12 +48,12 @@ describe.each(programs)('while the Leases cannot be listed, %s', (program) => {
     ]);
   });
 
-  it('finishes without a person if that ends in time', async () => {
+  it('finishes without manual action if that ends in time', async () => {
     const mend = await start(program, 503);
     await pool.wait(3);
     mend();
     await pool.until(isComplete);
-    expect([stops(), await needsPerson(), pool.updated.length]).toEqual([[], false, 3]);
+    expect([stops(), await needsManualAction(), pool.updated.length]).toEqual([[], false, 3]);
   });
 });
 
@@ -79,25 +80,25 @@ describe('an InPlacePool whose Leases cannot be listed', () => {
     });
     mend();
     await pool.until(isComplete);
-    expect([conditions()['Blocked'], await needsPerson(), pool.updated.length]).toEqual([
+    expect([conditions()['Blocked'], await needsManualAction(), pool.updated.length]).toEqual([
       'False NotBlocked',
       false,
       3,
     ]);
   });
 
-  it('needs no person any more once it is deleted', async () => {
+  it('no longer needs manual action once it is deleted', async () => {
     await start('runInPlacePools');
     await pool.wait(11);
-    expect(await needsPerson()).toBe(true);
+    expect(await needsManualAction()).toBe(true);
     pool.cluster.store.remove(resources.inPlacePools, { name: 'pool' });
     await pool.wait(1);
-    expect(await needsPerson()).toBe(false);
+    expect(await needsManualAction()).toBe(false);
   });
 });
 
 describe('an InPlacePool whose nodes cannot be read after a restart', () => {
-  it('calls a person although it has never been planned, and finishes once they can', async () => {
+  it('raises an alert although it has never been planned, and finishes once they can', async () => {
     pool = await startAnyPool('runInPlacePools');
     await pool.start();
     await pool.until(() => pool.updated.length === 1);
@@ -108,9 +109,9 @@ describe('an InPlacePool whose nodes cannot be read after a restart', () => {
     await pool.wait(0.5);
     await pool.start();
     await pool.wait(12);
-    expect([await needsPerson(), conditions()['Blocked']]).toEqual([true, 'True ReadFailed']);
+    expect([await needsManualAction(), conditions()['Blocked']]).toEqual([true, 'True ReadFailed']);
     mend();
     await pool.until(isComplete);
-    expect([await needsPerson(), pool.updated.length]).toEqual([false, 3]);
+    expect([await needsManualAction(), pool.updated.length]).toEqual([false, 3]);
   });
 });

@@ -612,7 +612,7 @@ describe('replicas with different targets', () => {
   );
 
   it.each(['stop', 'kill'] as const)(
-    'call a person after the %s of the newer one in its rollout',
+    'raise an alert after the %s of the newer one in its rollout',
     async (end) => {
       const policy = { updateTimeout: '2m' };
       const metrics = createMetrics({ program: 'test', version: '1', withProcess: false });
@@ -660,7 +660,7 @@ describe('replicas with different targets', () => {
     },
   );
 
-  it('call a person if the Lease is gone with the newer one', async () => {
+  it('raise an alert if the Lease is gone with the newer one', async () => {
     const { older, newer } = await settled();
     newer.kill();
     cluster.store.remove(resources.leases, { namespace: 'kube-system', name: 'metal' });

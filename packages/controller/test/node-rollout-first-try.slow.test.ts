@@ -1,4 +1,4 @@
-// What a person sees who calls `runNodeRollout` for the first time.
+// What a user sees when calling `runNodeRollout` for the first time.
 import { once } from 'node:events';
 import { setTimeout } from 'node:timers/promises';
 import { type Node, resources } from '@gardener-inplace/api';

@@ -92,7 +92,7 @@ describe('the controller and one automatic pool', () => {
 });
 
 describe('the controller and a manual pool', () => {
-  it('selects nobody until a person labels a node', async () => {
+  it('selects no node until a user labels one', async () => {
     world = await startPoolWorld({ orchestrationType: 'Manual' });
     world.startController();
     await world.until(() => world.deployment().status?.availableReplicas === 3);

@@ -76,7 +76,7 @@ describe('the condition that marks call for', () => {
       'UpdateSuccessful',
     ],
     [
-      'a failure that a person took away',
+      'a failure that a user cleared',
       { [candidate]: '', [selected]: '' },
       'UpdateFailed',
       'SelectedForUpdate',

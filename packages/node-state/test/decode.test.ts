@@ -43,7 +43,7 @@ describe('the phase of a node', () => {
       { labels: candidate, reason: 'UpdateSuccessful' },
       'Candidate',
     ],
-    ['a person chose it', { labels: selected }, 'Selected'],
+    ['a user chose it', { labels: selected }, 'Selected'],
     ['chosen, but no candidate', { labels: { [`${prefix}/selected-for-update`]: 'true' } }, 'Idle'],
     ['a slot was granted', { labels: selected, annotations: claim, cordoned: true }, 'Draining'],
     ['a slot was granted, the labels are gone', { annotations: claim }, 'Draining'],

@@ -30,7 +30,7 @@ const node = (conditions: readonly Condition[], result?: string, annotations = {
   status: { conditions },
 });
 
-describe('a ReadyForUpdate condition that a person has appended', () => {
+describe('a ReadyForUpdate condition that a user has appended', () => {
   it.each<[string, Node, boolean, string]>([
     ['answers a failure', node([failure, request], 'failed'), true, 'Failed'],
     ['answers a failure whose label is gone', node([failure, request]), true, 'Ready'],

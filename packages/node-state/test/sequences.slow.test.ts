@@ -152,7 +152,7 @@ describe('whatever allowed events a caller sends', () => {
     },
   );
 
-  it("a person's cordon stays", () => {
+  it("a user's cordon stays", () => {
     const visits = walk(changed(bare, { spec: { unschedulable: true } }), ['shipped'], 1);
     expect(firstFault(visits)).toBeUndefined();
     expect(visits.find(({ node }) => node.spec?.unschedulable !== true)?.path).toBeUndefined();
@@ -248,7 +248,7 @@ describe('lint', () => {
       'READY_LEFT_BEHIND',
     ],
     [
-      "the ready condition and a person's cordon",
+      "the ready condition and a user's cordon",
       [updated, withCondition('ReadyForUpdate'), cordon()],
       'READY_LEFT_BEHIND',
     ],
@@ -269,10 +269,7 @@ describe('lint', () => {
       'a node that gardenlet has drained, which has no labels',
       [withCondition('ReadyForUpdate'), cordon()],
     ],
-    [
-      "a person's cordon on an updated node",
-      [updated, withCondition('UpdateSuccessful'), cordon()],
-    ],
+    ["a user's cordon on an updated node", [updated, withCondition('UpdateSuccessful'), cordon()]],
   ])('finds nothing on %s', (_, patches) => {
     expect(codesOf(patches.reduce<Node>(changed, bare))).toEqual([]);
   });

@@ -198,7 +198,7 @@ describe('the images of a held-back config', () => {
     expect(report()?.state).toBe('staged');
   });
 
-  it('are skipped if a person says so', async () => {
+  it('are skipped if a user says so', async () => {
     const { memory, run, report, pulled, mark } = await stagingNode();
     mark({ annotations: { [marks.stagingMode]: 'never' } });
     memory.setSecret(secretOf(next));
@@ -396,7 +396,7 @@ describe('osStageCommand', () => {
     ['does not run on a request for another config', requestFor(next), 'waiting'],
     ['runs on a request', requestFor(nextOs), 'staged'],
     ['runs on a selected node', selection, 'staged'],
-    ['runs if a person allows it', { annotations: { [marks.stagingMode]: 'always' } }, 'staged'],
+    ['runs if a user allows it', { annotations: { [marks.stagingMode]: 'always' } }, 'staged'],
   ])('%s', async (_, metadata, state) => {
     const { memory, run, report, mark } = await stagingNode();
     mark(metadata);

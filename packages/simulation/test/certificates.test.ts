@@ -110,7 +110,7 @@ describe('the serving certificate of a kubelet', () => {
       {},
       'Approved Auto approving kubelet server certificate',
     ],
-    ['asked for by a person', { username: 'jane' }, 'Denied username jane is not that of a node'],
+    ['requested by a user', { username: 'jane' }, 'Denied username jane is not that of a node'],
     [
       'of another node',
       { username: 'system:node:n2' },
@@ -198,7 +198,7 @@ describe('the certificate approver in a cluster', () => {
   const approval = { type: 'Approved', status: 'True', reason: 'ByHand' };
   interface Asked {
     readonly name?: string;
-    /** Stored as it is, with a person's approval. */
+    /** Stored as it is, with a user's approval. */
     readonly isApproved?: boolean;
     /** Stored as it is. */
     readonly isPut?: boolean;
@@ -300,7 +300,7 @@ describe('the certificate approver in a cluster', () => {
     expect((Date.parse(certificate.validTo) - Date.parse(certificate.validFrom)) / 60_000).toBe(65);
   });
 
-  it('signs what a person approved for its own signers only, and only what can be read', async () => {
+  it('signs what a user approved for its own signers only, and only what can be read', async () => {
     world = await startWorld();
     const warnings: unknown[] = [];
     const log = {

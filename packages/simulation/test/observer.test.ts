@@ -312,7 +312,7 @@ describe('the observer', () => {
     expect(broken(owned(owner('old', true), owner('new', false)))).toEqual([5]);
   });
 
-  it('5: sees a machine created or deleted by anyone but the controller and a person', () => {
+  it('5: sees a machine created or deleted by anyone but the controller and a user', () => {
     const gone = (userAgent: string) => write('machines', 'm1', undefined, userAgent);
     for (const decider of ['gardener-inplace-controller/1', 'kubectl/1', 'kubectl-inplace/1']) {
       expect(broken(write('machines', 'm1', machine('old'), decider), gone(decider))).toEqual([]);
@@ -331,7 +331,7 @@ describe('the observer', () => {
     expect(broken(failedAndTaken, write('nodes', 'n1', undefined))).toEqual([]);
   });
 
-  it('6: lets a person, or another target, try a failed node again, but nobody else', () => {
+  it('6: allows a retry of a failed node only by a user or for another target', () => {
     const again = (target: string, userAgent?: string) =>
       write('nodes', 'n1', node('n1', { annotations: { [claim]: target } }), userAgent);
     expect(broken(failedAndTaken, again('hash', 'kubectl-inplace/1'))).toEqual([]);

@@ -48,7 +48,7 @@ export interface InPlacePoolReview {
       string,
       {
         /**
-         * `VERSION_REFUSED` needs a person. `API_SERVER_BEHIND` ends when the control plane is
+         * `VERSION_REFUSED` needs manual action. `API_SERVER_BEHIND` ends when the control plane is
          * updated.
          */
         readonly code: 'VERSION_REFUSED' | 'API_SERVER_BEHIND';

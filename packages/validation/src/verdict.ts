@@ -329,7 +329,7 @@ function refuseMisspelt(request: ShootRequest): void {
   }
 }
 
-/** People don't write a status, so an unknown field there comes from a newer server. */
+/** Users don't write a status, so an unknown field there comes from a newer server. */
 const isNewInStatus = ({ field, params }: FieldError): boolean =>
   field.startsWith('status.') && params['name'] !== undefined;
 

@@ -33,7 +33,7 @@ export const pool = (part: PoolPart = {}): ShootWorker =>
 export const inPlacePool = (part: PoolPart = {}): ShootWorker =>
   pool({ updateStrategy: 'AutoInPlaceUpdate', maxSurge: 0, maxUnavailable: 1, ...part });
 
-/** A pool whose nodes people select. */
+/** A pool whose nodes users select. */
 export const manualPool = (part: PoolPart = {}): ShootWorker =>
   pool({
     updateStrategy: 'ManualInPlaceUpdate',

@@ -16,8 +16,9 @@ export function plainShoot(shoot: Input<Shoot>): Shoot {
 }
 
 /**
- * The items of a list in a manifest: none where there is something else, and without holes.
- * Manifests are written by people, and not everyone has a server check their structure first.
+ * The items of a list in a manifest, without null or undefined items. A value that is not a list
+ * has no items. Users write manifests by hand, and do not always have a server check their
+ * structure first.
  *
  * @internal
  */
@@ -29,7 +30,7 @@ export const listOf = <Item>(
     : [];
 
 /**
- * The entry of a map under a name that people chose: a pool may be called `constructor`.
+ * The entry of a map under a name that a user chose: a pool may be called `constructor`.
  *
  * @internal
  */
@@ -84,7 +85,10 @@ export function textOf(value: unknown): Result<string> {
 }
 
 /**
- * A value as a sentence shows it: what people put into a manifest need not have a string. @internal
+ * Formats a value for a message. What a user puts into a manifest may not be convertible to a
+ * string.
+ *
+ * @internal
  */
 export const shown = (value: unknown): string =>
   typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean'

@@ -4,7 +4,7 @@ import type { Configuration } from './model/configuration.js';
 import { deploymentsOf, initialState } from './model/initial.js';
 import { isAccountedFor, isLostIfDeleted, setAsideDeeds } from './model/losses.js';
 import { classes, type Model, withClass, type World } from './model/model.js';
-import { machineDeletions } from './model/people.js';
+import { machineDeletions } from './model/users.js';
 import { decide } from './model/plan.js';
 import { nodesWorld } from './nodes/world.js';
 import type { Subject } from './subject.js';

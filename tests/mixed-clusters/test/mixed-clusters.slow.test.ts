@@ -46,7 +46,7 @@ test.each(seeds.map((seed) => [seed, titleOf(storyOf(seed))] as const))(
 describe('between them, the fixed seeds', () => {
   const stories = fixedSeeds.map(storyOf);
   const applications = stories.flatMap((story) => story.applications);
-  const people = stories.flatMap(({ person }) => person ?? []);
+  const users = stories.flatMap(({ user }) => user ?? []);
 
   test.each<[string, readonly unknown[], readonly unknown[]]>([
     ['kind of pool', stories.map(({ kind }) => kind), Object.keys(kinds)],
@@ -57,8 +57,8 @@ describe('between them, the fixed seeds', () => {
     ],
     ['way to join', stories.flatMap(({ joining }) => joining?.as ?? []), waysToJoin],
     ['fault', stories.map(({ fault }) => fault), faults],
-    ['reaction', people.map(({ reaction }) => reaction), reactions],
-    ['time to react', people.map(({ isWatching }) => isWatching), [true, false]],
+    ['reaction', users.map(({ reaction }) => reaction), reactions],
+    ['time to react', users.map(({ isWatching }) => isWatching), [true, false]],
     ['policy', stories.map(({ hasCanary }) => hasCanary), [true, false]],
     ['kind of Job', stories.map(({ doJobsCrash }) => doJobsCrash), [true, false]],
     [

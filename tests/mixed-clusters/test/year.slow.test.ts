@@ -8,7 +8,7 @@ test('in the first weeks of a year, a preview stops the pool, and the nodes get 
   expect(events.at(-1)).toContain('complete');
 });
 
-test('a bad kernel stops the pool, a person deletes the updated nodes, and the others get a later kernel', () => {
+test('a bad kernel stops the pool, a user deletes the updated nodes, and the others get a later kernel', () => {
   const { breaches, tested, events } = playYear(2001, 3);
   expect(breaches).toEqual([]);
   expect(tested).toContain('a stop outlasts the loss of the canary');

@@ -3,7 +3,7 @@ import { dirname, join } from 'node:path';
 
 export const root = join(import.meta.dirname, '../../..');
 
-/** A generated file, or a generated section of a file that people write. */
+/** A generated file, or a generated section of a handwritten file. */
 export interface Output {
   /** From the root of the repository. */
   readonly path: string;
@@ -20,7 +20,7 @@ export interface Generated {
    * left over, and is removed.
    */
   readonly owns?: RegExp;
-  /** What a person has to change in the sources. */
+  /** What a maintainer has to change in the sources. */
   readonly problems?: readonly string[];
 }
 

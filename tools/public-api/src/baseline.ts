@@ -9,7 +9,7 @@ import {
   unpackDeclarations,
 } from './types/declarations.js';
 
-/** What programs and people could rely on at some commit. */
+/** What programs and users could rely on at some commit. */
 export interface Baseline {
   readonly commit: string;
   readonly declarations: Declarations;

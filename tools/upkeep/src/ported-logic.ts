@@ -136,7 +136,7 @@ function filesOf({ module, folder }: Watched, sources: Sources): Files {
 }
 
 /**
- * What a person has to port or dismiss to get from the old sources to the new ones. Empty if no
+ * What a maintainer has to port or dismiss to get from the old sources to the new ones. Empty if no
  * logic changed.
  */
 export function logicDecisions(before: Sources, after: Sources): readonly string[] {

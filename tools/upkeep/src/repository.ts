@@ -6,13 +6,13 @@ import { fileURLToPath } from 'node:url';
 
 const root = fileURLToPath(new URL('../../../', import.meta.url));
 
-/** What a command did, and what it leaves to a person. */
+/** What a command did, and what it leaves to a maintainer. */
 export interface Report {
   readonly done: readonly string[];
   readonly decisions: readonly string[];
   /**
-   * Set if the product is wrong until a person acts. The command then keeps its changes but exits
-   * with 1.
+   * Set if the product is wrong until a maintainer acts. The command then keeps its changes but
+   * exits with 1.
    */
   readonly unfinished?: string;
 }

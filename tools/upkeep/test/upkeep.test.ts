@@ -66,7 +66,7 @@ describe('npm run upkeep -- kubernetes', () => {
   it.each([
     [{}, []],
     [{ name: 'Tpu' }, ['  Tpu: isNeededToRun (gpu.go)', '  Gpu']],
-  ])('after the change %j, asks a person about %j', (change, items) => {
+  ])('after the change %j, asks a maintainer about %j', (change, items) => {
     expect(
       featureDecisions(feature(), feature(change)).map((decision) => decision.split('\n')[1]),
     ).toEqual(items);
@@ -133,7 +133,7 @@ describe('npm run upkeep -- kubernetes', () => {
     expect(withMinor(table, '1.37', [], ['New'])).toBe(table.replace('Old', 'New'));
   });
 
-  it('adds a scalar field once, and leaves other fields to a person', () => {
+  it('adds a scalar field once, and leaves other fields to a maintainer', () => {
     const [mode, parts] = readApiFields(
       'type Mode string\ntype Spec struct {\n\tMode *Mode `json:"mode"`\n\tParts []Part `json:"parts"`\n}',
     ).values();

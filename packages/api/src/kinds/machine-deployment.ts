@@ -2,7 +2,7 @@ import type { FailedMachine, MachineTemplate } from './machine.js';
 import type { Condition, IntOrString, Integer, KubernetesObject, LabelSelector } from './meta.js';
 
 /**
- * Who selects nodes: the controller or people. GEP-0031 spells the values in lower case; the
+ * Who selects nodes: the controller or users. GEP-0031 spells the values in lower case; the
  * shipped controller refuses those.
  */
 export type OrchestrationType = 'Auto' | 'Manual' | 'auto' | 'manual';

@@ -1,4 +1,4 @@
-// Durations as people write and read them. Fields of Kubernetes and Gardener objects follow Go's
+// Durations as users write and read them. Fields of Kubernetes and Gardener objects follow Go's
 // rules, which are in duration.ts.
 import { durationMilliseconds, simpleDuration } from './duration.js';
 import { longestText } from './longest-text.js';
@@ -31,8 +31,8 @@ export function readDuration(text: string): number | undefined {
 }
 
 /**
- * Prints milliseconds for people, rounded to two units: `45s`, `1m30s`, `2h`, `36h15m`, `3d14h`.
- * `readDuration` reads the result.
+ * Prints milliseconds in human-readable form, rounded to two units: `45s`, `1m30s`, `2h`, `36h15m`,
+ * `3d14h`. `readDuration` reads the result.
  *
  * @example durationText(5_400_000) // '1h30m'
  */

@@ -1,6 +1,9 @@
 const longest = 120;
 
-/** A value as a sentence shows it. What people put into a manifest need not have a string. */
+/**
+ * Formats a value for a message. A value from a user's manifest may be of any type, even one that
+ * cannot be converted to a string.
+ */
 export function shown(value: unknown): string {
   if (typeof value === 'string') {
     return value.length > longest ? `${value.slice(0, longest)}…` : value;

@@ -17,7 +17,7 @@ describe('which strategies update in place', () => {
     ['', false, false],
     [undefined, false, false],
     [null, false, false],
-  ])('%j: in place %s, by people %s', (strategy, inPlace, manual) => {
+  ])('%j: in place %s, manual %s', (strategy, inPlace, manual) => {
     expect(isInPlace(strategy)).toBe(inPlace);
     expect(isManualInPlace(strategy)).toBe(manual);
   });

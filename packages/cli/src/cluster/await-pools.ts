@@ -39,7 +39,7 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
       try {
         loaded = await readVisiblePools(cluster, needed);
         const pools = reportPools(call, awaited(loaded, call.names?.[0]), policy, cluster.now());
-        const problem = needOfPerson(pools);
+        const problem = findManualActionProblem(pools);
         if (problem !== undefined || pools.every(isSettled)) {
           return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
         }
@@ -121,7 +121,7 @@ const timedOut = (progress: string, explain: string): Problem =>
   });
 
 /** A change that the pool's program has not seen yet may be the remedy. */
-function needOfPerson(pools: readonly ReportedPool[]): Problem | undefined {
+function findManualActionProblem(pools: readonly ReportedPool[]): Problem | undefined {
   const found = pools.find(
     ({ report, doubt }) => report.poolStatus.needsPerson !== undefined && !doubt?.isStale,
   );

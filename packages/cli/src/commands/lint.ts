@@ -69,7 +69,7 @@ const tryPools = (call: Call, needed: NeededPods): Promise<Pools> =>
       isRefusal(error) ? { refusal: explainFailure(error) } : Promise.reject(error as Error),
   );
 
-/** Pods are read only if a pool seems to need a person without them. */
+/** Pods are read only if, without them, a pool seems to need manual action. */
 async function needsIn(call: Call, withoutPods: Pools): Promise<readonly string[]> {
   // A user who may list only nodes expects no word about pools.
   if (withoutPods.refusal?.code === 'Forbidden') return [];

@@ -63,7 +63,7 @@ export const execute = (call: Call): Promise<number> =>
       probes.metrics?.observeRequest(facts);
     };
     const restart = {
-      // A person should see a wrong address or login at once. A Deployment may start while the API
+      // A user should see a wrong address or login at once. A Deployment may start while the API
       // server is down.
       mayWait: () => dryRun === 'none' && (isReached || call.flags.follow === true),
       onFailure: warnOnce(call),

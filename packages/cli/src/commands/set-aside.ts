@@ -195,7 +195,7 @@ async function decide(
   return { pool, hasLease: lease !== undefined, write: result.value };
 }
 
-/** People call a workload by its name alone, or put its kind before it as kubectl does. */
+/** Users often give only the name of a workload, or put its kind before it as kubectl does. */
 function refuseShortWorkload(call: Call, loaded: LoadedPools, name: string, now: string): void {
   const ending = `/${name.split('/').at(-1)}`;
   for (const { pool, report, advice } of reportPools(call, loaded, {}, now)) {

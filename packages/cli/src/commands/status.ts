@@ -91,8 +91,8 @@ function answerOf(
 const maxListedNodes = 100;
 
 /**
- * People get a summary if a line per node would be too much. A script that reads the table once
- * always gets every node.
+ * A terminal or a watch gets a summary if a line per node would be too much. A script that reads
+ * the table once always gets every node.
  */
 function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]): readonly Block[] {
   const isLarge = pools.reduce((sum, { report }) => sum + report.nodes.length, 0) > maxListedNodes;

@@ -1,7 +1,7 @@
 import type { Preflight } from '@gardener-inplace/declared-features';
 import { type Block, table } from '../output/block.js';
 
-/** What a change of kubelets does to pods, for people. */
+/** Describes, in human-readable form, what a change of the kubelet version does to pods. */
 export function preflightBlocks({
   changes,
   refused,

@@ -66,7 +66,7 @@ export function endOfValue(text: string): number {
 }
 
 interface Place {
-  /** Where a person looks: the name of a member, or an item. */
+  /** The offset to show to a user: that of a member's name, or of a list item. */
   readonly at: number;
   readonly value: number;
 }

@@ -13,7 +13,7 @@ import type { RunOptions } from '../run-options.js';
 type Choices = readonly string[] | 'files';
 
 /**
- * A person waits at the prompt, so a slow cluster counts as one without names, unless
+ * The user waits at the prompt, so a slow cluster counts as one without names, unless
  * `--request-timeout` is on the line.
  */
 const lookupMilliseconds = 2_000;

@@ -35,6 +35,7 @@ export interface Advice {
   isRollable(): boolean;
   /** Replaces "no action needed" where that may not be true. */
   readonly wait?: string | undefined;
+  /** Whether the pool needs manual action. */
   readonly needsPerson?: boolean;
   /**
    * Set in an answer that ends with the way back if there is one, and so need not advise `explain`

@@ -7,7 +7,7 @@ export interface Table {
   readonly rows: readonly (readonly (string | number)[])[];
 }
 
-/** A piece of an answer for people: a table, or lines without their ends. */
+/** A piece of human-readable output: a table, or lines without their line breaks. */
 export type Block = Table | readonly string[];
 
 export const table = (titles: Table['titles'], rows: Table['rows']): Table => ({ titles, rows });

@@ -12,7 +12,7 @@ import { joined } from './wrap.js';
 export interface Answer {
   /** For programs; stable. */
   readonly data: unknown;
-  /** For people. */
+  /** The human-readable form. */
   readonly blocks: (options: { readonly isWide: boolean }) => readonly Block[];
   /** What `-o name` prints; absent where the answer names nothing. */
   readonly names?: readonly string[];

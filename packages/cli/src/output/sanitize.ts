@@ -49,7 +49,7 @@ export const escapedInQuotes = (text: string): string =>
     character === '\n' ? character : `\\u${codeOf(character).toString(16).padStart(4, '0')}`,
   );
 
-/** Writes one line for people, which may contain untrusted text. A terminal gets it wrapped. */
+/** Writes one human-readable line, which may contain untrusted text. A terminal gets it wrapped. */
 export const writeLine = (output: Output, line: string): void => {
   output.write(joined(wrapLines([sanitize(line)], widthOf(output))));
 };

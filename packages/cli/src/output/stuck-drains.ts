@@ -18,7 +18,7 @@ export const isStuck = ({ waitsFor, blocker }: NodeReport): boolean =>
 
 const mostNodes = 5;
 
-/** @param asked the node that the person has asked about. Default: those whose drain is stuck. */
+/** @param asked the node that the user has asked about. Default: those whose drain is stuck. */
 export function cancelDrainBlocks(
   { report, advice }: ReportedPool,
   asked?: NodeReport,

@@ -8,7 +8,7 @@ export const textOf = (blocks: readonly Block[], width = Infinity): string =>
     .map((block) => (isTable(block) ? tableText(block, width) : shownLines(block, width)))
     .join('\n');
 
-/** Writes blocks for people. A terminal gets them wrapped. */
+/** Writes blocks as human-readable text. A terminal gets them wrapped. */
 export const writeBlocks = (output: Output, blocks: readonly Block[]): void => {
   output.write(textOf(blocks, widthOf(output)));
 };

@@ -1,5 +1,5 @@
-// How text for people fits a terminal. Everything that the plugin says to a person is wrapped here,
-// and nothing that goes into a pipe.
+// Fits human-readable text to a terminal. Everything that the plugin shows to a user is wrapped
+// here. Output that goes into a pipe is never wrapped.
 import type { Output } from '../run-options.js';
 
 /** The columns that tables and help are laid out for. */

@@ -5,8 +5,8 @@ import type { Cluster } from '../cluster/cluster.js';
 import type { Pause } from '../pools/pool.js';
 
 /**
- * Makes sure that the person may write all nodes that a command is about to, before it asks or
- * begins.
+ * Checks that the user may make all of a command's writes to nodes, before the command asks for
+ * confirmation or begins.
  *
  * @throws MissingAccessError naming verb and resource; KubeError where the server does not answer.
  */

@@ -294,8 +294,8 @@ afterEach(async () => {
 });
 
 /**
- * A person at a terminal answers yes, and ends with Ctrl-C what would run on. Resolves to what went
- * wrong.
+ * Acts as a user at a terminal, who answers yes and presses Ctrl-C if the command would keep
+ * running. Resolves to what went wrong.
  */
 async function paste(words: readonly string[]): Promise<string> {
   const interrupt = new AbortController();

@@ -129,7 +129,7 @@ describe('select', () => {
     expect(isSelected('hand-1')).toBe(false);
   });
 
-  it('asks a person first, and needs --yes where there is none', async () => {
+  it('asks the user first, and needs --yes where there is none', async () => {
     expect(await landscape.inplace('select', 'hand-1')).toEqual({
       code: 1,
       stdout: '',

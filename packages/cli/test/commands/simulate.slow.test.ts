@@ -24,7 +24,7 @@ const withPolicy = (stdin: string, ...words: readonly string[]) =>
   landscape.inplaceWith({ stdin }, 'simulate', 'auto', '--policy', '-', ...words);
 
 describe('simulate', () => {
-  it('shows the waves, the end, and the nodes that wait for a person', async () => {
+  it('shows the waves, the end, and the nodes that wait for a user', async () => {
     const { stdout, stderr } = await landscape.inplace('simulate', '--minutes-per-node', '15');
     expect(stdout).toContain(
       lines(

@@ -74,7 +74,7 @@ describe('a folder', () => {
   });
 });
 
-describe('a file as people save or paste it', () => {
+describe('a file as users save or paste it', () => {
   const node = '# rack 7\nkind: Node\nmetadata:\n  name: a\n';
 
   it.each(['\r\n', '\r'])('may end its lines with %j', async (end) => {

@@ -25,7 +25,7 @@ type Case = readonly [typed: string, situation?: given.Situation];
 /**
  * Each says something that is too long for the narrowest terminal. Questions are answered with no.
  */
-const forPeople: readonly Case[] = [
+const forUsers: readonly Case[] = [
   [`validate -f shoot-skipping.yaml --old shoot.yaml ${profile}`],
   ['validate -f shoot.yaml'],
   ['drain-check', failed],
@@ -111,7 +111,7 @@ const isOneCommand = (line: string): boolean =>
   /^ *(\S+: )?[(`"]?(kubectl|journalctl) (?!.*[,;] )/.test(line);
 const mayBeLong = (line: string): boolean => isOneWord(line) || isRow(line) || isOneCommand(line);
 
-it.each(forPeople.map((each) => [each[0], each] as const))(
+it.each(forUsers.map((each) => [each[0], each] as const))(
   '%s fits a terminal, and keeps its commands whole',
   async (_, each) => {
     const piped = await printed(each);
@@ -154,7 +154,7 @@ describe.each(commands)('the help of $name', ({ name, example }) => {
 });
 
 it('has a case for every command', () => {
-  expect(new Set(forPeople.map(([typed]) => typed.split(' ')[0]))).toEqual(
+  expect(new Set(forUsers.map(([typed]) => typed.split(' ')[0]))).toEqual(
     new Set(commands.map(({ name }) => name)),
   );
 });

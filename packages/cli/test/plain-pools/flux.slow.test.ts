@@ -12,7 +12,7 @@ afterEach(() => landscape.stop());
 
 const run = (line: string) => landscape.inplace(...line.split(' '));
 
-/** What people can set in a pool, by the path of each field. */
+/** What users can set in a pool, by the path of each field. */
 const fieldsOf = ({ metadata, spec }: InPlacePool): ReadonlyMap<string, unknown> =>
   new Map([
     ...Object.entries(metadata?.annotations ?? {}).map(

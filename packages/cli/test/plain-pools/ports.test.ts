@@ -1,4 +1,4 @@
-// People write firewall rules from the manual, and the API server reports nothing if it cannot
+// Users write firewall rules from the manual, and the API server reports nothing if it cannot
 // reach a webhook that fails open.
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';

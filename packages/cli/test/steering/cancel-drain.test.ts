@@ -71,7 +71,7 @@ const embedded = () => startPlainCluster([draining({ kind: 'Node', metadata: { n
 it.each<[string, given.Situation, string, string]>([
   ['an InPlacePool drains', inDrain, 'os-1', 'once its controller has seen'],
   [
-    'a person has selected',
+    'a user has selected',
     after(inDrain, change('os-1', selected)),
     'os-1',
     'once its controller has seen',

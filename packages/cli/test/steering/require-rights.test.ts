@@ -10,7 +10,7 @@ interface Review {
   readonly spec: { readonly resourceAttributes: Readonly<Record<string, string | undefined>> };
 }
 
-/** A cluster whose person may write nodes, and nothing else. */
+/** A cluster in which the user may write nodes, and nothing else. */
 const clusterThatAllowsNodes = () => {
   const asked: string[] = [];
   const create = async (_: unknown, review: Review) => {
@@ -38,7 +38,7 @@ const told = (work: Promise<void>): Promise<string> =>
   );
 
 describe('before a command writes', () => {
-  it('it is asked once whether the person may write nodes, however many there are', async () => {
+  it('it is asked once whether the user may write nodes, however many there are', async () => {
     const { asked, cluster } = clusterThatAllowsNodes();
     const patch = { body: {}, subresource: undefined } as never;
     expect(await told(requireNodeRights(cluster, [patch, undefined, patch]))).toBe('nothing');

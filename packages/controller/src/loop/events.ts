@@ -79,7 +79,7 @@ const commandFor = (node: string | undefined): string =>
 const routine: ReadonlySet<DecisionKind> = new Set(['status', 'size', 'record']);
 
 /**
- * A rollout ends without its held nodes, but not with a pause or while a person selects the nodes.
+ * A rollout ends without its held nodes, but not with a pause or while a user selects the nodes.
  */
 export const isOver = ({ state, blocker }: PoolStatus): boolean =>
   state === 'done' ||
@@ -242,7 +242,7 @@ export function createPoolEvents(
         `hook ${name} of pool ${pool} failed ${when} the update, and is not tried again: ${detail}`,
       ),
 
-    /** The pool needs a person, and has no plan. */
+    /** The pool needs manual action, and has no plan. */
     interrupted(regarding: KubeObject, blocker: Blocker): void {
       if (!isInterrupted) stopped(regarding, blocker);
       isInterrupted = true;

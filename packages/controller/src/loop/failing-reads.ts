@@ -7,6 +7,7 @@ import { createOutage, outageMilliseconds } from './outage.js';
 /** Why a pool cannot be planned. */
 export interface Interruption {
   readonly blocker: Blocker;
+  /** Whether the reads have failed for so long that the pool needs manual action. */
   readonly needsPerson: boolean;
 }
 

@@ -10,8 +10,8 @@ export interface PoolMetrics {
   countCall(pool: string, call: Call, isOk: boolean): void;
   setStatus(pool: string, status: PoolStatus): void;
   /**
-   * For a pool that has no status. Once it needs a person, only the numbers of nodes by phase stay
-   * as they were last seen.
+   * For a pool that has no status. Once it needs manual action, only the numbers of nodes by phase
+   * stay as they were last seen.
    */
   setInterrupted(pool: string, why: Interruption): void;
   /**

@@ -57,7 +57,7 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
       ) => unknown)
     | undefined;
   /**
-   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with
+   * Who selects the next node. With `ManualInPlaceUpdate` a user does, with
    * `kubectl inplace select` or the label `node.machine.sapcloud.io/selected-for-update`. A
    * function is asked as often as `target`. Default: `AutoInPlaceUpdate`.
    */
@@ -94,8 +94,8 @@ export interface NodeRolloutOptions<N = unknown> extends Pick<
    */
   readonly onApplied?: ((plan: NodesPlan, snapshot: NodesSnapshot) => void) | undefined;
   /**
-   * Called when an update or a request fails, the pool is empty, or it needs a person. Default:
-   * they are written to standard error.
+   * Called when an update or a request fails, the pool is empty, or it needs manual action.
+   * Default: they are written to standard error.
    */
   readonly onWarning?: ((text: string) => void) | undefined;
 }

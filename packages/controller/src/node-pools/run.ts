@@ -193,7 +193,7 @@ export async function runNodePool<P extends NodePoolPlan, S>(
     isFinal: options.isFinal ?? (() => false),
     isDryRun: dryRun !== undefined,
     onStart(plan) {
-      // Before a person confirms the rollout.
+      // Before a user confirms the rollout.
       warnOfNamespaces();
       return options.onStart?.(plan, objectsOf);
     },

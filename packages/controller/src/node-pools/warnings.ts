@@ -1,4 +1,4 @@
-// What `runNodeRollout` tells the person who runs it.
+// The warnings that `runNodeRollout` shows to its user.
 import type { Clock } from '@gardener-inplace/kube-runtime';
 
 const repeatMilliseconds = 5 * 60_000;

@@ -13,7 +13,7 @@ import { rehearse, type Rehearsal } from '@gardener-inplace/rollout/machines';
 import { systemOf } from './fleet.js';
 import {
   helpFrom,
-  isWaitingForPerson,
+  isWaitingForUser,
   type Scenario,
   soakMinutes,
   wantedClasses,
@@ -43,7 +43,7 @@ const snapshotOf = ({ objects }: StoredState): PoolSnapshot => {
 
 /**
  * Goes on from a stored state with the decider alone: a rollout takes milliseconds. Machines,
- * agents and a person do their part.
+ * agents and a user do their part.
  */
 export function rehearseFrom(state: StoredState, scenario: Scenario): Ending {
   const world = rehearse(snapshotOf(state));
@@ -91,7 +91,7 @@ function live(world: Rehearsal, scenario: Scenario, now: string, updatedTwice: s
   runMachines(world.snapshot(), doing, scenario, now);
   for (const node of world.snapshot().nodes) {
     const name = node.metadata?.name ?? '';
-    if (isWaitingForPerson(node, scenario)) {
+    if (isWaitingForUser(node, scenario)) {
       doing.change('nodes', name, helpFrom(node));
     } else if (answerOrder(node, systemWantedOn(node, world.snapshot()), doing, now)) {
       updatedTwice.push(name);

@@ -192,10 +192,8 @@ const isRolledOut = (fleet: Fleet): boolean =>
 const isManual = ({ deployments }: Scenario): boolean =>
   deployments.some(({ spec }) => spec.strategy?.inPlaceUpdate?.orchestrationType === 'Manual');
 
-/**
- * Whether only a person can bring the node forward: by selecting it, or by taking its failure away.
- */
-export const isWaitingForPerson = (node: Node, scenario: Scenario): boolean =>
+/** Whether the node can proceed only if a user selects it or clears its failure. */
+export const isWaitingForUser = (node: Node, scenario: Scenario): boolean =>
   hasFailed(node) ||
   (isManual(scenario) && marks.candidate in labelsOf(node) && !(marks.selected in labelsOf(node)));
 
@@ -207,9 +205,9 @@ export const helpFrom = (node: Node): object => ({
   },
 });
 
-/** Lets the rollout go on to its end, with the help of a person. */
+/** Lets the rollout go on to its end, with the help of a user. */
 export async function rollOut(fleet: Fleet, scenario: Scenario): Promise<void> {
-  const isWaiting = (node: Node): boolean => isWaitingForPerson(node, scenario);
+  const isWaiting = (node: Node): boolean => isWaitingForUser(node, scenario);
   for (;;) {
     await fleet.runUntil(() => fleet.nodes().some(isWaiting) || isRolledOut(fleet));
     const node = fleet.nodes().find(isWaiting);

@@ -14,7 +14,7 @@ export interface WireRequest {
   readonly headers: Readonly<Record<string, string>>;
   readonly body?: string | undefined;
   readonly signal: AbortSignal;
-  /** Stops the request's clock while a person logs in; see `TimeLimit`. */
+  /** Pauses the request's timeout while a user logs in; see `TimeLimit`. */
   readonly hold: () => () => void;
   /**
    * Watches live long and have a pool of their own, so they never take a place from other calls.

@@ -75,7 +75,7 @@ function locator(text: string): (firstEvent: number, start: number) => YamlDocum
   };
 }
 
-/** Where a person looks for a field: at its key, or at the item. */
+/** Where a user would look for a field: at its key, or at the list item. */
 interface Place {
   readonly offset: number;
   readonly members?: ReadonlyMap<string, Place>;

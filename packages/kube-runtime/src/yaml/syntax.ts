@@ -76,7 +76,7 @@ const lineFrom = (text: string, start: number): string =>
   /.*/.exec(text.slice(start, start + 1000))?.[0] ?? '';
 
 /**
- * kubectl ignores indentation between brackets or quotes, and people put a closing bracket below
+ * kubectl ignores indentation between brackets or quotes, and users put a closing bracket below
  * its key. The parser refuses that, so the line is moved to the right. A line such as `key: value`
  * is left alone: there it is more likely that a bracket was never closed.
  */

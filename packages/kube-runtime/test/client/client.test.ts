@@ -215,7 +215,7 @@ describe('requests', () => {
       { apiVersion: 'v1', kind: 'Node', metadata: { name: 'a' } },
     ],
     [
-      'create, of what a person wrote',
+      'create, of what a user wrote',
       (client) => client.create(nodes, { metadata: { name: 'a' } }, { fieldValidation: 'Strict' }),
       'POST /api/v1/nodes?fieldManager=spec&fieldValidation=Strict',
       'application/json',

@@ -105,7 +105,7 @@ describe('exec plugins', () => {
     });
   });
 
-  it('say on standard error what people must read', async () => {
+  it('say on standard error what users must read', async () => {
     const { tlsUrl } = await startServer();
     const answer = JSON.stringify({ status: { token: 't' } });
     const exec = {
@@ -123,7 +123,7 @@ describe('exec plugins', () => {
     );
   });
 
-  it('that must ask a person fail at once where nobody sits at a terminal', async () => {
+  it('that must ask a user fail at once without a terminal', async () => {
     const { tlsUrl } = await startServer();
     const { script, runs } = await plugin('asking', '{"token":"NUMBER"}');
     const client = await open({

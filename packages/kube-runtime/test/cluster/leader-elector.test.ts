@@ -98,7 +98,7 @@ describe('two replicas over the wire', () => {
 });
 
 describe('events over the wire', () => {
-  it('are stored where people look for them', async () => {
+  it('are stored where users look for them', async () => {
     const client = await createKubeClient({
       server: { url: cluster.url },
       userAgent: 'spec/1',

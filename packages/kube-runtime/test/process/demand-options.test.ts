@@ -102,7 +102,7 @@ describe('what a factory can not do without', () => {
     ).toBe('createInformer resource: is required');
   });
 
-  it('is told to people with what to give', async () => {
+  it('is reported to the user with the options to pass', async () => {
     expect(describeStartFailure(await failureOf(() => metrics({})))).toBe(
       'CONFIG_INVALID: createMetrics program: is required\n  help: pass program, version',
     );

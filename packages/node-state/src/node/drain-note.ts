@@ -88,5 +88,5 @@ export const isDenial = (message: string): boolean => /denied (the )?request/.te
 /** A conductor owns its cordon under the name of its Lease. */
 export const conductorPrefix = 'inplace-conductor-';
 
-/** The owner of the cordons with which a person keeps a failing application on old nodes. */
+/** The owner of the cordons with which a user keeps a failing application on old nodes. */
 export const wayBackOwner = 'way-back';

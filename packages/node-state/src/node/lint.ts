@@ -240,7 +240,7 @@ const checks: readonly Check[] = [
       help: cleanUp,
     },
     // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is
-    // a person's.
+    // a user's.
     found: (state) =>
       state.cordoned &&
       state.cordonOwner !== wayBackOwner &&

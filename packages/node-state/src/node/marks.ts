@@ -82,8 +82,8 @@ export function inPlaceCondition(node: Node): Condition | undefined {
 }
 
 /**
- * How many conditions a person has appended to retry the update. If the node had none before, only
- * the manual's message tells.
+ * How many conditions a user has appended to retry the update. If the node had none before, the
+ * request can be recognized only by the message that Gardener's manual uses.
  */
 export function countRetryRequests(node: Node): number {
   const conditions = inPlaceConditions(node);
@@ -93,7 +93,7 @@ export function countRetryRequests(node: Node): number {
   return Math.min(conditions.filter(isReadyCondition).length, Math.max(0, conditions.length - 1));
 }
 
-/** Whether a person has retried the update as Gardener's manual says. */
+/** Whether a user has retried the update as Gardener's manual says. */
 export const hasRetryRequest = (node: Node): boolean => countRetryRequests(node) > 0;
 
 /** Reads every mark in either vocabulary. */

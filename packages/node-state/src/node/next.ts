@@ -154,7 +154,7 @@ const userEffects: Readonly<Partial<Record<NodeEvent, readonly Effect[]>>> = {
 };
 
 /**
- * A claim orders one attempt. After a person has removed its result, the next ready mark needs a
+ * A claim orders one attempt. After a user has removed its result, the next ready mark needs a
  * claim that is no older than its end.
  */
 function renewedClaim(found: NodeMarks, now: string): Claim | undefined {

@@ -206,20 +206,20 @@ export function transitionNode(
   event: 'taken-over',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** A person's tool sends this to choose a Candidate of a manual pool for the next update. */
+/** A user's tool sends this to choose a Candidate of a manual pool for the next update. */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'user-selected',
   options: TransitionNodeOptions,
 ): NodeTransition;
-/** A person's tool sends this to take that choice back. It does not stop a drain that has begun. */
+/** A user's tool sends this to take that choice back. It does not stop a drain that has begun. */
 export function transitionNode(
   node: ObjectInput<Node>,
   event: 'user-unselected',
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * A person's tool sends this when the cause of a failure is fixed. The node is drained and updated
+ * A user's tool sends this when the cause of a failure is fixed. The node is drained and updated
  * again.
  */
 export function transitionNode(
@@ -228,7 +228,7 @@ export function transitionNode(
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * A person's tool sends this in place of `retry-requested` when machine-controller-manager is in
+ * A user's tool sends this in place of `retry-requested` when machine-controller-manager is in
  * charge of the node.
  */
 export function transitionNode(
@@ -237,7 +237,7 @@ export function transitionNode(
   options: TransitionNodeOptions,
 ): NodeTransition;
 /**
- * A person's tool sends this when it only removes the result of a Failed node. Prefer
+ * A user's tool sends this when it only removes the result of a Failed node. Prefer
  * `retry-requested`.
  */
 export function transitionNode(

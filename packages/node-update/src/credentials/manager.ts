@@ -70,8 +70,8 @@ export function createCredentialManager(
     `or a new kubeconfig at ${settings.agentKubeconfig}: the agent detects both automatically`;
 
   /**
-   * Whether there is another kubeconfig to begin with: one that was asked for, or that a person or
-   * a rotation put there.
+   * Whether there is a new kubeconfig to restart with: one that the agent requested, or one that a
+   * user or a rotation put there.
    */
   const isReplaced = async (kubeconfig: Uint8Array): Promise<boolean> => {
     loaded ??= kubeconfig;

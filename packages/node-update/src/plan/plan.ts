@@ -45,7 +45,7 @@ export const emptyPlan: Plan = {
   restartsAgent: false,
 };
 
-/** What asks for an empty node, in words for logs and people. */
+/** The changes that need a drained node, in words for logs and users. */
 export const disruptionsOf = ({
   operatingSystem,
   kubelet,

@@ -138,7 +138,7 @@ function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
 }
 
 /**
- * Waits without a deadline, but reads the Node often enough for an agreement to be fresh. A person
+ * Waits without a deadline, but reads the Node often enough for an agreement to be fresh. A user
  * may remove the annotation instead.
  */
 function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {

@@ -137,7 +137,7 @@ describe("the agent's certificate", () => {
       expect(readKubeconfig(memory, agentKubeconfig)['client-certificate-data']).toBe(certificate);
     });
 
-    it('is replaced as soon as a person brings a bootstrap token', async () => {
+    it('is replaced as soon as a user provides a bootstrap token', async () => {
       const memory = createMemoryNode({ files: { [agentKubeconfig]: kubeconfigWith(expired) } });
       const bringToken = () => {
         void memory.ports.files.write(paths.bootstrapToken, 'token', 0o600);
@@ -157,7 +157,7 @@ describe("the agent's certificate", () => {
       expect(memory.now() - begin).toBeLessThan(60_000);
     });
 
-    it('is said to need a person, whose new kubeconfig is used at once', async () => {
+    it('is reported as needing manual action, and a new kubeconfig is used at once', async () => {
       const memory = createMemoryNode({ files: { [agentKubeconfig]: kubeconfigWith(expired) } });
       const info = memory.ports.logger;
       let said = '';

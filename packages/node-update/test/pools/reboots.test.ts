@@ -62,7 +62,7 @@ describe('an order that says to ask before the reboot', () => {
       'agreed',
     ],
     [
-      'reboots if a person removes the annotation',
+      'reboots if a user removes the annotation',
       { 5: write(null) },
       'apply reboot',
       'successful',

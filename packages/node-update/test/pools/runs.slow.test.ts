@@ -318,7 +318,7 @@ describe('a run', () => {
       'apply reboot apply reboot',
     ],
     [
-      'the reboot, unless a person has made up for it',
+      'the reboot, unless a user has rebooted the host since',
       { reboot: nothing },
       ({ memory }) => memory.reboot('by-hand'),
       'apply reboot',

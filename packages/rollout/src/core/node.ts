@@ -12,7 +12,7 @@ import { nameOf } from '../objects/helpers.js';
 import { type PastFault, isAboutAll } from './record/past-fault.js';
 
 /**
- * Who starts a node's update. `ours`: we select and drain it. `by-person`: a person selects it, and
+ * Who starts a node's update. `ours`: we select and drain it. `by-person`: a user selects it, and
  * we drain it. `handed-over`: we drain it if we may, and then select it. machine-controller-manager
  * does the rest, which cannot be taken back.
  */
@@ -96,7 +96,7 @@ interface NodeSettings {
   readonly updateTimeout?: string | undefined;
   readonly maxEvictRetries?: number | undefined;
   readonly minReadySeconds?: number | undefined;
-  /** A person asked to delete its pods instead of evicting them. */
+  /** A user asked to delete its pods instead of evicting them. */
   readonly isDrainForced?: boolean | undefined;
   /** The conditions that make it unhealthy when they are true, separated by commas. */
   readonly problemConditions?: string | undefined;
@@ -140,24 +140,24 @@ export const nodeInState = (
 export const kernelOf = ({ node }: RolloutNode): string | undefined =>
   node.status?.nodeInfo?.kernelVersion;
 
-export const isByPerson = ({ selection }: Pick<NodeFacts, 'selection'>): boolean =>
+export const isSelectedByUser = ({ selection }: Pick<NodeFacts, 'selection'>): boolean =>
   selection === 'by-person';
 
 /** Whether the node waits for the rollout's version, and not only for a requested update. */
 export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
   state === 'waiting' && isOnRequest !== true;
 
-/** A node that may be half updated has to go on, and so has one whose time a person has chosen. */
+/** A node that may be half updated has to go on, and so has one whose time a user has chosen. */
 export const mayBeCanceled = (each: RolloutNode): boolean =>
-  !isByPerson(each) && !hasOpenAttempt(each.marks);
+  !isSelectedByUser(each) && !hasOpenAttempt(each.marks);
 
 export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
   marks.cordoned && marks.cordonOwner === wayBackOwner;
 
-/** The nodes that no person has to select. */
+/** The nodes that no user has to select. */
 export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
   nodes: readonly N[],
-): readonly N[] => nodes.filter((each) => !isByPerson(each));
+): readonly N[] => nodes.filter((each) => !isSelectedByUser(each));
 
 /** A canceled drain whose node was given back. */
 export interface CanceledDrain extends Refusal {

@@ -92,7 +92,7 @@ export interface DrainOrders {
 }
 
 /**
- * What a person does to get failing applications back onto old nodes, and to undo that. Every list
+ * What a user does to get failing applications back onto old nodes, and to undo that. Every list
  * is complete, and none is stored.
  */
 export interface WayBack {

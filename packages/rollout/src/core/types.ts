@@ -41,7 +41,7 @@ export interface Pool<N extends RolloutNode = RolloutNode> {
   readonly id?: string | undefined;
   /** How many nodes the pool should have. */
   readonly size: number;
-  /** False if people select all its nodes. */
+  /** False if users select all its nodes. */
   readonly isAuto: boolean;
   readonly isPaused: boolean;
   readonly record: PoolRecord | undefined;
@@ -212,7 +212,7 @@ export interface ControlPlaneNode {
   /** It is Ready, and its update has not got beyond the drain. */
   readonly isDraining?: boolean;
   /**
-   * The other etcd member, if there are only two and no person has agreed that this one goes down.
+   * The other etcd member, if there are only two and no user has agreed that this one goes down.
    */
   readonly onlyEtcdPeer?: string | undefined;
   /** It is the only control plane node, and the workers of its pool go first. */
@@ -243,7 +243,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly isRecurring?: boolean | undefined;
   /** The version that such a pool names, if any. A host that is up to date then has it. */
   readonly configuredVersion?: string | undefined;
-  /** It has a `target`, which a person can set back. */
+  /** The pool has a `target`, which a user can set back. */
   readonly statesTarget?: boolean | undefined;
   /** The pods that drains evict. Default: all. */
   readonly podSelector?: string | undefined;
@@ -255,8 +255,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
    * away already may start.
    */
   readonly freeSlots: number;
-  /** The same for the nodes that people select. Default: none starts. */
-  readonly freeForPeople?: number | undefined;
+  /** The same for the nodes that users select. Default: none starts. */
+  readonly freeForUsers?: number | undefined;
   /**
    * Whether a waiting node needs no free slot, because it is counted as unavailable already.
    * Default: none is.
@@ -286,7 +286,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
    * that it needs. Default: none is.
    */
   readonly isSurplus?: ((node: Node) => boolean) | undefined;
-  /** The caller starts no node until a person acts, so none stays closed. */
+  /** The caller starts no node until a user acts, so no node stays closed to new pods. */
   readonly isStopped?: boolean | undefined;
   /**
    * The timeout of a node that has its turn but is not closed starts again. Default: it runs,

@@ -1,4 +1,4 @@
-// What a person can do about a disruption budget that refuses a pod.
+// What a user can do about a disruption budget that refuses a pod.
 // packages/cli/test/advice/drains follows each sentence.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { controllerOf } from '../objects/helpers.js';

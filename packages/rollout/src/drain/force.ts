@@ -7,7 +7,7 @@ export type ForceReason = 'asked' | 'deadline' | 'not-ready' | 'read-only';
 
 /** What `forceReason` needs to know about a node and its drain. */
 export interface ForceFacts {
-  /** A person asked for a forced drain. */
+  /** A user asked for a forced drain. */
   readonly isRequested: boolean;
   readonly node: Node;
   /** Start of the current drain, RFC 3339. */

@@ -1,6 +1,6 @@
 // The taint that keeps new pods off a node while its jobs finish. A cordon would have no owner that
-// others can see, could not be told from one that a person adds later, and makes operators move
-// their pods hours before the drain.
+// others can see, could not be distinguished from one that a user adds later, and would make
+// operators move their pods hours before the drain.
 import { marks, type Node, type Taint } from '@gardener-inplace/api';
 
 const isClosing = ({ key, effect }: Taint): boolean =>

@@ -28,8 +28,7 @@ export const skippedDelay = (node: Node, delay: number): number =>
   exclusionOf(node) === undefined ? 0 : delay;
 
 /**
- * Whether another program or a person has returned the node to service, and left our exclusion on
- * it.
+ * Whether another program or a user has returned the node to service, and left our exclusion on it.
  */
 export const isExclusionLeftOver = (node: Node): boolean =>
   node.spec?.unschedulable !== true && hasExclusionMarks(node);

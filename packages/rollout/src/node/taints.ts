@@ -27,7 +27,7 @@ export const startingTaint = (node: Node): string | undefined =>
   node.spec?.taints?.find((taint) => isHard(taint) && isStartupTaint(taint))?.key;
 
 /**
- * How long a new taint holds up a release. It is limited because a person may have set the taint
+ * How long a new taint holds up a release. It is limited because a user may have set the taint
  * during the update.
  */
 const timeoutMilliseconds = 60 * 60_000;

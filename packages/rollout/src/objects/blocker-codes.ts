@@ -1,7 +1,7 @@
 /**
  * How rollouts treat a code.
  *
- * - `urgent`: a failure or an invalid pool, which needs a person at once.
+ * - `urgent`: a failure or an invalid pool, which needs manual action at once.
  * - `planned`: the wait does not count towards the hour after which a pool is stuck.
  * - `proof`: updated nodes still have to prove something, so the rollout is not over.
  * - `call`: a check or hook has yet to be called.
@@ -13,7 +13,7 @@ export type Trait = 'urgent' | 'planned' | 'proof' | 'call' | 'scheduled' | 'har
 /** What a blocker's code means. */
 export interface BlockerCodeEntry {
   /**
-   * `wait`: it can end by itself. `person`: it lasts until a person acts. `none`: nothing is
+   * `wait`: it can end by itself. `person`: it lasts until a user acts. `none`: nothing is
    * pending.
    */
   readonly needs: 'wait' | 'person' | 'none';
@@ -30,7 +30,7 @@ const wait = (meaning: string, help = 'no action needed'): BlockerCodeEntry => (
   meaning,
   help,
 });
-const person = (meaning: string, help: string): BlockerCodeEntry => ({
+const needsUser = (meaning: string, help: string): BlockerCodeEntry => ({
   needs: 'person',
   meaning,
   help,
@@ -59,19 +59,19 @@ export const blockerCodes = {
   // No node of the pool starts.
   UNREADABLE: is(
     ['urgent'],
-    person(
+    needsUser(
       'a MachineDeployment of the pool is malformed',
       'fix the field listed under "unreadable"',
     ),
   ),
   RECORD_UNREADABLE: is(
     ['urgent'],
-    person(
+    needsUser(
       'the stored state of the rollout is damaged or has a newer format',
       'upgrade, or remove the stored state',
     ),
   ),
-  POOL_INVALID: is(['urgent'], person('the InPlacePool fails validation', 'correct the pool')),
+  POOL_INVALID: is(['urgent'], needsUser('the InPlacePool fails validation', 'correct the pool')),
   READ_FAILED: wait(
     'a read that the rollout needs keeps failing, such as the list of the Leases',
     'check the API server; the rollout goes on once the read succeeds',
@@ -81,8 +81,11 @@ export const blockerCodes = {
     'see what that pool waits for',
   ),
   OTHER_POOL_BUSY: is(['planned'], wait('another InPlacePool is updating the same nodes')),
-  PAUSED: is(['planned'], person('the pool is paused', 'resume it')),
-  MANUAL: is(['planned'], person('the pool is manual, and the node has not been selected', select)),
+  PAUSED: is(['planned'], needsUser('the pool is paused', 'resume it')),
+  MANUAL: is(
+    ['planned'],
+    needsUser('the pool is manual, and the node has not been selected', select),
+  ),
   SELECTION: is(
     ['planned'],
     wait(
@@ -92,22 +95,22 @@ export const blockerCodes = {
   ),
   POOL_SEEMS_AUTOMATIC: is(
     ['urgent'],
-    person(
+    needsUser(
       '`roll` found that something else selects nodes',
       "check the pool's updateStrategy in the Shoot",
     ),
   ),
   FAILURE_BUDGET_SPENT: is(
     ['urgent'],
-    person('more nodes failed than `failureBudget` allows', retry),
+    needsUser('more nodes failed than `failureBudget` allows', retry),
   ),
   TOO_MANY_FAILURES: is(
     ['urgent'],
-    person('the number of failed nodes has reached `stopAfterFailures`', retry),
+    needsUser('the number of failed nodes has reached `stopAfterFailures`', retry),
   ),
   NODES_FAILED: is(
     ['urgent'],
-    person('failed nodes use up `maxUnavailable`, or only failed nodes are left', retry),
+    needsUser('failed nodes use up `maxUnavailable`, or only failed nodes are left', retry),
   ),
   NODES_SKIPPED: wait(
     'every waiting node is blocked for a reason of its own',
@@ -138,7 +141,7 @@ export const blockerCodes = {
     wait('an updated canary is not healthy', 'check the node and its pods'),
   ),
   CANARY_TRIAL: wait('one node is drained alone, to check that its pods run on the updated nodes'),
-  CANARY_FAILED: is(['urgent', 'proof'], person('the update of a canary failed', retry)),
+  CANARY_FAILED: is(['urgent', 'proof'], needsUser('the update of a canary failed', retry)),
   SOAKING: is(
     ['planned', 'proof', 'scheduled'],
     wait('the canaries have to stay healthy for the soak'),
@@ -183,11 +186,11 @@ export const blockerCodes = {
   ),
   WINDOW_TOO_SHORT: is(
     ['urgent'],
-    person('no maintenance window is long enough to update a node', 'widen the window'),
+    needsUser('no maintenance window is long enough to update a node', 'widen the window'),
   ),
   WINDOW_UNKNOWN: is(
     ['urgent'],
-    person(
+    needsUser(
       "the Shoot's maintenance window cannot be read, or the time zone is ambiguous",
       'write the window or the zone into the policy',
     ),
@@ -196,16 +199,16 @@ export const blockerCodes = {
   // One node does not start.
   SET_ASIDE: is(
     ['planned'],
-    person(
+    needsUser(
       'the node is skipped because of `kubectl inplace set-aside`',
       'to end that, undo the decision',
     ),
   ),
   HELD: is(
     ['planned'],
-    person('the node is skipped because of `kubectl inplace hold`', 'release it'),
+    needsUser('the node is skipped because of `kubectl inplace hold`', 'release it'),
   ),
-  HOLD_IGNORED: person(
+  HOLD_IGNORED: needsUser(
     'the node is held, but machine-controller-manager ignores that',
     'pause the pool instead',
   ),
@@ -218,8 +221,8 @@ export const blockerCodes = {
   MANAGED_ELSEWHERE: wait(
     'Gardener or a replica with another target updates the node, or the node is being removed',
   ),
-  PRESERVED: person("the node's machine failed and is kept for inspection", 'repair it'),
-  FOREIGN_CORDON: person('someone else cordoned the node', 'uncordon it to let it be updated'),
+  PRESERVED: needsUser("the node's machine failed and is kept for inspection", 'repair it'),
+  FOREIGN_CORDON: needsUser('someone else cordoned the node', 'uncordon it to let it be updated'),
   NOT_READY: wait('the node is not ready', 'check its kubelet'),
   KUBELET_SILENT: wait(
     "the node's kubelet, or most kubelets, stopped renewing their Lease",
@@ -229,7 +232,7 @@ export const blockerCodes = {
     'the node is cordoned, starting, being deleted or not ready',
     'bring it back into service',
   ),
-  DRAIN_IMPOSSIBLE: person(
+  DRAIN_IMPOSSIBLE: needsUser(
     'a pod cannot leave the node, or the same obstacle has already canceled a drain',
     'check the workload of the pod that is named',
   ),
@@ -243,7 +246,7 @@ export const blockerCodes = {
   ),
   TWO_ETCD_MEMBERS: is(
     ['urgent'],
-    person(
+    needsUser(
       'the node is one of only two etcd members, so its update would stop etcd',
       'add a third member, or accept the outage',
     ),
@@ -274,21 +277,21 @@ export const blockerCodes = {
   ),
   HOST_ERROR: is(
     ['urgent'],
-    person(
+    needsUser(
       "the pool's `upToDate` command fails on the node, or gives a wrong answer",
       'fix the command or the host',
     ),
   ),
   POOL_OVERLAP: is(
     ['urgent'],
-    person(
+    needsUser(
       "the node's pools name different Kubernetes versions, or its agent supports only one pool",
       'change the pools, or upgrade the agent',
     ),
   ),
   VERSION_REFUSED: is(
     ['urgent'],
-    person(
+    needsUser(
       "the node cannot be updated to the pool's Kubernetes version",
       'choose a version that it can reach',
     ),
@@ -301,7 +304,7 @@ export const blockerCodes = {
     "the pool's Kubernetes version is too far ahead of the oldest API server",
     'update the control plane first',
   ),
-  SELECTED_WITHOUT_CANDIDATE: person(
+  SELECTED_WITHOUT_CANDIDATE: needsUser(
     'the node is labeled as selected, but needs no update',
     'remove the label',
   ),
@@ -322,11 +325,11 @@ export const blockerCodes = {
     'a PodDisruptionBudget allows no further eviction at the moment',
     'get the other pods of the PodDisruptionBudget ready again',
   ),
-  IMPOSSIBLE_BUDGET: person(
+  IMPOSSIBLE_BUDGET: needsUser(
     'a PodDisruptionBudget allows no eviction although its pods are healthy',
     'unless its operator opens it during the drain, relax the PodDisruptionBudget',
   ),
-  SEVERAL_BUDGETS: person(
+  SEVERAL_BUDGETS: needsUser(
     'several PodDisruptionBudgets cover a pod',
     'change the selectors so that only one PodDisruptionBudget covers the pod',
   ),
@@ -338,7 +341,7 @@ export const blockerCodes = {
     'the API server asked to slow down',
     'the eviction is retried after the delay that the server requested',
   ),
-  EVICTION_FORBIDDEN: person(
+  EVICTION_FORBIDDEN: needsUser(
     'the controller may not evict pods',
     'allow the controller to create pods/eviction',
   ),
@@ -368,10 +371,10 @@ export const blockerCodes = {
     'the update has not reported a result',
     'if this takes too long, check the log of the program that updates the node',
   ),
-  FAILED: is(['urgent'], person('the update failed or timed out', retry)),
+  FAILED: is(['urgent'], needsUser('the update failed or timed out', retry)),
   OVERDUE: is(
     ['urgent'],
-    person(
+    needsUser(
       'the node is not back in service within `drainTimeout` plus `updateTimeout`, under `roll`',
       'check the node, then wait or retry the update',
     ),

@@ -11,7 +11,7 @@ export interface Blocker<Code extends string = BlockerCode | (string & {})> {
    */
   readonly code: Code;
   /**
-   * The code to show to people instead, while the wait is an ordinary part of a rollout. A node
+   * The code to show to users instead, while the wait is an ordinary part of a rollout. A node
    * that has just come back is `NODE_WORSE` until its own pods run, and is shown as `STARTING`.
    * Decide by `code`.
    */
@@ -22,13 +22,13 @@ export interface Blocker<Code extends string = BlockerCode | (string & {})> {
   readonly help: string;
   /** When the wait ends by itself, RFC 3339. Absent if that is not known. */
   readonly until?: string;
-  /** What `help` asks a person to do, for a tool that has a command or a button for it. */
+  /** What `help` asks a user to do, for a tool that has a command or a button for it. */
   readonly action?: BlockerAction;
   /** `cause`, followed by `help` if that says more than the code's default. */
   readonly detail: string;
 }
 
-/** Something that a person can do about a blocker. Later releases may add types. */
+/** Something that a user can do about a blocker. Later releases may add types. */
 export interface BlockerAction {
   /**
    * `give-up` sets a node aside as gone, and `accept` as it is. `inspect` is to look at the node,
@@ -115,7 +115,7 @@ export function withFacts<Code extends string>(
 /** Cause and help in one sentence. */
 export const sentenceOf = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
 
-export const needsPerson = ({ code }: Blocker): boolean =>
+export const needsManualAction = ({ code }: Blocker): boolean =>
   own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';
 
 export const hasTrait = (blocker: Blocker | undefined, trait: Trait): boolean =>

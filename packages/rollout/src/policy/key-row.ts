@@ -3,7 +3,7 @@ import type { Value } from './values.js';
 
 /**
  * What applies a policy: `planPool` (`machines`), `planConductor` (`manual`), or `planNodes`
- * (`nodes`). `by-hand` is a pool of the first or the last whose nodes people select.
+ * (`nodes`). `by-hand` is a pool of the first or the last whose nodes users select.
  */
 export type DriverName = 'machines' | 'manual' | 'nodes' | 'by-hand';
 

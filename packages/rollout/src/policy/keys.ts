@@ -23,7 +23,7 @@ export type { DriverName, Key } from './key-row.js';
 
 const managerReleases =
   'machine-controller-manager releases the nodes that kubectl inplace roll selects';
-const personChooses = { 'by-hand': 'you choose the nodes and when they are updated' };
+const userChooses = { 'by-hand': 'you choose the nodes and when they are updated' };
 const noMachines = {
   manual: 'kubectl inplace roll does not see machines',
   nodes: 'these nodes have no machines',
@@ -43,63 +43,63 @@ export const scheduleKeys = {
     value: windows,
     help: "When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update starts only if it is expected to finish before the window closes.",
     otherwise: 'always',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   timeZone: {
     value: matching('^[A-Za-z][\\w+/-]{0,63}$', 'a time zone such as Europe/Berlin'),
     help: 'IANA time zone of `window` and `excludedDays`, such as `Europe/London`. Abbreviations such as `BST` are refused.',
     default: 'UTC',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   excludedDays: {
     value: dayList,
     help: 'Days (`2026-12-24`) or inclusive ranges (`2026-12-24/2027-01-01`) on which no node is updated.',
     otherwise: 'none',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   expectedNodeDuration: {
     value: duration,
     help: 'Assumed time to update one node, until an update has been measured. It does not include `loadBalancerDelay`. Changing either field discards the measurements.',
     default: '10m',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   canary: {
     value: count(0, 100),
     help: 'Number of nodes that are updated before all others, to test the new version.',
     otherwise: 'with a `soak` above zero 1, otherwise 0',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   soak: {
     value: duration,
     help: 'How long the updated canaries must stay healthy before other nodes are updated.',
     default: '0s',
     otherwise: 'one minute if `canary` is above zero, otherwise no soak',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   pauseBetweenWaves: {
     value: duration,
     help: 'Pause after each wave, a group of nodes that are updated together. Without a pause, the next update starts as soon as another ends.',
     default: '0s',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   stopAfterFailures: {
     value: count(1),
     help: 'No update starts while this many nodes have failed.',
     otherwise: 'no limit',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   waitForPods: {
     value: flag,
     help: 'Whether the next nodes wait until the pods evicted from the previous nodes are ready again and none is crash-looping.',
     default: false,
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   podHoldTimeout: {
     value: duration,
     help: 'How long to wait for pods with a do-not-disturb annotation. For jobs, the time counts from when their node is tainted. For other pods, it counts from when no other node can be updated. `0s` ignores the annotations. The annotations of the cluster autoscaler and Karpenter count in an InPlacePool and under `roll`, and elsewhere only if this field is set.',
     default: '1h',
     otherwise: 'not set, and the wait is one hour',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   compareWithBaseline: {
     value: flag,
@@ -156,7 +156,7 @@ export const policyKeys = {
     help: 'Order in which nodes are updated. Names break ties.',
     default: 'zone-balanced',
     isResolved: true,
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   maxUnavailable: {
     value: share,
@@ -176,7 +176,7 @@ export const policyKeys = {
     otherwise: 'no limit',
     deprecated:
       'Use `stopAfterFailures`, with a number that is higher by one. Only `failureBudget` takes a percentage.',
-    ignoredBy: personChooses,
+    ignoredBy: userChooses,
   },
   manualMaximumParallel: {
     value: count(),
@@ -207,7 +207,7 @@ export const policyKeys = {
     default: true,
     isResolved: true,
     ignoredBy: {
-      ...personChooses,
+      ...userChooses,
       manual:
         'kubectl inplace roll always skips cordoned nodes, because machine-controller-manager uncordons every node that it updates',
     },

@@ -153,11 +153,11 @@ function namespaceWarnings(
 /**
  * One warning for each key of a valid policy that deletes protected pods without `onDrainTimeout`,
  * or has no effect under a driver: `machines` is `planPool`, `manual` is `planConductor`, and
- * `nodes` is `planNodes`. `by-hand` gives only the keys that a pool skips on top of that if people
+ * `nodes` is `planNodes`. `by-hand` gives only the keys that a pool skips on top of that if users
  * select its nodes. A key at its default gives none. `explain`, `explainNodePool` and `planNodes`
  * include these warnings.
  *
- * @param orchestrationType `Manual` if people select the nodes, which adds the warnings of
+ * @param orchestrationType `Manual` if users select the nodes, which adds the warnings of
  *   `by-hand`. Default: `Auto`.
  * @param podNamespaces every namespace that has a pod, in any pool. Adds a warning for each entry
  *   of `workloadNamespaces` that matches none of them. The planners leave that out, because they

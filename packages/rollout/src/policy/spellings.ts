@@ -1,4 +1,4 @@
-// People write a policy's values in many ways. Planners and the Lease get one form, which every
+// Users write a policy's values in many ways. Planners and the Lease get one form, which every
 // release can read.
 import { formatDuration, isRecord } from '@gardener-inplace/api';
 import { readDuration, sameContent } from '@gardener-inplace/api/helpers';

@@ -25,7 +25,7 @@ export function isKnownZone(name: string): boolean {
 export const isAmbiguousZone = (name: string): boolean =>
   /^(?!CAT|CET|EAT|EET|EST|GMT|HST|JST|MET|MST|PRC|ROC|ROK|UCT|UTC|WET)[a-z]{3}$/i.test(name);
 
-/** Common abbreviations, with the zones that people mean by them. */
+/** Common abbreviations, with the zones that users mean by them. */
 const meanings: Readonly<Record<string, string>> = Object.fromEntries(
   Object.entries({
     'ACT ACST ACDT': 'Australia/Adelaide or Australia/Darwin',
@@ -127,7 +127,7 @@ export const timestampAt = (time: number, offset: number): string =>
       );
 
 /**
- * A time for people to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is
+ * A time for users to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is
  * in UTC if there is no zone, or if `checkPolicy` would refuse the zone. Milliseconds are left out.
  *
  * @throws TypeError if `time` is not a time

@@ -1,4 +1,4 @@
-// What a person decides about one node: to select it, or to retry its update.
+// What a user decides about one node: to select it, or to retry its update.
 import {
   marks,
   nearMisses,

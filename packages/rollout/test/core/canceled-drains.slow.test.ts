@@ -137,7 +137,7 @@ it.each(['Machines', 'planNodes', 'InPlacePool'] as const)(
   },
 );
 
-it("takes back a person's selection, so that a release starts no drain", () => {
+it("takes back a user's selection, so that a release starts no drain", () => {
   const pool = stuckPool('manual InPlacePool');
   pool.isAttended = false;
   hold(pool, { cancelDrain: true }).after(0);

@@ -135,7 +135,7 @@ describe.each(drivers)('a node with marked jobs (%s)', (driver) => {
     ]).toEqual(['closed 1', 'closed 1', 'away 1']);
   });
 
-  it("is opened when a person cordons it, and keeps that person's cordon", () => {
+  it("is opened when a user cordons it, and keeps that user's cordon", () => {
     const pool = busy(1);
     expect([
       pool.stateAfter(0),

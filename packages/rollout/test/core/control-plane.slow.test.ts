@@ -132,7 +132,7 @@ function machines(labels: object, orchestrationType: 'Auto' | 'Manual' = 'Auto')
 }
 
 describe('control plane nodes with Machines', () => {
-  it('go one at a time even if a person selects them all', () => {
+  it('go one at a time even if a user selects them all', () => {
     const driver = drive(machines(selected, 'Manual'));
     driver.settle();
     expect([

@@ -1,5 +1,5 @@
-// What people are shown while nothing is wrong, and that the same wait is shown as a fault once it
-// lasts.
+// What users see while nothing is wrong, and that the same wait is shown as a fault once it lasts
+// too long.
 import { marks } from '@gardener-inplace/api';
 import { findCondition } from '@gardener-inplace/api/helpers';
 import { describe, expect, it } from '@jest/globals';

@@ -312,7 +312,7 @@ describe('other ways back into the load balancers', () => {
     expect(traces(pool)).toEqual([]);
   });
 
-  it('a person sets aside and uncordons a failed node that has left its pool', () => {
+  it('a user sets aside and uncordons a failed node that has left its pool', () => {
     const pool = new Plain({ loadBalancerDelay: '3m' }, 3);
     pool.after(0);
     pool.after(3);
@@ -327,7 +327,7 @@ describe('other ways back into the load balancers', () => {
     expect(excluded(pool)).not.toContain(first);
   });
 
-  it('a person holds the node that a conductor drains', () => {
+  it('a user holds the node that a conductor drains', () => {
     const pool = conducted(1);
     pool.change(first, holdPatch({ reason: 'later' })).after(0);
     expect(excluded(pool)).toEqual([second]);
@@ -343,7 +343,7 @@ describe('other ways back into the load balancers', () => {
   it.each([
     ['while it waits', () => undefined],
     [
-      'and a person uncordons the failed node',
+      'and a user uncordons the failed node',
       (pool: Rollout) => [
         pool.after(3),
         pool.fail(first).after(0),

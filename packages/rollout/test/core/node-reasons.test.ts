@@ -24,7 +24,7 @@ describe.each(Object.keys(kinds) as Kind[])('the status of %s', (kind) => {
     expect(reasonsOf(started(kind))).toEqual([`${first} updating UPDATING`]);
   });
 
-  it('names a failed node as what needs a person', () => {
+  it('names a failed node as what needs manual action', () => {
     const pool = started(kind);
     pool.fail(first);
     pool.after(0);

@@ -267,7 +267,7 @@ describe.each([
       expect(asked(world)).toEqual([b, c]);
     });
 
-    it('a canary whose staging fails keeps its place until a person holds it', () => {
+    it('a canary whose staging fails keeps its place until a user holds it', () => {
       const world = settled([wanted, wanted, {}], canary);
       then(world, a, reporting('failed', { os: 'begun' }));
       later(world, 600);
@@ -314,7 +314,7 @@ describe('staging', () => {
     ['waiting', []],
     ['failed', []],
     ['staged', [a]],
-  ] as const)('a node that a person has selected is %s', (state, drained) => {
+  ] as const)('a node that a user has selected is %s', (state, drained) => {
     const driver = drive(labelledPool({ nodes: 2 }));
     driver.patchDeployment({
       spec: { strategy: { inPlaceUpdate: { orchestrationType: 'Manual' } } },

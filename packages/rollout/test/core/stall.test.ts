@@ -87,7 +87,7 @@ describe('the clock of a wait', () => {
   });
 });
 
-it('needs a person after an hour although the status of the deployment cannot be written', () => {
+it('needs manual action after an hour although the status of the deployment cannot be written', () => {
   const world = rehearse({
     ...poolBeforeUpdate({ nodes: 1 }),
     blockers: { 'node-01': 'a backup runs' },

@@ -531,7 +531,7 @@ describe('a conductor in the middle of its drain', () => {
     ]).toEqual([[first], [first], 'rolling', []]);
   });
 
-  it('keeps a cordon that a person has set since the update', () => {
+  it('keeps a cordon that a user has set since the update', () => {
     const pool = leave(stuck(), 'vm');
     pool.after(1);
     pool.update(first, { spec: { unschedulable: true } });
@@ -556,7 +556,7 @@ describe('a conductor in the middle of its drain', () => {
     expect([pool.drained(), pool.pods.length]).toEqual([[first], 1]);
   });
 
-  it('keeps a cordon that a person has set since an update that they began themselves', () => {
+  it('keeps a cordon that a user has set since an update that they began themselves', () => {
     const pool = leave(stuck(), 'vm').change(first, {
       metadata: { labels: { [marks.selected]: 'true' } },
     });
@@ -598,12 +598,12 @@ describe('a conductor in the middle of its drain', () => {
 it.each([
   ['lifts the cordon that a conductor has handed over', 2, {}, ''],
   [
-    "keeps a person's cordon beside the stale name of a conductor",
+    "keeps a user's cordon beside the stale name of a conductor",
     2,
     { reasonSince: '2026-01-01T00:00:00Z' },
     'away 1',
   ],
-  ["keeps a person's cordon from before the rollout beside such a name", 0, {}, 'away 1'],
+  ["keeps a user's cordon from before the rollout beside such a name", 0, {}, 'away 1'],
 ])('the controller %s', (_, steps, handedOver, state) => {
   const annotations = {
     [marks.cordonOwner]: 'inplace-conductor-gpu',

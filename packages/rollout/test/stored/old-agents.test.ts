@@ -92,7 +92,7 @@ describe('a pool with a key that needs agents of level 3', () => {
     );
   });
 
-  it('does not start a node that a person selects', () => {
+  it('does not start a node that a user selects', () => {
     const cluster = new Cluster('a', { policy, orchestrationType: 'Manual' })
       .report('a', 'outdated')
       .settle();

@@ -56,7 +56,7 @@ export const controlPlanes: readonly Story[] = [
     ],
   })),
   {
-    title: 'a person agrees to the outage of two etcd members for each node, and for good',
+    title: 'a user agrees to the outage of two etcd members for each node, and for good',
     notFor: 'twoEtcdMembers',
     size: 2,
     steps: [

@@ -2,7 +2,7 @@
 // of pool.
 import { nameOf } from '@gardener-inplace/api/helpers';
 import type { RolloutForecast } from '../../src/index.js';
-import { needsPerson } from '../../src/objects/blocker.js';
+import { needsManualAction } from '../../src/objects/blocker.js';
 import type { Rollout } from './world.js';
 
 /**
@@ -100,8 +100,8 @@ function aboutEnd(
       ? undefined
       : `the forecast leaves ${leftOut.join(', ') || 'no node'}`;
   }
-  // A wait that only takes long also asks for a person, but still ends by itself.
-  const isStopped = stop !== undefined && needsPerson(stop);
+  // A wait that only takes long also raises an alert, but still ends by itself.
+  const isStopped = stop !== undefined && needsManualAction(stop);
   return isComplete && !mayBeBehind && (isDue || isStopped)
     ? `the forecast finishes at ${endsAt}`
     : undefined;

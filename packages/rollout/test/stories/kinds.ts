@@ -7,7 +7,7 @@ import { InPlace, Plain } from './plain-pools.js';
 import type { Rollout } from './world.js';
 
 /**
- * A person selects every candidate at once. Unless the story sets their limit, it is the one that
+ * A user selects every candidate at once. Unless the story sets their limit, it is the one that
  * an automatic pool would have.
  */
 function byHand(pool: Rollout): Rollout {

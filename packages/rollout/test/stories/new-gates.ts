@@ -28,7 +28,7 @@ const gate =
       : blockerOf({ code, cause: 'the pool must not change', until });
   };
 
-/** It spares the nodes that people select. */
+/** It spares the nodes that users select. */
 const audit = (rollout: RolloutContext, candidates: unknown) =>
   candidates === undefined ? undefined : gate('AUDIT')(rollout);
 
@@ -84,7 +84,7 @@ export const newGates: readonly Story[] = [
     ],
   },
   {
-    title: 'a gate may spare the nodes that people select',
+    title: 'a gate may spare the nodes that users select',
     steps: [
       [holds('AUDIT', { until: 30 }), '→ waiting: 1 AUDIT', { schedule: '1 2 3 → done' }],
       [minutesPass(30), '1 2 3 → done', { schedule: '→ done' }],

@@ -21,9 +21,9 @@ export const differences = JSON.parse(
  * An outcome lists the nodes that started in this step, with `+` between those that started
  * together, and then the pool's state:
  * - `1 2+3 → done`
- * - `1 → waiting: 2 SOAKING` names the first node that is not finished, and its code. No person is
- *   needed.
- * - `1 → stopped by FAILED` names what needs a person.
+ * - `1 → waiting: 2 SOAKING` names the first node that is not finished, and its code. No manual
+ *   action is needed.
+ * - `1 → stopped by FAILED` names what needs manual action.
  *
  * The forecast has to foresee the outcome too: see forecasts.ts.
  */

@@ -1,4 +1,4 @@
-// When a wait needs a person. The stories of windows, pauses, holds, soaks and marked pods in
+// When a wait needs manual action. The stories of windows, pauses, holds, soaks and marked pods in
 // starts.ts show that those never do.
 import { holdPatch } from '../../src/index.js';
 import { url } from '../core/calls/caller.js';
@@ -31,7 +31,7 @@ const podsOnFirst =
 export const stuck: readonly Story[] = [
   {
     title:
-      'a wait needs a person after an hour without progress, also across a restart, and that clears by itself',
+      'a wait needs manual action after an hour without progress, also across a restart, and that clears by itself',
     policy: { checks },
     steps: [
       [refusing(first), '→ waiting: 1 CHECK_FAILED'],
@@ -52,7 +52,7 @@ export const stuck: readonly Story[] = [
     ],
   },
   {
-    title: 'a hook that keeps failing needs a person',
+    title: 'a hook that keeps failing needs manual action',
     policy: { hooks: [{ name: 'noout', url }] },
     steps: [
       [inTurn(refusing(first), minutesPass(0), minutesPass(60)), '→ stopped by HOOK_DUE'],

@@ -87,7 +87,7 @@ export abstract class Rollout {
   refusal = (_pod: string): string | undefined =>
     this.budgets.some(({ status }) => status?.disruptionsAllowed === 0) ? 'no' : undefined;
   isAfterGap = false;
-  /** In a manual pool: whether a person selects the candidates. */
+  /** In a manual pool: whether a user selects the candidates. */
   isAttended = true;
   /** Why the caller's own gate refuses a node, by name. */
   blockers: Readonly<Record<string, string>> = {};

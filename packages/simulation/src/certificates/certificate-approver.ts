@@ -102,7 +102,7 @@ export function startCertificateApprover(
     const expirationSeconds = asked ?? longestSeconds;
     const usages = textsOf(request.spec?.usages);
     const pem = pemOf(request);
-    // What a person approved may be another signer's, or nothing that can be signed.
+    // A request that a user approved may be for another signer, or impossible to sign.
     if (
       !isOurs(signerName) ||
       usages.length === 0 ||

@@ -26,7 +26,7 @@ export function programsNamed({
   admission = 'gardener-inplace-admission',
 }: JudgedPrograms): Programs {
   for (const [program, name] of Object.entries({ controller, nodeAgent, admission })) {
-    if (typeof name === 'string' && name !== '' && programOf(name) === name && !isPerson(name)) {
+    if (typeof name === 'string' && name !== '' && programOf(name) === name && !isUser(name)) {
       continue;
     }
     throw new TypeError(
@@ -40,6 +40,6 @@ export function programsNamed({
   };
 }
 
-/** A person at a command line: kubectl, or ours beside it. */
-export const isPerson = (userAgent: string): boolean =>
+/** Whether the user agent is a user's command line: kubectl or kubectl-inplace. */
+export const isUser = (userAgent: string): boolean =>
   /^kubectl(-inplace)?$/.test(programOf(userAgent));

@@ -5,7 +5,9 @@ import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 
 /** Where an update stands. Only `done` means that the nodes match the spec. */
 export interface Progress {
-  /** `waiting` needs a person or another event. `unknown` means that the Shoot does not tell. */
+  /**
+   * `waiting` needs manual action or another event. `unknown` means that the Shoot does not tell.
+   */
   readonly state:
     | 'unknown'
     | 'waiting'

@@ -44,7 +44,7 @@ export type StructureKind = Exclude<keyof typeof schemas, 'InPlacePool'>;
 /** Whether a field that this package does not know is an error. */
 export interface StructureOptions {
   /**
-   * `error` (default) is for files that people write: it refuses unknown fields, as `kubectl apply`
+   * `error` (default) is for files that users write: it refuses unknown fields, as `kubectl apply`
    * does. `ignore` is for objects from a server that may be newer: it accepts unknown fields, and
    * in Shoots and profiles also new enum values and fields that became optional.
    */

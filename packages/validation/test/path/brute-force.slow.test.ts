@@ -4,7 +4,7 @@ import { planUpdatePath } from '../../src/index.js';
 
 /**
  * The same question asked the plain way: try every sequence of different stops, judge each step by
- * the rules as a person would read them. Small enough to try everything, and written apart from the
+ * the rules as a user would read them. Small enough to try everything, and written apart from the
  * planner.
  */
 interface Model {

@@ -52,7 +52,7 @@ const budgetOf = (value: IntOrString | null | undefined): Result<IntOrString> =>
 
 /**
  * The strategy of one zone's MachineDeployment, without `orchestrationType` (its spelling depends
- * on the vocabulary). A pool whose nodes a person selects has no budget: both limits are 0.
+ * on the vocabulary). For a pool whose nodes a user selects, both limits are 0.
  *
  * @internal
  */

@@ -159,7 +159,10 @@ const hasWantedSet = (
 ): boolean =>
   listOf(sets).some((set) => !isOld(set, deployment)) && (!isClassNew || listOf(sets).length > 1);
 
-/** Candidates wait for a person, and a machine without the condition wasn't even asked for yet. */
+/**
+ * A candidate still waits for a user to select it, and no update has been requested for a machine
+ * without the condition.
+ */
 const isMidUpdate = ({ status }: Machine): boolean => {
   const condition = listOf(status?.conditions).find(({ type }) => type === marks.inPlaceCondition);
   return condition !== undefined && condition.reason !== 'CandidateForUpdate';

@@ -168,7 +168,7 @@ function buildPool(
 }
 
 /**
- * Pools whose nodes a person selects have no budget; others get the defaults of
+ * Both limits are 0 for a pool whose nodes a user selects. Other pools get the defaults of
  * `SetDefaults_Worker` where nothing is set.
  */
 function budgetOf({

@@ -56,7 +56,7 @@ export interface PoolEffect {
    */
   readonly notes?: readonly ImpactNote[];
   /**
-   * Whether machines will be drained for the update; of an `inPlaceManual` pool, once a person
+   * Whether machines will be drained for the update; of an `inPlaceManual` pool, once a user
    * selects them.
    */
   readonly drains: boolean;

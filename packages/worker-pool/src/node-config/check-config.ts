@@ -224,7 +224,7 @@ export interface NodeConfigFindings {
 
 /**
  * The node agent's check of a config on arrival. It ignores the fields that the agent does not use;
- * for a config that a person wrote, call `reviewNodeConfig`.
+ * for a config that a user wrote, call `reviewNodeConfig`.
  *
  * ```ts
  * checkNodeConfig({ spec: { files: {} } }).errors;

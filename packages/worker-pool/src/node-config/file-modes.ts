@@ -6,8 +6,8 @@ export const modeHelp =
   'write the mode in octal, with a leading zero and without quotes, such as 0644';
 
 /**
- * As in the modes that people choose: who may write may also read, the group may do no more than
- * the owner, others no more than the group.
+ * Whether a user would normally choose this mode: write permission comes with read permission, the
+ * group may do no more than the owner, and others no more than the group.
  */
 function isOrdinary(mode: number): boolean {
   const owner = (mode >> 6) & 7;

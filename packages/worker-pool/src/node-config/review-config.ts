@@ -14,7 +14,7 @@ import { kubeletConfigPath } from './kubelet-files.js';
 import { invalid, type NodeConfigProblem } from './shape.js';
 
 /**
- * Checks a node config that a person wrote. Beyond {@link checkNodeConfig}, it refuses unknown
+ * Checks a node config that a user wrote. Beyond {@link checkNodeConfig}, it refuses unknown
  * fields, unsafe file modes that were probably meant as octal, and what an agent would apply once
  * but hold back at the next change, such as a missing kubelet config.
  *
@@ -56,7 +56,7 @@ function parseJson(text: string): unknown {
   }
 }
 
-/** gardenlet writes `purpose: ""` into its Secrets, from which people copy their first config. */
+/** gardenlet writes `purpose: ""` into its Secrets, from which users copy their first config. */
 const withoutEmptyPurpose = (config: unknown): unknown =>
   isRecord(config) && isRecord(config.spec) && config.spec.purpose === ''
     ? { ...config, spec: { ...config.spec, purpose: null } }

@@ -148,7 +148,7 @@ describe('after the Worker became ready', () => {
   it.each([
     ['goes once nothing is pending', { auto: ['a'] }, 'force-in-place-update', undefined],
     [
-      'stays while people have pools to update',
+      'stays while users have pools to update',
       { auto: ['a'], manual: ['m'] },
       'force-in-place-update',
       'force-in-place-update',

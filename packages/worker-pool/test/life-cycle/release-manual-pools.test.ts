@@ -33,7 +33,7 @@ const release = (shoot: Shoot, hashes?: Readonly<Record<string, string>>) => {
   ];
 };
 
-describe('a pool that people orchestrate', () => {
+describe('a pool that users orchestrate', () => {
   it('leaves once its recorded hash is the desired one', () => {
     expect(release(waiting(['n', 'm'], ['a']), { m: 'h1', n: 'old' })).toEqual([
       { autoInPlaceUpdate: ['a'], manualInPlaceUpdate: ['n'] },
@@ -52,7 +52,7 @@ describe('a pool that people orchestrate', () => {
     ]);
   });
 
-  it('leaves also if it is no pool of people any more', () => {
+  it('also leaves if it is no longer a manual pool', () => {
     expect(release(waiting(['a', 'gone', 'n']), { m: 'h1' })).toEqual([
       { manualInPlaceUpdate: ['n'] },
       'force-in-place-update',
@@ -106,7 +106,7 @@ describe('a pool that is updated automatically', () => {
   });
 });
 
-describe('a credential rotation that waits for people', () => {
+describe('a credential rotation that waits for users', () => {
   it.each<[string, CredentialRotation, string | undefined]>([
     ['is woken while preparing', { phase: 'Preparing' }, 'reconcile'],
     [

@@ -92,7 +92,7 @@ describe('waiting for machine deployments', () => {
     });
   });
 
-  it('does not wait for people', () => {
+  it('does not wait for users', () => {
     const machineDeployment = deploymentWith({ replicas: 3, updatedReplicas: 1 });
     const machineSets = [setOf('new', 1), setOf('old', 2)];
     expect(
@@ -104,7 +104,7 @@ describe('waiting for machine deployments', () => {
     ).toEqual([]);
   });
 
-  it('waits for a machine that people selected', () => {
+  it('waits for a machine that a user selected', () => {
     const machineDeployment = deploymentWith({ replicas: 3, updatedReplicas: 1 });
     const rollout = {
       machineDeployment,
@@ -194,7 +194,7 @@ describe('the hashes that a Worker records', () => {
     });
   });
 
-  it('stay as they are while people have machines to update', () => {
+  it('stay as they are while users have machines to update', () => {
     const pools = [pool('p', 'ManualInPlaceUpdate', '1.32.0')];
     expect(record(pools, { replicas: 2, updatedReplicas: 1 })).toEqual({ p: '04863233bf6b9bb0' });
     expect(record(pools, { replicas: 2, updatedReplicas: 2 })).toEqual({ p: '89e7871a154fd3d0' });

@@ -41,7 +41,7 @@ describe('a credential rotation after a successful operation', () => {
       { phase: 'Prepared', lastInitiationFinishedTime: now },
     ],
     [
-      'waits for people with no pool parked',
+      'waits for users with no pool parked',
       { phase: 'WaitingForWorkersRollout' },
       ['m'],
       { phase: 'WaitingForWorkersRollout' },
@@ -72,7 +72,7 @@ describe('a credential rotation after a successful operation', () => {
   });
 });
 
-describe('the constraint that asks people to select nodes', () => {
+describe('the constraint that asks users to select nodes', () => {
   const pools = [manualPool('m'), manualPool('n')];
   const waiting = (
     status: Partial<NonNullable<Shoot['status']>>,

@@ -19,7 +19,7 @@ const inPlace = (spec: object = {}) => ({
   spec: { files: [kubelet('{}')], inPlaceUpdates: versions, ...spec },
 });
 
-describe('a config that a person wrote', () => {
+describe('a config that a user wrote', () => {
   it.each([
     ['an in-place config', inPlace()],
     ['no kubelet config without in-place updates', withFiles(file())],

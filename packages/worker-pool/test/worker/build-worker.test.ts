@@ -46,7 +46,7 @@ describe('the Worker of a Shoot', () => {
     expect(nameOf('1.33.0')).not.toBe(nameOf('1.32.3'));
   });
 
-  it('gives a pool whose nodes people select no budget', () => {
+  it('gives a pool whose nodes users select no budget', () => {
     expect(
       valueOf(buildWorker({ shoot: shootWith({ pools: [manualPool()] }), namespace })).spec
         .pools[0],

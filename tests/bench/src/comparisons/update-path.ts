@@ -52,8 +52,8 @@ export const updatePath = (): Comparison => {
   return {
     name: 'way to a far version',
     input: `${kubernetes.length} minors × ${images.length} image versions, ${steps.length} steps`,
-    // Every pair of images is held against the rules. People wait for the answer, and it takes far
-    // less than 0.2 s.
+    // Every pair of images is checked against the rules. A user waits for the result, and it takes
+    // far less than 0.2 s.
     goal: 400,
     warmUpMs: 2_000,
     ours: () => planUpdatePath(request),

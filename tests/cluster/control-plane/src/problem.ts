@@ -1,4 +1,4 @@
-/** Why there is no control plane, for the person who asked for one: what, where, and what to do. */
+/** Why there is no control plane, for the user who asked for one: what, where, and what to do. */
 export class ControlPlaneProblem extends Error {
   override readonly name = 'ControlPlaneProblem';
 

@@ -19,7 +19,7 @@ async function onceAnswered<T>(write: () => Promise<T>): Promise<T> {
 
 /**
  * The API server gives a webhook five seconds, which a busy machine can exceed. It has stored
- * nothing then, so this client sends the write again, as a person would.
+ * nothing then, so this client sends the write again, as a user would.
  */
 export const repeatingUnansweredWrites = <Client extends KubeClient>(client: Client): Client => ({
   ...client,

@@ -41,8 +41,8 @@ const workload = (fields: string): Table => ({
 });
 
 /**
- * Where schemas are open, because an API has many more fields than matter to updates, a person's
- * slip must be told all the same.
+ * Some schemas are open, because an API has many more fields than matter to updates. A user's typo
+ * must be reported there too.
  */
 const tables: Readonly<Record<string, Table>> = {
   Deployment: workload('replicas strategy paused progressDeadlineSeconds'),

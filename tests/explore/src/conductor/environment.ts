@@ -147,7 +147,7 @@ export function* nodeSteps(
 const missedIn = ({ lease }: World) =>
   recordIn(lease).tracked?.filter(({ state }) => state === 'lost' || state === 'lost-later') ?? [];
 
-/** The world after a person's decision. Undefined if that is refused or changes nothing. */
+/** The world after a user's decision. Undefined if that is refused or changes nothing. */
 function setAside(
   world: World,
   name: string,
@@ -169,13 +169,13 @@ function setAside(
   return touch({ ...world, lease: annotated(world.lease, annotations) ?? {} }, 'lease');
 }
 
-export function* personSteps(world: World, subject: Subject): Iterable<Step> {
+export function* userSteps(world: World, subject: Subject): Iterable<Step> {
   yield* lossSteps(world, subject);
   yield* acceptanceSteps(world, subject);
 }
 
 /**
- * A person sets a node aside once the record misses it: as gone for good, or as it is if it has
+ * A user sets a node aside once the record misses it: as gone for good, or as it is if it has
  * registered again.
  */
 function* lossSteps(world: World, subject: Subject): Iterable<Step> {
@@ -196,7 +196,7 @@ function* lossSteps(world: World, subject: Subject): Iterable<Step> {
 }
 
 /**
- * A person accepts a workload only when no updated node is left on which it could run again. Its
+ * A user accepts a workload only when no updated node is left on which it could run again. Its
  * crashes then no longer count.
  */
 function* acceptanceSteps(world: World, subject: Subject): Iterable<Step> {

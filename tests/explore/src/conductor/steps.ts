@@ -1,6 +1,6 @@
 import type { Subject } from '../subject.js';
 import { createDecider, type Decide, leaseOf, type Memory } from './decide.js';
-import { periodSteps, nodeSteps, personSteps, windowSteps } from './environment.js';
+import { periodSteps, nodeSteps, userSteps, windowSteps } from './environment.js';
 import {
   healthOf,
   judgeDecision,
@@ -42,7 +42,7 @@ export function createSteps(
       ...conductorSteps(world, decide, may('gap'), configuration),
       ...nodeSteps(world, may, configuration),
       ...(hasPeriods(configuration)
-        ? [...personSteps(world, subject), ...periodSteps(world)]
+        ? [...userSteps(world, subject), ...periodSteps(world)]
         : windowSteps(world)),
     ].flatMap((step) => {
       if (step.disturbance === undefined) return [step];

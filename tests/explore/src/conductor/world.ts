@@ -113,7 +113,7 @@ export interface World {
    */
   readonly period: number;
   readonly faults: number;
-  /** A person has accepted the workload of the pods, so they crash no more. */
+  /** A user has accepted the workload of the pods, so they crash no more. */
   readonly isAccepted?: true;
 }
 

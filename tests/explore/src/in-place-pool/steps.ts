@@ -172,7 +172,7 @@ const disturbances: Readonly<Record<Disturbance, (model: Model, world: World) =>
   };
 
 /**
- * These alone must finish both rounds. A person is needed only where the kernel crashes the
+ * These alone must finish both rounds. Manual action is needed only where the kernel crashes the
  * application and the pool has stopped.
  */
 function usualMoves(model: Model, world: World): readonly Move[] {

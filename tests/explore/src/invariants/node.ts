@@ -58,9 +58,8 @@ const setsReadyMark = (write: Write): boolean =>
   write.verb === 'patch' && write.resource.kind === 'Node' && readyMark(write.body as Node);
 
 /**
- * 2. Of an automatic pool only ready nodes bear the label that a person sets in a manual one: a
- *    provider's machine controller drains every
- * other candidate that bears it.
+ * 2. In an automatic pool, only ready nodes have the label that a user sets in a manual one: a
+ *    provider's machine controller drains every other candidate that has it.
  */
 export const labels: Invariant = (before, { actor, next, seen }) => {
   if (actor !== 'orchestrator' || before.target === next.target) return [];

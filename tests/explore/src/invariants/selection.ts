@@ -27,7 +27,7 @@ export const budget: Invariant = (before, step) => {
   if (!isOurs(step) || step.write === undefined || step.kind === 'record') return [];
   const pool = poolFacts(next);
   const grants = granted(before, next);
-  // Where a person chooses the person is the budget.
+  // In a manual pool the user decides how many nodes are unavailable.
   if (!grants.some((name) => !isManual(deploymentOfNode(next, name)))) return [];
   const surge =
     step.actor === 'former orchestrator'
@@ -100,7 +100,7 @@ export const consent: Invariant = (before, step) => {
 };
 
 /**
- * 6. A failed node keeps its slot until a person or another template gives it another run; a spent
+ * 6. A failed node keeps its slot until a user or another template gives it another run; a spent
  *    failure budget stops selections.
  */
 export const halt: Invariant = (before, step, { configuration: { failureBudget } }) => {

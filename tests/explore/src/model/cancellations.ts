@@ -18,9 +18,9 @@ export const isCanceled = (stores: Stores, name: string): boolean =>
   annotationOf(stores, name, holdAnnotation) === cancellingHold;
 
 /**
- * Like the plugin, the person holds a node only on a version of it that shows no order and no
- * attempt. That is no fault, and happens at most once to each node. To release it is a fault, so
- * that the pool also has to come to rest with the hold.
+ * Like the plugin, the user holds a node only on a version of it that shows no order and no
+ * attempt. That does not count as a fault, and happens at most once to each node. Releasing it does
+ * count as a fault, so that the pool also has to come to rest with the hold.
  */
 export function cancellations(
   { configuration }: Model,

@@ -32,8 +32,8 @@ export interface Configuration {
   /** How the decisions of one plan are carried out; default `in order`, as the controller does. */
   readonly decisions?: 'in order' | 'in any order';
   /**
-   * Also what is rarer: people scale and switch between Auto and Manual, a scheduler binds a pod
-   * late.
+   * Includes rarer events: users scale and switch between Auto and Manual, and a scheduler binds a
+   * pod late.
    */
   readonly rarities?: boolean;
   /** A user may cancel the drain of each node once. */

@@ -5,7 +5,7 @@ import { type Version, withObject } from '../store/version.js';
 
 const editsOf = once((_: Content) => new Map<string, Content>());
 
-/** The version after a merge patch without any precondition, as people and kubelets write. */
+/** The version after a merge patch without any precondition, as users and kubelets write. */
 export function edited(version: Version, key: string, patch: object): Version {
   const found = version.contents.get(key);
   if (found === undefined) return version;

@@ -6,7 +6,7 @@ export interface Host {
   readonly system: string;
   /** The run that the agent's journal tells of. */
   readonly run?: Run;
-  /** A person cordoned the node, and nobody has undone it. */
+  /** A user cordoned the node, and that has not been undone. */
   readonly isForeignCordon?: boolean;
   /** An agent that records nothing acts once on each ready mark that it sees. */
   readonly hasSeenReady?: boolean;

@@ -20,7 +20,7 @@ export const foreign = {
   taint: 'example.com/dedicated',
   condition: 'DiskPressure',
 };
-/** The first node's person wants it kept by the autoscaler for a reason of their own. */
+/** A user has protected the first node from the autoscaler, for a reason of their own. */
 export const autoscalerAnnotation = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
 /** The second node has the taint of waiting nodes before any rollout, so it must keep it. */
 export const hasOwnSoftTaint = (uid: string | undefined): boolean => uid === 'uid-n2';

@@ -8,7 +8,7 @@ import { snapshotOf } from './plan.js';
 import type { State } from './state.js';
 import type { Deed } from './step.js';
 
-/** The lost nodes once a person has deleted this node, or its machine. */
+/** The lost nodes once a user has deleted this node, or its machine. */
 export const lostWith = (model: Model, state: State, name: string): readonly string[] =>
   nodeNamed(state, name)?.claim !== undefined && model.world.isLostIfDeleted(model, state, name)
     ? [...new Set([...state.lost, name])].sort()
@@ -74,7 +74,7 @@ export function isAccountedFor(_: Model, state: State, name: string): boolean {
 /** Not a tick: no decision compares it. */
 const decidedAt = '2026-06-01T00:00:00Z';
 
-/** What a person does about a pool that has come to rest and misses a node. */
+/** What a user does about a pool that has come to rest and misses a node. */
 export const setAsideDeeds = ({ subject }: Model, state: State): readonly Deed[] =>
   missedNodes(state).flatMap(({ name }): Deed | [] => {
     if (nodeNamed(state, name) !== undefined) return [];

@@ -31,7 +31,7 @@ export interface World {
   readonly start: (model: Model) => State;
   readonly decide: (model: Model, seen: Stores, refusals: Refusals, clock: number) => Decided;
   readonly deeds: (model: Model, state: State, faultsLeft: number) => readonly Deed[];
-  /** What a person does about a pool that has come to rest. */
+  /** What a user does about a pool that has come to rest. */
   readonly remedies: (model: Model, state: State) => readonly Deed[];
   /** Whether a claimed node must keep its slot if it is deleted now, and whether that has ended. */
   readonly isLostIfDeleted: (model: Model, state: State, node: string) => boolean;

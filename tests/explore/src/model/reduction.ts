@@ -3,8 +3,8 @@ import { nextOrder } from './orchestrator.js';
 import type { State } from './state.js';
 
 /**
- * The leader's next write, where it commutes with everything that others can do meanwhile, but for
- * people who edit the same object: on sets and deployments, or of a new object, while no former
+ * The leader's next write, where it commutes with everything that others can do meanwhile, except
+ * for users who edit the same object: on sets and deployments, or of a new object, while no former
  * orchestrator has anything in hand. As none of that makes room for what the write could break, one
  * order of the two is enough.
  */

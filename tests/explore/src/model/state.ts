@@ -25,7 +25,7 @@ export interface State extends Stores {
   readonly hosts: Hosts;
   readonly refusals: Refusals;
   /**
-   * Nodes that a person deleted during their update, and that must keep their slots; for the
+   * Nodes that a user deleted during their update, and that must keep their slots; for the
    * checker.
    */
   readonly lost: readonly string[];

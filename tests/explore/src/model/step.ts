@@ -19,7 +19,7 @@ export interface Deed {
   readonly change: Change;
   /** So much time passes that every deadline is over that ran. */
   readonly isOver?: boolean;
-  /** A person helps a pool that has come to rest. */
+  /** A user helps a pool that has come to rest. */
   readonly isRemedy?: boolean;
   /** How many faults it is; by default none. */
   readonly faults?: number;

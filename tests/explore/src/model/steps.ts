@@ -5,7 +5,7 @@ import { environmentDeeds } from './environment.js';
 import { withoutAccounted } from './losses.js';
 import type { Model } from './model.js';
 import { orchestratorDeeds } from './orchestrator.js';
-import { choices, deploymentEdits, nodeEdits } from './people.js';
+import { choices, deploymentEdits, nodeEdits } from './users.js';
 import { undisturbedWrite } from './reduction.js';
 import { after, type Change, type State } from './state.js';
 import type { Deed, Step } from './step.js';

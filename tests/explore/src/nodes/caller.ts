@@ -17,8 +17,8 @@ import { withoutStall } from '../store/stall.js';
 import { timeOf } from '../store/time.js';
 
 /**
- * What people tell the caller. The record is in another object, so a new target does not make a
- * write of the record fail.
+ * The settings that users give the caller. The record is in another object, so a new target does
+ * not make a write of the record fail.
  */
 export const settingsKey = 'Pool/pool';
 const recordKey = 'ConfigMap/record';

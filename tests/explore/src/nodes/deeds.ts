@@ -97,7 +97,7 @@ const setAside = (state: State, name: string, entry: SetAside | null): Change =>
   ...ignoreNode(state, name),
 });
 
-/** What a person does about a pool that has come to rest and misses a node. */
+/** What a user does about a pool that has come to rest and misses a node. */
 export const remedies = (_: Model, state: State): readonly Deed[] =>
   poolFacts(state)
     .tracked.filter(

@@ -29,7 +29,7 @@ const newlyClaimed = (before: Stores, after: Stores): readonly string[] =>
 /**
  * 1. Claimed nodes never outnumber the limit, and a new slot needs room in what the caller had
  *    seen. 10. A lost node counts as claimed.
- * A node that was ever set aside or outside the pool does not count: a person can bring it back at
+ * A node that was ever set aside or outside the pool does not count: a user can bring it back at
  * any moment.
  */
 export const limit: Invariant = (before, step, { configuration: { maxUnavailable } }) => {

@@ -16,11 +16,11 @@ export interface Setting {
   /** Whether the pool can tell one version from the next without updating a host. */
   readonly seesVersion: () => boolean;
   /**
-   * Whether the pool may update another host after seven days if it cannot. Under `roll`, a person
+   * Whether the pool may update another host after seven days if it cannot. Under `roll`, a user
    * has to act instead.
    */
   readonly triesOtherHost: boolean;
-  /** Nodes that a person has deleted or set aside. */
+  /** Nodes that a user has deleted or set aside. */
   readonly takenAway: ReadonlySet<string>;
   /** The nodes whose update can no longer be canceled. */
   readonly ordered: () => readonly string[];
@@ -47,7 +47,7 @@ export class Suspicion {
   /**
    * Returns the stop once it is due. If the pool raises its alert earlier, the stop begins then.
    */
-  follow(isPersonCalled: boolean): ExpectedStop | undefined {
+  follow(hasAlert: boolean): ExpectedStop | undefined {
     const { world, app } = this.setting;
     const [victim] = watchedVictims(this.setting);
     const others = app.pods.filter(({ node }) => !app.badVersions.has(world.versionOf(node!)));
@@ -59,7 +59,7 @@ export class Suspicion {
     const isDue =
       world.minute - (this.failingSince ?? Infinity) >=
       minutesUntilStop[app.problem] + spareMinutes;
-    if (victim === undefined || !(isDue || isPersonCalled)) return undefined;
+    if (victim === undefined || !(isDue || hasAlert)) return undefined;
     this.failingSince = undefined;
     return new ExpectedStop(this.setting, world.versionOf(victim.node!));
   }

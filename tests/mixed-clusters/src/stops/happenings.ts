@@ -1,4 +1,4 @@
-// Ordinary things that happen while a pool is stopped, and that no person decides.
+// Ordinary things that happen while a pool is stopped, and that no user decides.
 import { scaleDown } from '../world/autoscaler.js';
 import type { Calendar } from '../world/calendar.js';
 import type { World } from '../world/world.js';

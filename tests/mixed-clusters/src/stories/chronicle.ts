@@ -5,7 +5,7 @@ import type { World } from '../world/world.js';
 export interface Outcome {
   readonly breaches: readonly string[];
   readonly tested: readonly string[];
-  /** Updates, failing pods, what the pool said and what the person did. */
+  /** Updates, failing pods, what the pool said and what the user did. */
   readonly events: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-// What happens to hosts behind the pool's back: they join, and a person repairs or downgrades one.
+// What happens to hosts behind the pool's back: they join, and a user repairs or downgrades one.
 import { label } from '../world/actors.js';
 import type { World } from '../world/world.js';
 import type { Story } from './story.js';

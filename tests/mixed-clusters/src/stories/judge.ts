@@ -10,13 +10,13 @@ import {
   victims,
 } from './version-effects.js';
 import { firstTarget } from './hosts.js';
-import type { Deeds } from './people.js';
+import type { Deeds } from './on-call.js';
 import { applicationFaults, isOneOf, nodeFaults, soakMinutes, type Story } from './story.js';
 
 /** What the pool says in one minute. */
 export interface Told {
   readonly isComplete: boolean;
-  /** The message with which it calls a person. */
+  /** The message of its alert. */
   readonly call: string | undefined;
   /** The workload that it holds against the version. */
   readonly blamed: string | undefined;
@@ -63,7 +63,7 @@ export class Judge {
     this.hasCalled ||= told.call !== undefined;
     this.hold('no pod is deleted', this.world.killed.length === 0, this.world.killed.join(', '));
     this.hold(noCircle, this.world.circles.found === undefined, this.world.circles.found);
-    if (this.story.person === undefined) return this.watchGoodVersion(told);
+    if (this.story.user === undefined) return this.watchGoodVersion(told);
     for (const [name, version] of this.world.versions) {
       if (version === firstTarget) this.hadBadVersion.add(name);
     }
@@ -81,11 +81,11 @@ export class Judge {
   close({ isComplete, call }: Told, doesLoopFinish: () => boolean): void {
     const { world, story, deeds } = this;
     const isFinished = isComplete && world.names.every(world.isUpdated);
-    if (story.person !== undefined) {
+    if (story.user !== undefined) {
       if (this.isFaultHidden() && isFinished && deeds.endedAt === undefined) return;
       this.hold('a person hears of a bad version', deeds.reactedAt !== undefined);
       if (deeds.endedAt !== undefined) {
-        this.hold(`the rollout finishes once a person ${story.person.ending}`, isFinished, call);
+        this.hold(`the rollout finishes once a person ${story.user.ending}`, isFinished, call);
       }
       return;
     }
@@ -121,7 +121,7 @@ export class Judge {
     this.hold('no person is called without a reason', call === undefined, call);
   }
 
-  /** A person who takes the canary away, or mends it, gets one new canary. */
+  /** If a user removes or repairs the canary, the pool gets one new canary. */
   private watchCanary(): void {
     const { world, story, deeds } = this;
     if (!story.hasCanary || !isOneOf(nodeFaults, story.fault)) return;
@@ -137,7 +137,7 @@ export class Judge {
    */
   private watchAfterFault(): void {
     const { world, story, deeds } = this;
-    if (deeds.endedAt !== undefined && story.person?.ending !== 'repairs') return;
+    if (deeds.endedAt !== undefined && story.user?.ending !== 'repairs') return;
     if (hasUnhealthyNode(world, story)) this.lastFault = this.now();
     if (this.lastFault === undefined) return;
     const [next, second] = this.updatesAfter(this.lastFault);
@@ -217,7 +217,7 @@ export class Judge {
 
   private watchRescue(): void {
     const { world, story, deeds } = this;
-    if (story.person?.reaction !== 'follows the message' || deeds.reactedAt === undefined) return;
+    if (story.user?.reaction !== 'follows the message' || deeds.reactedAt === undefined) return;
     const hasOldNode = world.names.some(
       (name) => world.versionOf(name) < firstTarget && !this.expectedStop?.ordered.includes(name),
     );
@@ -238,7 +238,7 @@ export class Judge {
   private watchFix(): void {
     const { world, story } = this;
     if (
-      story.person?.ending !== 'fixes' ||
+      story.user?.ending !== 'fixes' ||
       !isOneOf(applicationFaults, story.fault) ||
       this.hasRunOnFix
     ) {

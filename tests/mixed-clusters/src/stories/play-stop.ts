@@ -10,7 +10,7 @@ import { Chronicle, type Outcome, outcomeOf } from './chronicle.js';
 import { orderedNodes } from './version-effects.js';
 import { firstTarget } from './hosts.js';
 import { runPods, usualProblem } from './kubelets.js';
-import { OnCall } from './people.js';
+import { OnCall } from './on-call.js';
 import { seesVersion, stopKinds, type StopPool } from './stop-pools.js';
 import { needsLapse, startOfHappening, type StopStory } from './stop-story.js';
 import { soakMinutes } from './story.js';
@@ -49,7 +49,7 @@ class Performance {
   private readonly stage: Stage;
   private readonly chronicle: Chronicle;
   private readonly pool: StopPool;
-  private readonly person: OnCall;
+  private readonly user: OnCall;
   private deadline = longestRollout;
   private promiseToFinish = 'the rollout finishes after a fix';
 
@@ -62,11 +62,11 @@ class Performance {
       story.limit,
       story.hasCanary ? { canary: 1, soak: `${soakMinutes}m` } : {},
     );
-    this.person = new OnCall(
+    this.user = new OnCall(
       { world, story, shop, pool: this.pool, log: this.chronicle.log },
-      story.person,
+      story.user,
     );
-    const { takenAway } = this.person.deeds;
+    const { takenAway } = this.user.deeds;
     const judge = new StopJudge({
       world,
       app,
@@ -79,7 +79,7 @@ class Performance {
   }
 
   play(): Outcome {
-    const { story, stage, person } = this;
+    const { story, stage, user } = this;
     const { world, calendar, judge } = stage;
     if (story.earlyOutageAt !== undefined) {
       calendar.add(story.earlyOutageAt, () => happenings['an outage'](stage, story.spell));
@@ -94,16 +94,16 @@ class Performance {
       judge.hold('no pod is deleted', world.killed.length === 0, world.killed.join(', '));
       if (world.circles.found !== undefined) return outcomeOf(judge, this.chronicle);
       const isOver =
-        status.state === 'done' && !person.hasNodesToReturn && judge.expectedStop === undefined;
+        status.state === 'done' && !user.hasNodesToReturn && judge.expectedStop === undefined;
       if (isOver || world.minute >= this.deadline) return this.close(status);
-      this.consultPerson(status);
+      this.consultUser(status);
     }
   }
 
   private advance(): void {
     const { world, calendar } = this.stage;
     const quietFor = world.minute - this.chronicle.lastChangeAt;
-    const stride = this.person.deeds.endedAt !== undefined && quietFor > 2 * hour ? 6 * hour : 20;
+    const stride = this.user.deeds.endedAt !== undefined && quietFor > 2 * hour ? 6 * hour : 20;
     // Its kubelet has not seen such a pod yet, so it would seem to hang.
     const hasNewPod = world.pods.some(({ createdAt }) => createdAt === world.minute);
     if (quietFor > longestDelay && !hasNewPod) {
@@ -113,10 +113,10 @@ class Performance {
     calendar.run(world.minute);
   }
 
-  private consultPerson(status: PoolStatus): void {
+  private consultUser(status: PoolStatus): void {
     const { world, judge } = this.stage;
-    const { deeds } = this.person;
-    this.person.look(status);
+    const { deeds } = this.user;
+    this.user.look(status);
     if (deeds.reactedAt === world.minute) this.afterCall();
     if (deeds.undoneAt === world.minute) judge.note('a rescue that is undone');
     if (deeds.endedAt === world.minute) this.afterFix();
@@ -126,7 +126,7 @@ class Performance {
     const { story, stage, pool } = this;
     const { world, judge } = stage;
     this.deadline = world.minute + longestRollout;
-    if (this.person.deeds.takenAway.size > 0) judge.note('the loss of the canary');
+    if (this.user.deeds.takenAway.size > 0) judge.note('the loss of the canary');
     if (pool.askSecondPool !== undefined) {
       this.schedule(20, 'hosts ask the second pool', () => {
         judge.note('the requests of a second pool');
@@ -173,7 +173,7 @@ class Performance {
   private close({ state, needsPerson, blocker }: PoolStatus): Outcome {
     const { world, judge } = this.stage;
     const isFinished = state === 'done' && world.names.every(world.isUpdated);
-    if (this.person.deeds.endedAt !== undefined) {
+    if (this.user.deeds.endedAt !== undefined) {
       judge.hold(this.promiseToFinish, isFinished, (needsPerson ?? blocker)?.detail);
     }
     return outcomeOf(judge, this.chronicle);

@@ -1,4 +1,4 @@
-// Plays a story minute by minute, with the pool, the person and the judge.
+// Plays a story minute by minute, with the pool, the user and the judge.
 import { kinds, loop } from '../world/drivers.js';
 import { rollOut } from '../world/roll-out.js';
 import { World } from '../world/world.js';
@@ -6,7 +6,7 @@ import { Chronicle, type Outcome, outcomeOf } from './chronicle.js';
 import { joinNodes } from './hosts.js';
 import { Judge, type Told } from './judge.js';
 import { runKubelets } from './kubelets.js';
-import { OnCall, pause } from './people.js';
+import { OnCall, pause } from './on-call.js';
 import { pauseMinutes, soakMinutes, type Story } from './story.js';
 import { runWorkloads } from './workloads.js';
 
@@ -32,11 +32,11 @@ export function play(story: Story): Outcome {
     story.hasCanary ? { canary: 1, soak: `${soakMinutes}m` } : {},
   );
   const scene = { world, story, pool, shop, log: chronicle.log };
-  const hasPause = story.pausedAt !== undefined || story.person?.pauses === true;
+  const hasPause = story.pausedAt !== undefined || story.user?.pauses === true;
   const lastMinute = longestStory + (hasPause ? pauseMinutes : 0);
   if (story.pausedAt !== undefined) world.at(story.pausedAt, () => pause(scene));
-  const person = story.person && new OnCall(scene, story.person);
-  const judge = new Judge(world, story, person?.deeds ?? { takenAway: new Set() });
+  const user = story.user && new OnCall(scene, story.user);
+  const judge = new Judge(world, story, user?.deeds ?? { takenAway: new Set() });
   let told: Told;
   for (; ; world.tick()) {
     pool.act();
@@ -49,8 +49,8 @@ export function play(story: Story): Outcome {
     chronicle.observe(status);
     judge.watch(told);
     if (world.circles.found !== undefined) return outcomeOf(judge, chronicle);
-    if ((told.isComplete && !person?.hasNodesToReturn) || world.minute === lastMinute) break;
-    person?.look(status);
+    if ((told.isComplete && !user?.hasNodesToReturn) || world.minute === lastMinute) break;
+    user?.look(status);
   }
   judge.close(told, () => Number.isFinite(rollOut(clusterOf(story).world, loop, longestStory)));
   return outcomeOf(judge, chronicle);

@@ -8,7 +8,7 @@ import {
   applicationFaults,
   applicationsOf,
   isByHand,
-  type Person,
+  type User,
   type Story,
 } from './story.js';
 
@@ -30,15 +30,15 @@ type Plot = (typeof plots)[number];
 
 export interface StopStory extends Story {
   readonly plot: Plot;
-  readonly person: Person;
-  /** They follow each other while the person thinks. */
+  readonly user: User;
+  /** They follow each other while the user thinks. */
   readonly happenings: readonly Happening[];
   readonly spell: Spell;
   /** When a dependency fails before the pool has stopped. */
   readonly earlyOutageAt?: number;
   /** The only pod that the version breaks. */
   readonly onlyPod?: string;
-  /** The person's fix breaks `shop` too. A good version comes 15 days later. */
+  /** The user's fix breaks `shop` too. A good version comes 15 days later. */
   readonly isFixBad: boolean;
   /**
    * Whether hosts ask the second pool for a reboot from the start, and not only after the first
@@ -60,9 +60,9 @@ const withShop = (story: StopStory, changes: Partial<Application>): StopStory =>
   ),
 });
 
-const withPerson = (story: StopStory, changes: Partial<Person>): StopStory => ({
+const withUser = (story: StopStory, changes: Partial<User>): StopStory => ({
   ...story,
-  person: { ...story.person, ...changes },
+  user: { ...story.user, ...changes },
 });
 
 const beginningWith = (story: StopStory, first: Happening): StopStory => ({
@@ -90,19 +90,19 @@ function withPlot(pick: Picker, story: StopStory): StopStory {
     case 'the autoscaler removes the canary':
       return beginningWith(story, 'the removal of the updated nodes');
     case 'a person rescues and uncordons':
-      return withPerson(
+      return withUser(
         withShop(story, { replicas: pick(1, 1, 2), home: 1, hasBudget: false }),
         rescue,
       );
     case 'only one replica fails':
       return {
-        ...withPerson(withShop(story, { ...everywhere, kind: 'StatefulSet' }), rescue),
+        ...withUser(withShop(story, { ...everywhere, kind: 'StatefulSet' }), rescue),
         onlyPod: pick('shop-2', 'shop-3'),
       };
     case 'a person sets the canary aside':
-      return withPerson(story, { reaction: 'sets it aside for repair' });
+      return withUser(story, { reaction: 'sets it aside for repair' });
     case 'a person deletes the canary':
-      return withPerson(story, { reaction: 'sets it aside as gone' });
+      return withUser(story, { reaction: 'sets it aside as gone' });
     case 'shop breaks for good':
       return {
         ...withShop(story, everywhere),
@@ -110,7 +110,7 @@ function withPlot(pick: Picker, story: StopStory): StopStory {
         spell: { ...story.spell, minutes: Infinity },
       };
     case 'shop is scaled to zero for good':
-      return withPerson(story, { reaction: 'scales to zero', tidiesAfter: Infinity });
+      return withUser(story, { reaction: 'scales to zero', tidiesAfter: Infinity });
   }
 }
 
@@ -132,7 +132,7 @@ export function stopStoryOf(seed: number): StopStory {
     reboot: pick(5, 8),
     applications: applicationsOf(pick, nodes, fault),
     doJobsCrash: pick(true, false, false),
-    person: {
+    user: {
       isWatching: false,
       reaction: 'waits',
       ending: 'fixes',
@@ -156,8 +156,8 @@ export function stopStoryOf(seed: number): StopStory {
     pick,
     withShop(story, { home: pick(0, 1), ...(kind === 'conductor' && { hasBudget: false }) }),
   );
-  return withPerson(told, {
-    thinksFor: Math.max(story.person.thinksFor, startOfHappening(told.happenings.length)),
+  return withUser(told, {
+    thinksFor: Math.max(story.user.thinksFor, startOfHappening(told.happenings.length)),
   });
 }
 

@@ -59,7 +59,7 @@ export interface Application {
   readonly scalesEvery?: number;
 }
 
-export interface Person {
+export interface User {
   /** Reacts as soon as the pool offers to accept something, and not only when called. */
   readonly isWatching: boolean;
   readonly reaction: Reaction | 'waits';
@@ -102,7 +102,7 @@ export interface Story {
   /** When the rollout of a good version is paused. */
   readonly pausedAt?: number;
   /** A good version gets no help. */
-  readonly person?: Person;
+  readonly user?: User;
 }
 
 export const isOneOf = (list: readonly Fault[], fault: Fault): boolean => list.includes(fault);
@@ -137,7 +137,7 @@ export function applicationsOf(pick: Picker, nodes: number, fault: Fault): reado
   return [...usual, ...rare.filter(() => pick(true, true, false))];
 }
 
-function personOf(pick: Picker, fault: Fault): Person {
+function pickUser(pick: Picker, fault: Fault): User {
   const isAboutNodes = isOneOf(nodeFaults, fault);
   return {
     isWatching: pick(true, false),
@@ -149,17 +149,17 @@ function personOf(pick: Picker, fault: Fault): Person {
 }
 
 /**
- * Adds nodes that join, a person who mends a single host, or an incident at the end of a long
+ * Adds nodes that join, a user who repairs a single host, or an incident at the end of a long
  * pause.
  */
 function withMoves(pick: Picker, story: Story): Story {
-  const { kind, person, incident } = story;
+  const { kind, user, incident } = story;
   // Only the hosts of an InPlacePool say for themselves whether they need the update.
   const doHostsReport = kind.startsWith('InPlacePool');
   const ways = waysToJoin.filter((way) => doHostsReport || way !== 'stale');
   const joining = { at: pick(1, 8, 20), count: pick(1, 2), as: pick(...ways, 'up to date') };
   if (story.fault === 'none' || pick(true, false)) return { ...story, joining };
-  if (person === undefined) {
+  if (user === undefined) {
     const from = incident!.from + pauseMinutes;
     return { ...story, pausedAt: 25, incident: { from, until: from + 90 } };
   }
@@ -172,7 +172,7 @@ function withMoves(pick: Picker, story: Story): Story {
     ...story,
     ...pick({}, {}, { joining }),
     limit: pick(1, 2, 3),
-    person: { ...person, reaction, pauses, thinksFor, ending: pick(person.ending, 'repairs') },
+    user: { ...user, reaction, pauses, thinksFor, ending: pick(user.ending, 'repairs') },
   };
 }
 
@@ -195,14 +195,14 @@ export function storyOf(seed: number): Story {
     kind,
     nodes,
     limit: pick(1, 2),
-    // A pool in which a person selects the nodes ignores the key.
+    // A pool in which a user selects the nodes ignores the key.
     hasCanary: !isByHand({ kind }) && pick(true, true, false),
     reboot: pick(3, 5, 8),
     applications: applicationsOf(pick, nodes, fault),
     doJobsCrash: pick(true, false, false),
     fault,
     ...(isOneOf(incidents, fault) && { incident: { from, until: from + pick(15, 40, 90) } }),
-    ...(isOneOf([...nodeFaults, ...applicationFaults], fault) && { person: personOf(pick, fault) }),
+    ...(isOneOf([...nodeFaults, ...applicationFaults], fault) && { user: pickUser(pick, fault) }),
   };
   return seed < firstSeedWithMoves ? story : withMoves(pick, story);
 }
@@ -213,7 +213,7 @@ export function titleOf({
   limit,
   hasCanary,
   fault,
-  person,
+  user,
   joining,
   pausedAt,
 }: Story): string {
@@ -223,7 +223,7 @@ export function titleOf({
     `fault: ${fault}`,
     joining && `joining: ${joining.count} ${joining.as}`,
     pausedAt && 'paused',
-    person && `a person ${person.reaction}${person.pauses ? ', pauses' : ''} and ${person.ending}`,
+    user && `a person ${user.reaction}${user.pauses ? ', pauses' : ''} and ${user.ending}`,
   ]
     .filter(Boolean)
     .join('; ');

@@ -1,11 +1,11 @@
-// Who acts on the nodes beside a planner: agents, machine-controller-manager, and a person who
+// Who acts on the nodes beside a planner: agents, machine-controller-manager, and a user who
 // selects nodes.
 import { marks } from '@gardener-inplace/api';
 import { decodeNode, transitionNode } from '@gardener-inplace/node-state';
 import { clientOf } from './client.js';
 import type { World } from './world.js';
 
-/** A person who selects nodes passes over those with this label. */
+/** A user who selects nodes passes over those with this label. */
 export const leftAlone = 'left-alone';
 
 export const cordon = (world: World, name: string, unschedulable: true | null) =>
@@ -41,7 +41,7 @@ export function runAgents(world: World): void {
   }
 }
 
-/** A person selects a candidate, but not twice for one version. */
+/** A user selects a candidate, but not twice for one version. */
 export function select(world: World, name: string): void {
   const chosen = `chosen-${world.target}`;
   if (hasLabel(world, name, marks.candidate) && !hasLabel(world, name, chosen)) {
@@ -49,7 +49,7 @@ export function select(world: World, name: string): void {
   }
 }
 
-/** A person selects nodes in the loop's order, up to the limit. */
+/** A user selects nodes in the loop's order, up to the limit. */
 export function selectByHand(world: World, limit: number): void {
   const open = world.names.filter(
     (each) =>

@@ -40,7 +40,7 @@ interface Rollout {
   readonly act: () => boolean;
 }
 
-/** A rollout that a person can read and steer. */
+/** A rollout that a user can read and steer. */
 export interface Pool extends Rollout {
   /** Only after `act`. */
   readonly status: () => PoolStatus;
@@ -215,7 +215,7 @@ const conductor: Driver<Pool> = (world, maxUnavailable, policy) => {
       return plan!.state === 'done';
     },
     status: () => plan!.poolStatus,
-    // A conductor has no pause, so a person holds every node.
+    // A conductor has no pause, so a user holds every node.
     setPaused(isPaused) {
       for (const name of world.names) {
         world.store.patch('nodes', name, holdPatch(isPaused ? {} : undefined));

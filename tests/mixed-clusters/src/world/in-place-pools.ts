@@ -29,7 +29,7 @@ export const rebootPool = (name: string, policy: Policy): InPlacePool => ({
 });
 
 /**
- * The status that a person would read first: that of a pool which an application has stopped, or
+ * The status that a user would read first: that of a pool which an application has stopped, or
  * else of one that is not done.
  */
 export function mostUrgent(plans: readonly Plan[]): PoolStatus {

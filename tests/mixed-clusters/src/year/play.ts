@@ -1,4 +1,4 @@
-// A year of weekly kernels, in which no person accepts a failure or fixes a version.
+// A year of weekly kernels, in which no user accepts a failure or fixes a version.
 import { firstSeedWithStop } from '../stories/stop-story.js';
 import { mostUrgent, type Plan, type Policy } from '../world/in-place-pools.js';
 import { World } from '../world/world.js';

@@ -43,7 +43,7 @@ const running = [
 export const queries = {
   running,
   allRunning: `min(${running}) or vector(0)`,
-  needingPerson: `sum(max by (${perPool}) (${metric('rollout_needs_person')}))`,
+  needingManualAction: `sum(max by (${perPool}) (${metric('rollout_needs_person')}))`,
   nodesIn: (state: string): string => `sum(${nodesIn(state)})`,
   /** One series for each pool, with the labels `state`, `updated` ("5 of 6") and `reason`. */
   progress: withLabel(states, 'updated', `label_join(${counts}, "updated", " of ", "done", "all")`),

@@ -206,9 +206,14 @@ const panels = [
       w: 4,
     },
   ),
-  stat('Pools that need manual action', 'Run kubectl inplace status.', queries.needingPerson, {
-    color: colors.bad,
-  }),
+  stat(
+    'Pools that need manual action',
+    'Run kubectl inplace status.',
+    queries.needingManualAction,
+    {
+      color: colors.bad,
+    },
+  ),
   stat('Failed nodes', explainNode, queries.nodesIn('failed'), { color: colors.bad }),
   stat(
     'Nodes being updated',

@@ -1,4 +1,4 @@
-// What a person does on reading a piece of advice. Names and numbers come from its words alone.
+// What a user does after reading a piece of advice. Names and numbers come only from its text.
 import { resources, type ResourceType } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { namespace, type World } from './world.js';

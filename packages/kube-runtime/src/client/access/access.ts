@@ -31,8 +31,7 @@ export interface Access {
    */
   credentials(request: { readonly rejected: boolean }): Promise<Credentials>;
   /**
-   * A person may be logging in: the limit of a request doesn't run while its credentials are
-   * prepared.
+   * A user may be logging in, so a request's timeout is paused while its credentials are prepared.
    */
   readonly isAttended?: boolean;
   /** Cancels a running fetch of credentials, once no request is waiting for it. */

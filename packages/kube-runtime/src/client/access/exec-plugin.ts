@@ -14,7 +14,7 @@ export interface ExecPlugin {
   readonly args?: readonly string[] | null;
   readonly env?: readonly { readonly name: string; readonly value?: string | null }[] | null;
   readonly provideClusterInfo?: boolean;
-  /** Whether the plugin may ask the person at the terminal. Default `IfAvailable`. */
+  /** Whether the plugin may prompt the user at the terminal. Default `IfAvailable`. */
   readonly interactiveMode?: 'Never' | 'IfAvailable' | 'Always';
   /** How to get the plugin; part of the message where it is missing. */
   readonly installHint?: string;
@@ -37,7 +37,7 @@ export interface ExecCredentialSource {
  * the way.
  */
 const expiryMarginMilliseconds = 30_000;
-/** Where no person could answer a question, a plugin that asks one would wait forever. */
+/** If no user is there to answer a prompt, a plugin that shows one would wait forever. */
 const runLimitMilliseconds = 60_000;
 const retryMilliseconds = 1000;
 const longestOutput = 1024 * 1024;
@@ -65,8 +65,8 @@ const failed = (message: string): KubeError =>
 
 /**
  * Runs a credential plugin when its last answer is about to expire or was rejected, and never twice
- * at once. Its output stays out of every message: it may hold the credential. What it says to
- * people, on standard error, reaches them.
+ * at once. Its output stays out of every message: it may hold the credential. What it writes to
+ * standard error reaches the user.
  *
  * @param cluster what the plugin learns of the cluster if it asks for it; called for each run.
  */

@@ -15,13 +15,13 @@ import type { Away, RolloutContext } from '../types.js';
 export interface ForecastGates {
   /** Why we select no node. */
   readonly ofPool: (now: string) => Blocker | undefined;
-  /** Why the nodes that a person has selected do not start. */
-  readonly ofPeople: (now: string) => Blocker | undefined;
+  /** Why the nodes that a user has selected do not start. */
+  readonly ofUserSelection: (now: string) => Blocker | undefined;
   /** Why a waiting node does not start. */
   readonly ofNode: (name: string, now: string, away: Away) => Blocker | undefined;
 }
 
-/** The forecast itself knows which nodes people select, and when surge nodes join. */
+/** The forecast itself knows which nodes users select, and when surge nodes join. */
 const modelled: ReadonlySet<string> = new Set(['MANUAL', 'WAITING_FOR_SURGE']);
 
 /** A gate that names a new end this many times in a row is taken to hold for good. */
@@ -46,7 +46,7 @@ const unlessOver = (blocker: Blocker | undefined, now: string): Blocker | undefi
 export const withStop = (gates: ForecastGates, stop: Blocker | undefined): ForecastGates => ({
   ...gates,
   ofPool: (now) => unlessOver(stop, now) ?? gates.ofPool(now),
-  ofPeople: (now) => unlessOver(stop, now) ?? gates.ofPeople(now),
+  ofUserSelection: (now) => unlessOver(stop, now) ?? gates.ofUserSelection(now),
 });
 
 /**
@@ -97,7 +97,7 @@ export function forecastGates(
     ofPool: memoized(
       (now) => poolStop(now, waiting) ?? unlessOver(rollout.targets().changing?.blocker, now),
     ),
-    ofPeople: memoized((now) => poolStop(now, undefined)),
+    ofUserSelection: memoized((now) => poolStop(now, undefined)),
     ofNode(name, now, away) {
       const each = byName.get(name);
       return each && nodeWait(rollout, each, now, away);

@@ -9,7 +9,7 @@ import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
 import { startInput } from '../gates/candidates.js';
 import { type Limit, minReadyWait } from '../gates/limit.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { isOutdatedClaim } from '../steps/update.js';
@@ -156,7 +156,7 @@ function forecastFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forec
 
 /** A failed node is tried again for a new target. */
 const isRetried = (each: RolloutNode): boolean =>
-  each.phase === 'Failed' && !isByPerson(each) && !each.isPaused && isOutdatedClaim(each);
+  each.phase === 'Failed' && !isSelectedByUser(each) && !each.isPaused && isOutdatedClaim(each);
 
 function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
   const { marks: found, phase, isUpdated } = each;
@@ -175,7 +175,7 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
   if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
-  const obstacle = isByPerson(each) ? reasons.manual : permanentObstacle(rollout, each);
+  const obstacle = isSelectedByUser(each) ? reasons.manual : permanentObstacle(rollout, each);
   return {
     since,
     stage: success && 'over',
@@ -187,10 +187,10 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
 export function permanentObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const obstacle = permanentGateBlocker(rollout, each);
   if (each.isPaused && each.phase === 'Idle') return reasons.paused;
-  if (obstacle !== undefined || !isByPerson(each)) return obstacle;
+  if (obstacle !== undefined || !isSelectedByUser(each)) return obstacle;
   if (rollout.isPaused) return reasons.paused;
   if (!each.marks.selected) return reasons.manual;
-  // A person may select a node that is not ready, but it does not come back.
+  // A user may select a node that is not ready, but it does not come back.
   return each.isReady ? undefined : reasons.notReady;
 }
 

@@ -7,7 +7,7 @@ import { controlPlaneGate, oneControlPlaneNode } from '../gates/control-plane.js
 import { requestGate } from '../gates/gates.js';
 import { labelLimitBlocker, neighbourBlocker } from '../gates/neighbours.js';
 import { decideStarts } from '../gates/starts.js';
-import { isByPerson, nodeInState } from '../node.js';
+import { isSelectedByUser, nodeInState } from '../node.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
 import type { Away, StartContext } from '../types.js';
@@ -30,7 +30,7 @@ export class SimulatedPool {
   private readonly ends = new Map<string, number>();
   /** Until when nodes that are back still count as away. */
   private readonly notBack = new Map<string, number>();
-  /** Nodes that a person has selected, and that can start. */
+  /** Nodes that a user has selected, and that can start. */
   private readonly chosen = new Set<SimulatedNode>();
   /**
    * Waiting nodes that a former target left behind. They go first, and one that is down needs no
@@ -69,7 +69,7 @@ export class SimulatedPool {
     for (const each of this.nodes.values()) this.capacity.count(each, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
     for (const each of waiting) {
-      if (isByPerson(each) && each.isBlocked !== true) this.chosen.add(each);
+      if (isSelectedByUser(each) && each.isBlocked !== true) this.chosen.add(each);
     }
     const behind = new Set(
       context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name),
@@ -100,7 +100,7 @@ export class SimulatedPool {
       ...this.notBack.values(),
       this.capacity.isJoining ? this.joinsAt : Infinity,
       endOfWait(this.stop, time),
-      endOfWait(this.stopForPeople, time),
+      endOfWait(this.stopForUserSelection, time),
       this.waits.nextEnd(time, withHolds),
     );
   }
@@ -159,7 +159,7 @@ export class SimulatedPool {
     const isAboutFailure =
       blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
     const ofPool = this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
-    const { away, stop, stopForPeople } = this;
+    const { away, stop, stopForUserSelection } = this;
     const limits = new Map(
       this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]),
     );
@@ -176,7 +176,7 @@ export class SimulatedPool {
         (each.state === 'waiting'
           ? (quorum(each.node) ?? labelLimitBlocker(this.context.policy, each.node, away))
           : undefined);
-      const selectionBlocker = isByPerson(each) ? stopForPeople : stop;
+      const selectionBlocker = isSelectedByUser(each) ? stopForUserSelection : stop;
       return (
         own ??
         (turn?.code === 'HELD_BY_POD' ? turn : undefined) ??
@@ -191,8 +191,8 @@ export class SimulatedPool {
     return this.input.ask.ofPool(this.context.now);
   }
 
-  private get stopForPeople(): Blocker | undefined {
-    return this.input.ask.ofPeople(this.context.now);
+  private get stopForUserSelection(): Blocker | undefined {
+    return this.input.ask.ofUserSelection(this.context.now);
   }
 
   /** What the node's own gates say now, unless they never open. */
@@ -339,9 +339,9 @@ export class SimulatedPool {
     });
   }
 
-  /** People set the limit for the nodes that they select, unless the policy does. */
+  /** Users set the limit for the nodes that they select, unless the policy does. */
   private startChosen(): readonly string[] {
-    if (this.chosen.size === 0 || this.stopForPeople !== undefined) return [];
+    if (this.chosen.size === 0 || this.stopForUserSelection !== undefined) return [];
     const taken = this.capacity.selected + this.notBack.size + this.missing.length;
     const room = (this.context.policy.manualMaximumParallel ?? Infinity) - taken;
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
@@ -383,4 +383,4 @@ export class SimulatedPool {
   }
 }
 
-const isAutomatic = (each: SimulatedNode): boolean => !isByPerson(each);
+const isAutomatic = (each: SimulatedNode): boolean => !isSelectedByUser(each);

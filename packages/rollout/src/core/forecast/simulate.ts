@@ -254,7 +254,7 @@ function stillDown(
   );
 }
 
-/** The driver's nodes, in the state that the record and people's decisions give them. */
+/** The driver's nodes, in the state that the record and the decisions of users give them. */
 const simulatedNodes = (
   { nodes, setAside, controlPlane }: ForecastInput,
   { nodeNamed }: StartContext,

@@ -121,7 +121,7 @@ function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | u
 }
 
 export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
-  // A failed node keeps its slot until a person acts, so it is not waited for.
+  // A failed node keeps its slot until a user acts, so it is not waited for.
   const idle = new Set(
     nodes
       .filter(

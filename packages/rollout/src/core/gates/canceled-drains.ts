@@ -11,7 +11,7 @@ import { formatRefusal, refusalOf, backoffUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { isoTime, shownTime, timeOf } from '../../objects/time.js';
-import { isByPerson, type RolloutNode, type CanceledDrain } from '../node.js';
+import { isSelectedByUser, type RolloutNode, type CanceledDrain } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import { wouldCloseAgain } from './reopened-budgets.js';
@@ -210,7 +210,7 @@ export function canceledDrainBlocker(
     obstacle?.budget !== undefined &&
     count < 3 &&
     !refusalOf(each.node) &&
-    (member.marks.selected || !isByPerson(member)) &&
+    (member.marks.selected || !isSelectedByUser(member)) &&
     !rollout.obstacleOf(member);
   const isOpen = (canceledDrain: CanceledDrain): boolean =>
     canceledDrain.obstacle?.room !== undefined ||

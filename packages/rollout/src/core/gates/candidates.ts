@@ -1,10 +1,10 @@
 import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { type Blocker, needsPerson } from '../../objects/blocker.js';
+import { type Blocker, needsManualAction } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { needsHistory } from '../../policy/rules.js';
-import { automatic, isByPerson, type RolloutNode } from '../node.js';
+import { automatic, isSelectedByUser, type RolloutNode } from '../node.js';
 import { hasSlot, isTracked, needsSlot } from '../observe/nodes.js';
 import { memoryOf } from '../observation.js';
 import { proofWithoutCanaries } from '../proof/state.js';
@@ -18,10 +18,10 @@ import { poolBlocker } from './gates.js';
 import { groupOf, isCounted, minReadyWaits, slotHolders } from './limit.js';
 import { decideStarts, startContext } from './starts.js';
 
-/** Whether the node waits for a slot. A person's node does so once it is selected. */
+/** Whether the node waits for a slot. A node that users select does so once it is selected. */
 const isInLine = (rollout: RolloutContext, each: RolloutNode): boolean =>
   rollout.driver.isInLine?.(each) ??
-  ((each.phase === 'Selected' || (each.phase === 'Candidate' && !isByPerson(each))) &&
+  ((each.phase === 'Selected' || (each.phase === 'Candidate' && !isSelectedByUser(each))) &&
     needsSlot(rollout, each));
 
 /** What keeps a waiting node back, whatever the pool and the policy say. */
@@ -93,14 +93,14 @@ export function startsOf(rollout: RolloutContext): Starts {
   const chosen =
     ours.length === candidates.length || poolBlocker(rollout, undefined) !== undefined
       ? []
-      : candidates.filter(isByPerson);
+      : candidates.filter(isSelectedByUser);
   const passed = new Set([...open, ...chosen].map(({ node }) => node));
   const surplus = lazy(() => surplusAmong(rollout, ours));
   const rules = rollout.rules();
   const input: StartInput = Object.assign(startInput(rollout), {
     pods: otherPods.length === 0 ? pods : [...pods, ...otherPods],
     freeSlots: free - waits.length,
-    freeForPeople:
+    freeForUsers:
       chosen.length === 0
         ? undefined
         : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
@@ -121,7 +121,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     away: rollout.away(),
     gates: driver.gates,
     isSurplus: (node: Node) => surplus().has(node),
-    isStopped: selectionBlocker !== undefined && needsPerson(selectionBlocker),
+    isStopped: selectionBlocker !== undefined && needsManualAction(selectionBlocker),
     restartsOpenNodes: driver.restartsOpenNodes ?? true,
     now,
   });
@@ -215,7 +215,9 @@ function* admit(
 ): Iterable<Node> {
   const byNode = new Map(candidates.map((each) => [each.node, each]));
   const nodes = ordered.map((node) => byNode.get(node)!);
-  if (nodes.some(isByPerson)) return yield* fitting(rollout, nodes, ({ node }) => mayGo(node));
+  if (nodes.some(isSelectedByUser)) {
+    return yield* fitting(rollout, nodes, ({ node }) => mayGo(node));
+  }
   const closed = closedNames(rollout.record?.progress, rollout.now);
   // Nodes that already run the current configuration go last: the new one may not have been written
   // yet.

@@ -3,7 +3,7 @@
 // deadline of an update runs, and it has to pass every gate again to be drained.
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
-import { blocked, hasTrait, needsPerson } from '../../objects/blocker.js';
+import { blocked, hasTrait, needsManualAction } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
@@ -24,7 +24,7 @@ export type Turns = ReadonlyMap<string, ClosedNode>;
 
 /**
  * The stored turns that still hold. A node loses its turn when it is no longer wanted or the
- * rollout waits for a person.
+ * rollout waits for a user.
  *
  * @param wanted the waiting nodes that are neither held nor set aside
  */
@@ -39,7 +39,7 @@ export function turnsOf(
   if (
     closed.length === 0 ||
     isStopped === true ||
-    (blocker !== undefined && needsPerson(blocker))
+    (blocker !== undefined && needsManualAction(blocker))
   ) {
     return new Map();
   }

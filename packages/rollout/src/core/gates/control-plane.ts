@@ -12,7 +12,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { because, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own, parseJson } from '../../objects/helpers.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { recordOf } from '../record/record.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
@@ -94,7 +94,7 @@ export function controlPlaneOf(
   );
   const expectedOf = expectations([...byName.values()], podsOn);
   const pair = etcdPair([...byName.values()], podsOn, expectedOf);
-  const manual = new Set(members.filter(isByPerson).map(({ node }) => nameOf(node)));
+  const manual = new Set(members.filter(isSelectedByUser).map(({ node }) => nameOf(node)));
   const goesLast = isOrderOpen && byName.size === 1;
 
   const found = new Map<string, ControlPlaneNode>(
@@ -114,7 +114,7 @@ export function controlPlaneOf(
       tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
     const isDraining = phase === 'Draining' && isReady(node);
-    // In a manual pool no node starts until a person has selected it.
+    // In a manual pool no node starts until a user has selected it.
     const isAgreed =
       manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
     const onlyEtcdPeer =
@@ -247,7 +247,7 @@ export function quorumBlocker(
 }
 
 /**
- * Why a node that has started stops before its ready mark or its reboot, if only a person can end
+ * Why a node that has started stops before its ready mark or its reboot, if only a user can end
  * that.
  */
 export function agreementBlocker(

@@ -14,7 +14,7 @@ import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { isByPerson, type RolloutNode, type Selector } from '../node.js';
+import { isSelectedByUser, type RolloutNode, type Selector } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -55,15 +55,15 @@ type PoolGateCode = SelectionStop | 'RECORD_UNREADABLE' | 'POOL_INVALID' | 'POOL
 
 /**
  * @param candidates the nodes that we select and that have passed lists 3 to 5; undefined when a
- *   person's selection is judged
+ *   user's selection is judged
  */
 type PoolGate = (
   rollout: RolloutContext,
   candidates: readonly RolloutNode[] | undefined,
 ) => Blocker<PoolGateCode> | undefined;
 
-/** People set their own limits. */
-const unlessByPerson =
+/** Users who select nodes set their own limits. */
+const unlessSelectedByUser =
   (
     gate: (rollout: RolloutContext, candidates: readonly RolloutNode[]) => ReturnType<PoolGate>,
   ): PoolGate =>
@@ -77,17 +77,17 @@ const unlessByPerson =
 export const poolGates: readonly PoolGate[] = [
   ({ driver }) => driver.unreadable,
   ({ isPaused }) => (isPaused ? reasons.paused : undefined),
-  unlessByPerson(({ isAuto }) => (isAuto ? undefined : reasons.manual)),
-  unlessByPerson(failureBudgetSpent),
-  unlessByPerson(({ driver }) => driver.prerequisite?.()),
+  unlessSelectedByUser(({ isAuto }) => (isAuto ? undefined : reasons.manual)),
+  unlessSelectedByUser(failureBudgetSpent),
+  unlessSelectedByUser(({ driver }) => driver.prerequisite?.()),
 ];
 
 /** Whether there is a node to start, and a slot for it. A forecast keeps count of both itself. */
 const slotGates: readonly PoolGate[] = [
-  unlessByPerson((_, candidates) =>
+  unlessSelectedByUser((_, candidates) =>
     candidates.length === 0 ? reasons.nothingToSelect : undefined,
   ),
-  unlessByPerson(noFreeSlot),
+  unlessSelectedByUser(noFreeSlot),
 ];
 
 // 2. The rollout policy, and the health of the updated nodes: table.ts.
@@ -229,7 +229,7 @@ export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker
 export function silenceBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const found = rollout.silenceOn(each.name);
   const isRepair = () =>
-    isByPerson(each) ||
+    isSelectedByUser(each) ||
     isTracked(rollout, each) ||
     own(rollout.record?.progress?.ill, each.name) !== undefined;
   return found && isRepair() && podsToDrain(rollout.podsOn(each.name)).length === 0

@@ -1,12 +1,12 @@
-// Whose turn it is: one queue for the nodes that we select, and one for those that people have
+// Whose turn it is: one queue for the nodes that we select, and one for those that users have
 // selected.
 import { countOf } from '../../objects/helpers.js';
-import { automatic, isByPerson } from '../node.js';
+import { automatic, isSelectedByUser } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
 import { none, type Queue } from './queue.js';
-import { type Stage, stages, stagesByPerson } from './stages.js';
+import { type Stage, stages, stagesForUserSelection } from './stages.js';
 
 /**
  * @param selectionBlocker why no node that we select may start
@@ -25,19 +25,19 @@ export function nextNodes(
     seen,
     given,
   );
-  if (given.freeForPeople === undefined) return ours;
+  if (given.freeForUsers === undefined) return ours;
   // A node that is degraded or lost keeps its slot here too.
   const judged = countOf(
     [...seen.unreleasedSlots.keys()],
     (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),
   );
   const queue = {
-    nodes: waiting.filter(isByPerson),
+    nodes: waiting.filter(isSelectedByUser),
     selectionBlocker: undefined,
-    free: given.freeForPeople - judged,
+    free: given.freeForUsers - judged,
     ahead: ours.picked,
   };
-  const theirs = run(stagesByPerson, queue, seen, given);
+  const theirs = run(stagesForUserSelection, queue, seen, given);
   return {
     ...ours,
     again: [...ours.again, ...theirs.again],
@@ -59,7 +59,7 @@ function run(
   given: StartContext,
 ) {
   const queue: Queue = {
-    isByPerson: list === stagesByPerson,
+    isSelectedByUser: list === stagesForUserSelection,
     ahead,
     nodes,
     skipped: none,

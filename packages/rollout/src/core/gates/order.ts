@@ -70,7 +70,7 @@ export function orderCandidates(
   });
   const byPolicy = comparatorOf(order);
   const sorted = keyed
-    // Nodes that a person selected go first.
+    // Nodes that a user selected go first.
     .sort(
       (a, b) =>
         Number(b.isSelected) - Number(a.isSelected) ||

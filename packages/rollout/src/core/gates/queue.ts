@@ -13,7 +13,7 @@ import { inTurn } from './order.js';
 
 /** The waiting nodes on their way through the stages. Each stage returns what it changes. */
 export interface Queue {
-  readonly isByPerson: boolean;
+  readonly isSelectedByUser: boolean;
   /** The nodes that an earlier queue has picked in this plan. They count as away. */
   readonly ahead: readonly Track[];
   /** The nodes that have passed so far. */
@@ -81,12 +81,12 @@ export function tracksIn({ ahead }: Queue, { tracks }: Observation): Iterable<Tr
 export const quorumOf = (queue: Queue, seen: Observation, given: StartContext): NodeGate =>
   controlPlaneGate(given, tracksIn(queue, seen), [...queue.turns.keys()]);
 
-/** Of the nodes that people have selected, only one that the hooks know of goes ahead. */
+/** Of the nodes that users have selected, only one that the hooks know of goes ahead. */
 export const inOrderOf =
   (queue: Queue, seen: Observation) =>
   (nodes: readonly Node[]): readonly Node[] => {
     const rankOf = (node: Node): number => (isAnnounced(seen.context, nameOf(node)) ? 0 : 1);
-    return queue.isByPerson
+    return queue.isSelectedByUser
       ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b))
       : inTurn(seen, nodes, queue);
   };

@@ -1,7 +1,7 @@
 // What may still end a stop without a user, once that stop needs manual action. `roll` waits for it
 // instead of exiting.
 import type { Pod } from '@gardener-inplace/api';
-import { type Blocker, needsPerson } from '../../objects/blocker.js';
+import { type Blocker, needsManualAction } from '../../objects/blocker.js';
 import type { Observation } from '../observation.js';
 import { crashedWithin, longestBackoff, type PodProblem, diagnosePod } from '../observe/pods.js';
 import { isPodOf } from '../observe/workload-names.js';
@@ -46,7 +46,7 @@ function isStarting(pod: Pod, problem: PodProblem, time: number): boolean {
  * A closed window or a soak ends by itself. A failure that the user is asked to accept does not.
  */
 const endsByItself = (blocker: Blocker | undefined): boolean =>
-  blocker === undefined || (!needsPerson(blocker) && blocker.action === undefined);
+  blocker === undefined || (!needsManualAction(blocker) && blocker.action === undefined);
 
 /**
  * The waiting nodes that will take a fix, or be drained to try a workload, when their turn comes.

@@ -3,7 +3,7 @@ import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import { isCanaryNext, missingCanaries, needsNextCanary } from '../proof/canaries.js';
@@ -58,8 +58,8 @@ export const stages: readonly Stage[] = [
   controlPlanePeers,
 ];
 
-/** A person has chosen the node and its time. */
-export const stagesByPerson: readonly Stage[] = [
+/** A user has chosen the node and its time. */
+export const stagesForUserSelection: readonly Stage[] = [
   requests,
   neighbours,
   chosen,
@@ -74,7 +74,7 @@ function requests(queue: Queue, { context }: Observation) {
 }
 
 /**
- * Like a node that is held, one that waits for a person's agreement keeps no zone's turn and no
+ * Like a node that is held, one that waits for a user's agreement keeps no zone's turn and no
  * canary's place.
  */
 function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
@@ -90,7 +90,7 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
   const away = awayIn(queue, seen, given);
   const asked = {
     ...given,
-    gates: away.size > (given.away?.size ?? 0) || queue.isByPerson ? given.gates : [],
+    gates: away.size > (given.away?.size ?? 0) || queue.isSelectedByUser ? given.gates : [],
   };
   if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)) {
     return {};
@@ -262,7 +262,7 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
     .filter(
       (each) =>
         each.state === 'waiting' &&
-        isByPerson(each) === queue.isByPerson &&
+        isSelectedByUser(each) === queue.isSelectedByUser &&
         !given.isBlocked?.(each.node),
     )
     .filter((each) => blockerFor(takesFix(seen, each) ? 'fixAgain' : 'again', seen) === undefined)
@@ -318,7 +318,7 @@ function staging(queue: Queue, seen: Observation) {
     candidates: queue.again.length > 0 ? [] : eligible(queue),
     inOrder: inOrderOf(queue, seen),
     places: queue.places,
-    freeSlots: queue.isByPerson ? queue.free : seen.context.freeSlots,
+    freeSlots: queue.isSelectedByUser ? queue.free : seen.context.freeSlots,
     blocker: queue.selectionBlocker,
   });
   const blocker = queue.blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined);

@@ -160,7 +160,7 @@ export function decideStarts(given: StartContext): Starts {
     reliesOn: withControlPlane(given, reliesOn, start),
     blocker:
       unfinished ??
-      (given.freeForPeople === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ??
+      (given.freeForUsers === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ??
       next.blocker,
     toStage: next.toStage,
     warnings: [...windowWarnings(context, observed), ...idleCanary(observed), ...lapsedStops(seen)],

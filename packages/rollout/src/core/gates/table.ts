@@ -28,7 +28,7 @@ export const purposes = [
   'next', // The next node in line.
   'fix', // A node whose update may fix the problem, so it does not wait for the problem to end.
   'workloadTrial', // A node that is drained to try a workload, and is not updated.
-  'chosen', // A node that a person has selected. The person has chosen the time too.
+  'chosen', // A node that a user has selected. The user has chosen the time too.
   'chosenFix', // The same, as a fix.
   'again', // A lost node that has registered again. It has kept its slot.
   'fixAgain', // The same, as a fix.

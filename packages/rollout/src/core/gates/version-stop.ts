@@ -250,7 +250,7 @@ export const overdueStops = ({ context, stops }: Observation): readonly FailedWo
   );
 
 /**
- * The call for a person, the notifications that are still to be sent for it, and the workloads to
+ * The alert, the notifications that are still to be sent for it, and the workloads to
  * store.
  */
 export function planAlert(seen: Observation) {

@@ -1,4 +1,4 @@
-// How a person gets a failing application back onto old nodes. This is only advice: no plan moves a
+// How a user gets a failing application back onto old nodes. This is only advice: no plan moves a
 // pod for it.
 import type { Pod } from '@gardener-inplace/api';
 import { wayBackOwner } from '@gardener-inplace/node-state/internal';

@@ -238,7 +238,7 @@ function runsOnTarget(
     if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) {
       return false;
     }
-    // A person who has taken the way back decides when the workload is tried again.
+    // A user who has taken the way back decides when the workload is tried again.
     if (hasWayBackCordon(each)) return false;
     return isRecurring !== true || isReplaced || hasVersion(each);
   };

@@ -113,7 +113,7 @@ export function provenWorkloads(
     // A node that was updated on request may not have the version of the others.
     if (wasUpdatedOnRequest(node.marks) && hasNewVersion) continue;
     if (time - endedAt < needed || !vouches(node)) continue;
-    // A person who takes the version off one host may do so on all that had it then.
+    // A user who takes the version off one host may do so on all that had it then.
     const faultSubjects = faultsSinceUpdate(harms, node).map(({ subject }) => subject);
     for (const pod of podsOn(node.name).filter(shouldBeReady)) {
       const key = templateKey(pod);

@@ -46,7 +46,7 @@ function runsOnVersion(
 export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean =>
   setAside?.get(name)?.as === 'accepted';
 
-/** Whether a person has accepted the workload's failure, or the policy lets it fail. */
+/** Whether a user has accepted the workload's failure, or the policy lets it fail. */
 export function isAllowed(context: StartContext, workload: FailedWorkload): boolean {
   const { rules } = context;
   const mayChange = rules.mayChange(workload.name) || rules.mayChange(workload.lastingName);

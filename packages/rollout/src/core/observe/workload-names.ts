@@ -1,4 +1,4 @@
-// The names by which people know a pod's workload.
+// The names by which users know a pod's workload.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, nameOf, podName } from '../../objects/helpers.js';
 import type { Rules } from '../../policy/rules.js';

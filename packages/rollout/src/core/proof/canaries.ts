@@ -2,7 +2,7 @@
 // after a fault.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
-import { automatic, awaitsVersion, isByPerson } from '../node.js';
+import { automatic, awaitsVersion, isSelectedByUser } from '../node.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
@@ -121,10 +121,10 @@ function followNextCanary(
     return { ...progress, successor: undefined };
   }
   const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
-  const areOnlyPeopleLeft = isByPerson(each) && !automatic(nodes).some(awaitsVersion);
-  if (rules.canary === 0 || areOnlyPeopleLeft) return each.state === 'done' ? after : progress;
+  const areOnlyManualNodesLeft = isSelectedByUser(each) && !automatic(nodes).some(awaitsVersion);
+  if (rules.canary === 0 || areOnlyManualNodesLeft) return each.state === 'done' ? after : progress;
   const isDue =
-    each.state !== 'waiting' && !isByPerson(each) && runningTrial(progress) === undefined;
+    each.state !== 'waiting' && !isSelectedByUser(each) && runningTrial(progress) === undefined;
   return isDue ? beginAgain(after, [each.name]) : progress;
 }
 
@@ -167,8 +167,8 @@ function withCanaries(
 }
 
 /**
- * Gives the nodes that start now their roles. A person's node is no canary, and tries none. A
- * requested update proves nothing.
+ * Gives the nodes that start now their roles. A node that a user has selected is not a canary, and
+ * its drain does not try one. A requested update proves nothing.
  */
 export function withRoles(
   seen: ProofFacts,
@@ -177,7 +177,7 @@ export function withRoles(
   isWorkloadTrial: boolean,
 ): RolloutProgress {
   const { context } = seen;
-  const ours = started.filter((name) => !isByPerson(context.nodeNamed(name)!));
+  const ours = started.filter((name) => !isSelectedByUser(context.nodeNamed(name)!));
   if (isWorkloadTrial && ours[0] !== undefined) return withWorkloadTrial(seen, progress, ours[0]);
   const isTrial = dueTrial(context, progress, seen);
   const tried = isTrial && ours.find(isTrial);

@@ -151,7 +151,7 @@ export const movesPodsThatFailed = (
     harms.some(({ subject }) => subject === namedWorkloadOf(pod).name),
   );
 
-/** A person who has cordoned an updated node wants the pods to stay where they are. */
+/** A user who has cordoned an updated node wants the pods to stay where they are. */
 const arePodsToStay = ({ members = [] }: StartContext, { updated }: Health): boolean =>
   updated.some(({ marks }) => marks.cordoned) || members.some(hasWayBackCordon);
 

@@ -27,7 +27,7 @@ export interface Call {
   readonly othersAway: number;
   /** Only for a hook after a node. */
   readonly outcome?: CallOutcome | undefined;
-  /** Only for a notification that calls a person: what was seen, and what to do. */
+  /** Only for a notification that raises an alert: what was seen, and what to do. */
   readonly cause?: string | undefined;
   /** Its entry in the policy. */
   readonly action: Check;

@@ -17,7 +17,7 @@ export interface FailedVersions {
  * After five minutes of that it blocks the version: see docs/control/health.md. Times are RFC 3339.
  */
 export interface FailedWorkload {
-  /** As people name it, such as `Deployment` and `apps/shop`. */
+  /** As users name it, such as `Deployment` and `apps/shop`. */
   readonly kind: string;
   readonly name: string;
   /**

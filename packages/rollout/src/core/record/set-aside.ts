@@ -17,7 +17,7 @@ export const setAsideKinds = {
 } as const;
 
 /**
- * A person's decision that rollouts go on without a node, or in spite of a workload that has failed
+ * A user's decision that rollouts go on without a node, or in spite of a workload that has failed
  * on updated nodes.
  */
 export interface SetAside {

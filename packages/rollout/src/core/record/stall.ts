@@ -30,7 +30,7 @@ const stallShape = object(
 export const readStall = (value: unknown): Stall | undefined =>
   stallShape.fits(value) ? (value as Stall) : undefined;
 
-/** How long a pool may wait without progress before it needs a person. */
+/** How long a pool may wait without progress before it needs manual action. */
 export const stuckMilliseconds = 60 * minute;
 
 /**

@@ -1,5 +1,5 @@
 // Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This
-// tells those from a drain that is stuck. It changes only what people are shown.
+// distinguishes those from a drain that is stuck. It changes only what users are shown.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { allowedBy, covers, isUnready, permanentRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';

@@ -6,7 +6,13 @@ import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain, staysBecause } from '../../drain/pods.js';
 import { hasShownLife } from '../../node/heartbeats.js';
 import { taintWaitEnd } from '../../node/taints.js';
-import { advice, blocked, type Blocker, hasTrait, needsPerson } from '../../objects/blocker.js';
+import {
+  advice,
+  blocked,
+  type Blocker,
+  hasTrait,
+  needsManualAction,
+} from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isoTime } from '../../objects/time.js';
@@ -15,7 +21,7 @@ import { nodeBlocker } from '../gates/candidates.js';
 import { poolBlocker } from '../gates/gates.js';
 import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
@@ -70,7 +76,7 @@ export function selectionStop(
 }
 
 /**
- * What the record and people's decisions say about a node, where that matters more than its phase.
+ * What the record and users' decisions say about a node, where that matters more than its phase.
  *
  * @param each undefined if the node does not exist
  */
@@ -143,7 +149,8 @@ function waitingReason(
   if (each.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
   if (each.phase === 'Idle' && each.isPaused) return reasons.paused;
   const isPassedOver =
-    each.phase === 'Idle' || (!isByPerson(each) && (stop === undefined || isAboutNodes(stop)));
+    each.phase === 'Idle' ||
+    (!isSelectedByUser(each) && (stop === undefined || isAboutNodes(stop)));
   const skipped =
     nodeBlocker(rollout, each) ??
     rollout.starts().skipped.get(each.name) ??
@@ -160,7 +167,7 @@ function waitingReason(
   }
   return (
     skipped ??
-    (isByPerson(each) ? manualReason(rollout, each) : slotReason(rollout, each, stop)) ??
+    (isSelectedByUser(each) ? manualReason(rollout, each) : slotReason(rollout, each, stop)) ??
     blocked('SLOT', 'is about to be selected')
   );
 }
@@ -178,7 +185,7 @@ const slotReason = (
 function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
   const selectionBlocker = poolBlocker(rollout, undefined);
   if (each.phase === 'Candidate') {
-    return selectionBlocker !== undefined && needsPerson(selectionBlocker)
+    return selectionBlocker !== undefined && needsManualAction(selectionBlocker)
       ? selectionBlocker
       : reasons.manual;
   }

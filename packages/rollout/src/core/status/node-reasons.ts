@@ -16,7 +16,7 @@ interface NodeReason {
 }
 
 /**
- * The reason of a drain is costly, and a person or an outage can take a whole pool out of service
+ * The reason of a drain is costly, and a user or an outage can take a whole pool out of service
  * at once.
  */
 const mostUnavailable = 100;

@@ -18,13 +18,13 @@ export interface PoolStatus {
   /**
    * `done`: every node is updated and has passed all checks. `rolling`: nodes are being updated.
    * `waiting`: nothing runs, but that may change by itself. `held`: only a pause, holds or a
-   * person's selection are left. `stopped`: it needs a person, and nothing moves.
+   * user's selection are left. `stopped`: it needs manual action, and nothing moves.
    */
   readonly state: 'done' | 'rolling' | 'waiting' | 'held' | 'stopped';
   /** Why no further node starts, or why the pool is not done although none is left to start. */
   readonly blocker: Blocker | undefined;
   /**
-   * What a person has to look at: a failure or an invalid pool at once, a workload that fails on
+   * What needs manual action: a failure or an invalid pool at once, a workload that fails on
    * updated nodes after ten minutes, and an unplanned wait once the pool has made no progress for
    * an hour. No decision depends on it. It has a `node` if it is about one.
    */
@@ -202,7 +202,7 @@ function urgentCause(
   return alert ?? starts?.alert ?? awaitedAgreement(rollout, starts);
 }
 
-/** What needs a person is no ordinary wait. */
+/** What needs manual action is not an ordinary wait. */
 const withoutShownAs = ({ shownAs: _, ...blocker }: Blocker): Blocker => blocker;
 
 /** Notes which node a blocker is about, unless that is noted already. */

@@ -8,7 +8,7 @@ import { type Blocker, hasTrait } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { maxSlots } from '../gates/limit.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { wasSoakRestarted } from '../proof/state.js';
 import type { Activity } from '../record/stall.js';
@@ -76,11 +76,11 @@ export interface StatusInput {
   readonly unfinished?: Blocker | undefined;
   /** Work that is left beside the nodes, and that should take moments. */
   readonly chore?: Blocker | undefined;
-  /** It needs a person at once. */
+  /** A problem that needs manual action at once. */
   readonly alert?: Blocker | undefined;
   /** Somebody planned that no node starts now. */
   readonly isPlanned?: boolean;
-  /** A person has changed the pool since its record was stored. */
+  /** A user has changed the pool since its record was stored. */
   readonly isEdited?: boolean;
 }
 
@@ -159,7 +159,7 @@ const isHeld = ({ now }: RolloutContext, { member }: Line): boolean =>
   member !== undefined && holdBlocker(member.node, now) !== undefined;
 
 const awaitsSelection = ({ member, phase }: Line): boolean =>
-  member !== undefined && isByPerson(member) && phase === 'Candidate';
+  member !== undefined && isSelectedByUser(member) && phase === 'Candidate';
 
 /** An agent's clock may be this far ahead. */
 const clockSkew = 5 * minute;
@@ -176,7 +176,8 @@ export function activityOf(
   const { nodes, podsOn, record, cluster, now } = rollout;
   const time = Date.parse(now);
   const pods: [string, number][] = [];
-  // A person's decision is progress too, or the pool would call again as it goes on.
+  // A user's decision is progress too. Otherwise the pool would raise another alert as it
+  // continues.
   const decisions = [...rollout.setAside.values()]
     .map(({ at = '' }) => Date.parse(at))
     .filter((each) => each <= time);

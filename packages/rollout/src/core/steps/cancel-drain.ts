@@ -11,7 +11,7 @@ const isWorkloadTrial = ({ record }: RolloutContext, { name }: RolloutNode): boo
   workloadTrialNode(record?.progress) === name;
 
 /**
- * Why a drain has lost its purpose. That also holds for a node that a person has selected, but not
+ * Why a drain has lost its purpose. That also applies to a node that a user has selected, but not
  * for one that may be half updated.
  */
 export function whyUnwanted({ now }: RolloutContext, each: RolloutNode): string | undefined {

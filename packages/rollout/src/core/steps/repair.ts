@@ -9,7 +9,7 @@ import {
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import { hasSlot } from '../observe/nodes.js';
 import { markNode, type UpdateContext } from './driver.js';
 
@@ -53,7 +53,7 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   ) {
     return ['the time at which the node became ready for update is missing', ['add ready']];
   }
-  if (!isByPerson(each) && found.selected && mayUnselect(rollout, each)) {
+  if (!isSelectedByUser(each) && found.selected && mayUnselect(rollout, each)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
   const isNotBeingUpdated =

@@ -21,7 +21,7 @@ import { hasOnlyJobs } from '../gates/pod-marks.js';
 import { outsideWindow } from '../gates/policy.js';
 import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { waitsForNextCanary } from '../proof/state.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -196,7 +196,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) {
     return true;
   }
-  if (isByPerson(each)) return false;
+  if (isSelectedByUser(each)) return false;
   const context = {
     rules: rules(),
     shootInfo: cluster.shootInfo,

@@ -10,7 +10,7 @@ import { annotateNode, decide, decideEach, type Decision } from '../../objects/w
 import { minute, timeoutOf } from '../../objects/time.js';
 import { awaitedTrial, whyCanceled, whyUnwanted } from './cancel-drain.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
-import { isByPerson, type RolloutNode } from '../node.js';
+import { isSelectedByUser, type RolloutNode } from '../node.js';
 import { drainOf } from './drain.js';
 import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
 
@@ -51,8 +51,8 @@ function cancelDrain(
 }
 
 /**
- * All that is done in a pool whose policy or record cannot be read: a person must still get a node
- * back.
+ * The only step in a pool whose policy or record cannot be read: a user must still be able to
+ * cancel a drain and get the node back.
  */
 export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (each) => {
@@ -76,8 +76,10 @@ export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] 
     const { plan, canceledDrain } = drainOf(rollout, each) ?? {};
     if (canceledDrain === undefined) return undefined;
     const { why, then } = cancelTransition();
-    // A person's selection stays, so that the node gets its next turn like any other.
-    const effects = then.filter((effect) => effect !== 'remove selected' || !isByPerson(each));
+    // A user's selection stays, so that the node gets its next turn like any other.
+    const effects = then.filter(
+      (effect) => effect !== 'remove selected' || !isSelectedByUser(each),
+    );
     return decide(
       'give-up',
       `Node/${each.name}`,
@@ -179,7 +181,7 @@ function watchDeadline(rollout: UpdateContext, each: RolloutNode): Decision | un
 }
 
 function acceptFailure(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  if (!isByPerson(each) && isOutdatedClaim(each)) return retarget(rollout, each);
+  if (!isSelectedByUser(each) && isOutdatedClaim(each)) return retarget(rollout, each);
   const retry =
     hasRetryRequest(each.node) && each.marks.claim !== undefined
       ? retarget(rollout, each)
@@ -212,7 +214,7 @@ function acknowledge(
 }
 
 /**
- * Another run may reach the right target, but after a few the node fails, so that a person notices.
+ * Another run may reach the right target, but after a few the node fails, so that a user notices.
  */
 function reject(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
   const { attempt, claim, rejectedResults } = each.marks;

@@ -69,7 +69,7 @@ export function releaseWrites(seen: ObservedNode, owner: string): readonly Condu
   if (step !== undefined && conductedSince(node) === undefined) return [];
   if (found.cordonOwner !== owner) return rejoinWrites(seen, owner);
   const { since = '', handedOver } = drainNoteOf(node);
-  // machine-controller-manager uncordons what it has updated, so a cordon after that is a person's.
+  // machine-controller-manager uncordons what it has updated, so a cordon after that is a user's.
   // Our earlier controllers do not.
   const wasUncordoned = handedOver
     ? handedOver.reasonSince !== found.reasonSince && handedOver.lastUpdate === found.lastUpdate

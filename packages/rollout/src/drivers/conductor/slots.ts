@@ -18,7 +18,7 @@ type NodesByName = ReadonlyMap<string, ObservedNode>;
 const maxFailureLength = 200;
 const overdue = 'not back in service within drainTimeout plus updateTimeout';
 
-/** A person selects a node now and then. After this many rounds in a row it is a controller. */
+/** A user selects a node now and then. This many rounds in a row point to a controller. */
 const roundsOfAutomaticPool = 3;
 /** How long such selections must have stopped before the pool counts as manual again. */
 export const quietMilliseconds = 10 * 60_000;

@@ -1,5 +1,11 @@
 import { agentProblemsOf } from '../../node/agent-problems.js';
-import { blocked, hasTrait, needsPerson, retryAdvice, withFacts } from '../../objects/blocker.js';
+import {
+  blocked,
+  hasTrait,
+  needsManualAction,
+  retryAdvice,
+  withFacts,
+} from '../../objects/blocker.js';
 import { byName, listed } from '../../objects/helpers.js';
 import { nodeBlocker } from '../../core/gates/candidates.js';
 import { closedNames } from '../../core/gates/closing.js';
@@ -140,12 +146,12 @@ export function courseOf(
   )
     ? undefined
     : (found as BlockerOfConductor | undefined);
-  if (selectionBlocker !== undefined && needsPerson(selectionBlocker)) {
+  if (selectionBlocker !== undefined && needsManualAction(selectionBlocker)) {
     return { state: 'stopped', blocker: selectionBlocker, isSelectionStopped: true } as const;
   }
   const { blocker } = rollout.starts();
   const byPolicy =
-    blocker !== undefined && needsPerson(blocker) ? blocker : (selectionBlocker ?? blocker);
+    blocker !== undefined && needsManualAction(blocker) ? blocker : (selectionBlocker ?? blocker);
   if (isStoppedByWorkload(rollout, nodes)) {
     return {
       state: 'stopped',
@@ -172,7 +178,7 @@ function isStoppedByWorkload(rollout: ConductorRollout, nodes: readonly Conducto
   const dueNodes = new Set(recovery.dueNodes);
   const startsByItself = (member: ConductedNode): boolean => {
     const obstacle = nodeBlocker(rollout, member) ?? skipped.get(member.name);
-    return obstacle === undefined || !needsPerson(obstacle);
+    return obstacle === undefined || !needsManualAction(obstacle);
   };
   return !rollout.nodes.some((member) => dueNodes.has(member.name) && startsByItself(member));
 }
@@ -202,7 +208,7 @@ function sumUp(
       ? { state: 'waiting', blocker }
       : { state: 'held', blocker: skipped(waiting) };
   }
-  if (blocker !== undefined && needsPerson(blocker)) return { state: 'stopped', blocker };
+  if (blocker !== undefined && needsManualAction(blocker)) return { state: 'stopped', blocker };
   if (!areAllHeld && failed.length < Math.max(1, limit)) return { state: 'waiting', blocker };
   const judged = failed.every((node) => node.blocker !== undefined)
     ? failed[0]?.blocker

@@ -165,7 +165,7 @@ export interface ConductorPlan {
   /**
    * `done`: no node needs an update, and the last ones have passed all checks. `rolling`: nodes are
    * being updated. `waiting`: nothing runs, but that may change by itself. `held`: only held nodes
-   * are left. `stopped`: a person has to act. That includes a failing workload once it needs manual
+   * are left. `stopped`: a user has to act. That includes a failing workload once it needs manual
    * action, unless it is recovering, a fix is about to start or a hook has yet to be called. A wait
    * without a failure is never `stopped`; `poolStatus` says when it has lasted too long.
    */

@@ -33,7 +33,7 @@ function phaseBeside(machine: Machine | undefined, marked: Phase): Phase {
 
 /**
  * Whether a node is being updated and will return without help, so that other drains may wait for
- * it. A failed node needs a person.
+ * it. A failed node needs manual action.
  */
 export const isAwayForUpdate = (node: Node, machine?: Machine): boolean =>
   node.metadata?.annotations?.[marks.target] !== undefined &&
@@ -126,7 +126,7 @@ export const hasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): bo
 export const nodeNameOf = ({ machine }: Pick<Member, 'machine'>): string =>
   machine.metadata?.labels?.[marks.machineNode] ?? '';
 
-/** The nodes that a person has set aside. */
+/** The nodes that a user has set aside. */
 export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
   setAsideNodes(
     snapshot.deployments.map(({ metadata }) => metadata),
@@ -134,7 +134,7 @@ export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
     record?.progress,
   );
 
-/** The members that take no slot and do not count as down, because a person has set them aside. */
+/** The members that take no slot and do not count as down, because a user has set them aside. */
 export function leftOut(view: PoolView): readonly Member[] {
   const setAside = setAsideOf(view);
   return setAside.size === 0

@@ -154,8 +154,8 @@ export function rolloutOfNodes(
   const claimed = outside
     .filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node))
     .map(stateOf);
-  // A label must not erase a failure or leave a request to reboot unanswered, so such a node stays
-  // in the pool until a person sets it aside.
+  // Changing a label must not erase a failure or leave a request to reboot unanswered, so such a
+  // node stays in the pool until a user sets it aside.
   const stays = (each: (typeof claimed)[number]): boolean =>
     isHalfUpdated(each) || (isAtWork(each) && marks.reboot in annotationsOf(each.node));
   const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));

@@ -34,7 +34,7 @@ const traces = [
  * that has failed or is half updated stays cordoned, with the reason on it.
  *
  * @param pools every InPlacePool of the cluster
- * @param releasesFailed whether a person has asked to give those back too. Default: false.
+ * @param releasesFailed whether a user has asked to give those back too. Default: false.
  * @example
  * for (const { writes } of planOrphanedNodes(nodes, pools, new Date())) await send(writes);
  */

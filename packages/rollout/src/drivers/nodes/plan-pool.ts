@@ -16,7 +16,7 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { isHalfUpdated } from '../../node/history.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
-import { blocked, needsPerson } from '../../objects/blocker.js';
+import { blocked, needsManualAction } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { compatible } from '../../core/create.js';
@@ -218,13 +218,13 @@ const callOffs = ({
     if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
     if (!isOutdated) return undefined;
     const blocker =
-      whyUnknown !== undefined && needsPerson(whyUnknown) ? whyUnknown : pauseOf(each);
+      whyUnknown !== undefined && needsManualAction(whyUnknown) ? whyUnknown : pauseOf(each);
     return blocker && giveBack(rollout, node, blocker.cause);
   });
 
 /**
- * A stranger may be a node that left while the record was lost. One that may be half updated stays
- * cordoned for a person.
+ * A node with our claim that the pool does not know may have left while the record was lost. If it
+ * may be half updated, it stays cordoned until a user acts.
  */
 const cleanUps = ({ rollout, strangers }: PoolRollout): readonly Decision[] =>
   decideEach(strangers, (node) => {

@@ -164,7 +164,7 @@ function withClosedDepartedNodes(
 }
 
 /**
- * A failed node that has left the pool and is set aside keeps its marks, and a person uncordons it.
+ * A failed node that has left the pool and is set aside keeps its marks, and a user uncordons it.
  */
 function rejoinings(rollout: UpdateContext): readonly Decision[] {
   const { setAside, cluster, nodes } = rollout;

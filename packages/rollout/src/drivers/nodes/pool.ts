@@ -299,7 +299,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const claim = parseTarget(each.marks.claim?.target);
     const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
-    // A node that another pool has left half updated changes hands when a person retries it.
+    // A node that another pool has left half updated changes hands when a user retries it.
     const isOurs =
       (claim?.pool ?? name) === name || (each.phase === 'Draining' && hasOpenAttempt(each.marks));
     const mayRetarget =

@@ -198,7 +198,10 @@ type OverlappingPool = ReturnType<typeof readPool>;
 /** `behind` are the pools whose running updates the node waits for. */
 type SharingBlocker = Blocker & { readonly behind?: readonly string[] };
 
-/** Whether a node comes back without a person. One that no pool uses is down. */
+/**
+ * Whether a node comes back without manual action. An unavailable node that no pool uses is down,
+ * and does not.
+ */
 const comesBack = (use: Use | undefined): boolean =>
   use !== undefined && use !== 'failed' && use !== 'unhealthy' && use !== 'suspect';
 

@@ -105,7 +105,7 @@ export interface NodesOptions<N = unknown> {
    */
   readonly isUpdated?: ((node: Node & N) => boolean) | undefined;
   /**
-   * Who selects the next node. With `ManualInPlaceUpdate` a person does, with the label
+   * Who selects the next node. With `ManualInPlaceUpdate` a user does, with the label
    * `node.machine.sapcloud.io/selected-for-update`. It may change between plans, and updates that
    * have begun go on. Default: `AutoInPlaceUpdate`.
    */

@@ -226,7 +226,7 @@ describe('a conductor', () => {
     expect([pool.plan().state, pool.after(1) && pool.plan().state]).toEqual(['waiting', 'stopped']);
   });
 
-  it('announces a node that a person selected', () => {
+  it('announces a node that a user selected', () => {
     const pool = new Conducted({ hooks });
     const caller = new Caller(pool);
     pool

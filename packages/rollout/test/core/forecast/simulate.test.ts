@@ -10,7 +10,7 @@ import { drive } from '../../support/pool-driver.js';
 
 const now = '2026-11-30T12:00:00Z';
 const pool = poolBeforeUpdate({ nodes: 6, zones: 2 });
-const ask = { ofPool: () => undefined, ofPeople: () => undefined, ofNode: () => undefined };
+const ask = { ofPool: () => undefined, ofUserSelection: () => undefined, ofNode: () => undefined };
 
 /** `0:12 10:3` says that nodes 1 and 2 start at once, and node 3 after ten minutes. */
 const schedule = ({ waves }: RolloutForecast): string =>

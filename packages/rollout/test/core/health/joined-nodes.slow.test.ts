@@ -35,7 +35,7 @@ describe('an application fails on the updated node', () => {
   it.each([
     ['a node that waits', true, Rebooting, third, 'old'],
     ['a host that has not asked yet', true, Rebooting, fourth, 'old'],
-    ['a host that a person has booted into the new kernel', false, Rebooting, fourth, 'new'],
+    ['a host that a user has booted into the new kernel', false, Rebooting, fourth, 'new'],
     ['a node that has joined with the new kernel', false, Rebooting, joined, 'new'],
     ['a node that has joined with a stale image', false, Rebooting, joined, 'old'],
     ['a host that has the stated version', false, InPlace, fourth, 'old'],

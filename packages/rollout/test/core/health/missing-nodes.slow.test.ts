@@ -34,7 +34,7 @@ const losses: readonly [string, (pool: Pool) => unknown][] = [
 describe.each(planners)('under %s', (_, Rollout) => {
   describe.each([{}, soak])('and the policy %j', (policy) => {
     it.each(losses)(
-      'a node keeps its slot and fails if %s, until a person sets it aside',
+      'a node keeps its slot and fails if %s, until a user sets it aside',
       (__, lose) => {
         const pool = new Rollout(policy);
         pool.after(0);

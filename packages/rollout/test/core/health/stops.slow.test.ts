@@ -176,7 +176,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
 });
 
 describe.each(matrix(draining))('a workload trial in %s', (kind, it) => {
-  /** A person has brought the workload back to old nodes. */
+  /** A user has brought the workload back to old nodes. */
   function rescued(...pods: readonly Pod[]): Rollout {
     const pool = stop(kinds[kind]({}, 4), []);
     pool.pods = pods;

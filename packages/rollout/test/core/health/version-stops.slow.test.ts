@@ -95,7 +95,7 @@ describe.each(pools)('%s with %j', (kind, policy, it) => {
     expect(later(pool)).toBeGreaterThan(1);
   });
 
-  it('a person is called after ten minutes, and not before', () => {
+  it('an alert is raised after ten minutes, and not before', () => {
     const pool = withActiveStop(kind, policy);
     pool.after(9);
     expect(needOf(pool)).toBeUndefined();
@@ -233,7 +233,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
       'apps/db-node-01',
     ],
     ['a DaemonSet', daemon(first), daemon(first, crashing), 'DaemonSet apps/logs', 'apps/logs'],
-  ])('%s has the name that people use, and its former one', (_, before, after, title, former) => {
+  ])('%s has the name that users use, and its former one', (_, before, after, title, former) => {
     for (const name of [title.split(' ')[1]!, former]) {
       const pool = land(afterFirst(kind, [before]), after);
       expect([pool.after(6), pool.said()]).toEqual([1, expect.stringContaining(title)]);
@@ -252,7 +252,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
     expect([pool.after(0), pool.after(1)]).toEqual([1, 2]);
   });
 
-  it('notifications call a person once, and other hooks do not run', () => {
+  it('notifications send the alert once, and other hooks do not run', () => {
     const hooks = [
       { name: 'chat', url, notification: true },
       { name: 'noout', url },

@@ -20,7 +20,7 @@ const wayBackIn = (pool: Rollout) => pool.report().poolStatus.wayBack;
 const podsIn = (pool: Rollout) => wayBackIn(pool)?.pods.map(({ name }) => name);
 const cordonedIn = ({ nodes }: Rollout) =>
   nodes.filter(({ spec }) => spec?.unschedulable).map(nameOf);
-const byPerson = { spec: { unschedulable: true } };
+const userCordon = { spec: { unschedulable: true } };
 const cordonOf = (owner: string | null) => ({
   metadata: { annotations: { [marks.cordonOwner]: owner } },
   spec: { unschedulable: owner === null ? null : true },
@@ -129,7 +129,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
   });
 
   it("the undo outlasts the stop, and leaves a user's cordon alone", () => {
-    const pool = failing(halfway(kind), app('web', first, crashing)).change(second, byPerson);
+    const pool = failing(halfway(kind), app('web', first, crashing)).change(second, userCordon);
     follow(pool);
     pool.setAside('apps/web', { as: 'accepted' });
     pool.after(0);
@@ -154,7 +154,7 @@ describe.each(matrix(every))('%s', (kind, it) => {
   it.each<[string, Pod, object]>([
     ['its pods belong to their nodes', daemon(first, crashing), {}],
     ['its pods tolerate a cordon', tolerant, {}],
-    ['no old node is ready and schedulable', web, byPerson],
+    ['no old node is ready and schedulable', web, userCordon],
     ['no old node is ready', web, notReady],
   ])('there is no way back if %s', (why, pod, change) => {
     const pool = failing(halfway(kind), pod).change(third, change).change(fourth, change);

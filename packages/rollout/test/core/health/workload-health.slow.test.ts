@@ -376,7 +376,7 @@ describe.each(matrix(draining))('the node that tries the canary, %s', (kind, it)
     expect([isOrdered(pool), pool.state()]).toEqual([false, 'away 3']);
   });
 
-  it('proves nothing by later trials in which no pod lands, until a person accepts the canary', () => {
+  it('proves nothing by later trials in which no pod lands, until a user accepts the canary', () => {
     const pool = vanished();
     for (let minute = 0; minute < 10; minute += 1) {
       pool.pods = [second, third]

@@ -7,7 +7,7 @@ import { drive, type PoolDriver } from '../../support/pool-driver.js';
 
 const retry = { metadata: { labels: { [marks.updateResult]: null, [marks.updateFailed]: null } } };
 
-describe('what people do meanwhile', () => {
+describe('what users do meanwhile', () => {
   it.each(['Draining', 'Ready'])(
     'a node uncordoned while it is %s is cordoned again, and drained again of what came back',
     (phase) => {
@@ -313,7 +313,7 @@ describe('manual pools', () => {
     metadata: { labels: { 'node.machine.sapcloud.io/selected-for-update': 'true' } },
   };
 
-  it('the person is the budget', () => {
+  it('the user decides how many nodes are updated at once', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }));
     pool.settle();
     ['node-01', 'node-02', 'node-03'].forEach((name) => pool.patchNode(name, choose));

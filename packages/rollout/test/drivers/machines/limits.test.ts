@@ -62,7 +62,7 @@ describe('budgets', () => {
     ['ten machines', { nodes: 10, maxUnavailable: '10%' }, {}, [], ['node-01']],
     ['two machines beside a surge', { nodes: 2, maxUnavailable: '10%', maxSurge: 1 }, {}, [], []],
     [
-      'two machines that people choose',
+      'two machines that users choose',
       { nodes: 2, maxUnavailable: '10%', orchestrationType: 'Manual' as const },
       {},
       [],

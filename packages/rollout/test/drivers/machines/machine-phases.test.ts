@@ -98,7 +98,7 @@ describe('machines', () => {
     expect(pool.world.snapshot().machines).toHaveLength(3);
   });
 
-  it('without being asked for, a failed machine waits for a person', () => {
+  it('without being asked for, a failed machine waits for a user', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 1 }));
     pool.settle();
     pool.report('node-01', 'failed');

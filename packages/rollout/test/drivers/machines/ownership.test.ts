@@ -230,7 +230,7 @@ describe('what machine-controller-manager left behind', () => {
     expect(JSON.stringify(pool.world.snapshot())).not.toMatch(/freeze|Frozen/);
   });
 
-  it('a label freeze that a person set stays', () => {
+  it('a label freeze that a user set stays', () => {
     const pool = settledPool();
     pool.world.change('machinesets', 'pool-z1-old', { metadata: label });
     pool.patchDeployment({ spec: { replicas: 3 } });

@@ -17,7 +17,7 @@ const reasonsOf = (pool: PoolDriver, policy: PoolPolicy = {}): Readonly<Record<s
   );
 
 describe('why a node waits', () => {
-  it('that a person chose: as many as may be updated at a time are', () => {
+  it('that a user chose: as many as may be updated at a time are', () => {
     const policy = { manualMaximumParallel: 1 };
     const pool = drive(poolBeforeUpdate({ nodes: 3, orchestrationType: 'Manual' }), policy);
     pool.settle();
@@ -36,7 +36,7 @@ describe('why a node waits', () => {
     expect(reasonsOf(pool, policy)['node-02']).toBe('PAUSED: the pool is paused; resume it');
   });
 
-  it('in a deployment that leaves the choice to people, although another of the pool does not', () => {
+  it('in a deployment that leaves the choice to users, although another of the pool does not', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, zones: 2 }));
     pool.patchDeployment(
       { spec: { strategy: { inPlaceUpdate: { orchestrationType: 'Manual' } } } },

@@ -114,7 +114,7 @@ describe('progressDeadlineSeconds', () => {
     expect(progressing(pool)).toBe('ProgressDeadlineExceeded');
   });
 
-  it('does not run while people choose', () => {
+  it('does not run while users select the nodes', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 2, orchestrationType: 'Manual' }));
     pool.patchDeployment({ spec: { progressDeadlineSeconds: 600 } });
     pool.settle();

@@ -33,7 +33,7 @@ describe('a rollout that nothing disturbs', () => {
     expect(rollout).toMatchObject({ isComplete: true, left: [] });
   });
 
-  it('waits for a person in a manual pool', () => {
+  it('waits for a user in a manual pool', () => {
     const rollout = planRollout(
       poolBeforeUpdate({ nodes: 2, orchestrationType: 'Manual' }),
       {},

@@ -125,7 +125,7 @@ describe('a machine that the cluster autoscaler chose', () => {
     expect(machines(pool)).toEqual(['machine-02', 'machine-03', 'machine-04']);
   });
 
-  it('is not selected for an update while a person keeps it', () => {
+  it('is not selected for an update while a user keeps it', () => {
     const pool = start('at rest');
     pool.world.change('machines', 'machine-01', {
       status: { currentStatus: { preserveExpiryTime: '2026-12-09T00:00:00Z' } },

@@ -77,7 +77,7 @@ it('a manual pool asks for a selection, not for a conductor', () => {
 });
 
 describe('a host that does not answer', () => {
-  it('needs a person after an hour, until it does', () => {
+  it('needs manual action after an hour, until it does', () => {
     const cluster = new Cluster('ab').report('a', 'up-to-date').settle();
     expect([stalledBy(cluster.settle(59)), stalledBy(cluster.settle(1))]).toEqual([
       undefined,
@@ -122,7 +122,7 @@ describe('a pool that waits for another', () => {
   });
 });
 
-it('a pause that keeps a drained node from its next target needs no person', () => {
+it('a pause that keeps a drained node from its next target needs no manual action', () => {
   const cluster = outdated('a')
     .event('a', 'attempt-started')
     .event('a', 'update-failed')
@@ -139,7 +139,7 @@ it('a pause that keeps a drained node from its next target needs no person', () 
   ]);
 });
 
-it('a node that has left the pool and refuses to be given back needs a person after an hour', () => {
+it('a node that has left the pool and refuses to be given back needs manual action after an hour', () => {
   const cluster = new Cluster('ab', { paused: true })
     .report('a', 'outdated')
     .report('b', 'up-to-date')

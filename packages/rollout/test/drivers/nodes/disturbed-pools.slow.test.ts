@@ -92,7 +92,7 @@ describe('a second pool that selects the canary', () => {
 describe('a node whose agent is at work', () => {
   const atWork = (): Cluster => outdated('ab').event('a', 'attempt-started').settle();
 
-  it('keeps its slot after it has left the pool, and needs a person at the deadline', () => {
+  it('keeps its slot after it has left the pool, and needs manual action at the deadline', () => {
     const cluster = atWork().patch('a', label('pool', 'other')).settle();
     expect([cluster.away(), cluster.conditions()]).toEqual([
       'a',

@@ -63,7 +63,7 @@ describe('a rollout', () => {
     expect(cluster.apply({ paused: false }).finish()).toEqual(['b']);
   });
 
-  it('of a manual pool updates the nodes that a person selects', () => {
+  it('of a manual pool updates the nodes that a user selects', () => {
     const cluster = outdated('abc', {
       orchestrationType: 'Manual',
       policy: { manualMaximumParallel: 1 },
@@ -353,7 +353,7 @@ describe('the rules', () => {
     expect(cluster.conditions()).toBe('Complete=False/RecordUnreadable Blocked=True');
   });
 
-  it('go on within the limit when a person removes the record during an update', () => {
+  it('go on within the limit when a user removes the record during an update', () => {
     const cluster = new Cluster('ab').report('ab', 'outdated').settle();
     const { record: _, ...status } = cluster.pools.get('metal')!.status!;
     cluster.pools.set('metal', { ...cluster.pools.get('metal')!, status });
@@ -454,7 +454,7 @@ describe('a deleted pool', () => {
     expect(cluster.event('a', 'update-succeeded').settle().all().flatMap(marksOn)).toEqual([]);
   });
 
-  it("leaves a person's cordon", () => {
+  it("leaves a user's cordon", () => {
     const cluster = new Cluster('a', {
       policy: { skipForeignCordons: false, maxUnavailable: 2 },
     }).patch('a', {

@@ -7,7 +7,7 @@ const claimOn = (cluster: Cluster): string | undefined =>
   decodeNode(cluster.node('a')).marks.claim?.target.split(':')[1];
 
 /**
- * The node `a` moves from `metal` to a manual pool, which plans first. No person selects it there.
+ * The node `a` moves from `metal` to a manual pool, which plans first. No user selects it there.
  */
 function move(cluster: Cluster): Cluster {
   cluster
@@ -27,7 +27,7 @@ it('a node that moves during its drain is uncordoned, and waits for its turn in 
   expect([move(cluster).away(), cluster.waitsFor('a', 'gpus')]).toEqual(['', 'MANUAL']);
 });
 
-it('a node that may be half updated gets the update of the new pool when a person retries it', () => {
+it('a node that may be half updated gets the update of the new pool when a user retries it', () => {
   const cluster = new Cluster('a').report('a', 'outdated').settle();
   cluster.event('a', 'attempt-started').event('a', 'update-failed').settle(1);
   move(cluster).event('a', 'retry-requested').settle();

@@ -1,4 +1,4 @@
-// The protocol as GEP-0031 states it: agents and people only set and remove labels.
+// The protocol as GEP-0031 states it: agents and users only set and remove labels.
 import { marks } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { holdPatch, type NodesOptions, retryWrite, selectWrite } from '../../../src/index.js';

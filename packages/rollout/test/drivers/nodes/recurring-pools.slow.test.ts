@@ -110,7 +110,7 @@ it.each([
   ['failed', failed, 'update failed'],
   ['half updated', halfUpdated, 'the pool was deleted'],
 ])(
-  'deleting the pool leaves a node that is %s cordoned, until a person releases it',
+  'deleting the pool leaves a node that is %s cordoned, until a user releases it',
   (_, prepare, reason) => {
     const cluster = prepare();
     cluster.pools.clear();

@@ -76,7 +76,7 @@ describe('a node in several pools', () => {
     expect(cluster.states()).toEqual([complete, complete]);
   });
 
-  it('calls no person while the other pool is at work, and says what it waits for', () => {
+  it('raises no alert while the other pool is at work, and says what it waits for', () => {
     const cluster = new Shared('ab', {
       boot: { policy: { updateTimeout: '5h' } },
       os: {},
@@ -241,7 +241,7 @@ describe('a node in several pools', () => {
     expect(cluster.done.map((job) => job[0]).join('')).toBe('bobobo');
   });
 
-  it('has turns in a pool that needs a person for another node', () => {
+  it('has turns in a pool that needs manual action for another node', () => {
     const cluster = new Shared('abcd', { boot: limit(2), os: limit(2) }).settle();
     cluster.event('a', 'attempt-started').event('a', 'update-failed').settle().roll();
     expect([cluster.conditions('boot'), cluster.done.map((job) => job[0]).join('')]).toEqual([

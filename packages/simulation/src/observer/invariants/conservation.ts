@@ -1,4 +1,4 @@
-import { isPerson } from '../programs.js';
+import { isUser } from '../programs.js';
 import { type Invariant, isMachine } from './invariant.js';
 
 export const conservation: Invariant = {
@@ -7,7 +7,7 @@ export const conservation: Invariant = {
   isBroken: (sight) => {
     const { before, after, write, programs } = sight;
     if (!isMachine(sight)) return undefined;
-    const isDecided = programs.isController(write.userAgent) || isPerson(write.userAgent);
+    const isDecided = programs.isController(write.userAgent) || isUser(write.userAgent);
     if (before === undefined && !isDecided) return `created by ${write.userAgent}`;
     const isLeaving = after === undefined || after.metadata?.deletionTimestamp !== undefined;
     const wasLeaving = before?.metadata?.deletionTimestamp !== undefined;

@@ -1,4 +1,4 @@
-import { isPerson } from '../programs.js';
+import { isUser } from '../programs.js';
 import { annotation, hasSucceeded, isTaken, label, type Observed } from '../world.js';
 import { type Invariant, isNode } from './invariant.js';
 
@@ -7,7 +7,7 @@ export const failures: Invariant = {
   title: 'Failures: a failed node keeps counting as unavailable',
   isBroken: (sight) => {
     const { before, after, write } = sight;
-    if (!isNode(sight) || after === undefined || !isTaken(before) || isPerson(write.userAgent)) {
+    if (!isNode(sight) || after === undefined || !isTaken(before) || isUser(write.userAgent)) {
       return undefined;
     }
     // A release takes mark and claim off in one patch, so what stood before it counts too.

@@ -1,4 +1,4 @@
-import { isPerson } from '../programs.js';
+import { isUser } from '../programs.js';
 import { attemptOf, claimOf, hasSucceeded, isTaken, poolOf, slotsOf } from '../world.js';
 import { isNode, type Sight } from './invariant.js';
 
@@ -33,7 +33,7 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
     if (had !== undefined && has === undefined && hasSucceeded(before)) {
       reached.set(node, had.target);
     }
-    if (has === undefined || isPerson(write.userAgent)) return undefined;
+    if (has === undefined || isUser(write.userAgent)) return undefined;
     if (had === undefined) {
       return reached.get(node) === has.target
         ? 'claimed again for the target that it reached'

@@ -40,7 +40,7 @@ export const boundsFormat: Rule<ShootState> = {
     ]),
 };
 
-/** Bounds have no effect when people select the nodes. */
+/** Bounds have no effect when users select the nodes. */
 export const manualBounds: Rule<ShootState> = {
   id: 'V-SHOOT-21',
   sentence: 'A pool that is updated in place by hand sets no bounds.',

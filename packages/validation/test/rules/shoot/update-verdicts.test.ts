@@ -19,7 +19,7 @@ const complaints = (old: Shoot, current: Shoot, options?: ValidationOptions): re
 const first = 'spec.provider.workers[0]';
 
 describe('bounds of a manual pool, and patches', () => {
-  it('a pool whose nodes people select has no bounds', () => {
+  it('a pool whose nodes users select has no bounds', () => {
     expect(
       complaints(
         shoot({ pools: [manualPool()] }),

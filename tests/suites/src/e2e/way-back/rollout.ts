@@ -1,4 +1,4 @@
-// Our controller on the stage, and what a person does beside it.
+// Our controller on the stage, and what a user does beside it.
 import type { Pod } from '@gardener-inplace/api';
 import { nameOf } from '@gardener-inplace/api/helpers';
 import { runNodeRollout } from '@gardener-inplace/controller';
@@ -10,7 +10,7 @@ import { labels, type Stage } from './stage.js';
 
 export const minute = 60_000;
 
-/** The lines under a title, as a person would copy them. */
+/** The lines under a title, as a user would copy them. */
 export const blockOf = (title: string, output: string): string =>
   new RegExp(`^${title}.*\n((?: .*\n)+)`, 'm').exec(output)?.[1] ?? '';
 

@@ -20,7 +20,7 @@ export interface Step {
   readonly follow?: (wishes: Wishes) => Wishes;
   /** Prepares the machines before the write. */
   readonly before?: (stage: Stage) => Promise<void>;
-  /** What a person does after the write. */
+  /** What a user does after the write. */
   readonly after?: (stage: Stage) => AsyncIterable<Check>;
   /**
    * The report of a step that does not end at rest. Otherwise the Shoot succeeds, and its nodes

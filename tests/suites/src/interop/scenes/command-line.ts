@@ -12,7 +12,7 @@ export interface Answer {
   readonly output: string;
 }
 
-/** What a person gets who asks `kubectl inplace`. */
+/** What a user gets from `kubectl inplace`. */
 export async function inplace(
   { programs, access }: Landscape,
   ...words: readonly string[]
@@ -67,8 +67,8 @@ const leases: Readonly<Record<Leader, string>> = {
 const limitSeconds = 90;
 
 /**
- * In the middle of a rollout a person is told who leads, and nothing as decided that this one
- * doesn't decide.
+ * In the middle of a rollout, the commands name the controller that leads, and show nothing as
+ * decided that this controller does not decide.
  */
 export const truthCheck = (landscape: Landscape, pool: string): Promise<Check> => {
   const leader = leases[landscape.leaders.leader ?? 'ours'];

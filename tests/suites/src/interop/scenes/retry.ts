@@ -14,8 +14,8 @@ import type { Stage } from './stage.js';
 const limitSeconds = 240;
 
 /**
- * The system of one machine can't be updated at first. A person is told so, mends the machine and
- * has it tried again.
+ * The system of one machine can't be updated at first. That is reported to a user, who repairs the
+ * machine and retries it.
  */
 export async function* failAndRetry(stage: Stage, change: Change): AsyncIterable<Check> {
   const { landscape } = stage;

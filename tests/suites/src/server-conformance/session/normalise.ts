@@ -75,7 +75,7 @@ export function createNormaliser(): Normaliser {
 
 /**
  * Refusals of what can't be read or is not valid are told apart by reason, field and cause; their
- * wording is for people.
+ * wording is for users.
  */
 const worded = ['BadRequest', 'Invalid', 'UnsupportedMediaType', 'InternalError'];
 

@@ -40,7 +40,7 @@ describe("beside a provider's machine controller", () => {
     },
   );
 
-  it('explain says who drains a node that a person selected', () => {
+  it('explain says who drains a node that a user selected', () => {
     const stage = startedAt('Manual');
     const play: Play = { agents: 'ours', orchestrationType: 'Auto', hasMachineController: false };
     for (const _ of ['the new set', 'candidates']) {

@@ -51,7 +51,7 @@ export function round(
   return log.length > before;
 }
 
-/** A person selects one candidate after the other. */
+/** A user selects one candidate after the other. */
 export function* choices(stage: Stage): Steps {
   const has = (key: string) => (node: ReturnType<Stage['nodes']>[number]) =>
     node.metadata?.labels?.[`${prefix}/${key}`] !== undefined;

@@ -76,7 +76,7 @@ describe('a disruption budget that our own updates use up', () => {
   it.each([
     ['told by its agent', (pool: PoolDriver) => pool.report('node-01', 'failed')],
     ['told by the deadline of its machine', (pool: PoolDriver) => pool.pass(600)],
-  ])('has no node wait for one that failed, which only a person ends: %s', (_, fail) => {
+  ])('has no node wait for one that failed, which needs manual action: %s', (_, fail) => {
     const start = {
       ...poolBeforeUpdate({ nodes: 2, maxUnavailable: 2 }),
       pods: [daemon('node-02')],
@@ -90,7 +90,7 @@ describe('a disruption budget that our own updates use up', () => {
     expect(pool.cordoned()).toEqual(['node-01', 'node-02']);
   });
 
-  it('lets nodes that a person chose together go one after the other too', () => {
+  it('lets nodes that a user chose together go one after the other too', () => {
     const pool = poolOf([budget({})], {}, 'Manual');
     pool.settle();
     const selected = {
@@ -237,7 +237,7 @@ describe('a disruption budget that allows nothing although no node was taken', (
     expect(cordonedAt).toEqual([0, 151, 332, 573]);
   });
 
-  it('gives way to a person who asks for force on one machine', () => {
+  it('gives way to a user who asks for force on one machine', () => {
     const pool = poolOf([budget(impossible)]);
     pool.world.change('machines', 'machine-02', {
       metadata: { labels: { 'force-drain': 'True' } },

@@ -10,7 +10,7 @@ export interface Summary {
   readonly undergoing?: number;
   /** Old machines whose update succeeded. */
   readonly transferableMachines?: number;
-  /** Machines that failed and are kept for a person. */
+  /** Machines that failed and are kept for a user. */
   readonly preservedFailed?: number;
 }
 

@@ -4,8 +4,8 @@ import type { AuditedCall } from '../../../checks/audit-log.js';
 import { users } from './rights.js';
 
 /**
- * Only the eviction asks disruption budgets. That the controller may delete pods is for people who
- * want a drain by force; here nobody does.
+ * Only an eviction respects disruption budgets. The controller may delete pods for users who want a
+ * forced drain, but this rollout does not ask for one.
  */
 export function evictionCheck(calls: readonly AuditedCall[]): Check {
   const onPods = calls.filter(

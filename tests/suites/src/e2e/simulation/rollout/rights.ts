@@ -91,7 +91,7 @@ export async function strangerCheck({ controlPlane, landscape }: Stage): Promise
   };
 }
 
-/** A person who may only look. */
+/** A user with read-only access. */
 export async function readerCheck(
   { controlPlane, landscape }: Stage,
   node: string,

@@ -28,7 +28,7 @@ const killedAfter = 4;
 
 /**
  * From the change of the Shoot to updated nodes: one pool by the controller, which is killed
- * halfway, one by a person.
+ * halfway, one by a user.
  */
 export async function* updateChecks(stage: Stage): AsyncIterable<Check> {
   const { client, landscape } = stage;

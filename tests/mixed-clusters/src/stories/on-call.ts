@@ -1,4 +1,4 @@
-// The person on call. They know the pool only by its status. They react once, think, accept or fix
+// The user on call. They know the pool only by its status. They react once, think, accept or fix
 // the version, and undo their reaction.
 import { marks } from '@gardener-inplace/api';
 import type { Blocker, PoolStatus, SetAside } from '@gardener-inplace/rollout';
@@ -6,11 +6,11 @@ import { cordon, hasLabel, label, leftAlone, select } from '../world/actors.js';
 import type { Pool } from '../world/drivers.js';
 import type { ModelPod, World } from '../world/world.js';
 import { bootOldKernel, downgradePackage, repair } from './hosts.js';
-import { isByHand, pauseMinutes, type Person, type Story } from './story.js';
+import { isByHand, pauseMinutes, type User, type Story } from './story.js';
 import { takeWayBack, undoWayBack } from './way-back.js';
 import { livePods, type Spec } from './workloads.js';
 
-/** What the person has done so far, for the judge. */
+/** What the user has done so far, for the judge. */
 export interface Deeds {
   reactedAt?: number;
   /** The host that they have repaired or downgraded. */
@@ -45,11 +45,11 @@ export class OnCall {
   private acceptedForFix: string | undefined;
   private draining: string | undefined;
   private readonly scene: Scene;
-  private readonly person: Person;
+  private readonly user: User;
 
-  constructor(scene: Scene, person: Person) {
+  constructor(scene: Scene, user: User) {
     this.scene = scene;
-    this.person = person;
+    this.user = user;
   }
 
   /**
@@ -62,7 +62,7 @@ export class OnCall {
   /** Once a minute. */
   look({ blocker, needsPerson, wayBack }: PoolStatus): void {
     const { world } = this.scene;
-    const { isWatching, reaction, undoesAfter = Infinity, thinksFor, tidiesAfter } = this.person;
+    const { isWatching, reaction, undoesAfter = Infinity, thinksFor, tidiesAfter } = this.user;
     const { reactedAt, endedAt } = this.deeds;
     const offer = blocker?.action?.type === 'accept' ? blocker : undefined;
     const seen = needsPerson ?? (isWatching ? offer : undefined);
@@ -80,7 +80,7 @@ export class OnCall {
   }
 
   private react(
-    reaction: Person['reaction'],
+    reaction: User['reaction'],
     blocker: Blocker,
     wayBack: PoolStatus['wayBack'],
   ): void {
@@ -89,7 +89,7 @@ export class OnCall {
     if (node === undefined) return;
     log(`a person ${reaction} (${node})`);
     this.deeds.reactedAt = world.minute;
-    if (this.person.pauses) pause(this.scene);
+    if (this.user.pauses) pause(this.scene);
     switch (reaction) {
       case 'waits':
         return;
@@ -143,12 +143,12 @@ export class OnCall {
 
   private end(): void {
     const { world, shop, log } = this.scene;
-    log(`a person ${this.person.ending} the version`);
+    log(`a person ${this.user.ending} the version`);
     this.deeds.endedAt = world.minute;
     this.draining = undefined;
     // The application will run nowhere, so its budget would stop any drain.
-    if (this.person.ending === 'accepts') shop.hasBudget = false;
-    else if (this.person.ending === 'repairs') world.isFaultRepaired = true;
+    if (this.user.ending === 'accepts') shop.hasBudget = false;
+    else if (this.user.ending === 'repairs') world.isFaultRepaired = true;
     else world.target += 1;
     for (const name of world.dead) world.revive(name);
   }
@@ -173,7 +173,7 @@ export class OnCall {
       this.deleteUnready(livePods(world, 'shop'));
     }
     if (type !== 'accept') return;
-    if (this.person.ending === 'accepts' && workload !== undefined) {
+    if (this.user.ending === 'accepts' && workload !== undefined) {
       this.setAside(workload, { as: 'accepted' });
     }
     const isConductor = story.kind === 'conductor';
@@ -181,16 +181,16 @@ export class OnCall {
     const isFixUnseen = isConductor && !world.names.some(world.wasUpdatedByPool);
     if (isFixUnseen && workload !== undefined) {
       this.setAside(workload, { as: 'accepted' });
-      if (this.person.neverAccepts === true) this.acceptedForFix = workload;
+      if (this.user.neverAccepts === true) this.acceptedForFix = workload;
     }
     // These pools run no workload trial of their own.
-    const needsHelp = isByHand(story) || (isConductor && this.person.neverAccepts === true);
+    const needsHelp = isByHand(story) || (isConductor && this.user.neverAccepts === true);
     if (needsHelp && blocker?.detail.includes('have a new pod of it start')) {
       this.restartOne(workload!.replace('apps/', ''));
     }
     // A fix goes to the unhealthy node first.
     if (
-      this.person.ending === 'fixes' &&
+      this.user.ending === 'fixes' &&
       isByHand(story) &&
       node !== undefined &&
       world.names.includes(node)
@@ -205,7 +205,7 @@ export class OnCall {
     const isFixed = (name: string): boolean => world.isUpdated(name) && !world.isCordoned(name);
     const pods = livePods(world, app);
     if (
-      this.person.ending !== 'accepts' &&
+      this.user.ending !== 'accepts' &&
       world.names.some(isFixed) &&
       pods.every(world.isHealthy) &&
       pods[0]

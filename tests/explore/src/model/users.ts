@@ -31,7 +31,7 @@ const label = (
   target: edited(state.target, `Node/${node}`, { metadata: { labels } }),
 });
 
-/** In a manual pool people choose nodes, as they are expected to. */
+/** In a manual pool users choose nodes, as they are expected to. */
 export function choices(state: State): readonly Deed[] {
   const waiting = ofKind(state.target, 'Node').filter(
     ({ object: { metadata } }) =>
@@ -51,7 +51,7 @@ export function choices(state: State): readonly Deed[] {
 const has = (row: Readonly<Record<string, string>> | undefined, key: string): boolean =>
   row?.[key] !== undefined;
 
-/** What people should not do just now, each a fault: to nodes. */
+/** Changes to nodes that users should not make just now. Each counts as a fault. */
 export function nodeEdits(model: Model, state: State): readonly Deed[] {
   return ofKind(state.target, 'Node').flatMap(({ key, object }) => {
     const name = object.metadata.name!;
