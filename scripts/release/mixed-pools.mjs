@@ -36,9 +36,9 @@ export const rollOutMixed = async ({ first, later }, releases, folder) => {
   const world = await startPoolCluster(folder, releases.current, { policy });
   const run = ({ controller, agents }) =>
     world.run({ controller: releases[controller], agents: releases[agents] });
-  let mostAway = 0;
+  let mostCordoned = 0;
   world.cluster.onWrite(() => {
-    mostAway = Math.max(mostAway, world.nodes().filter(isCordoned).length);
+    mostCordoned = Math.max(mostCordoned, world.nodes().filter(isCordoned).length);
   });
   try {
     for (const name of hostNames) world.write(name, { held: '' });
@@ -67,7 +67,7 @@ export const rollOutMixed = async ({ first, later }, releases, folder) => {
       waiting.delete(name);
     }
     await world.until(() => world.isComplete());
-    assert.equal(mostAway, 1, 'the pool allows one node at a time');
+    assert.equal(mostCordoned, 1, 'the pool allows one node at a time');
     for (const node of world.nodes()) {
       const { name, labels } = node.metadata;
       const { running, history: all } = world.host(name);

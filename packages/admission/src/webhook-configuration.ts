@@ -9,7 +9,7 @@ import {
 
 /**
  * The ValidatingWebhookConfiguration for `gardener-inplace-admission`. Every webhook fails closed,
- * and match conditions keep away the writes that it would allow anyway. Pods in `kube-system` and
+ * and match conditions filter out the writes that it would allow anyway. Pods in `kube-system` and
  * in the program's own namespace are exempt, so that an outage cannot block its own repair. Shoots
  * and MachineDeployments are checked in every namespace, because many of Gardener's own Shoots are
  * in `garden`.

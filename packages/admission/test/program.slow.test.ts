@@ -130,7 +130,7 @@ describe('the program beside a cluster with nothing of Gardener', () => {
   });
 });
 
-describe('the program before an API server that is away', () => {
+describe('the program while the API server is unavailable', () => {
   it('says why its caches do not fill', async () => {
     await start('http://127.0.0.1:1');
     await urlOf('Probes started');

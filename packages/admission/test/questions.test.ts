@@ -152,7 +152,7 @@ describe('a webhook that finds out what it can answer', () => {
     });
   });
 
-  it('stays ready while a server that refused a kind is away for a moment', async () => {
+  it('stays ready while a server that refused a kind is briefly unavailable', async () => {
     refuse(403, gardener, 1);
     cluster.faults.add({
       match: { resource: 'cloudprofiles' },

@@ -24,7 +24,7 @@ const without = (...rights: readonly string[]) => ({
     return { status: { allowed: !rights.includes(`${verb} ${resource}`) } };
   }) as never,
 });
-const away = {
+const unreachable = {
   create: (() =>
     Promise.reject(
       new KubeError({ code: 0, reason: 'ClientNetwork', message: 'ECONNREFUSED' }),
@@ -74,14 +74,14 @@ describe('rights that are missing are told before the controller begins', () => 
     ]);
   });
 
-  it('those with the nodes where the server with the machines is away, which is waited for', async () => {
-    const { told, warned } = await check(away, without('watch nodes'));
+  it('those with the nodes where the server with the machines is unreachable, which is waited for', async () => {
+    const { told, warned } = await check(unreachable, without('watch nodes'));
     expect(told).toMatch(/^ACCESS_MISSING: API server: may not watch nodes\n/);
     expect(warned).toEqual(['machines']);
   });
 
-  it('and nothing where a server is away', async () => {
-    expect(await check(without(), away)).toEqual({ told: 'nothing', warned: ['nodes'] });
+  it('and nothing where a server is unreachable', async () => {
+    expect(await check(without(), unreachable)).toEqual({ told: 'nothing', warned: ['nodes'] });
     expect(await check(without(), without())).toEqual({ told: 'nothing', warned: [] });
   });
 
@@ -98,7 +98,7 @@ describe('rights that are missing are told before the controller begins', () => 
     ],
   ])('%s', async (_, seconds, outcome) => {
     const clock = createManualClock();
-    const restarting = { ...away };
+    const restarting = { ...unreachable };
     clock.startTimer(seconds * 1000, () => Object.assign(restarting, without('watch nodes')));
     expect(await check(without(), restarting, clock)).toEqual(outcome);
   });

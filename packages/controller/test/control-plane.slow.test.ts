@@ -11,9 +11,9 @@ afterEach(async () => {
 });
 
 const masters = ['node-0', 'node-1', 'node-3'];
-const isAway = (node: Node): boolean => node.spec?.unschedulable === true || !isReady(node);
+const isUnavailable = (node: Node): boolean => node.spec?.unschedulable === true || !isReady(node);
 const isUpdated = (node: Node): boolean =>
-  !isAway(node) && node.status?.nodeInfo?.kubeletVersion === 'v1.36.2';
+  !isUnavailable(node) && node.status?.nodeInfo?.kubeletVersion === 'v1.36.2';
 
 /** node-0 to node-2 in one pool and the other two in a second, each with a limit of 100%. */
 async function startTwoPools(): Promise<VirtualPool> {
@@ -45,7 +45,7 @@ it.each([
   ['that keeps running', Infinity],
   ['that is restarted after every seventh write', 7],
 ])(
-  'a controller %s takes one of three control plane nodes in two pools away at a time',
+  'a controller %s takes one of three control plane nodes in two pools out of service at a time',
   async (_, lifetime) => {
     pool = await startTwoPools();
     const { time, cluster, client, ...world } = pool;
@@ -61,9 +61,12 @@ it.each([
     const most = { masters: 0, nodes: 0 };
     let writes = 0;
     cluster.onWrite(() => {
-      const away = world.nodes().filter(isAway).map(nameOf);
-      most.nodes = Math.max(most.nodes, away.length);
-      most.masters = Math.max(most.masters, away.filter((name) => masters.includes(name)).length);
+      const unavailable = world.nodes().filter(isUnavailable).map(nameOf);
+      most.nodes = Math.max(most.nodes, unavailable.length);
+      most.masters = Math.max(
+        most.masters,
+        unavailable.filter((name) => masters.includes(name)).length,
+      );
       writes += 1;
     });
     const body = { spec: { template: { spec: { class: { name: 'metal-v2' } } } } };

@@ -29,13 +29,13 @@ let events: Occurrence[];
 /** The nodes in the order in which their agents began, and those whose hosts need an update. */
 let updates: string[];
 let outdated: Set<string>;
-let mostAway: number;
+let mostUnavailable: number;
 let areAgentsSlow: boolean;
 
 const nodes = (): readonly Node[] => cluster.store.list(resources.nodes) as readonly Node[];
 const pools = (): readonly InPlacePool[] =>
   cluster.store.list(resources.inPlacePools) as unknown as readonly InPlacePool[];
-const away = (): readonly string[] =>
+const cordonedNodes = (): readonly string[] =>
   nodes().flatMap((node) => (node.spec?.unschedulable ? nameOf(node) : []));
 const reasons = (type = 'Complete'): string =>
   pools()
@@ -75,10 +75,10 @@ beforeEach(async () => {
   events = [];
   updates = [];
   outdated = new Set();
-  mostAway = 0;
+  mostUnavailable = 0;
   areAgentsSlow = false;
   cluster.onWrite(() => {
-    mostAway = Math.max(mostAway, away().length);
+    mostUnavailable = Math.max(mostUnavailable, cordonedNodes().length);
   });
 });
 
@@ -166,7 +166,7 @@ it('drains and updates a pool across a restart, and asks for nothing of Gardener
   await stop();
   start();
   await until(() => reasons() === 'UpToDate');
-  expect([updates.toSorted(), mostAway, cluster.store.list(resources.pods)]).toEqual([
+  expect([updates.toSorted(), mostUnavailable, cluster.store.list(resources.pods)]).toEqual([
     ['a', 'b', 'c'],
     1,
     [],
@@ -192,7 +192,7 @@ it('takes one control plane node at a time over two pools, even with two leaders
   start();
   start();
   await until(() => reasons() === 'UpToDate,UpToDate');
-  expect([updates.toSorted(), mostAway]).toEqual([['a', 'b', 'c'], 1]);
+  expect([updates.toSorted(), mostUnavailable]).toEqual([['a', 'b', 'c'], 1]);
 });
 
 it.each<[string, Partial<InPlacePoolSpec>, string]>([
@@ -208,7 +208,7 @@ it.each<[string, Partial<InPlacePoolSpec>, string]>([
   await createPool('metal', spec);
   start();
   await until(() => reasons('Blocked') === reason);
-  expect(mostAway).toBe(0);
+  expect(mostUnavailable).toBe(0);
 });
 
 it('follows a label that moves a node into a pool, and gives the nodes of a deleted pool back', async () => {
@@ -225,7 +225,7 @@ it('follows a label that moves a node into a pool, and gives the nodes of a dele
   await until(() => decodeNode(nodes()[0]!).phase === 'Ready');
   await client.delete(resources.inPlacePools, { name: 'metal' });
   await until(() => Object.keys(nodes()[0]?.metadata?.annotations ?? {}).length === 0);
-  expect([nodes()[0]?.metadata?.labels, nodes()[0]?.spec?.taints ?? [], away()]).toEqual([
+  expect([nodes()[0]?.metadata?.labels, nodes()[0]?.spec?.taints ?? [], cordonedNodes()]).toEqual([
     { pool: 'metal' },
     [],
     [],

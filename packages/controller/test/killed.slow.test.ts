@@ -38,10 +38,10 @@ it('a controller that is killed after any of its writes is followed by one that 
     );
   const before = identities();
   const claims = new Set<string>();
-  let mostAway = 0;
+  let mostUnavailable = 0;
   cluster.onWrite(() => {
-    mostAway = Math.max(
-      mostAway,
+    mostUnavailable = Math.max(
+      mostUnavailable,
       pool.nodes().filter(({ spec }) => spec?.unschedulable === true).length,
     );
     for (const { metadata } of pool.nodes()) {
@@ -71,10 +71,10 @@ it('a controller that is killed after any of its writes is followed by one that 
     });
     await time.runUntil(() => pool.isRolled(className));
     await next.stop();
-    expect({ writes, identities: identities(), mostAway, claims: claims.size }).toEqual({
+    expect({ writes, identities: identities(), mostUnavailable, claims: claims.size }).toEqual({
       writes,
       identities: before,
-      mostAway: 1,
+      mostUnavailable: 1,
       claims: 2,
     });
   }

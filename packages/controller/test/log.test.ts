@@ -52,11 +52,11 @@ describe('the log tells who starts the controller', () => {
     expect(line).toMatchObject({ level: 'info', namespace: 'elsewhere', pools: 0 });
   });
 
-  it('why it does nothing yet: the cluster with the nodes is away', async () => {
-    const away = await startTestCluster();
-    await away.stop();
+  it('why it does nothing yet: the cluster with the nodes is unreachable', async () => {
+    const unreachable = await startTestCluster();
+    await unreachable.stop();
     const line = await logged(await world(), 'Caches could not be filled yet', {
-      target: await clientTo(away.url),
+      target: await clientTo(unreachable.url),
     });
     expect(line).toMatchObject({ level: 'warn', err: { code: 0, reason: 'ClientNetwork' } });
   });

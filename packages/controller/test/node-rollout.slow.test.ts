@@ -23,7 +23,7 @@ let client: Awaited<ReturnType<typeof createKubeClient>>;
 let replicas: { readonly stop: () => Promise<unknown> }[];
 /** `node@target` for each update that an agent began, and the pods that were on the node then. */
 let updates: string[];
-let mostAway: number;
+let mostUnavailable: number;
 let lastPlan: NodesPlan | undefined;
 /** Nodes whose agents do nothing. */
 let idle: Set<string>;
@@ -55,11 +55,14 @@ beforeEach(async () => {
   client = await createKubeClient({ server: { url: cluster.url }, userAgent: 'rollout' });
   replicas = [];
   updates = [];
-  mostAway = 0;
+  mostUnavailable = 0;
   idle = new Set();
   for (const name of ['a', 'b', 'c']) putNode(name);
   cluster.onWrite(() => {
-    mostAway = Math.max(mostAway, nodes().filter(({ spec }) => spec?.unschedulable).length);
+    mostUnavailable = Math.max(
+      mostUnavailable,
+      nodes().filter(({ spec }) => spec?.unschedulable).length,
+    );
   });
 });
 
@@ -189,7 +192,7 @@ it('two replicas roll a pool within its budget, each node once, across a restart
     await until(() => updates.includes(`${name}@v2`) && phaseOf(name) === 'Idle');
   }
   await until(() => second.every(({ end }) => end !== undefined));
-  expect([second.map(({ end }) => end), updates, mostAway]).toEqual([
+  expect([second.map(({ end }) => end), updates, mostUnavailable]).toEqual([
     [true, true],
     ['a@v2', 'b@v2', 'c@v2'],
     1,

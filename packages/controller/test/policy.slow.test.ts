@@ -20,7 +20,8 @@ describe('a controller with a policy', () => {
 
   const updated = (): number =>
     pool.machines().filter(({ spec }) => spec.class.name === 'metal-v2').length;
-  const isAnyAway = (): boolean => pool.nodes().some(({ spec }) => spec?.unschedulable === true);
+  const isAnyCordoned = (): boolean =>
+    pool.nodes().some(({ spec }) => spec?.unschedulable === true);
 
   /** The virtual clock starts at 08:00. */
   async function start(policy: PoolPolicy) {
@@ -40,14 +41,14 @@ describe('a controller with a policy', () => {
       data: { maintenanceBegin: '091500+0100', maintenanceEnd: '101500+0100' },
     };
     pool.cluster.store.put(resources.configMaps, shootInfo);
-    await pool.time.runUntil(isAnyAway);
+    await pool.time.runUntil(isAnyCordoned);
     expect(new Date(pool.time.clock.now()).toISOString()).toContain('T08:15');
-    await pool.time.runUntil(() => !isAnyAway());
+    await pool.time.runUntil(() => !isAnyCordoned());
     const back = pool.time.clock.now();
     await pool.wait(5 * minute);
     await first.stop();
     pool.startController(undefined, { policy });
-    await pool.time.runUntil(isAnyAway);
+    await pool.time.runUntil(isAnyCordoned);
     expect(Math.round((pool.time.clock.now() - back) / minute)).toBe(10);
   });
 
@@ -70,7 +71,7 @@ describe('a controller with a policy', () => {
     await pool.wait(minute);
     await pool.useClass('metal-v2');
     await pool.wait(10 * minute);
-    expect([updated(), isAnyAway()]).toEqual([1, false]);
+    expect([updated(), isAnyCordoned()]).toEqual([1, false]);
     put('web-2', 'elsewhere', 'True');
     await pool.time.runUntil(() => updated() === 2);
   });
@@ -131,7 +132,7 @@ describe('a controller with a policy', () => {
       onDecision,
     });
     await pool.useClass('metal-v2');
-    await pool.time.runUntil(() => updated() === 1 && !isAnyAway());
+    await pool.time.runUntil(() => updated() === 1 && !isAnyCordoned());
     await pool.wait(minute);
     // The simulated kubelet would make the pod ready again.
     pool.cluster.faults.add({

@@ -74,7 +74,7 @@ describe('the controller and one automatic pool', () => {
     expect(failures).toEqual([]);
   });
 
-  it('never has more nodes away than the budget', async () => {
+  it('never has more unavailable nodes than the limit allows', async () => {
     world = await startPoolWorld();
     let most = 0;
     world.cluster.onWrite(() => {

@@ -5,7 +5,7 @@ import { type Fleet, type FleetOptions, startFleet } from './fleet.js';
 let fleet: Fleet;
 afterEach(() => fleet.stop());
 
-/** Two members of a store, each with a disk on node-0. One may be away. */
+/** Two members of a store, each with a disk on node-0. One may be unavailable. */
 async function startWithStore(
   options: Partial<FleetOptions> = {},
   nodeOfSecond = 'node-0',

@@ -113,7 +113,7 @@ describe('files that had to be fetched', () => {
     expect(annotationsOf(memory)[marks.appliedChecksum]).toBe(checksumOf(next));
   });
 
-  it('from a registry that is away come after the units, which start again with them', async () => {
+  it('from a registry that is unavailable come after the units, which start again with them', async () => {
     const memory = await start();
     const jobs = memory.jobs.length;
     const { node, pulled } = withRegistry(memory, 3);

@@ -131,9 +131,9 @@ describe('a rollback to a fresh /etc', () => {
     const memory = await nodeWith(rollsBack);
     const before = inEtc(memory);
     const { images, files } = memory.ports;
-    let isAway = true;
+    let isDiskFull = true;
     const write: typeof files.write = (path, ...rest) =>
-      isAway && memory.commands.length > 0 && path === kubeletService
+      isDiskFull && memory.commands.length > 0 && path === kubeletService
         ? Promise.reject(new Error('disk full'))
         : files.write(path, ...rest);
     const withFullDisk = {
@@ -143,7 +143,7 @@ describe('a rollback to a fresh /etc', () => {
     await order(withFullDisk, { os: '2.0.0' });
     expect(annotationsOf(memory)[marks.updateFailedReason]).toContain('OS_ROLLED_BACK');
     expect(memory.files.has(kubeletService)).toBe(false);
-    isAway = false;
+    isDiskFull = false;
     await order(withFullDisk, {}, '2026-01-02T00:00:00Z');
     expect(inEtc(memory)).toEqual(before);
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');

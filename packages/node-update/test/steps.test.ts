@@ -334,12 +334,12 @@ describe('a config', () => {
       secrets: [secretOf(config({ files: [textFile('/etc/first', 'x')] }))],
     });
     const stop = new AbortController();
-    const away = {
+    const withoutRegistry = {
       images: { extract: () => Promise.reject(new Error('registry is away')) },
       logger: { ...memory.ports.logger, error: () => stop.abort() },
     };
     await runUntilIdle(
-      withPorts(memory, () => away),
+      withPorts(memory, () => withoutRegistry),
       { signal: stop.signal },
     );
     expect(memory.files.has('/etc/first')).toBe(true);

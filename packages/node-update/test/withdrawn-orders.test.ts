@@ -92,7 +92,7 @@ describe('a worker of an InPlacePool', () => {
   it.each<[string, (host: Host) => unknown]>([
     ['its Node is gone', ({ memory }) => memory.setNode(() => undefined)],
     [
-      'the API server stays away',
+      'the API server stays unavailable',
       ({ state }) => {
         state.isAway = true;
       },

@@ -264,7 +264,7 @@ describe('the stand-in for gardenlet', () => {
     ).toEqual([0, 0]);
   });
 
-  it('takes the deployments of a pool away that the Shoot has no more', async () => {
+  it('removes the deployments of a pool that the Shoot no longer has', async () => {
     await start();
     const both = shoot('1.35.4');
     const [pool] = both.spec.provider.workers ?? [];

@@ -54,7 +54,7 @@ const taken = { annotations: { [claim]: 'hash' } };
 const attempt = (facts: object) => ({ 'inplace.gardener.cloud/attempt': JSON.stringify(facts) });
 
 describe('the observer', () => {
-  it('1: counts nodes that are away against the budget', () => {
+  it('1: counts unavailable nodes against the budget', () => {
     expect(
       broken(write('nodes', 'n1', node('n1')), write('nodes', 'n1', node('n1', taken))),
     ).toEqual([]);

@@ -263,8 +263,11 @@ describe('the figures', () => {
 
   it('count an unavailability that has not ended up to the time of the query', () => {
     const observer = createObserver(pools);
-    const away = { ...node({}), status: { conditions: [{ type: 'Ready', status: 'Unknown' }] } };
-    [at('0', 'nodes', 'n1', node({})), at('1', 'nodes', 'n1', away)].forEach((each) =>
+    const unavailable = {
+      ...node({}),
+      status: { conditions: [{ type: 'Ready', status: 'Unknown' }] },
+    };
+    [at('0', 'nodes', 'n1', node({})), at('1', 'nodes', 'n1', unavailable)].forEach((each) =>
       observer.see(each),
     );
     expect(

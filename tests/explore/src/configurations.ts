@@ -77,7 +77,7 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
   ].join(', ');
 };
 
-/** Without surge one node may be away, of three nodes two. */
+/** Without surge, one node may be unavailable, or two in a pool of three nodes. */
 function configurationOf(size: Size, kind: Kind): Configuration {
   const limitWithoutSurge = size.nodes > 2 ? 2 : 1;
   const maxUnavailable = kind.maxSurge > 0 ? 0 : limitWithoutSurge;

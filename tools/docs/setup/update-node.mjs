@@ -1,5 +1,6 @@
 // Runs the controller of docs/libraries/node-state.md on a node whose pod is slow to leave. Every
-// patch conflicts at its first try, and the server is away for a moment after each installation.
+// patch conflicts at its first try, and the server is unreachable for a moment after each
+// installation.
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
@@ -114,13 +115,13 @@ CoreV1Api.prototype.patchNode = amidConflicts(patchNode);
 CoreV1Api.prototype.patchNodeStatus = amidConflicts(patchNodeStatus);
 
 let installs = 0;
-let isAway = false;
+let isUnreachable = false;
 const nowhere = new KubeConfig();
 nowhere.loadFromClusterAndUser({ name: 'away', server: await closedAddress() }, { name: 'nobody' });
 const { readNode } = CoreV1Api.prototype;
 CoreV1Api.prototype.readNode = function (request) {
-  const api = isAway ? nowhere.makeApiClient(CoreV1Api) : this;
-  isAway = false;
+  const api = isUnreachable ? nowhere.makeApiClient(CoreV1Api) : this;
+  isUnreachable = false;
   return readNode.call(api, request);
 };
 
@@ -133,7 +134,7 @@ async function closedAddress() {
 }
 
 async function install() {
-  isAway = true;
+  isUnreachable = true;
   installs += 1;
   if (installs <= 2) throw new Error('no answer from the BMC');
 }

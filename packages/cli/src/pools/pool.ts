@@ -105,6 +105,7 @@ export interface PoolFigures {
   /** What JSON shows beside the report: of the pool, or of one of its nodes. */
   moreData?(node?: string): object;
   readonly total: number;
+  /** How many of the pool's nodes are unavailable. */
   readonly away: number;
   /** Empty if there is none. */
   readonly limit: number | string;

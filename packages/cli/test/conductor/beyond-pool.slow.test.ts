@@ -18,7 +18,7 @@ afterEach(() => shoot.stop());
 const refuse = (resource: string, code = 403) =>
   shoot.cluster.faults.add({ match: { resource }, effect: { type: 'error', code } });
 
-/** One member with a local disk on each of these nodes. One may be away. */
+/** One member with a local disk on each of these nodes. One may be unavailable. */
 function putStore(nodeNames: readonly string[]): void {
   const { store } = shoot.cluster;
   for (const [index, nodeName] of nodeNames.entries()) {

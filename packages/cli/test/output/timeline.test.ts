@@ -17,6 +17,6 @@ it.each([
   expect((await pageOf(names.split(' '))).match(/(?<=<bdi>)[^<]+/g)).toEqual(labels.split(' '));
 });
 
-it('says how many updates are missing from the count of nodes away', async () => {
+it('says how many updates are missing from the count of unavailable nodes', async () => {
   expect(await pageOf(['a', 'b'])).toContain('For 2 of them only the end is known');
 });

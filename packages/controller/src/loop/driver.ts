@@ -111,6 +111,7 @@ export interface PoolView {
    */
   readonly stored: () => {
     readonly isRunning?: boolean | undefined;
+    /** The nodes that are unavailable for their update. */
     readonly away?: readonly string[] | undefined;
     readonly cause?: string | undefined;
     readonly areFailuresKnown?: boolean;

@@ -16,6 +16,10 @@ import type { PoolView, Step } from './driver.js';
 
 interface Reported {
   readonly isRunning: boolean;
+  /**
+   * The nodes that were unavailable for their update. Each gets an Event when it is back in
+   * service.
+   */
   readonly away: readonly string[] | undefined;
   readonly failed: readonly string[];
   readonly cause: string | undefined;
@@ -278,10 +282,10 @@ export function createPoolEvents(
           blocker?.detail ?? `no node of pool ${pool} is waiting for an update`,
         );
       }
-      const away = view.isReleasedByOthers ? namesOf(status, 'updating', 'failed') : [];
+      const unavailable = view.isReleasedByOthers ? namesOf(status, 'updating', 'failed') : [];
       lastStatus = status;
       isInterrupted = false;
-      reported = { isRunning, away, failed: namesOf(status, 'failed'), cause };
+      reported = { isRunning, away: unavailable, failed: namesOf(status, 'failed'), cause };
     },
   };
 }

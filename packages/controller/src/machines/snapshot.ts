@@ -70,7 +70,7 @@ export function snapshotOf(
   const isRolling = (): boolean =>
     poolRecordOf(deployments)?.progress !== undefined ||
     nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
-  const awayElsewhere = nodesAway(caches).filter((name) => !names.has(name));
+  const awayElsewhere = findUnavailableNodes(caches).filter((name) => !names.has(name));
   const siblings = isRolling() ? siblingsOf(caches, pods, deployments) : [];
   const guarding = isRolling() ? valuesOf(caches.budgets.list()) : [];
   const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
@@ -160,7 +160,7 @@ function siblingsOf(
     );
 }
 
-/** The control plane nodes outside a pool, and the records that may show them as away. */
+/** The control plane nodes outside a pool, and the records that may show them as unavailable. */
 const controlPlaneAround = (caches: Caches, key: string, own: ReadonlySet<string>) => ({
   otherNodes: caches.nodes
     .list()
@@ -171,7 +171,7 @@ const controlPlaneAround = (caches: Caches, key: string, own: ReadonlySet<string
     .flatMap(({ metadata }) => metadata.annotations?.[marks.poolRecord] ?? []),
 });
 
-const nodesAway = (caches: Caches): readonly string[] =>
+const findUnavailableNodes = (caches: Caches): readonly string[] =>
   takenNodes(caches)
     .filter(({ metadata }) => metadata.annotations?.[marks.target] !== undefined)
     .filter((node) =>

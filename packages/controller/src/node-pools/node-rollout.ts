@@ -250,7 +250,7 @@ function labelledPool(
       const plan = options.update === undefined ? explained : forOwnUpdates(explained);
       // Null removes the annotation in a patch, but would be stored as an empty string in a new
       // Lease.
-      const updating = isOver(plan.poolStatus) ? lease && null : awayAfter(plan).join();
+      const updating = isOver(plan.poolStatus) ? lease && null : findUnavailableAfter(plan).join();
       const annotations = {
         ...(plan.record !== stored.record && {
           [recordAnnotation]: plan.record,
@@ -418,7 +418,7 @@ function stoppedBy(plan: NodesPlan, cause: string, help: string): NodesPlan {
  * The nodes that are not back once the plan is applied. At most as many as a pool has slots, so
  * that they fit beside the record.
  */
-const awayAfter = ({ decisions, poolStatus }: NodesPlan): readonly string[] =>
+const findUnavailableAfter = ({ decisions, poolStatus }: NodesPlan): readonly string[] =>
   [
     ...new Set([
       ...decisions

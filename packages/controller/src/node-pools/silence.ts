@@ -4,7 +4,7 @@ import type { Clock } from '@gardener-inplace/kube-runtime';
  * Measures for how long another process has shown the same sign of life, by this process's own
  * clock. Call the result after each successful read. It returns milliseconds.
  *
- * The other process cannot write while the API server is away. So the time between two reads counts
+ * The other process cannot write while the API server is down. So the time between two reads counts
  * for at most a quarter of the limit, and an outage never passes for a crash.
  */
 export function measureSilence(

@@ -164,7 +164,7 @@ const countReboots = (host: MemoryHost, count: () => void): MemoryHost => ({
   },
 });
 
-/** A server as its node last told; one that was away for its update comes back updated. */
+/** A server as its node last reported it. One that was down for its update comes back updated. */
 function factsOf({ status }: Node) {
   const { bootID = 'boot-1', osImage = '', kubeletVersion = '' } = status?.nodeInfo ?? {};
   const isUp =

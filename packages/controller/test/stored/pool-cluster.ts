@@ -60,9 +60,9 @@ export async function goOnFrom(state: StoredState) {
   const client = time.observe(connection);
   const nodes = () => cluster.store.list(resources.nodes) as readonly Node[];
   const pool = () => cluster.store.list(resources.inPlacePools)[0] as unknown as InPlacePool;
-  const seen = { started: [] as string[], mostAway: 0 };
+  const seen = { started: [] as string[], mostUnavailable: 0 };
   cluster.onWrite(() => {
-    seen.mostAway = Math.max(seen.mostAway, nodes().filter(isCordoned).length);
+    seen.mostUnavailable = Math.max(seen.mostUnavailable, nodes().filter(isCordoned).length);
   });
 
   const patch = (node: Node, body: object): void => {
@@ -162,7 +162,7 @@ export async function goOnFrom(state: StoredState) {
   async function finish(): Promise<void> {
     await pass(45 * minute);
     expect(pool().status).toMatchObject({ nodes: 3, updatedNodes: 3, failedNodes: 0 });
-    expect([isComplete(), seen.mostAway]).toEqual([true, 1]);
+    expect([isComplete(), seen.mostUnavailable]).toEqual([true, 1]);
     expect(
       nodes().map((node) => [node.metadata?.labels, node.spec?.taints ?? [], isCordoned(node)]),
     ).toEqual(nodes().map(() => [{ pool: 'metal' }, [], false]));

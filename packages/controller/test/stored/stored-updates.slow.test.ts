@@ -41,10 +41,10 @@ async function goOnFrom(state: StoredState) {
   const nodes = () => store.list(resources.nodes) as readonly Node[];
 
   const updated: string[] = [];
-  let mostAway = 0;
+  let mostUnavailable = 0;
   let plan: NodesPlan | undefined;
   cluster.onWrite(() => {
-    mostAway = Math.max(mostAway, nodes().filter(isCordoned).length);
+    mostUnavailable = Math.max(mostUnavailable, nodes().filter(isCordoned).length);
   });
 
   const stopping = new AbortController();
@@ -95,7 +95,10 @@ async function goOnFrom(state: StoredState) {
 
   async function finish(): Promise<void> {
     await pass(60 * minute);
-    expect({ isComplete: plan?.isComplete, mostAway }).toEqual({ isComplete: true, mostAway: 1 });
+    expect({ isComplete: plan?.isComplete, mostUnavailable }).toEqual({
+      isComplete: true,
+      mostUnavailable: 1,
+    });
     expect(
       nodes().map((node) => [
         nameOf(node),

@@ -177,7 +177,7 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
     expect(inspect(failure, { depth: null, showHidden: true })).not.toContain('hunter2');
   });
 
-  it('fails every waiting request if it is away', async () => {
+  it('fails every waiting request if it is unavailable', async () => {
     const { proxy, config } = await setUp();
     await proxy.stop();
     const client = await open({

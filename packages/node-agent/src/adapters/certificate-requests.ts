@@ -51,8 +51,8 @@ export const createCertificateRequester = (
 });
 
 /**
- * It may be signed late, and the API server may be away meanwhile: only a refusal or the deadline
- * ends the wait.
+ * The certificate may be signed late, and the API server may be unavailable meanwhile. Only a
+ * refusal or the deadline ends the wait.
  */
 async function signedCertificate(
   client: KubeClient,

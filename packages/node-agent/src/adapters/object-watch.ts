@@ -12,7 +12,7 @@ import { isApiUnavailable, linkedSignal, monotonic } from '@gardener-inplace/nod
 
 export interface ObjectWatch<T> {
   readonly open: (options: WatchOptions) => AsyncIterable<WatchEvent<T>>;
-  /** Reads the object, to tell a broken watch from an API server that is away. */
+  /** Reads the object, to tell a broken watch from an unavailable API server. */
   readonly read: () => Promise<T | undefined>;
   /** The object as it is now; `undefined` if it is gone or the watch is broken. */
   readonly seen: (object: T | undefined) => void;

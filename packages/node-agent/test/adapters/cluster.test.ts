@@ -192,7 +192,7 @@ describe('a certificate request', () => {
     ).toBe('O=gardener.cloud:node-agents, CN=gardener.cloud:node-agent:machine:m1');
   });
 
-  it('waits while the API server is away', async () => {
+  it('waits while the API server is unavailable', async () => {
     answerWith({ certificate: Buffer.from('signed').toString('base64') });
     cluster.faults.add({ match: { verb: 'get' }, times: 3, effect: { type: 'error', code: 503 } });
     expect(

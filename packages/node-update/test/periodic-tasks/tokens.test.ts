@@ -56,7 +56,7 @@ describe('a key rotation', () => {
       'fulfilled',
     ],
     ['waits for a missing Secret of the own config', tokens, async () => undefined, 'rejected'],
-    ['waits for an API server that is away', [], answer(503), 'rejected'],
+    ['waits for an API server that is unavailable', [], answer(503), 'rejected'],
   ])('%s; the old token stays, and the check reports it', async (_, own, getSecret, status) => {
     const { ports, files } = createMemoryNode({ files: { '/token': 'old' } });
     const keeper = createTokenKeeper(own, async () => ({ tokens }), {

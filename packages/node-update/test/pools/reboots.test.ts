@@ -32,12 +32,12 @@ async function play(
   });
 }
 
-const away = (isAway: boolean) => (host: Host) => {
+const setServerDown = (isAway: boolean) => (host: Host) => {
   host.state.isAway = isAway;
 };
 const agreeUnseen = (host: Host): void => {
   agree(host);
-  return away(true)(host);
+  return setServerDown(true)(host);
 };
 const uncordon = (host: Host): void => {
   agree(host);
@@ -69,10 +69,16 @@ describe('an order that says to ask before the reboot', () => {
       undefined,
     ],
     ['asks again if the controller starts over', { 5: write('ask') }, 'apply', undefined, 'asked'],
-    ['asks again after an outage', { 5: agreeUnseen, 7: away(false) }, 'apply', undefined, 'asked'],
+    [
+      'asks again after an outage',
+      { 5: agreeUnseen, 7: setServerDown(false) },
+      'apply',
+      undefined,
+      'asked',
+    ],
     [
       'reboots on the second agreement',
-      { 5: agreeUnseen, 7: away(false), 9: agree },
+      { 5: agreeUnseen, 7: setServerDown(false), 9: agree },
       'apply reboot',
       'successful',
       'agreed',

@@ -51,15 +51,16 @@ describe('a Node that shows what ran before', () => {
     ]);
   });
 
-  it('is no failure while nobody can tell, because the API server is away', async () => {
+  it('is not a failure while it cannot be checked, because the API server is unavailable', async () => {
     const memory = await settledNode(config(), { command: (_, node) => reboots(node) });
     memory.setSecret(secretOf(config({ os: '1.1.0' })));
     makeReady(memory);
     const { api } = memory.ports;
     const begin = memory.now();
-    const isAway = (): boolean => memory.commands.length > 0 && memory.now() - begin < 3_600_000;
+    const isServerDown = (): boolean =>
+      memory.commands.length > 0 && memory.now() - begin < 3_600_000;
     const getNode: typeof api.getNode = () =>
-      isAway() ? Promise.reject(new Error('connection refused')) : api.getNode();
+      isServerDown() ? Promise.reject(new Error('connection refused')) : api.getNode();
     await runUntilIdle({ ...memory, ports: { ...memory.ports, api: { ...api, getNode } } });
     expect(memory.now() - begin).toBeGreaterThan(3_600_000);
     expect(answerOf(memory)).toEqual(['successful', undefined]);

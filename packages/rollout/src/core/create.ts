@@ -21,7 +21,7 @@ import { candidatesOf, startsOf } from './gates/candidates.js';
 import { controlPlaneOf } from './gates/control-plane.js';
 import { obstacleOf, poolBlocker } from './gates/gates.js';
 import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
-import { awayNodes } from './gates/neighbours.js';
+import { findUnavailableNodes } from './gates/neighbours.js';
 import { listCanceledDrains } from './gates/canceled-drains.js';
 import { automatic, type RolloutNode } from './node.js';
 import { drainStartOf, hasSlot } from './observe/nodes.js';
@@ -47,7 +47,7 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
     silenceOn: silenceIn(pool),
     disruptions: driver.disruptions,
-    away: lazy(() => awayNodes(rollout)),
+    away: lazy(() => findUnavailableNodes(rollout)),
     controlPlane: lazy(() =>
       controlPlaneOf(
         pool.nodes,

@@ -21,6 +21,9 @@ export interface ClusterFacts {
   readonly otherPods?: readonly Pod[] | undefined;
   readonly budgets?: readonly PodDisruptionBudget[] | undefined;
   readonly volumes?: readonly PersistentVolume[] | undefined;
+  /**
+   * Nodes of other pools that are unavailable because they are being updated, without failed ones.
+   */
   readonly awayElsewhere?: readonly string[] | undefined;
   readonly otherNodes?: readonly Node[] | undefined;
   readonly otherRecords?: readonly string[] | undefined;
@@ -153,7 +156,8 @@ export interface RolloutContext<
   /** Why no pod may be asked to leave a node: its kubelet or most kubelets are silent. */
   readonly silenceOn: (node: string) => Blocker | undefined;
   readonly disruptions: Disruptions;
-  readonly away: () => Away;
+  /** The pool's unavailable nodes, as the marks and slots show them. */
+  readonly away: () => UnavailableNodes;
   /** Undefined if the pool has no control plane node. */
   readonly controlPlane: () => ControlPlane | undefined;
   readonly updatesAround: () => UpdatesAround;
@@ -173,7 +177,7 @@ export interface RolloutContext<
   readonly starts: () => Starts;
 }
 
-/** How many nodes may be away, and how many are. */
+/** How many nodes may be unavailable, and how many are. */
 export interface Budget {
   /** Desired number of machines. */
   readonly replicas: number;
@@ -222,8 +226,8 @@ export interface ControlPlaneNode {
 /** Those of all pools, sorted by name. */
 export type ControlPlane = ReadonlyMap<string, ControlPlaneNode>;
 
-/** The pool's nodes that are away, by name. Undefined for one that no longer exists. */
-export type Away = ReadonlyMap<string, Node | undefined>;
+/** The pool's unavailable nodes, by name. Undefined for one that no longer exists. */
+export type UnavailableNodes = ReadonlyMap<string, Node | undefined>;
 
 /**
  * What `decideStarts` reads. `startInput` takes it from a rollout, and a forecast then moves it
@@ -251,8 +255,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly pods?: readonly Pod[] | undefined;
   readonly rules: Rules;
   /**
-   * How many more nodes the caller's limit allows to be away. If negative, not even a node that is
-   * away already may start.
+   * How many more nodes the caller's limit allows to be unavailable. If negative, not even a node
+   * that is already unavailable may start.
    */
   readonly freeSlots: number;
   /** The same for the nodes that users select. Default: none starts. */
@@ -277,8 +281,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly admit?:
     | ((nodes: readonly Node[], mayGo?: (node: Node) => boolean) => Iterable<Node>)
     | undefined;
-  /** Apart from the nodes that keep their slot. Default: none. */
-  readonly away?: Away | undefined;
+  /** The unavailable nodes, apart from those with an unreleased slot. Default: none. */
+  readonly away?: UnavailableNodes | undefined;
   /** The caller's gates. */
   readonly gates?: readonly Gate[] | undefined;
   /**

@@ -37,10 +37,10 @@ export interface Eviction {
    */
   readonly deadlock: DrainBlocker | undefined;
   /**
-   * How many evictions the budget must allow at once while these nodes are away too. A pod without
-   * a host does not come back.
+   * How many evictions the budget must allow at once while these nodes are unavailable too. A pod
+   * without a host does not come back.
    */
-  readonly room: (away: ReadonlySet<string>) => number;
+  readonly room: (unavailableNodes: ReadonlySet<string>) => number;
 }
 
 export interface EvictionFacts {
@@ -116,20 +116,21 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
       deadlock: undefined,
       room: () => 1,
     };
-    const most = own.length === 1 ? mostAway(budget) : undefined;
+    const most = own.length === 1 ? maximumDisruptions(budget) : undefined;
     if (most === undefined) return eviction;
     const node = byName.get(name) ?? {};
     const siblings = coveredOn(name).get(budget)!;
-    const lacksHost = (each: Pod, away?: ReadonlySet<string>): boolean =>
+    const lacksHost = (each: Pod, unavailableNodes?: ReadonlySet<string>): boolean =>
       !toleratesCordon(each) &&
       !searches.some((hostsOf) =>
-        hostsOf(each).some((host) => host !== name && !away?.has(host)),
+        hostsOf(each).some((host) => host !== name && !unavailableNodes?.has(host)),
       ) &&
       !hasUnseenHosts(budget);
     const isTied = (each: Pod): boolean =>
       claimsOf(each).some((claim) => tiedClaims(node).has(claim));
-    const isStranded = (each: Pod, away?: ReadonlySet<string>): boolean =>
-      isReplaced(each) && (isTied(each) || (hasLimit?.(name) !== true && lacksHost(each, away)));
+    const isStranded = (each: Pod, unavailableNodes?: ReadonlySet<string>): boolean =>
+      isReplaced(each) &&
+      (isTied(each) || (hasLimit?.(name) !== true && lacksHost(each, unavailableNodes)));
     const deadlock = (detail: string, remedy: string): DrainBlocker => ({
       code: 'IMPOSSIBLE_BUDGET',
       pod: podName(pod),
@@ -159,9 +160,9 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     if ((siblings.length === 1 || isLate) && !wasDeadlocked) return eviction;
     const isDeadlocked =
       isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
-    const needed = (away: ReadonlySet<string>): number =>
-      isStranded(pod, away)
-        ? countOf(siblings, (each) => asks(each, own) && isStranded(each, away))
+    const needed = (unavailableNodes: ReadonlySet<string>): number =>
+      isStranded(pod, unavailableNodes)
+        ? countOf(siblings, (each) => asks(each, own) && isStranded(each, unavailableNodes))
         : 1;
     if (!isDeadlocked) return { ...eviction, room: needed };
     const detail = `its disruption budget lets ${most} of its pods be unavailable, but more than that fit on no other node`;
@@ -169,7 +170,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     const relax = `let the PodDisruptionBudget allow ${Math.max(stranded, most + 1)} unavailable pods`;
     return {
       ...eviction,
-      room: (away) => Math.min(most, needed(away)),
+      room: (unavailableNodes) => Math.min(most, needed(unavailableNodes)),
       // No other node can mount a volume that is tied to this one.
       deadlock: deadlock(detail, isTied(pod) ? relax : `${addHost}, or ${relax}`),
     };
@@ -198,7 +199,7 @@ export const isReplaced = ({ spec }: Pod): boolean =>
  * The evictions that a budget allows when all its pods are healthy. Undefined if it has no current
  * status, or is about to be replaced.
  */
-export function mostAway(budget: PodDisruptionBudget): number | undefined {
+export function maximumDisruptions(budget: PodDisruptionBudget): number | undefined {
   const { expectedPods = 0, desiredHealthy } = budget.status ?? {};
   const isKnown =
     expectedPods > 0 && desiredHealthy !== undefined && allowedBy(budget) !== undefined;
@@ -213,6 +214,7 @@ export function mostAway(budget: PodDisruptionBudget): number | undefined {
  */
 export class Reservations {
   private readonly reserved = new Map<PodDisruptionBudget, number>();
+  /** The nodes that have reservations. They count as unavailable. */
   private readonly away = new Set<string>();
 
   constructor(

@@ -46,7 +46,7 @@ export interface PoolNode {
 export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
   const { phase: labelled, marks: found } = decodeNode(node);
   const phase = holdsSlot(labelled) ? labelled : (phaseByOthers(node, found) ?? labelled);
-  const away = awayReason(node, phase, found);
+  const unavailableReason = findUnavailableReason(node, phase, found);
   const updatedAt = phase === 'Idle' ? lastSuccess(found) : undefined;
   return {
     name: nameOf(node),
@@ -56,9 +56,9 @@ export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
     marks: found,
     phase,
     isReady: isReady(node),
-    away,
+    away: unavailableReason,
     isFailed: phase === 'Failed',
-    isFinished: updatedAt !== undefined && away === undefined,
+    isFinished: updatedAt !== undefined && unavailableReason === undefined,
     updatedAt,
     hasStraySelection: phase === 'Idle' && found.selected,
   };
@@ -87,7 +87,7 @@ function phaseByCondition({ reason, results, candidate }: NodeMarks): Phase | un
   return reason === 'ReadyForUpdate' ? 'Ready' : 'Failed';
 }
 
-function awayReason(
+function findUnavailableReason(
   node: Node,
   phase: Phase,
   { selected, cordoned }: NodeMarks,

@@ -19,7 +19,7 @@ import { type TimeWindow, weekdays } from './values.js';
 /** The `data` of the ConfigMap `kube-system/shoot-info`. */
 type ShootInfo = Readonly<Record<string, string>> | undefined;
 
-/** The spans of a range in which nodes may be away. */
+/** The spans of a range in which nodes may be unavailable for an update. */
 type OpenSpans = (range: Span) => readonly Span[];
 
 /** A window with its times in milliseconds after midnight. */

@@ -91,7 +91,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const volumes = objects.volumes as PoolObjects['volumes'];
   const named = new Set(machines.map(nodeNameOf));
   const machinesByNode = byKeys(machines, nodeNameOf);
-  const away = nodes
+  const updatingNodes = nodes
     .filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0]))
     .map(nameOf);
   const orphansByPool = byKeys(
@@ -140,7 +140,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       const progress = poolRecordOf(own)?.progress;
       const evicted = progress?.workloads.map(([uid]) => uid) ?? [];
       const workloads = new Set([...evicted, ...ownPods.flatMap(({ workload }) => workload ?? [])]);
-      const awayElsewhere = away.filter((node) => !names.has(node));
+      const awayElsewhere = updatingNodes.filter((node) => !names.has(node));
       const awaited = namespacesWithStops(progress?.failedWorkloads).flatMap((each) =>
         pods.filter((pod) => pod.namespace === each),
       );

@@ -3,8 +3,8 @@ import type { RolloutForecast } from '../core/forecast/types.js';
 import type { PoolVersions } from '../core/status/versions.js';
 
 /**
- * A part of a node's update. `Away` covers the drain and the update together, if the time
- * between them is unknown.
+ * A part of a node's update. `UnavailableNodes` covers the drain and the update together, if the
+ * time between them is unknown.
  */
 export interface TimelinePhase extends Interval {
   readonly phase: 'Draining' | 'Ready' | 'Updating' | 'Away' | 'Succeeded' | 'Failed';
@@ -31,7 +31,7 @@ export interface Timeline {
   readonly pool: string;
   readonly nodes: readonly TimelineNode[];
   readonly bands: RolloutForecast['bands'];
-  /** Maximum number of nodes that may be away at the same time, if known. */
+  /** Maximum number of nodes that may be unavailable at the same time, if known. */
   readonly limit?: number | undefined;
   /** From which versions to which the pool is updated, if known. */
   readonly versions?: PoolVersions | undefined;

@@ -97,7 +97,7 @@ export async function readNeededPods(
   const rolling = shown.filter(({ pending, progress }) => pending.length + progress.length > 0);
   const progress = rolling.flatMap((pool) => pool.progress);
   // Drains in other pools use the same budgets.
-  const away =
+  const updating =
     rolling.length === 0
       ? []
       : nodes.filter(({ phase }) => phase !== 'Idle' && phase !== 'Candidate');
@@ -115,7 +115,7 @@ export async function readNeededPods(
     pool.members.some((each) => refusalOf(each.node)) ? pool.members : [],
   );
   await lists.readNodes([
-    ...namesOf([...described, ...away, ...proving, ...peers, ...setBack]),
+    ...namesOf([...described, ...updating, ...proving, ...peers, ...setBack]),
     ...progress.flatMap(followedNodes),
   ]);
   // A pod with a problem is compared with the others of its workload in the pool, and a canary gets

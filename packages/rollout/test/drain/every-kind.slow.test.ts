@@ -19,7 +19,7 @@ function replica(name: string, node: string = first, spec: object = {}): Pod {
   return { ...pod, metadata: { ...metadata, labels: { app } }, spec: { ...pod.spec, ...spec } };
 }
 
-/** It lets one replica of `web` be away. */
+/** It lets one replica of `web` be unavailable. */
 const budget = (expectedPods: number, missing = 0) => ({
   metadata: { namespace: 'apps', name: 'web', generation: 1 },
   spec: { selector: { matchLabels: { app: 'web' } } },

@@ -19,7 +19,7 @@ const managed = { 'kueue.x-k8s.io/managed': 'true' };
 const placed = { 'kueue.x-k8s.io/podset-unconstrained-topology': 'true' };
 const group = { 'kueue.x-k8s.io/pod-group-name': 'store' };
 
-/** Two pods on node-01, of which one may be away. Only node-01 has a fast disk. */
+/** Two pods on node-01, of which one may be unavailable. Only node-01 has a fast disk. */
 function clusterOf(
   { labels = managed, annotations = placed, nodeSelector = host }: Given,
   read: (pod: Pod) => Pod,

@@ -16,7 +16,7 @@ const inStep = (reason: string, lastTransitionTime: string) => ({
     conditions: [ready, { type: 'InPlaceUpdate', status: 'True', reason, lastTransitionTime }],
   },
 });
-const away = (reason: string) => ({
+const unavailable = (reason: string) => ({
   metadata: { labels: selected },
   spec: { unschedulable: true },
   ...inStep(reason, now),
@@ -39,7 +39,7 @@ const rollingStates = [
   ...Array.from({ length: 8 }, () => waiting),
   { metadata: { labels: candidate, annotations: { 'inplace.gardener.cloud/hold': '{}' } } },
   inStep('UpdateSuccessful', longAgo),
-  ...['SelectedForUpdate', 'ReadyForUpdate', 'UpdateFailed'].map(away),
+  ...['SelectedForUpdate', 'ReadyForUpdate', 'UpdateFailed'].map(unavailable),
 ];
 const unready = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
 const tied = {
@@ -173,7 +173,10 @@ function underConductor(start: Start, policy: PoolPolicy, steps: number) {
     for (const write of planConductor({ ...start, pool: 'gpu', lease, nodes }, policy, time)
       .writes) {
       if (write.purpose === 'select') {
-        change(({ metadata }) => metadata?.name === write.object.name, away('SelectedForUpdate'));
+        change(
+          ({ metadata }) => metadata?.name === write.object.name,
+          unavailable('SelectedForUpdate'),
+        );
       }
       if (write.purpose === 'record' && 'body' in write) {
         lease = mergePatch(lease ?? { metadata: { resourceVersion: '1' } }, write.body) as Node;
@@ -201,7 +204,10 @@ const nodesIn = (states: readonly object[]) => exactly(size, fc.constantFrom(...
 
 const anything = {
   nodes: fc.constantFrom(idleStates, rollingStates, rollingStates).chain(nodesIn),
-  others: exactly(2, fc.constantFrom<object>(...idleStates, waiting, away('SelectedForUpdate'))),
+  others: exactly(
+    2,
+    fc.constantFrom<object>(...idleStates, waiting, unavailable('SelectedForUpdate')),
+  ),
   pods: fc.constantFrom(podStates, podStates, [{}, unready]).chain(podsIn),
   budgets: budgetsIn([[3, 3, 3], [3, 2, 2], allowing, allowing, [9, 9, 9], []]),
   policy: fc.constantFrom(...policies),
@@ -225,7 +231,7 @@ const beforeWave = {
   nodes: nodesIn([waiting]),
   steps: fc.constant(0),
   budgets: budgetsIn([allowing]),
-  others: exactly(2, fc.constant(away('SelectedForUpdate'))),
+  others: exactly(2, fc.constant(unavailable('SelectedForUpdate'))),
   pods: podsIn([{}]),
 };
 const allResist = {

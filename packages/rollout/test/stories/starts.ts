@@ -110,7 +110,7 @@ export const starts: readonly Story[] = [
     ],
   },
   {
-    title: 'no more nodes are away than the limit allows',
+    title: 'no more nodes are unavailable than the limit allows',
     policy: { maxUnavailable: 2, manualMaximumParallel: 3 },
     size: 4,
     steps: [[nothing, '1+2 3+4 → done', { limit: '1+2+3 4 → done' }]],

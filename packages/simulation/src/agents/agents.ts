@@ -63,15 +63,15 @@ export function startAgents(
     concurrency = 8,
   } = options;
   const nodes = createInformer<Node>(client, resources.nodes);
-  /** Claims whose machine is away, by node. */
-  const away = new Map<string, string>();
+  /** The claims of the nodes whose machine is rebooting, by node name. */
+  const rebooting = new Map<string, string>();
   const stage = createStager(clock);
   const time = (): string => new Date(clock.now()).toISOString();
 
   const reconcile = async (name: string, abort: AbortSignal): Promise<ReconcileResult> => {
     const node = nodes.get(name);
     const host = hosts(name);
-    if (node === undefined || host === undefined || away.has(name)) return;
+    if (node === undefined || host === undefined || rebooting.has(name)) return;
     const { ready, result, vocabulary, target, claim = '', attempt } = readiness(node);
     if (!ready && options.staging !== undefined && (await host.facts()).isUp) {
       const { body, againAfterMilliseconds } = stage(node, options.staging(node));
@@ -105,12 +105,12 @@ export function startAgents(
         abort,
       );
     }
-    away.set(name, claim);
+    rebooting.set(name, claim);
     const { later, ...facts } = wanted;
     void host
       .reboot({ milliseconds: rebootMilliseconds, facts, ...(later && { later }), clock, signal })
       .then(() => {
-        away.delete(name);
+        rebooting.delete(name);
         actor.wake(name);
       });
   };

@@ -48,7 +48,7 @@ interface Tally {
   readonly nodes: Set<string>;
   /** By machine: the set that it was moved to. */
   readonly moved: Map<string, string>;
-  readonly awaySince: Map<string, number>;
+  readonly unavailableSince: Map<string, number>;
   readonly writes: Map<string, number>;
   /** The UIDs of the evicted pods, and of all pods that existed at the first eviction. */
   readonly evicted: Set<string>;
@@ -65,7 +65,7 @@ const waveGapMilliseconds = 150;
 const emptyTally = (): Tally => ({
   nodes: new Set(),
   moved: new Map(),
-  awaySince: new Map(),
+  unavailableSince: new Map(),
   writes: new Map(),
   evicted: new Set(),
   originals: undefined,
@@ -122,8 +122,17 @@ export function createFigures(world: World): FigureKeeper {
       }
     },
     of: (pool, now) => {
-      const { nodes, moved, awaySince, waves, mostAtOnce, longest, writes, evicted, originals } =
-        tallyOf(pool);
+      const {
+        nodes,
+        moved,
+        unavailableSince,
+        waves,
+        mostAtOnce,
+        longest,
+        writes,
+        evicted,
+        originals,
+      } = tallyOf(pool);
       const pods = [...evicted].filter((uid) => originals?.has(uid)).length;
       return {
         nodes: nodes.size,
@@ -132,7 +141,7 @@ export function createFigures(world: World): FigureKeeper {
         mostAtOnce,
         longestUnavailableMilliseconds: Math.max(
           longest,
-          ...[...awaySince.values()].map((since) => Date.parse(now) - since),
+          ...[...unavailableSince.values()].map((since) => Date.parse(now) - since),
         ),
         ...(pods > 0 && { evictionsPerPod: evicted.size / pods }),
         writes: Object.fromEntries(writes),
@@ -167,15 +176,17 @@ function seeNode(
     tally.lastTake = time;
   }
   if (after === undefined) {
-    tally.awaySince.delete(name);
+    tally.unavailableSince.delete(name);
     return;
   }
   if (before === undefined) return;
-  const isAway = !isReady(after) || after.spec?.unschedulable === true;
-  const since = tally.awaySince.get(name);
-  if (isAway && since === undefined && isReady(before)) tally.awaySince.set(name, time);
-  if (!isAway && since !== undefined) {
+  const isUnavailable = !isReady(after) || after.spec?.unschedulable === true;
+  const since = tally.unavailableSince.get(name);
+  if (isUnavailable && since === undefined && isReady(before)) {
+    tally.unavailableSince.set(name, time);
+  }
+  if (!isUnavailable && since !== undefined) {
     tally.longest = Math.max(tally.longest, time - since);
-    tally.awaySince.delete(name);
+    tally.unavailableSince.delete(name);
   }
 }

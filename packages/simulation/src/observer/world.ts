@@ -81,7 +81,7 @@ export interface PoolExpectation {
   readonly name: string;
   /** Whether users or a conductor select its nodes. */
   readonly isManual: boolean;
-  /** Nodes that may be away at once; ignored for manual pools. */
+  /** Nodes that may be unavailable at once; ignored for manual pools. */
   readonly budget: number;
 }
 

@@ -10,8 +10,8 @@ export interface UnseenPods {
   /** Remembers the pod that a creation answers with, until it is seen. */
   track(owner: string, creation: Promise<Pod>): Promise<void>;
   /**
-   * Whether an owner has pods that the cache will still show. One that stays away long is asked
-   * for: it may be gone again.
+   * Whether an owner has pods that the cache has yet to show. A pod that is missing from the cache
+   * for long is read from the server, because it may have been deleted already.
    */
   hasAny(owner: string, signal: AbortSignal): Promise<boolean>;
   /** The cache saw the pod go. */

@@ -7,7 +7,7 @@ import type { FaultEffect, Fault, RequestFacts } from './fault.js';
  */
 export interface Faults {
   /**
-   * Returns a function that takes the fault away.
+   * Returns a function that removes the fault.
    * @throws TypeError when the fault can hit nothing, such as a `watch` that is to end although
    *   only lists are matched, or cannot be carried out, such as an error without a code of HTTP.
    */

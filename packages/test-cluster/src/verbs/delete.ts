@@ -67,8 +67,8 @@ export async function removeWith(
 }
 
 /**
- * Takes an object away. With a `last` state, as a pod has one without any time left, that is
- * written before.
+ * Removes an object from the store. If it has a `last` state, as a pod does that has no grace
+ * period left, that state is written first.
  */
 function erase(
   context: ServerContext,

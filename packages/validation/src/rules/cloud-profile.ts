@@ -193,7 +193,7 @@ function refusedExpiry(
       ];
 }
 
-/** An expiry that is moved into the past would take the version away at once. */
+/** An expiry that is moved into the past would withdraw the version at once. */
 export const overrideExpiration: Rule<NamespacedProfileState> = {
   id: 'V-NCP-02',
   sentence:

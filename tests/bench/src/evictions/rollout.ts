@@ -85,12 +85,12 @@ export async function evictionsPerPod(
       seconds: (deadline - Date.now()) / 1_000,
       pauseMilliseconds: 100,
     });
-  const areRunning = (away?: Node): boolean =>
+  const areRunning = (excludedNode?: Node): boolean =>
     pods
       .list()
       .filter(
         ({ spec, status }) =>
-          status?.phase === 'Running' && spec?.nodeName !== away?.metadata?.name,
+          status?.phase === 'Running' && spec?.nodeName !== excludedNode?.metadata?.name,
       ).length === podCount;
   let evictions = 0;
   pods.onChange({

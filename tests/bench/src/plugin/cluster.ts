@@ -68,7 +68,7 @@ export const budgets = (nodes: number): readonly object[] =>
     },
   }));
 
-/** Each lets one pod of its namespace be away. */
+/** Each budget allows one pod of its namespace to be unavailable. */
 export function namespaceBudgets(nodes: number): readonly object[] {
   const pods = (nodes * podsPerNode) / namespaces;
   return Array.from({ length: namespaces }, (_, index) => ({

@@ -124,13 +124,13 @@ export function judgeDecision(
   const selected = chosenBy(decided).length;
   if (selected === 0) return undefined;
   if (world.window === 'closed') return 'window: a node is chosen while the window is closed';
-  const away = world.nodes.filter(isAway).length;
-  return away + selected > maxUnavailable
-    ? `limit: ${selected} chosen with ${away} already away`
+  const unavailable = world.nodes.filter(isUnavailable).length;
+  return unavailable + selected > maxUnavailable
+    ? `limit: ${selected} chosen with ${unavailable} already away`
     : undefined;
 }
 
-const isAway = (node: ModelNode): boolean =>
+const isUnavailable = (node: ModelNode): boolean =>
   isInUpdate(node) || node.isCordoned === true || node.isDown === true;
 
 /** Judges a decision against what was true at its live read. */
@@ -151,7 +151,8 @@ export function judgeEvidence(
       (loss === 'lost' || (loss === 'lost after a gap' && isMissed(name))) &&
       !chosen.includes(name),
   );
-  const taken = nodes.filter((node) => isAway(node) || lost.includes(node)).length + chosen.length;
+  const taken =
+    nodes.filter((node) => isUnavailable(node) || lost.includes(node)).length + chosen.length;
   const isNewStart = nodes.some(({ name, loss }) => chosen.includes(name) && loss !== 'lost');
   if (lost.length > 0 && isNewStart && taken > maxUnavailable) {
     return `lost: ${chosen.join(', ')} takes the slot of ${lost[0]!.name}`;
@@ -200,7 +201,7 @@ export function judgeUnwritable(
   const mayHaveToWait = canary > 0 || hasPeriods(configuration) || world.window === 'closed';
   if (mayHaveToWait || chosenBy(decided).length > 0) return undefined;
   // Any of the named nodes may have a slot.
-  const busy = nodes.filter((node) => isAway(node) || open.includes(node));
+  const busy = nodes.filter((node) => isUnavailable(node) || open.includes(node));
   const free = nodes.find(
     (node) => node.stage === 'candidate' && !node.isHeld && !busy.includes(node),
   );

@@ -77,12 +77,15 @@ export function judgeWrite(model: Model, before: World, world: World, name: stri
   const host = hostNamed(world, name);
   const former = hostNamed(before, name);
   const { maxUnavailable } = model.configuration;
-  const away = world.hosts
+  const unavailable = world.hosts
     .filter((each) => isCordoned(each) || each.isDown === true)
     .map((each) => each.name);
   const isTaken = isCordoned(host) && !isCordoned(former);
-  if (isTaken && away.length > maxUnavailable) {
-    return broken(world, `limit: ${away.join(', ')} are away where ${maxUnavailable} may be`);
+  if (isTaken && unavailable.length > maxUnavailable) {
+    return broken(
+      world,
+      `limit: ${unavailable.join(', ')} are away where ${maxUnavailable} may be`,
+    );
   }
   return readyMark(host.node) && !readyMark(former.node) ? judgeStart(model, world, host) : world;
 }

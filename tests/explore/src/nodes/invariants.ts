@@ -37,11 +37,11 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
   if (!isOurs(step)) return [];
   const counts = (name: string): boolean => next.hosts.byNode[name]?.isIgnored !== true;
   if (newlyClaimed(before, next).some(counts)) {
-    const away = claimed(next).filter(counts);
-    if (away.length > maxUnavailable) {
-      return [`1 limit: ${away.join(', ')} are claimed where ${maxUnavailable} may be`];
+    const claimedNodes = claimed(next).filter(counts);
+    if (claimedNodes.length > maxUnavailable) {
+      return [`1 limit: ${claimedNodes.join(', ')} are claimed where ${maxUnavailable} may be`];
     }
-    if (away.length + next.lost.length > maxUnavailable) {
+    if (claimedNodes.length + next.lost.length > maxUnavailable) {
       return [`10 lost: another node got the slot that ${next.lost.join()} must keep`];
     }
   }
@@ -49,10 +49,10 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
   const granted = poolFacts(next).recorded.filter(
     (name) => !poolFacts(before).recorded.includes(name) && !claimed(seen).includes(name),
   );
-  const away = membersOf(seen).filter(
+  const unavailable = membersOf(seen).filter(
     ({ name, claim, isCordoned }) => claim !== undefined || isCordoned || granted.includes(name),
   );
-  return granted.length > 0 && away.length > maxUnavailable
+  return granted.length > 0 && unavailable.length > maxUnavailable
     ? [`1 limit: ${granted.join(', ')} got a slot that was seen to be used`]
     : [];
 };

@@ -97,7 +97,7 @@ class Performance {
     return plans;
   }
 
-  /** A degraded node counts as unavailable already, so its update takes nothing away. */
+  /** A degraded node counts as unavailable already, so its update does not reduce availability. */
   private watchLimits(taken: readonly string[]): void {
     const { world, hosts } = this;
     if (taken.every(hosts.isDegraded)) return;

@@ -48,7 +48,7 @@ export interface Application {
   /** The index of the node that has its first pod. The others follow in turn. */
   readonly home: number;
   readonly start: number;
-  /** Its budget lets one pod be away. */
+  /** Its budget allows one unavailable pod. */
   readonly hasBudget?: boolean;
   /** It has never worked. */
   readonly always?: PodProblem;

@@ -107,7 +107,8 @@ export function opensWhenLeft(
 }
 
 /**
- * One pod may be away. After that, the budget is closed until all have been healthy for `recovery`.
+ * One pod may be unavailable. After that, the budget is closed until all have been healthy for
+ * `recovery`.
  */
 export function opensAfterRecovery(
   world: World,

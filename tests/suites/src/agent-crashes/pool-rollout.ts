@@ -53,9 +53,9 @@ export class PoolRollout implements Driver {
   readonly #revision: string;
 
   /**
-   * @param twist `outage`: the API server is away from the start of `apply` until a while after the
-   *   reboot. `quorum`: the agent has to ask before it reboots. `request`: the host is up to date,
-   *   and the node has a request.
+   * @param twist `outage`: the API server is unavailable from the start of `apply` until a while
+   *   after the reboot. `quorum`: the agent has to ask before it reboots. `request`: the host is up
+   *   to date, and the node has a request.
    */
   constructor(
     private readonly machine: Machine,

@@ -66,7 +66,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
     const doubt = doubtAbout(source, objects.nodes);
     const absence = source.lapsed && absenceOf(source.lapsed);
     const own = reportOfPlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
-    const away = alone.members.filter((each) => each.away).length;
+    const unavailableCount = alone.members.filter((each) => each.away).length;
     const limit = isAuto ? ((ifGiven(policy) ?? source.policy).maxUnavailable ?? 1) : '';
     return {
       report: { ...own, isComplete: own.isComplete && doubt === undefined },
@@ -76,9 +76,9 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
       unseenProgram: 'its program',
       moreData: () => ({ nodeRollout: { target, labels: source.labels } }),
       total: own.nodes.length,
-      away,
+      away: unavailableCount,
       limit,
-      limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${away}`],
+      limitLines: [`limit: ${isAuto ? limit : 'none'}; unavailable: ${unavailableCount}`],
       cells: {},
     };
   }

@@ -91,8 +91,8 @@ export const createExecCredentialSource = (
     const { signal } = stopping;
     const attempt = async () => read(await start(signal), plugin.command ?? '');
     current = await attempt().catch(async (error: unknown) => {
-      // A plugin that has worked before is set up correctly, so its own server was probably away
-      // for a moment.
+      // A plugin that has worked before is set up correctly, so its own server was probably
+      // unavailable for a moment.
       if (current === undefined) throw error;
       await sleep(clock, retryMilliseconds, signal);
       return attempt();

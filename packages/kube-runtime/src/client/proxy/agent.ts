@@ -9,7 +9,7 @@ import { type Environment, loginHeaders, type Proxy, proxyFor } from './choose-p
 const connectMilliseconds = 30_000;
 export const keepAliveProbeMilliseconds = 30_000;
 
-/** The proxy is away or has refused. The message names it. */
+/** The proxy is unreachable or has refused the connection. The message names the proxy. */
 export class ProxyError extends Error {}
 
 /** Node's agents have this method, and its types leave it out. */

@@ -48,10 +48,10 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
   const { policy, progress, nodeNamed, now } = facts.given;
   if (!policy.hooks?.length) return [];
   const stored = new Map(progress?.hooks?.map((entry) => [entry.node, entry]));
-  const away = facts.context.nodes
+  const unavailable = facts.context.nodes
     .filter(({ state }) => state === 'updating' || state === 'failed')
     .map(({ node }) => nameOf(node));
-  return [...new Set([...stored.keys(), ...away.sort(), ...starting])].flatMap((node) => {
+  return [...new Set([...stored.keys(), ...unavailable.sort(), ...starting])].flatMap((node) => {
     const entry = stored.get(node);
     const event = starting.includes(node) ? 'before' : eventOf(facts, node, entry?.event);
     if (event === undefined) return [];
@@ -145,8 +145,9 @@ export function hookCall(
   }
   const { node, target, event, due } = entry;
   const action = given.policy.hooks!.find(({ name }) => name === due[0])!;
-  // A node that only its checks hold back is not away. They may be waiting for this very hook.
-  const isAway = (other: HookedNode): boolean =>
+  // A node that only its checks hold back does not count as unavailable. They may be waiting for
+  // this very hook.
+  const isUnavailable = (other: HookedNode): boolean =>
     other.event === 'failed'
       ? unreleasedSlots.get(other.node)?.isCheck !== true
       : other.event === 'before' &&
@@ -159,7 +160,7 @@ export function hookCall(
     node,
     target,
     action,
-    othersAway: entries.filter((other) => other !== entry && isAway(other)).length,
+    othersAway: entries.filter((other) => other !== entry && isUnavailable(other)).length,
     ...(event !== 'before' && { outcome: event }),
     timeoutMilliseconds: timeoutOfAction(action),
   };

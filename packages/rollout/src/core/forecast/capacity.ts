@@ -92,7 +92,7 @@ export class Capacity {
     return this.all.some(({ joining }) => joining > 0);
   }
 
-  /** The nodes that hold a slot or are down. */
+  /** The unavailable nodes: those that hold a slot or are down. */
   get away(): readonly SimulatedNode[] {
     return this.all.flatMap(({ selected, down }) => [...selected, ...down]);
   }
@@ -116,7 +116,7 @@ export class Capacity {
     );
   }
 
-  /** @param waiting updated nodes that count as away although they take pods */
+  /** @param waiting updated nodes that count as unavailable although they take pods */
   roomIn(group: ForecastGroup, waiting: readonly SimulatedNode[]): Room {
     const tally = this.tallies.get(group)!;
     const notBack = waiting.filter((each) => each.group === group).length;

@@ -6,11 +6,11 @@ import { gateBlocker, poolGates } from '../gates/gates.js';
 import { canceledDrainBlocker } from '../gates/canceled-drains.js';
 import { stagingFailure } from '../gates/staging.js';
 import { automatic, type RolloutNode } from '../node.js';
-import type { Away, RolloutContext } from '../types.js';
+import type { UnavailableNodes, RolloutContext } from '../types.js';
 
 /**
- * What the gates answer at a simulated time (RFC 3339). Apart from the time and the nodes that are
- * away, they see the real cluster.
+ * What the gates decide at a simulated time (RFC 3339). Apart from the time and the unavailable
+ * nodes, they see the real cluster.
  */
 export interface ForecastGates {
   /** Why we select no node. */
@@ -18,7 +18,11 @@ export interface ForecastGates {
   /** Why the nodes that a user has selected do not start. */
   readonly ofUserSelection: (now: string) => Blocker | undefined;
   /** Why a waiting node does not start. */
-  readonly ofNode: (name: string, now: string, away: Away) => Blocker | undefined;
+  readonly ofNode: (
+    name: string,
+    now: string,
+    unavailable: UnavailableNodes,
+  ) => Blocker | undefined;
 }
 
 /** The forecast itself knows which nodes users select, and when surge nodes join. */
@@ -27,7 +31,7 @@ const modelled: ReadonlySet<string> = new Set(['MANUAL', 'WAITING_FOR_SURGE']);
 /** A gate that names a new end this many times in a row is taken to hold for good. */
 const mostExtensions = 100;
 
-const noneAway: Away = new Map();
+const noneUnavailable: UnavailableNodes = new Map();
 
 /**
  * When a wait ends by itself, in milliseconds. `Infinity` if the blocker names no end, or one that
@@ -98,9 +102,9 @@ export function forecastGates(
       (now) => poolStop(now, waiting) ?? unlessOver(rollout.targets().changing?.blocker, now),
     ),
     ofUserSelection: memoized((now) => poolStop(now, undefined)),
-    ofNode(name, now, away) {
+    ofNode(name, now, unavailable) {
       const each = byName.get(name);
-      return each && nodeWait(rollout, each, now, away);
+      return each && nodeWait(rollout, each, now, unavailable);
     },
   };
 }
@@ -110,9 +114,9 @@ const nodeWait = (
   rollout: RolloutContext,
   each: RolloutNode,
   now: string,
-  away: Away,
+  unavailable: UnavailableNodes,
 ): Blocker | undefined =>
-  gateBlocker({ ...rollout, now, away: () => away }, each) ??
+  gateBlocker({ ...rollout, now, away: () => unavailable }, each) ??
   unlessOver(backoffBlocker(rollout, each), now);
 
 const backoffBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
@@ -127,18 +131,22 @@ export function permanentGateBlocker(
   each: RolloutNode,
 ): Blocker | undefined {
   if ((rollout.obstacleOf(each) ?? backoffBlocker(rollout, each)) === undefined) return undefined;
-  const { permanent } = firstOpening((now) => nodeWait(rollout, each, now, noneAway), rollout.now);
+  const { permanent } = firstOpening(
+    (now) => nodeWait(rollout, each, now, noneUnavailable),
+    rollout.now,
+  );
   return permanent ?? stagingFailure(each.node, rollout);
 }
 
 /** When a node that needs no free slot can start. Undefined if it never can. */
 export const openingFor = (gates: ForecastGates, name: string, from: string): string | undefined =>
-  firstOpening((now) => gates.ofPool(now) ?? gates.ofNode(name, now, noneAway), from).opensAt;
+  firstOpening((now) => gates.ofPool(now) ?? gates.ofNode(name, now, noneUnavailable), from)
+    .opensAt;
 
 interface Wait {
   readonly blocker: Blocker;
   readonly end: number;
-  /** It holds whichever nodes are away. */
+  /** The wait applies no matter which nodes are unavailable. */
   readonly isCertain: boolean;
   /** How often in a row a gate has named a new end. */
   readonly extensions: number;
@@ -156,18 +164,19 @@ export class NodeWaits {
   of(
     name: string,
     { now, time }: { readonly now: string; readonly time: number },
-    away: Away,
+    unavailable: UnavailableNodes,
   ): Blocker | undefined {
     const known = this.timed.get(name);
     if (known?.isCertain === true && time < known.end) return known.blocker;
-    const blocker = this.gates.ofNode(name, now, away);
+    const blocker = this.gates.ofNode(name, now, unavailable);
     const end = endOfWait(blocker, time);
     if (blocker === undefined || end === Infinity) {
       this.timed.delete(name);
       return blocker;
     }
     const isCertain =
-      away.size === 0 || this.gates.ofNode(name, now, noneAway)?.until === blocker.until;
+      unavailable.size === 0 ||
+      this.gates.ofNode(name, now, noneUnavailable)?.until === blocker.until;
     const extensions = known === undefined ? 0 : known.extensions + Number(time >= known.end);
     this.timed.set(name, { blocker, end, isCertain, extensions });
     return blocker;

@@ -38,7 +38,7 @@ export interface ForecastGroup {
   readonly limit?:
     | {
         readonly maxUnavailable: number;
-        readonly usedUp: (limit: Limit, away: readonly string[]) => Blocker;
+        readonly usedUp: (limit: Limit, unavailable: readonly string[]) => Blocker;
       }
     | undefined;
 }
@@ -68,11 +68,11 @@ export interface ForecastNode extends RolloutNode {
   /** When that update began, RFC 3339. Default: as in `progress`. */
   readonly since?: string | undefined;
   /**
-   * How long it still counts as away after an update, and until when (RFC 3339) it does after the
-   * last one.
+   * How long it still counts as unavailable after an update, and until when (RFC 3339) it does
+   * after the last one.
    */
   readonly minReadySeconds?: number | undefined;
-  readonly awayUntil?: string | undefined;
+  readonly unavailableUntil?: string | undefined;
 }
 
 /** What a driver tells the forecast about its pool. */
@@ -142,7 +142,7 @@ function forecastFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forec
     isDown:
       state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
     minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
-    awayUntil: minReadyWait(rollout, each)?.until,
+    unavailableUntil: minReadyWait(rollout, each)?.until,
   };
   if (state === 'waiting') return { ...facts, obstacle: permanentObstacle(rollout, each) };
   if (isRetried(each)) return { ...facts, state: 'updating', stage: 'granted' };

@@ -10,7 +10,7 @@ import { decideStarts } from '../gates/starts.js';
 import { isSelectedByUser, nodeInState } from '../node.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
-import type { Away, StartContext } from '../types.js';
+import type { UnavailableNodes, StartContext } from '../types.js';
 import { healthyNode } from './assumptions.js';
 import { type BudgetModel, modelBudgets } from './budgets.js';
 import { Capacity, type SimulatedNode } from './capacity.js';
@@ -28,7 +28,7 @@ export class SimulatedPool {
   readonly nodes = new Map<string, SimulatedNode>();
   /** When each node that is being updated will be back. */
   private readonly ends = new Map<string, number>();
-  /** Until when nodes that are back still count as away. */
+  /** Until when nodes that are back still count as unavailable. */
   private readonly notBack = new Map<string, number>();
   /** Nodes that a user has selected, and that can start. */
   private readonly chosen = new Set<SimulatedNode>();
@@ -64,7 +64,9 @@ export class SimulatedPool {
         each.state === 'updating' &&
         this.budgets.impossible(name) !== undefined;
       this.nodes.set(name, each.state === 'waiting' || isGivenBack ? this.asWaiting(each) : each);
-      if (each.awayUntil !== undefined) this.notBack.set(name, Date.parse(each.awayUntil));
+      if (each.unavailableUntil !== undefined) {
+        this.notBack.set(name, Date.parse(each.unavailableUntil));
+      }
     }
     for (const each of this.nodes.values()) this.capacity.count(each, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
@@ -196,9 +198,12 @@ export class SimulatedPool {
   }
 
   /** What the node's own gates say now, unless they never open. */
-  private waitOf({ name, state, obstacle }: SimulatedNode, away: Away): Blocker | undefined {
+  private waitOf(
+    { name, state, obstacle }: SimulatedNode,
+    unavailable: UnavailableNodes,
+  ): Blocker | undefined {
     return state === 'waiting' && obstacle === undefined
-      ? this.waits.of(name, this.context, away)
+      ? this.waits.of(name, this.context, unavailable)
       : undefined;
   }
 
@@ -207,6 +212,7 @@ export class SimulatedPool {
     return this.lost.filter(({ name }) => !isLeftOut(this.input.setAside, name));
   }
 
+  /** The unavailable nodes by name. A lost node has no Node object. */
   private get away(): Map<string, Node | undefined> {
     const present = [
       ...this.capacity.away,
@@ -268,7 +274,7 @@ export class SimulatedPool {
     const rooms = new Map(
       this.input.groups.map((group) => [group, capacity.roomIn(group, notBack)]),
     );
-    const away = [...this.ends.keys()];
+    const updating = [...this.ends.keys()];
     const open = new Map(
       [...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]),
     );
@@ -285,7 +291,7 @@ export class SimulatedPool {
         freeSlots > 0 && rooms.get(group)!.free > 0
           ? Math.max(1, Math.min(freeSlots, open.get(group)!))
           : 0,
-      away,
+      updating,
       isOpen,
     );
     const behind = this.leftBehind
@@ -304,7 +310,7 @@ export class SimulatedPool {
       return each?.isDown === true && rooms.get(each.group)!.coversUnavailable && isOpen(each);
     };
     function* admit(ordered: readonly Node[], mayGo = (_: Node): boolean => true): Iterable<Node> {
-      const reserved = budgets.reservedBy(away);
+      const reserved = budgets.reservedBy(updating);
       const left = new Map(rooms);
       for (const node of ordered) {
         const each = seen.get(node)!;

@@ -40,16 +40,16 @@ class Queue {
 
   /**
    * The first `room` nodes that can be drained together, and the first few that can be drained
-   * beside those that are `away`.
+   * beside those that are `unavailable`.
    */
-  head(room: number, away: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
-    const together = this.fitting(room, this.budgets.reservedBy(away), true, isOpen);
+  head(room: number, unavailable: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
+    const together = this.fitting(room, this.budgets.reservedBy(unavailable), true, isOpen);
     if (this.users.size === 0) return together;
     return [
       ...new Set([
         ...this.fitting(
           together.length + substitutes,
-          this.budgets.reservedBy(away),
+          this.budgets.reservedBy(unavailable),
           false,
           isOpen,
         ),
@@ -138,14 +138,14 @@ export class Queues {
    */
   heads(
     roomIn: (group: ForecastGroup) => number,
-    away: readonly string[],
+    unavailable: readonly string[],
     isOpen: IsOpen,
   ): readonly SimulatedNode[] {
     return this.queues.flatMap((queue) => {
       const [first] = queue.nodes;
       if (first === undefined) return [];
       const room = first.isBlocked === true ? 0 : roomIn(first.group);
-      const head = room > 0 ? queue.head(room, away, isOpen) : [];
+      const head = room > 0 ? queue.head(room, unavailable, isOpen) : [];
       return head.length > 0 ? head : [{ ...first, isBlocked: true }];
     });
   }

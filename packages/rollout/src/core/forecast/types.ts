@@ -46,7 +46,7 @@ export interface RolloutForecast extends Rollout {
   readonly now: string;
   /** When the last node that gets updated will be back, RFC 3339. Absent if none gets updated. */
   readonly endsAt?: string;
-  /** Maximum number of nodes that are away at the same time. */
+  /** Maximum number of nodes that are unavailable at the same time. */
   readonly limit: number;
   /** The time for one node that the simulation used. */
   readonly minutesPerNode: number;

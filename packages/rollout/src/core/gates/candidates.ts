@@ -33,7 +33,7 @@ export const candidatesOf = <N extends RolloutNode>(rollout: RolloutContext<N>):
     (each) => isInLine(rollout, each) && nodeBlocker(rollout, each) === undefined,
   );
 
-/** For a node that has its slot already. Nodes that start now count as away. */
+/** For a node that has its slot already. Nodes that start now count as unavailable. */
 export const controlPlaneBlocker = (
   { controlPlane, starts }: RolloutContext,
   { node }: RolloutNode,

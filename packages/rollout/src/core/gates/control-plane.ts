@@ -216,8 +216,10 @@ export function controlPlaneGate(
     const others = [...new Set([...controlPlane.keys(), ...tracked.keys()])].filter(
       (name) => name !== nameOf(node),
     );
-    const away = others.find((name) => findProblem(name) !== undefined);
-    if (away !== undefined) return waitingFor(away, findProblem(away)!);
+    const unavailablePeer = others.find((name) => findProblem(name) !== undefined);
+    if (unavailablePeer !== undefined) {
+      return waitingFor(unavailablePeer, findProblem(unavailablePeer)!);
+    }
     // Two nodes that are both next must not wait for each other. The caller starts only one.
     const next = isNext(nameOf(node)) ? undefined : others.find(isNext);
     return (

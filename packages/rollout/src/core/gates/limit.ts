@@ -16,7 +16,7 @@ import type { BlockerOfPolicy } from '../outcome.js';
 import type { Budget, NodeGroup, Pool, RolloutContext } from '../types.js';
 
 /**
- * The most nodes that may be away at once without Machines. The slots have to fit into an
+ * The most nodes that may be unavailable at once without Machines. The slots have to fit into an
  * annotation.
  */
 export const maxSlots = 200;
@@ -250,8 +250,8 @@ export function silenceIn({
 type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
 
 /**
- * With `waitMinReadySeconds`, an updated node takes pods at once, but counts as away until it has
- * been ready for long enough.
+ * With `waitMinReadySeconds`, an updated node takes pods at once, but counts as unavailable until
+ * it has been ready for long enough.
  */
 export function minReadyWait(
   { policy, now }: Timed,
@@ -294,7 +294,7 @@ export function notBack(pool: Timed): ReadonlySet<string> {
       .filter(({ state }) => state === 'updating' || state === 'worse')
       .map(({ name }) => name),
   );
-  const isAway = (each: RolloutNode): boolean =>
+  const isStillUnavailable = (each: RolloutNode): boolean =>
     each.isUpdated && (unproven.has(each.name) || minReadyWait(pool, each) !== undefined);
-  return new Set(pool.nodes.filter(isAway).map(({ name }) => name));
+  return new Set(pool.nodes.filter(isStillUnavailable).map(({ name }) => name));
 }

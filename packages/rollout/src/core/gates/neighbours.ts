@@ -5,7 +5,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { listed, nameOf, own } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { isLeftOut } from '../record/set-aside.js';
-import type { Away, RolloutContext, StartContext } from '../types.js';
+import type { UnavailableNodes, RolloutContext, StartContext } from '../types.js';
 import { callerBlocker } from '../gate.js';
 import { minReadyWait } from './limit.js';
 
@@ -13,7 +13,7 @@ import { minReadyWait } from './limit.js';
  * What the marks and slots show. The stages add the nodes that keep their slot, and those that they
  * pick.
  */
-export function awayNodes(rollout: RolloutContext): Away {
+export function findUnavailableNodes(rollout: RolloutContext): UnavailableNodes {
   const found = rollout.nodes.filter(
     (each) =>
       !isLeftOut(rollout.setAside, each.name) &&
@@ -32,17 +32,19 @@ export function awayNodes(rollout: RolloutContext): Away {
 }
 
 /**
- * A node that is away already takes nothing from its group. One that no longer exists may have
- * belonged to any.
+ * A node that is already unavailable takes nothing from its group. One that no longer exists may
+ * have belonged to any.
  */
 export function labelLimitBlocker(
   { maxUnavailablePer = {} }: PoolPolicy,
   node: Node,
-  away: Away,
+  unavailable: UnavailableNodes,
 ): Blocker | undefined {
-  for (const [label, limit] of away.has(nameOf(node)) ? [] : Object.entries(maxUnavailablePer)) {
+  for (const [label, limit] of unavailable.has(nameOf(node))
+    ? []
+    : Object.entries(maxUnavailablePer)) {
     const value = own(node.metadata?.labels, label);
-    const peers = [...away].filter(
+    const peers = [...unavailable].filter(
       ([, other]) => other === undefined || own(other.metadata?.labels, label) === value,
     );
     if (peers.length < limit) continue;
@@ -68,17 +70,17 @@ export function labelLimitBlocker(
 export function neighbourBlocker(
   { policy, gates = [], podsOn, now }: Pick<StartContext, 'policy' | 'gates' | 'podsOn' | 'now'>,
   node: Node,
-  away: Away,
+  unavailable: UnavailableNodes,
 ): Blocker | undefined {
   const facts = {
     pods: podsOn(nameOf(node)),
     now,
-    // Few gates read it, and an outage makes it long.
+    // The other unavailable nodes. Few gates read this list, and an outage makes it long.
     get away() {
-      return [...away].flatMap(([name, other]) =>
+      return [...unavailable].flatMap(([name, other]) =>
         name === nameOf(node) ? [] : (other ?? { metadata: { name, labels: {} } }),
       );
     },
   };
-  return labelLimitBlocker(policy, node, away) ?? callerBlocker(gates, node, facts);
+  return labelLimitBlocker(policy, node, unavailable) ?? callerBlocker(gates, node, facts);
 }

@@ -82,7 +82,7 @@ export function orderCandidates(
   return (order === 'zone-balanced' ? balanceZones(sorted) : sorted).map(({ node }) => node);
 }
 
-/** Takes turns between zones, beginning where the fewest nodes are away. */
+/** Takes turns between zones, beginning where the fewest nodes are unavailable. */
 function balanceZones(candidates: readonly CandidateView[]): readonly CandidateView[] {
   const turns = new Map<string, number>();
   return candidates

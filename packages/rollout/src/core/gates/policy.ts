@@ -85,7 +85,7 @@ export function canaryFailed({
 }
 
 /** A canary that keeps its slot because it is degraded or lost. */
-export function canaryAway({
+export function canaryUnavailable({
   context,
   progress: { canaries },
   unreleasedSlots,

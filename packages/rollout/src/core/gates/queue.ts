@@ -14,7 +14,7 @@ import { inTurn } from './order.js';
 /** The waiting nodes on their way through the stages. Each stage returns what it changes. */
 export interface Queue {
   readonly isSelectedByUser: boolean;
-  /** The nodes that an earlier queue has picked in this plan. They count as away. */
+  /** The nodes that an earlier queue has picked in this plan. They count as unavailable. */
   readonly ahead: readonly Track[];
   /** The nodes that have passed so far. */
   readonly nodes: readonly RolloutNode[];
@@ -91,8 +91,8 @@ export const inOrderOf =
       : inTurn(seen, nodes, queue);
   };
 
-/** The nodes that are away, whether their marks show that or not. */
-export function awayIn(
+/** The nodes that are unavailable, whether their marks show that or not. */
+export function collectUnavailable(
   { ahead }: Queue,
   { unreleasedSlots }: Observation,
   { away = none, nodeNamed }: StartContext,

@@ -20,7 +20,7 @@ import { currentZone, isLeftBehind, workersFirst } from './order.js';
 import { podHoldStart } from './pod-marks.js';
 import { roomOfPolicy } from './policy.js';
 import {
-  awayIn,
+  collectUnavailable,
   eligible,
   inOrderOf,
   type NodeGate,
@@ -85,17 +85,25 @@ function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
   );
 }
 
-/** The caller's gates have been asked about the nodes that are away by their marks. */
+/**
+ * The caller's gates have already been asked about the nodes whose marks show them as unavailable.
+ */
 function neighbours(queue: Queue, seen: Observation, given: StartContext) {
-  const away = awayIn(queue, seen, given);
+  const unavailable = collectUnavailable(queue, seen, given);
   const asked = {
     ...given,
-    gates: away.size > (given.away?.size ?? 0) || queue.isSelectedByUser ? given.gates : [],
+    gates: unavailable.size > (given.away?.size ?? 0) || queue.isSelectedByUser ? given.gates : [],
   };
-  if (away.size === 0 || (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)) {
+  if (
+    unavailable.size === 0 ||
+    (given.policy.maxUnavailablePer === undefined && !asked.gates?.length)
+  ) {
     return {};
   }
-  return sift(queue, (node) => neighbourBlocker(asked, node, away) as BlockerOfPolicy | undefined);
+  return sift(
+    queue,
+    (node) => neighbourBlocker(asked, node, unavailable) as BlockerOfPolicy | undefined,
+  );
 }
 
 /**
@@ -293,12 +301,12 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
       : oneControlPlaneNode(ordered, (node) => node, context.admit);
   const hasRoom = createRoomCheck(tracksIn(queue, seen));
   const picked: Track[] = [];
-  const away = awayIn(queue, seen, given);
+  const unavailable = collectUnavailable(queue, seen, given);
   const mayGo = (node: Node): boolean =>
-    picked.length === 0 || neighbourBlocker(given, node, away) === undefined;
+    picked.length === 0 || neighbourBlocker(given, node, unavailable) === undefined;
   for (const node of context.admit?.(ranked, mayGo) ?? ranked) {
     if (context.admit === undefined && !mayGo(node)) continue;
-    away.set(nameOf(node), node);
+    unavailable.set(nameOf(node), node);
     const track = newTrack(context, context.nodeNamed(nameOf(node))!, tracks.get(nameOf(node)));
     if (
       !hasRoom(track) &&

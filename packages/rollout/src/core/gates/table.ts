@@ -12,7 +12,7 @@ import {
   unsettledNodes,
 } from './health.js';
 import {
-  canaryAway,
+  canaryUnavailable,
   canaryFailed,
   pauseBetweenWaves,
   podsNotReady,
@@ -70,7 +70,7 @@ const rows: readonly Row[] = [
   //                       next  fix  workloadTrial  chosen  chosenFix  again  fixAgain    drain  workloadTrialDrain  update    end  idle
   [tooManyFailures,        X,    X,   X,             _,      _,         X,     X,          X,     X,                  _,        _,   _],
   [canaryFailed,           X,    X,   X,             _,      _,         _,     _,          X,     X,                  _,        X,   _],
-  [canaryAway,             X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
+  [canaryUnavailable,      X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
   [failedUnderLoad,        _,    _,   _,             _,      _,         _,     _,          X,     X,                  _,        _,   _],
   [versionStop,            X,    _,   _,             X,      _,         X,     _,          X,     _,                  _,        X,   X],
   [canariesUnproven,       X,    X,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],

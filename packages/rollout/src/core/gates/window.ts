@@ -130,7 +130,7 @@ export const missesWindow = (
     () => context.time < Date.parse(since) + openingMilliseconds,
   ) !== undefined;
 
-const wasTurnedAway =
+const wasPassedOver =
   ({ lateSince = '' }: RolloutProgress) =>
   (openedAt: number): boolean =>
     Date.parse(lateSince) < openedAt;
@@ -141,11 +141,11 @@ export const windowWait = (
   progress: RolloutProgress,
   each: Subject,
 ): BlockerOfPolicy | undefined =>
-  judgeWindows(context, progress).blockerOf(each, wasTurnedAway(progress));
+  judgeWindows(context, progress).blockerOf(each, wasPassedOver(progress));
 
 /**
  * Which of the nodes the windows let start now. One that fits no window goes first when a window
- * opens. The pool may be busy at every opening, so once it has been turned away from a free slot
+ * opens. The pool may be busy at every opening, so once it has been passed over for a free slot
  * (`lateSince`), it takes the first free slot of a later window.
  */
 export function windowTurns(
@@ -154,7 +154,7 @@ export function windowTurns(
   nodes: readonly RolloutNode[],
 ) {
   const { fitsNone, blockerOf } = judgeWindows(context, progress);
-  const isDue = wasTurnedAway(progress);
+  const isDue = wasPassedOver(progress);
   const refused = new Map<RolloutNode, BlockerOfPolicy>();
   for (const each of nodes) {
     const blocker = blockerOf(each, isDue);
@@ -178,9 +178,9 @@ export function windowTurns(
     /** The value to store, given how many nodes could start and how many do. */
     lateSince(room: number, started: number): string | undefined {
       if (started > 0 || tooLong.length === 0) return undefined;
-      const isTurnedAway =
+      const isPassedOver =
         room > 0 && tooLong.some((each) => !context.isBlocked?.(each.node) && refused.has(each));
-      return progress.lateSince ?? (isTurnedAway ? context.now : undefined);
+      return progress.lateSince ?? (isPassedOver ? context.now : undefined);
     },
   };
 }

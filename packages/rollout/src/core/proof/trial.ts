@@ -85,7 +85,7 @@ export function findTrialProblems(
   const counts = ({ node, pod, stage }: Finding): boolean =>
     node.state === 'done' &&
     ((pod !== undefined && !belongsToNode(pod)) || (isRunning && stage === 'failed'));
-  const away = updated.filter(
+  const unavailableCanaries = updated.filter(
     (each) => isRunning && canaries.includes(each.name) && (each.marks.cordoned || !each.isReady),
   );
   const tried = updated.find(({ name }) => canaries.includes(name)) ?? updated[0];
@@ -95,7 +95,7 @@ export function findTrialProblems(
     ...(trial?.hasFailed === true && tried !== undefined
       ? [{ node: tried, stage: 'failed', cause } as const]
       : []),
-    ...away.map(
+    ...unavailableCanaries.map(
       (node) => ({ node, stage: 'failed', cause: `the node is ${outageOf(node.node)}` }) as const,
     ),
   ];

@@ -23,7 +23,9 @@ export interface Call {
   readonly target?: string | undefined;
   /** That of an InPlacePool. */
   readonly kubernetesVersion?: string | undefined;
-  /** How many other nodes of the pool are away for their update, failed ones included. */
+  /**
+   * How many other nodes of the pool are unavailable because of their update, failed ones included.
+   */
   readonly othersAway: number;
   /** Only for a hook after a node. */
   readonly outcome?: CallOutcome | undefined;

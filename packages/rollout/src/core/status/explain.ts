@@ -53,7 +53,7 @@ export function selectionStop(
     return found;
   }
   const { blocker, start, skipped } = rollout.starts();
-  // A node that is still coming up counts as away anyway.
+  // A node that is still coming up counts as unavailable anyway.
   if (
     stop?.code === 'NO_FREE_SLOT' &&
     blocker?.code === 'NODE_WORSE' &&

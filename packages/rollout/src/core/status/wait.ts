@@ -93,8 +93,8 @@ export const isAboutNodes = (stop: Blocker | undefined): boolean =>
   ['NOTHING_TO_SELECT', 'NODES_SKIPPED', 'MANUAL'].includes(stop?.code ?? '');
 
 /**
- * Undefined if the pool has no work. A node that is away or does not answer comes first, because
- * the others mostly wait for it.
+ * Undefined if the pool has no work. A node that is unavailable or does not respond comes first,
+ * because the others mostly wait for it.
  *
  * @param open the nodes that are not done and not set aside
  * @param proof what updated nodes still have to prove
@@ -118,7 +118,7 @@ export function waitOf(
       (blocker?.code !== 'SOAKING' || !wasSoakRestarted(starts?.progress))
     );
   };
-  const away = open.filter(({ state }) => state !== 'waiting');
+  const unavailable = open.filter(({ state }) => state !== 'waiting');
   // The reason of a drain is costly, and planned only if a pause keeps its next target back or the
   // node leaves its load balancers.
   const isDelayed = ({ phase, member }: Line): boolean =>
@@ -130,13 +130,13 @@ export function waitOf(
     !isDelayed(line) &&
     (line.member?.target !== undefined || line.member?.selection === 'handed-over');
   const stalled =
-    away.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
+    unavailable.find((line) => line.isStarting || isDraining(line) || !isPlanned(line.reason())) ??
     open.find(
       (line) => line.doubt !== undefined && !isPlanned(line.doubt) && !isHeld(rollout, line),
     );
   if (stalled !== undefined) return { is: 'unplanned', cause: stalled };
   // A delay is no progress, or each new try of a drain would start the clock again.
-  if (away.length > 0) return { is: away.every(isDelayed) ? 'planned' : 'updating' };
+  if (unavailable.length > 0) return { is: unavailable.every(isDelayed) ? 'planned' : 'updating' };
   const waiting = open.filter((line) => !isHeld(rollout, line) && !awaitsSelection(line));
   if (rollout.isPaused || (waiting.length === 0 && proof === undefined)) {
     return { is: 'planned', isHeld: true };

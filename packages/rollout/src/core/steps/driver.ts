@@ -51,7 +51,7 @@ export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Drive
   whileUpdating?(node: N): Decision | undefined;
   /** The name under which the node has this pool's request to stage. */
   requestKeyOf?(node: N): string;
-  /** Whether the autoscaler has to stay away from the node for a reason of the driver's. */
+  /** Whether the driver has a reason of its own to protect the node from the autoscaler. */
   isProtected?(node: N): boolean;
 }
 

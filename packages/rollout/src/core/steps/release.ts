@@ -54,8 +54,8 @@ export const awaitedTaint = (rollout: UpdateContext, each: RolloutNode): string 
     : taintOfUpdate(each.node, each.marks, each.settings.wantedTaints, rollout.now);
 
 /**
- * Whether the autoscaler has to stay away although the update is over. A soaking canary is empty,
- * so it would be removed first.
+ * Whether the node stays protected from the autoscaler although the update is over. A soaking
+ * canary is empty, so it would be removed first.
  */
 export const staysProtected = (
   { driver, record, starts }: UpdateContext,

@@ -1,12 +1,12 @@
-// Which pods need another node for a drain to end, and how many of them each budget lets be away at
-// once.
+// Which pods need another node for a drain to end, and how many of them each budget allows to be
+// unavailable at once.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { countOf, isTerminating, memoized } from '../../objects/helpers.js';
 import { isBackedOff, landedAt } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
 import { allowedBy, isServing } from '../budgets.js';
-import { asks, isReplaced, mostAway } from '../evictions.js';
+import { asks, isReplaced, maximumDisruptions } from '../evictions.js';
 import { toleratesCordon } from '../pods.js';
 import type { DrainFacts } from '../risks.js';
 import type { PodFinder } from './pod-rules.js';
@@ -49,7 +49,7 @@ export function indexDepartures(
   { budgetsOf, now }: DrainFacts,
 ): (node: string, pods: readonly Pod[]) => Departure {
   const lackingIn = memoized((budget: PodDisruptionBudget) =>
-    allowedBy(budget) === mostAway(budget)
+    allowedBy(budget) === maximumDisruptions(budget)
       ? []
       : podsUnder(budget, find).filter((pod) => !isServing(pod)),
   );
@@ -57,7 +57,7 @@ export function indexDepartures(
   function moveOf(pod: Pod): Move {
     const [only, another] = isReplaced(pod) ? budgetsOf(pod) : [];
     // More room does not help against a budget that never allows an eviction.
-    const budget = only && !another && mostAway(only) ? only : undefined;
+    const budget = only && !another && maximumDisruptions(only) ? only : undefined;
     return { pod, budget, isGuarded: budget !== undefined && asks(pod, [budget]) };
   }
 

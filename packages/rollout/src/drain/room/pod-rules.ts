@@ -135,7 +135,7 @@ function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonl
   };
 }
 
-/** Anti-affinity works both ways: a pod also stays away from those that ask to be kept from it. */
+/** Anti-affinity works both ways: a pod also avoids the pods whose own terms select it. */
 export function indexAntiAffinity(
   pods: readonly Pod[],
   find: PodFinder,

@@ -52,7 +52,7 @@ export function rolloutOfConductor(
   const before = stored.ok && stored.value?.endedAt === undefined ? stored.value : undefined;
   const progress = before && gateProgress(before, view);
   const nodes = conductedNodes(view);
-  const away = nodes.filter(({ isWorking }) => !isWorking);
+  const unavailableNodes = nodes.filter(({ isWorking }) => !isWorking);
   const slots = new Map(
     record?.slots.map(({ node, uid = '', startedAt }) => [
       node,
@@ -99,9 +99,9 @@ export function rolloutOfConductor(
       replicas: nodes.length,
       maxUnavailable,
       surge: 0,
-      selected: away.length,
+      selected: unavailableNodes.length,
       down: 0,
-      free: maxUnavailable - away.length,
+      free: maxUnavailable - unavailableNodes.length,
     },
     unreadable: stored.ok
       ? undefined
@@ -121,7 +121,7 @@ export function rolloutOfConductor(
       (pending.size === 0 || pending.has(each.name)),
     gates: [],
     unavailable: () =>
-      away.flatMap(({ name, outOfService }) =>
+      unavailableNodes.flatMap(({ name, outOfService }) =>
         slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`,
       ),
     disruptions: disruptionsOfPool(pool, policy, record && startOf(record), {

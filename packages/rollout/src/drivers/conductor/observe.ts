@@ -81,7 +81,7 @@ export function observeNode(node: Node): ObservedNode {
 }
 
 /** Whether the node counts against the limit, with or without a slot. */
-export const isAway = ({ step, outOfService, hasStraySelection }: ObservedNode): boolean =>
+export const isUnavailable = ({ step, outOfService, hasStraySelection }: ObservedNode): boolean =>
   step !== undefined || outOfService !== undefined || hasStraySelection;
 
 /** Whether the node needs an update that has not started. */

@@ -33,10 +33,10 @@ import { autoscalerWrite, labelWrite, recordWrite, stagingWrites } from './write
 
 /**
  * Decides which nodes of a manual pool to select next, from nodes, pods and disruption budgets
- * alone. No node is selected while `policy.maxUnavailable` nodes (default 1, at most 200) are away
- * for any reason. That holds with several callers at once and with callers that die between two
- * writes, provided each reads the Lease before the nodes and stops at its first failed write. It is
- * for owners of a Shoot; a controller with access to Machines uses `planPool`.
+ * alone. No node is selected while `policy.maxUnavailable` nodes (default 1, at most 200) are
+ * unavailable for any reason. That holds with several callers at once and with callers that die
+ * between two writes, provided each reads the Lease before the nodes and stops at its first failed
+ * write. It is for owners of a Shoot; a controller with access to Machines uses `planPool`.
  *
  * With `evictions` in the snapshot, it drains each node first and selects it once it is empty.
  * Without, it only selects, and machine-controller-manager drains the node and deletes what it

@@ -2,7 +2,7 @@ import { conductedSince } from '../../node/other-programs.js';
 import { timestamp } from '../../objects/time.js';
 import { maxSlots } from '../../core/gates/limit.js';
 import { isLeftOut, type SetAsideNodes } from '../../core/record/set-aside.js';
-import { isAway, isWaiting, type ObservedNode } from './observe.js';
+import { isUnavailable, isWaiting, type ObservedNode } from './observe.js';
 import type { ConductedUpdate, ConductorRecord, ConductorSlot } from './record.js';
 
 interface Settings {
@@ -49,7 +49,7 @@ export function syncRecord(
     }
     if (isPending(slot, seen)) slots.push(slot);
     else if (isWaiting(seen)) continue;
-    else if (isAway(seen)) slots.push(withFailure(slot, seen, settings));
+    else if (isUnavailable(seen)) slots.push(withFailure(slot, seen, settings));
     else if (hasSucceeded(slot, seen)) ended.push(finishedUpdate(slot, seen, settings.now));
   }
   const synced = {

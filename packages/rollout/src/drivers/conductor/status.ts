@@ -69,7 +69,7 @@ export function nodeStatuses(
 }
 
 /**
- * Adds what is wrong with each node that is away. The pods of a budget change too often for a plan;
+ * Adds what is wrong with each unavailable node. The pods of a budget change too often for a plan;
  * `explainNodePool` lists them.
  */
 export function withEvidence(
@@ -228,12 +228,12 @@ function noFreeSlot(
   limit: number,
 ): BlockerOfConductor | undefined {
   // Under a limit of 0, no node is to blame.
-  const away = nodes.filter(({ isAway }) => isAway && limit > 0);
-  if (away.length < limit) return undefined;
+  const unavailable = nodes.filter(({ isAway }) => isAway && limit > 0);
+  if (unavailable.length < limit) return undefined;
   const isDown = ({ state, detail }: ConductorNode): boolean =>
     (state === 'waiting' || state === 'done') && detail !== undefined;
   // A retry does not help a node that is lost or degraded.
-  const holders = away
+  const holders = unavailable
     .filter((node) => !isDown(node))
     .map(({ name, state, detail = state, blocker }) => ({
       name,
@@ -243,7 +243,7 @@ function noFreeSlot(
   return limitUsedUp(
     { maxUnavailable: limit, surge: 0 },
     holders,
-    away.filter(isDown).map(withCause),
+    unavailable.filter(isDown).map(withCause),
   );
 }
 

@@ -18,7 +18,7 @@ export interface ConductorSnapshot {
   /**
    * To apply a plan, list the pool's nodes from the API server after reading the Lease, not from a
    * cache. Add those of other pools: their drains use the same disruption budgets, and only one
-   * control plane node may be away.
+   * control plane node may be unavailable.
    */
   readonly nodes: readonly Input<Node>[];
   /**
@@ -107,8 +107,8 @@ export interface ConductorNode {
     | 'failed'
     | 'done';
   /**
-   * Whether the node counts against the limit. A waiting node does so while it is closed to new
-   * pods.
+   * Whether the node is unavailable, and so counts against the limit. A waiting node does so while
+   * it is closed to new pods.
    */
   readonly isAway: boolean;
   /** Why the node failed or takes no pods, or what holds its drain up. */

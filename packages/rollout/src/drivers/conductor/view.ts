@@ -13,7 +13,7 @@ import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { limitOfPolicy } from '../../core/gates/limit.js';
 import { parseProgress } from '../../core/record/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
-import { isAway, type ObservedNode, observeNode } from './observe.js';
+import { isUnavailable, type ObservedNode, observeNode } from './observe.js';
 import {
   conductorLease,
   type ConductorRecord,
@@ -116,5 +116,5 @@ export const takesSlot = (
   { started, stalled, setAside }: ConductorView,
   seen: ObservedNode,
 ): boolean =>
-  (isAway(seen) || started.has(seen.name) || stalled.has(seen.name)) &&
+  (isUnavailable(seen) || started.has(seen.name) || stalled.has(seen.name)) &&
   !isLeftOut(setAside, seen.name);

@@ -61,9 +61,9 @@ export function leaseWrite(
 const protectionAnnotation = 'inplace.gardener.cloud/canary-protection';
 
 /**
- * Keeps the cluster autoscaler away from a canary, which is empty and so the first node that it
- * would remove, or lets it back. While the pool's controller has set the annotation too, it is that
- * controller's to remove.
+ * Protects a canary from the cluster autoscaler, or ends that protection. A canary is empty, and so
+ * the first node that the autoscaler would remove. While the pool's controller has set the
+ * annotation too, that controller removes it.
  */
 export function autoscalerWrite(
   { name, node }: ObservedNode,

@@ -20,7 +20,7 @@ export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
   readonly limit: Limit;
   /** Nodes that may start now. */
   readonly free: number;
-  /** The members that use it up. */
+  /** The unavailable members, which use up the limit. */
   readonly away: readonly Member[];
 }
 
@@ -34,7 +34,7 @@ export const isLimitShared = ({ maxUnavailable, order }: ResolvedPolicy): boolea
  * policy sets the limit or asks for zone by zone, and for a single deployment, whose limit is the
  * pool's.
  *
- * @param notBack nodes that count as away although they take pods
+ * @param notBack nodes that count as unavailable although they take pods
  * @source machine-controller-manager, deployment_inplace.go
  */
 export function deploymentLimits(
@@ -51,7 +51,7 @@ export function deploymentLimits(
         const own = asPool(view, deployment, notBack);
         const budget = budgetOf(own, policy);
         const { maxUnavailable, surge, free } = budget;
-        const away = own.members.filter(
+        const unavailable = own.members.filter(
           (member) => !isWorking(own, member) && !aside.includes(member),
         );
         return [
@@ -60,7 +60,7 @@ export function deploymentLimits(
             limit: { maxUnavailable, surge },
             free,
             coversUnavailable: coversUnavailable(budget),
-            away,
+            away: unavailable,
           },
         ];
       }),
@@ -129,8 +129,12 @@ export function deploymentGroups(
   );
 }
 
-export function usedUp({ object }: DeploymentView, limit: Limit, away: readonly string[]): Blocker {
-  const users = listed(away) || 'machines that are missing';
+export function usedUp(
+  { object }: DeploymentView,
+  limit: Limit,
+  unavailable: readonly string[],
+): Blocker {
+  const users = listed(unavailable) || 'machines that are missing';
   return blocked(
     'NO_FREE_SLOT',
     `${limitText(limit)} of MachineDeployment ${nameOf(object)} is used up by ${users}`,

@@ -21,9 +21,9 @@ const isRunning = ({ machinePhase }: Member): boolean =>
   machinePhase === 'Running' || machinePhase === 'Available';
 
 /**
- * How many nodes of a deployment machine-controller-manager selects next. It subtracts a node that
- * is away twice, as one that is selected and as one that is not available, so that one failure may
- * end a rollout.
+ * How many nodes of a deployment machine-controller-manager selects next. It subtracts an
+ * unavailable node twice, once as selected and once as not available, so that one failure may end a
+ * rollout.
  *
  * @source machine-controller-manager, deployment_inplace.go (reconcileOldMachineSetsInPlace,
  *   selectNumOfMachineForUpdate)
@@ -125,17 +125,17 @@ export function managerReason(member: Member, context: StepContext): Blocker {
 }
 
 function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext): Blocker {
-  const away = members.filter((member) => isSelected(member) || !isRunning(member));
-  if (away.length === 0) {
+  const unavailable = members.filter((member) => isSelected(member) || !isRunning(member));
+  if (unavailable.length === 0) {
     return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
   }
-  const named = away.map(
+  const named = unavailable.map(
     (member) =>
       `${nameOf(member.node ?? member.machine)} (${member.phase === 'Failed' ? 'failed' : 'away'})`,
   );
   const cause = `machine-controller-manager selects no more nodes while these are unavailable: ${named.slice(0, 5).join(', ')}`;
   const isOrdinary =
-    object.spec.paused !== true && away.every((member) => isOnItsWay(member, context));
+    object.spec.paused !== true && unavailable.every((member) => isOnItsWay(member, context));
   return blocked('NO_FREE_SLOT', cause, { shownAs: isOrdinary ? 'QUEUED' : undefined });
 }
 

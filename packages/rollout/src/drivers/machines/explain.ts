@@ -33,7 +33,7 @@ import { warningsOf } from './warnings.js';
 
 /** The state of a pool, with a reason for everything that waits. */
 export interface PoolReport {
-  /** How many nodes may be away, and how many are. */
+  /** How many nodes may be unavailable, and how many are. */
   readonly budget: Budget;
   /** Number of nodes that are on the desired template and hold no slot any more. */
   readonly updated: number;

@@ -11,7 +11,7 @@ import {
 export interface Fenceposts {
   /** Number of extra machines. Percentages are rounded up. */
   readonly surge: number;
-  /** Machines that may be away; percentages are rounded down. */
+  /** Machines that may be unavailable; percentages are rounded down. */
   readonly unavailable: number;
 }
 

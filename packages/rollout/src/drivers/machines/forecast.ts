@@ -113,7 +113,7 @@ function groupOf(
     surge: surgeOf(deployment),
     joining: created + countOf(members, isStarting),
     limit: hasLimit
-      ? { maxUnavailable, usedUp: (limit, away) => usedUp(deployment, limit, away) }
+      ? { maxUnavailable, usedUp: (limit, unavailable) => usedUp(deployment, limit, unavailable) }
       : undefined,
   };
 }

@@ -73,7 +73,7 @@ export interface PoolSnapshot {
   readonly awayElsewhere?: readonly string[];
   /**
    * The nodes outside the pool. They may take its pods, and only one control plane node of all may
-   * be away.
+   * be unavailable.
    */
   readonly otherNodes?: readonly Node[];
   /**

@@ -41,8 +41,8 @@ export function planBareResult(rollout: UpdateContext, each: RolloutNode): Decis
 }
 
 /**
- * An uncordon takes the ready mark away, and with it the last sign that an agent may be installing
- * a replaced target.
+ * An uncordon removes the ready mark, and with it the last sign that an agent may be installing a
+ * replaced target.
  */
 export const planReplacedTarget = (each: RolloutNode): Decision | undefined =>
   each.phase === 'Ready' && isOutdatedClaim(each)

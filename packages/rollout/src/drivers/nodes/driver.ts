@@ -112,8 +112,12 @@ export interface Overlay {
   readonly hasClaimed: (node: Node) => boolean;
   /** Whether a node has the claim of a pool that does not know it. */
   readonly isUnbacked: (node: Node) => boolean;
-  /** The records of the other pools, and the nodes that may be away by one that cannot be read. */
+  /** The records of the other pools. */
   readonly otherRecords: readonly string[];
+  /**
+   * Nodes that count as unavailable because of another pool: it has claimed them, or its record
+   * cannot be read and may have a slot for them.
+   */
   readonly awayElsewhere: readonly string[];
 }
 

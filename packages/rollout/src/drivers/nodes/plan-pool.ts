@@ -296,8 +296,8 @@ function withoutEarlySteps(
   const isEarly = ({ node: { name, node, phase }, slot }: Selection['grants'][number]): boolean => {
     const isStored = own(record?.selected, name)?.since === slot.since;
     if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isStored;
-    const away = [...rollout.away().keys()].filter((other) => other !== name);
-    return !isStored || sharing.findBlocker(name, away) !== undefined;
+    const unavailable = [...rollout.away().keys()].filter((other) => other !== name);
+    return !isStored || sharing.findBlocker(name, unavailable) !== undefined;
   };
   const early = grants.filter(isEarly);
   const isForeign = ({ kind, subject }: Decision): boolean =>

@@ -79,7 +79,7 @@ function readPool({ pool, review }: InPlacePoolSnapshot) {
 }
 
 /** A record that cannot be read may have a slot for any control plane node of its pool. */
-const possiblyAway = (pool: InPlacePool, nodes: readonly Node[]): readonly string[] =>
+const possiblyUnavailable = (pool: InPlacePool, nodes: readonly Node[]): readonly string[] =>
   pool.status?.record === undefined || recordOf(pool) !== undefined
     ? []
     : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
@@ -383,7 +383,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       isUnbacked,
       otherRecords: otherPools.flatMap(({ status }) => status?.record ?? []),
       awayElsewhere: [
-        ...otherPools.flatMap((each) => possiblyAway(each, all)),
+        ...otherPools.flatMap((each) => possiblyUnavailable(each, all)),
         ...usedAs('claimed'),
       ],
     },

@@ -269,7 +269,10 @@ export function sharingOf(
    * The nodes that are out of service and count against a pool's limit, each with the pool that has
    * it. A node that no longer exists may have been in any pool that shares nodes with its own.
    */
-  const awayUnder = (among: readonly OverlappingPool[], { members, setAside }: OverlappingPool) =>
+  const findOutOfService = (
+    among: readonly OverlappingPool[],
+    { members, setAside }: OverlappingPool,
+  ) =>
     new Map(
       among.flatMap((by) =>
         [...by.used]
@@ -302,20 +305,20 @@ export function sharingOf(
       self,
       ...overlappingPools.filter(({ isComplete, limit }) => !isComplete && limit > 0),
     ].map((of) => {
-      const taken = new Map([...awayUnder(among, of)].filter(([name]) => counts(name)));
+      const taken = new Map([...findOutOfService(among, of)].filter(([name]) => counts(name)));
       const down = of === self ? [] : of.down();
       const base = [
         ...taken.keys(),
         ...down.filter((name) => !isLeftOut(of.setAside, name) && !isLeftOut(self.setAside, name)),
       ];
-      return (name: string, away: readonly string[]): SharingBlocker | undefined => {
+      return (name: string, unavailable: readonly string[]): SharingBlocker | undefined => {
         if (!of.members.has(name) || base.includes(name) || (of === self && base.length === 0)) {
           return undefined;
         }
         const names = [
           ...new Set([
             ...base,
-            ...away.filter(counts).filter((each) => of === self || of.members.has(each)),
+            ...unavailable.filter(counts).filter((each) => of === self || of.members.has(each)),
           ]),
         ].sort();
         const perLabel = labelLimitBlocker(
@@ -376,7 +379,7 @@ export function sharingOf(
         self.members.has(name) && !self.setAside.has(name) ? { name, by } : [],
       ),
     );
-    return (name: string, away: readonly string[]): SharingBlocker | undefined => {
+    return (name: string, unavailable: readonly string[]): SharingBlocker | undefined => {
       const { pool: by, use } = holderOf(name, among) ?? {};
       if (by !== undefined && use !== 'suspect') {
         return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
@@ -393,7 +396,9 @@ export function sharingOf(
       const isUnhealthy =
         self.unhealthy.includes(name) || unhealthy.some((each) => each.name === name);
       if (isUnhealthy) {
-        return isInService(byName.get(name)) ? firstOf(limitsOfFix(), name, away) : undefined;
+        return isInService(byName.get(name))
+          ? firstOf(limitsOfFix(), name, unavailable)
+          : undefined;
       }
       // All that a stopped pool starts is its own fix.
       const stopsUs = (other: OverlappingPool): boolean =>
@@ -408,12 +413,12 @@ export function sharingOf(
       if (first !== undefined) {
         return waitFor(`${first.name} ${uses.unhealthy} pool ${first.by.name}`, false);
       }
-      const byLimit = firstOf(limits, name, away);
+      const byLimit = firstOf(limits, name, unavailable);
       if (byLimit !== undefined) return byLimit;
       // The next drain may be the canaries' trial, which needs them in service.
       const canaryInOtherPool = hasSlot(name)
         ? undefined
-        : self.untried.find((each) => awayUnder(among, self).has(each));
+        : self.untried.find((each) => findOutOfService(among, self).has(each));
       if (canaryInOtherPool !== undefined) {
         return waitFor(
           `its canary ${canaryInOtherPool} is with another pool`,
@@ -457,10 +462,10 @@ export function sharingOf(
     );
   }
 
-  function gate(name: string, away: readonly string[]): SharingBlocker | undefined {
-    if (self.used.get(name) !== 'granted') return findBlocker(name, away);
-    const stillAway = away.filter((each) => !isYielded(each));
-    return inTie()(name, stillAway);
+  function gate(name: string, unavailable: readonly string[]): SharingBlocker | undefined {
+    if (self.used.get(name) !== 'granted') return findBlocker(name, unavailable);
+    const stillUnavailable = unavailable.filter((each) => !isYielded(each));
+    return inTie()(name, stillUnavailable);
   }
 
   return {
@@ -480,10 +485,10 @@ export function sharingOf(
           pools.has(each.name) &&
           (each.members.has(name) || each.queued?.behind.includes(self.name) === true),
       ),
-    /** The entry for the record, given the nodes that wait and those that are away. */
-    queuedFor(waiting: readonly string[], away: readonly string[]): NodesRecord['queued'] {
+    /** The entry for the record, given the nodes that wait and those that are unavailable. */
+    queuedFor(waiting: readonly string[], unavailable: readonly string[]): NodesRecord['queued'] {
       const behind = [
-        ...new Set(waiting.flatMap((name) => findBlocker(name, away)?.behind ?? [])),
+        ...new Set(waiting.flatMap((name) => findBlocker(name, unavailable)?.behind ?? [])),
       ].sort();
       return behind.length === 0 ? undefined : { since: self.queued?.since ?? now, behind };
     },

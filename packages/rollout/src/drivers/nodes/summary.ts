@@ -151,12 +151,12 @@ export function summaryOf(rollout: UpdateContext, left: DepartedNodes, remarks?:
   });
   /**
    * Nodes that wait for their turn say little about a pool, so this names what the first node that
-   * is away waits for.
+   * is being updated waits for.
    */
   function behind(blocker: Blocker | undefined): Blocker | undefined {
-    const away =
+    const updating =
       blocker?.shownAs === 'QUEUED' ? lines.find(({ state }) => state === 'updating') : undefined;
-    return away === undefined ? blocker : withNode(away.reason(), away.name);
+    return updating === undefined ? blocker : withNode(updating.reason(), updating.name);
   }
   return { ...judged, behind, selection, isEmpty: lines.length === 0, report };
 }

@@ -192,7 +192,7 @@ export interface InPlacePoolPlan extends Omit<NodesPlan, 'record'> {
   readonly status: InPlacePoolStatus;
   /** @deprecated Use `poolStatus.nodes`. */
   readonly phases: readonly Phase[];
-  /** How many nodes may be away, and how many are. */
+  /** How many nodes may be unavailable, and how many are. */
   readonly budget: Budget;
   /** From which versions to which the pool is updated. Undefined if none is known. */
   readonly versions: PoolVersions | undefined;

@@ -49,7 +49,7 @@ export const volume = (
 });
 
 interface BudgetFacts {
-  /** How many of its six pods may be away. */
+  /** How many of its six pods may be unavailable. */
   readonly most: number;
   readonly missing?: number;
   readonly name?: string;

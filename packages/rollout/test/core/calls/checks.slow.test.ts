@@ -256,10 +256,10 @@ describe('for plain nodes', () => {
   it.each([
     [0, 'a'],
     [1, ''],
-  ])('a slot that was stored %i minutes before its claim cordons %p', (minutes, away) => {
+  ])('a slot that was stored %i minutes before its claim cordons %p', (minutes, cordoned) => {
     const pool = passed();
     pool.step(0);
-    expect(pool.settle(minutes).away()).toBe(away);
+    expect(pool.settle(minutes).away()).toBe(cordoned);
   });
 
   it('a malformed answer is refused', () => {

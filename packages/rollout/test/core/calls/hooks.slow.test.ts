@@ -19,7 +19,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     return { pool, caller: new Caller(pool) };
   }
 
-  it('hooks surround each node, and count the others that are away', () => {
+  it('hooks surround each node, and count the others that are unavailable', () => {
     const { pool, caller } = start({ maxUnavailable: 2 });
     pool.update(first);
     pool.update(second);
@@ -116,7 +116,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     );
   });
 
-  it('a failed node counts as away', () => {
+  it('a failed node counts as unavailable', () => {
     const { pool, caller } = start({ maxUnavailable: 2 });
     pool.after(0);
     pool.fail(first).update(second);
@@ -151,7 +151,7 @@ describe.each(planners)('under %s', (_, Rollout) => {
     expect([caller.watch(2), caller.hooks.at(-1)]).toEqual([0, 'noout cancelled node-01 0']);
   });
 
-  it('a node that waits for its check does not count as away, since the check may wait for the last hook', () => {
+  it('a node that waits for its check does not count as unavailable, since the check may wait for the last hook', () => {
     const { pool, caller } = start({
       maxUnavailable: 2,
       checks: [{ name: 'ceph', when: 'after', url }],

@@ -221,8 +221,8 @@ it.each([1, 2, 3, 4])(
   },
 );
 
-// Without budgets: the replay holds each node against the nodes that are away, but not against
-// those and the closed ones together.
+// Without budgets: the replay checks each node against the unavailable nodes, but not against the
+// unavailable and the closed nodes together.
 it('so it does with marked jobs', () => {
   const fields = {
     metadata: { annotations: { 'inplace.gardener.cloud/do-not-disturb': 'true' } },

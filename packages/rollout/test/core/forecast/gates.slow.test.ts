@@ -83,7 +83,7 @@ describe("the caller's gates", () => {
       ],
     },
     {
-      title: 'two nodes are never away together',
+      title: 'two nodes are never unavailable together',
       policy: { maxUnavailable: 2 },
       steps: [[use(apart), '1+3 2 → done']],
     },

@@ -44,12 +44,13 @@ export class SimulatedCluster {
     if (snapshot.budgets?.length === 0) return new CheckedSnapshot(snapshot);
     // Nothing updates the status of budgets here, so nodes that would have to wait for one are
     // blocked instead.
-    const away = snapshot.nodes
+    const unavailable = snapshot.nodes
       .filter((node) => inProgress.has(decodeNode(node).phase))
       .map(nameOf);
     const short = snapshot.nodes.filter(
       (node) =>
-        away.length > 0 && this.budgets.reservedBy(away).shortage(nameOf(node)) !== undefined,
+        unavailable.length > 0 &&
+        this.budgets.reservedBy(unavailable).shortage(nameOf(node)) !== undefined,
     );
     const blockers = Object.fromEntries(
       short.map((node) => [nameOf(node), 'a disruption budget of its pods is in use']),

@@ -84,16 +84,17 @@ describe('a MachineDeployment of an automatic pool', () => {
 });
 
 describe('the free slots of the first deployment', () => {
-  const freeIn = (snapshot: PoolSnapshot, away: string[]) =>
-    [...deploymentLimits(viewPool(snapshot), resolvePolicy({}), new Set(away)).values()][0]?.free;
+  const freeIn = (snapshot: PoolSnapshot, unavailable: string[]) =>
+    [...deploymentLimits(viewPool(snapshot), resolvePolicy({}), new Set(unavailable)).values()][0]
+      ?.free;
 
   it.each<[string, string[], string[], number]>([
     ['leave out a node that is down', [], [], 1],
-    ['leave out further nodes that count as away', ['node-01'], [], 0],
+    ['leave out further nodes that count as unavailable', ['node-01'], [], 0],
     ['count no node twice', ['node-04'], [], 1],
     ['ignore nodes of other deployments', ['node-02'], [], 1],
     ['are all there once that node is set aside', [], ['node-04'], 2],
-  ])('%s', (_, away, setAside, free) => {
+  ])('%s', (_, unavailable, setAside, free) => {
     const pool = firstZoneChanged({ maxUnavailable: 2 });
     pool.patchNode('node-04', notReady);
     const entries = Object.fromEntries(
@@ -102,6 +103,6 @@ describe('the free slots of the first deployment', () => {
     pool.patchDeployment({
       metadata: { annotations: { 'inplace.gardener.cloud/set-aside': JSON.stringify(entries) } },
     });
-    expect(freeIn(pool.world.snapshot(), away)).toBe(free);
+    expect(freeIn(pool.world.snapshot(), unavailable)).toBe(free);
   });
 });

@@ -25,7 +25,7 @@ function rolling(policy: PoolPolicy, more: Partial<PoolSnapshot> = {}) {
   const pool = drive({ ...poolBeforeUpdate({ nodes: 4, maxUnavailable: 2 }), ...more }, policy);
   return {
     ...pool,
-    /** Lets minutes pass and nodes succeed; returns the nodes that are then away. */
+    /** Lets minutes pass and nodes succeed; returns the nodes that are then unavailable. */
     after(minutes: number, ...succeeding: readonly string[]): readonly string[] {
       pool.pass(minutes);
       for (const node of succeeding) pool.report(node, 'successful');
@@ -130,11 +130,11 @@ it.each([
   [{ canary: 2 }, 'CANARY_FAILED', ['node-01']],
   [{ stopAfterFailures: 1 }, 'TOO_MANY_FAILURES', ['node-01']],
   [{ stopAfterFailures: 2 }, 'NO_FREE_SLOT', ['node-01', 'node-03']],
-])('after one failure under %j, nodes wait for %s', (policy, code, away) => {
+])('after one failure under %j, nodes wait for %s', (policy, code, unavailable) => {
   const pool = rolling(policy);
   pool.after(0);
   pool.report('node-01', 'failed');
-  expect([pool.after(10, 'node-02'), pool.why()]).toEqual([away, code]);
+  expect([pool.after(10, 'node-02'), pool.why()]).toEqual([unavailable, code]);
 });
 
 describe('a window', () => {
@@ -143,10 +143,10 @@ describe('a window', () => {
   it.each([
     [14, ['node-03', 'node-04']],
     [16, []],
-  ])('of 30 minutes, after nodes that took %d, starts %j', (minutes, away) => {
+  ])('of 30 minutes, after nodes that took %d, starts %j', (minutes, unavailable) => {
     const pool = rolling(policy);
     pool.after(0);
-    expect(pool.after(minutes, 'node-01', 'node-02')).toEqual(away);
+    expect(pool.after(minutes, 'node-01', 'node-02')).toEqual(unavailable);
   });
 
   it('opens again after a single node that took longer than it lasts', () => {
@@ -208,10 +208,10 @@ describe('a slot that was stored just before the controller died', () => {
   it.each([
     [{}, ['node-02', 'node-03']],
     [{ canary: 1 }, ['node-02']],
-  ])('goes to another node if its own has been held since, under %j', (policy, away) => {
+  ])('goes to another node if its own has been held since, under %j', (policy, unavailable) => {
     const pool = interrupted(policy);
     pool.patchNode('node-01', holdPatch({}));
-    expect([pool.after(1), pool.why('node-01')]).toEqual([away, 'HELD']);
+    expect([pool.after(1), pool.why('node-01')]).toEqual([unavailable, 'HELD']);
   });
 });
 

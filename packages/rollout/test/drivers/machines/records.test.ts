@@ -64,7 +64,7 @@ describe('a record that an earlier holder left behind', () => {
     expect(recordOn(pool, 'pool-z2')).toBeUndefined();
   });
 
-  it('counts: its node is updated, and no more nodes are away than the budget allows', () => {
+  it('counts: its node is updated, and no more nodes are unavailable than the limit allows', () => {
     const pool = drive(leftOn('pool-z2', { 'node-02': slot }));
     pool.settle();
     expect(Object.keys(recordOn(pool, 'pool-z1')?.selected ?? {})).toEqual(['node-01', 'node-02']);

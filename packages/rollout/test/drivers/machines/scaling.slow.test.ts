@@ -239,7 +239,7 @@ describe('the algorithm', () => {
     }
   });
 
-  it('percentages of a small pool are rounded up for surge and down for what may be away', () => {
+  it('percentages of a small pool are rounded up for surge and down for what may be unavailable', () => {
     expect(resolveFenceposts({ replicas: 3, maxSurge: '25%', maxUnavailable: '25%' })).toEqual({
       ok: true,
       value: { surge: 1, unavailable: 0 },

@@ -6,7 +6,7 @@ import { drive } from '../../support/pool-driver.js';
 const notReady = { status: { conditions: [{ type: 'Ready', status: 'False' }] } };
 
 describe('budgets and selection', () => {
-  it('a node that someone else cordoned counts as away, and stays as it is', () => {
+  it('a node that someone else cordoned counts as unavailable, and stays as it is', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, maxUnavailable: 2 }));
     pool.patchNode('node-02', { spec: { unschedulable: true } });
     pool.settle();

@@ -33,7 +33,7 @@ const hasEnded = (pool: PoolDriver, nodes: number): boolean =>
 
 describe('slots of a pool of several deployments', () => {
   it.each([4, 6, 8])(
-    'of %i nodes none is away where only surge may cover for one: a surplus machine is spent once',
+    'of %i nodes none is unavailable where only surge may cover for one: a surplus machine is spent once',
     (nodes) => {
       for (let seed = 0; seed < (isFullMatrix ? 40 : 10); seed += 1) {
         const pool = drive(poolBeforeUpdate({ nodes, zones: 2, maxUnavailable: 0, maxSurge: 1 }));
@@ -100,7 +100,7 @@ describe('slots', () => {
 });
 
 describe('a slot that is only recorded yet', () => {
-  it('is counted once: its node is away, though it still looks available', () => {
+  it('is counted once: its node counts as unavailable, though it still looks available', () => {
     const pool = drive(poolBeforeUpdate({ nodes: 3, maxUnavailable: 2 }));
     pool.patchNode('node-02', { status: { conditions: [{ type: 'Ready', status: 'False' }] } });
     pool.world.perform(untilSelection(pool)[0]!, pool.now());

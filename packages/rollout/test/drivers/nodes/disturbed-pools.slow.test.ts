@@ -74,13 +74,13 @@ describe('a second pool that selects the canary', () => {
     ['has failed', (cluster) => fail(cluster, 'a'), 'a'],
     ['is worse', (cluster) => cluster.update('a', gpus(7)).settle(30), ''],
     ['is being updated', (cluster) => cluster.event('a', 'attempt-started').settle(), 'a'],
-  ])('lets no node follow one that %s', (_, prepare, away) => {
+  ])('lets no node follow one that %s', (_, prepare, unavailable) => {
     const cluster = contest(
       prepare(outdated('abc', { policy: { canary: 1, soak: '1h', maxUnavailable: 2 } })),
     );
-    expect(cluster.away()).toBe(away);
+    expect(cluster.away()).toBe(unavailable);
     cluster.pools.delete('gpus');
-    expect(cluster.settle().away()).toBe(away);
+    expect(cluster.settle().away()).toBe(unavailable);
   });
 
   it('cancels an update that has not begun', () => {

@@ -50,10 +50,10 @@ describe('a rollout of nodes without Machines', () => {
     ['1%', 'a'],
     ['100%', 'abcde'],
     [0, ''],
-  ])('with maxUnavailable %s, five nodes begin with "%s"', (maxUnavailable, away) => {
+  ])('with maxUnavailable %s, five nodes begin with "%s"', (maxUnavailable, unavailable) => {
     expect(
       new Pool('abcde', maxUnavailable === undefined ? {} : { maxUnavailable }).settle().away(),
-    ).toBe(away);
+    ).toBe(unavailable);
   });
 
   it.each([
@@ -122,10 +122,10 @@ describe('disruption budgets', () => {
   it.each([
     [1, 'a'],
     [2, 'ab'],
-  ])('a budget that allows %i starts "%s"', (allowed, away) => {
+  ])('a budget that allows %i starts "%s"', (allowed, unavailable) => {
     const pool = withBudget(allowed);
     pool.isProtected = true;
-    expect(pool.settle().away()).toBe(away);
+    expect(pool.settle().away()).toBe(unavailable);
   });
 
   it('counts the drain of a node in another pool', () => {

@@ -51,12 +51,15 @@ describe('a node in several pools', () => {
   it.each([
     ['has work', true, 1],
     ['is complete', false, 3],
-  ])('is subject to the limit of another pool that %s: %s, %d away', (_, hasWork, away) => {
-    const cluster = new Shared('abcd', { boot: limit(1), os: { ...limit(3), paused: true } });
-    if (!hasWork) for (const name of 'abcd') cluster.needs.delete(`boot/${name}`);
-    expect(cluster.answer().settle().apply({ paused: false }, 'os').roll()).toBe(away);
-    expect(cluster.states()).toEqual([complete, complete]);
-  });
+  ])(
+    'is subject to the limit of another pool that %s: %s, %d unavailable',
+    (_, hasWork, mostUnavailable) => {
+      const cluster = new Shared('abcd', { boot: limit(1), os: { ...limit(3), paused: true } });
+      if (!hasWork) for (const name of 'abcd') cluster.needs.delete(`boot/${name}`);
+      expect(cluster.answer().settle().apply({ paused: false }, 'os').roll()).toBe(mostUnavailable);
+      expect(cluster.states()).toEqual([complete, complete]);
+    },
+  );
 
   it("counts a node against its pool's limit, although another pool has set aside an earlier node of that name as gone", () => {
     const cluster = new Shared('abc', {
@@ -325,10 +328,13 @@ describe('a node in several pools', () => {
   it.each<[Spec['policy'], number]>([
     [{ maxUnavailable: 3, maxUnavailablePer: { zone: 1 } }, 1],
     [{ maxUnavailable: 0 }, 3],
-  ])('whose other pool has the policy %j is one of %d away', (policy, away) => {
-    const cluster = new Shared('abc', { os: limit(3), boot: { policy: policy!, paused: true } });
-    expect([cluster.roll(), cluster.conditions('os')]).toEqual([away, complete]);
-  });
+  ])(
+    'whose other pool has the policy %j is one of %d unavailable nodes',
+    (policy, mostUnavailable) => {
+      const cluster = new Shared('abc', { os: limit(3), boot: { policy: policy!, paused: true } });
+      expect([cluster.roll(), cluster.conditions('os')]).toEqual([mostUnavailable, complete]);
+    },
+  );
 
   it('loses the marks of a deleted pool, and keeps those of the other', () => {
     const cluster = new Shared('a', { boot: { paused: true }, os: { paused: true } }).settle();

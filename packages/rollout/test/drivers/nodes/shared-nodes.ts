@@ -62,13 +62,14 @@ export class Shared extends Cluster {
   }
 
   /**
-   * Updates one node after the other until nothing is left. Returns the most nodes that were away.
+   * Updates one node after the other until nothing is left. Returns the highest number of nodes
+   * that were unavailable at once.
    */
   roll(most = 40): number {
-    let away = 0;
+    let mostUnavailable = 0;
     for (let idle = 0; idle < 3 && this.done.length < most;) {
       const [next] = this.settle().inPhase('Ready');
-      away = Math.max(away, this.away().length);
+      mostUnavailable = Math.max(mostUnavailable, this.away().length);
       if (next === undefined) {
         this.settle(6);
         idle += 1;
@@ -77,7 +78,7 @@ export class Shared extends Cluster {
         idle = 0;
       }
     }
-    return away;
+    return mostUnavailable;
   }
 
   states = (): readonly string[] => [...this.pools.keys()].map((pool) => this.conditions(pool));

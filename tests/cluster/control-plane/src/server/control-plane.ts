@@ -68,8 +68,8 @@ export interface ControlPlane {
    */
   restartApiServer(signal?: NodeJS.Signals, whileDown?: () => Promise<void>): Promise<void>;
   /**
-   * Ends etcd by kill -9; with `downMilliseconds` it stays away so long. Resolves when it serves
-   * again with the same data.
+   * Ends etcd by kill -9; with `downMilliseconds` it stays down for that long. Resolves when it
+   * serves again with the same data.
    */
   killEtcd(options?: { readonly downMilliseconds?: number }): Promise<void>;
   /**

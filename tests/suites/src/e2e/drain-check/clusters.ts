@@ -54,7 +54,7 @@ const spreadOver = (topologyKey: string, app: string, more: object = {}) => ({
   ],
 });
 
-const awayFrom = (topologyKey: string, app: string) => ({
+const antiAffinity = (topologyKey: string, app: string) => ({
   affinity: {
     podAntiAffinity: {
       requiredDuringSchedulingIgnoredDuringExecution: [
@@ -93,7 +93,7 @@ function randomWorkload(
     ]),
     ...(random.chance(0.25) && spreadOver(topologyKey, name, spread)),
     ...(random.chance(0.2) &&
-      awayFrom(random.pick([hostname, topologyKey]), `app-${random.below(index + 1)}`)),
+      antiAffinity(random.pick([hostname, topologyKey]), `app-${random.below(index + 1)}`)),
   };
   const volume = () => ({
     key: topologyKey,

@@ -95,13 +95,13 @@ export function createStage(cluster: Cluster) {
         for (; !stopping.signal.aborted; await sleep(1000)) {
           const found = await items('nodes,pods').catch(() => undefined);
           if (found === undefined) continue;
-          const away = found
+          const cordoned = found
             .filter(({ spec }) => spec.unschedulable)
             .map(({ metadata }) => metadata.name);
-          seen.order = [...new Set([...seen.order, ...away])];
+          seen.order = [...new Set([...seen.order, ...cordoned])];
           seen.mostOfControlPlane = Math.max(
             seen.mostOfControlPlane,
-            away.filter((name) => controlPlaneNodes.includes(name)).length,
+            cordoned.filter((name) => controlPlaneNodes.includes(name)).length,
           );
           seen.fewestPods = Math.min(seen.fewestPods, found.filter(isServing).length);
         }

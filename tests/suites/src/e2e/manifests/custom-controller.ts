@@ -62,8 +62,8 @@ export function rollWithExample(
 }
 
 /**
- * Rolls three nodes, and kills the program while the second is away. Each node has a pod, and their
- * disruption budget lets one go.
+ * Rolls three nodes, and kills the program while the second is unavailable. Each node has a pod,
+ * and their disruption budget lets one go.
  *
  * @param administrator the kubeconfig that plays the cluster's components
  * @param kubeconfig the program's own
@@ -105,15 +105,15 @@ export async function rollWith(
     ) {
       const nodes = await listPool(client);
       const pods = (await client.list<Pod>(resources.pods, { namespace })).items;
-      const away = nodes.filter(({ spec }) => spec?.unschedulable);
-      if (away.length > 1) problems.add('two nodes were cordoned at once');
+      const cordoned = nodes.filter(({ spec }) => spec?.unschedulable);
+      if (cordoned.length > 1) problems.add('two nodes were cordoned at once');
       if (pods.filter(({ metadata }) => !metadata?.deletionTimestamp).length < 2) {
         problems.add('the disruption budget was exceeded');
       }
       if (
         !isKilled &&
         updated.length === 1 &&
-        away.some(({ metadata }) => metadata?.name !== updated[0])
+        cordoned.some(({ metadata }) => metadata?.name !== updated[0])
       ) {
         await kill(program);
         onRestart?.();

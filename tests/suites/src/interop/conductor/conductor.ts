@@ -13,7 +13,14 @@ import type { Stage } from '../scenes/stage.js';
 import { type Conductors, startConductors } from './conductors.js';
 import { followHandOvers } from './hand-overs.js';
 import { killAtMoments } from './kills.js';
-import { isAway, isWaiting, labelOf, nameOf, type Observer, startObserver } from './observer.js';
+import {
+  isUnavailable,
+  isWaiting,
+  labelOf,
+  nameOf,
+  type Observer,
+  startObserver,
+} from './observer.js';
 
 const size = 12;
 const limit = 3;
@@ -68,7 +75,7 @@ export async function* conductRollout(stage: Stage): AsyncIterable<Check> {
       if (check.problems.length > 0) break;
     }
     yield await handOverCheck();
-    const most = observer.mostAway();
+    const most = observer.mostUnavailable();
     const { length: selections } = observer.selections;
     const errors = (await conductors.output())
       .split('\n')
@@ -153,7 +160,7 @@ async function* closeWindow(cast: Cast): AsyncIterable<Check> {
   const isQuiet = (): boolean =>
     observer
       .nodes()
-      .every((node) => !isAway(node) || labelOf(node, marks.updateResult) === 'failed');
+      .every((node) => !isUnavailable(node) || labelOf(node, marks.updateResult) === 'failed');
   yield await soon(
     'the window closes, and running updates finish',
     async () => isQuiet() && (await conductors.output()).includes('the window is closed'),

@@ -115,7 +115,10 @@ async function* acts(stage: Stage, undo: Undo): AsyncIterable<Check> {
   yield await onceCheck(stage);
   yield {
     title: 'one node was away at a time',
-    problems: unless(observer.mostAway().length === 1, observer.mostAway().join(', ')),
+    problems: unless(
+      observer.mostUnavailable().length === 1,
+      observer.mostUnavailable().join(', '),
+    ),
   };
   const errors = (await readFile(log, 'utf8'))
     .split('\n')

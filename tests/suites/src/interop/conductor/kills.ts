@@ -2,7 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { sleep, systemClock } from '@gardener-inplace/kube-runtime';
 import type { Conductors } from './conductors.js';
 import {
-  isAway,
+  isUnavailable,
   isSelected,
   isTainted,
   isWaiting,
@@ -54,7 +54,7 @@ export function killAtMoments(
     ],
     [
       'all slots are taken',
-      () => observer.nodes().filter(isAway).length === observer.record()?.maxUnavailable,
+      () => observer.nodes().filter(isUnavailable).length === observer.record()?.maxUnavailable,
     ],
     ['a node has failed', some((node) => labelOf(node, marks.updateResult) === 'failed')],
     ['the window is closed', isWindowClosed],

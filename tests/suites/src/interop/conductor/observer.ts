@@ -24,8 +24,8 @@ export interface Observer {
   readonly cordons: readonly NodeEvent[];
   readonly selections: readonly NodeEvent[];
   readonly returns: readonly NodeEvent[];
-  /** The largest set of nodes that were away at the same time. */
-  mostAway(): readonly string[];
+  /** The largest set of nodes that were unavailable at the same time. */
+  mostUnavailable(): readonly string[];
 }
 
 export const nameOf = (node: Node | undefined): string => node?.metadata?.name ?? '';
@@ -41,7 +41,7 @@ export const isWaiting = (node: Node): boolean =>
 export const isTainted = ({ spec }: Node): boolean =>
   spec?.taints?.some(({ key }) => key === marks.criticalComponentsTaint) === true;
 
-export const isAway = (node: Node): boolean =>
+export const isUnavailable = (node: Node): boolean =>
   isSelected(node) ||
   isTainted(node) ||
   node.spec?.unschedulable === true ||
@@ -54,15 +54,15 @@ export async function startObserver(client: KubeClient, signal: AbortSignal): Pr
   const cordons: NodeEvent[] = [];
   const selections: NodeEvent[] = [];
   const returns: NodeEvent[] = [];
-  let mostAway: readonly string[] = [];
+  let mostUnavailable: readonly string[] = [];
   nodes.onChange({
     updated: (after, before) => {
       const event = { node: nameOf(after), at: Date.now() };
       if (isCordoned(before, after)) cordons.push(event);
       if (isSelected(after) && !isSelected(before)) selections.push(event);
-      if (isAway(before) && !isAway(after)) returns.push(event);
-      const away = nodes.list().filter(isAway).map(nameOf);
-      if (away.length > mostAway.length) mostAway = away;
+      if (isUnavailable(before) && !isUnavailable(after)) returns.push(event);
+      const unavailable = nodes.list().filter(isUnavailable).map(nameOf);
+      if (unavailable.length > mostUnavailable.length) mostUnavailable = unavailable;
     },
   });
   for (const informer of [nodes, leases]) void informer.start(signal);
@@ -77,6 +77,6 @@ export async function startObserver(client: KubeClient, signal: AbortSignal): Pr
     cordons,
     selections,
     returns,
-    mostAway: () => mostAway,
+    mostUnavailable: () => mostUnavailable,
   };
 }

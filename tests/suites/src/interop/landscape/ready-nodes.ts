@@ -6,7 +6,7 @@ const pauseMilliseconds = 500;
 
 /**
  * Stands in for the part of gardener-resource-manager that lets pods onto a node once its critical
- * components run: takes the taint away from nodes that are ready.
+ * components run: removes the taint from nodes that are ready.
  */
 export function admitReadyNodes(
   client: KubeClient,

@@ -111,7 +111,7 @@ function* syncDeployment(stage: Stage): Steps {
   const running = stage
     .machines()
     .filter(({ status }) => status?.currentStatus?.phase === 'Running').length;
-  // One may be away.
+  // One node may be unavailable.
   if (taken.length > 0 || running < wanted) return;
   const [next] = old().flatMap((set) => nodesIn(stage, set));
   stage.patch('nodes', nameOf(next!), { metadata: { labels: { [selected]: 'true' } } });

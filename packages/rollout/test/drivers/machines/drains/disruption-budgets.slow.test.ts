@@ -50,7 +50,7 @@ const deleted = (pool: PoolDriver) =>
   pool.writes.filter(({ verb }) => verb === 'delete').map(({ object }) => object.name);
 
 describe('a disruption budget that our own updates use up', () => {
-  it('lets one node after the other be cordoned, however many may be away', () => {
+  it('lets one node after the other be cordoned, however many may be unavailable', () => {
     const pool = poolOf([budget({})]);
     pool.writeOnly(100);
     pool.writeOnly(100);

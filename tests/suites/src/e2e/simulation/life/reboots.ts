@@ -11,7 +11,7 @@ const rebootMilliseconds = 1_500;
 export async function* rebootChecks({ client, hosts }: Stage): AsyncIterable<Check> {
   const [name = ''] = hosts.keys();
   const nodeNow = () => client.get<Node>(resources.nodes, { name });
-  // The machine stays away until that was seen, however slow the server is.
+  // The machine stays down until the check below has seen that, however slow the server is.
   const clock = createManualClock();
   const rebooted = hosts
     .get(name)
