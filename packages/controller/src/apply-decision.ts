@@ -12,7 +12,7 @@ export interface ApplyDecisionOptions {
   readonly control: KubeClient;
   /** The cluster with the nodes and pods. Default: `control`. */
   readonly target?: KubeClient | undefined;
-  /** Records the answers to evictions. Default: none, so every plan repeats a refused eviction. */
+  /** Records the eviction responses. Default: none, so every plan repeats a refused eviction. */
   readonly evictions?: SendWritesOptions['evictions'];
   /** Cancels the remaining writes; the promise then rejects. */
   readonly signal?: AbortSignal | undefined;

@@ -6,7 +6,7 @@ import {
   type KubeFetch,
 } from '@gardener-inplace/kube-runtime';
 import type { Write } from '@gardener-inplace/rollout';
-import { answerOf, type EvictionMemory } from './loop/eviction-memory.js';
+import { interpretEvictionOutcome, type EvictionMemory } from './loop/eviction-memory.js';
 import { type Performer, performWrites } from './loop/perform.js';
 
 /**
@@ -22,7 +22,7 @@ export interface SendWritesOptions {
    * cluster.
    */
   readonly target?: ClusterConnection | undefined;
-  /** Records the answers to evictions. Default: none, so every plan repeats a refused eviction. */
+  /** Records the eviction responses. Default: none, so every plan repeats a refused eviction. */
   readonly evictions?: EvictionMemory | undefined;
   /** Cancels the remaining writes; the promise then rejects. */
   readonly signal?: AbortSignal | undefined;
@@ -84,7 +84,7 @@ export async function sendWrites(
   let refusedEviction: SendWritesResult | undefined;
   const remember: EvictionMemory['remember'] = (uid, outcome) => {
     options.evictions?.remember(uid, outcome);
-    const answer = answerOf(outcome);
+    const answer = interpretEvictionOutcome(outcome);
     if (answer.outcome === 'accepted') return;
     refusedEviction ??= {
       applied: false,

@@ -56,7 +56,7 @@ export interface ServiceManager {
   restart(unit: string): Promise<void>;
   /**
    * What runs for the unit now; `undefined` when the init system doesn't say. Without it, a kubelet
-   * has to answer for longer.
+   * has to pass its health check for longer.
    */
   process?(unit: string): Promise<UnitProcess | undefined>;
   /** The state of each unit, in the same order; `undefined` if the init system does not say. */

@@ -56,7 +56,7 @@ export async function execute(call: Call): Promise<void> {
   const pools = reportPools(call, loaded, policy, nowOf(call))
     .map(withPodProblems)
     .map(withWayBackBelow);
-  const answer = answerOf(subject, meansNode(call), pools);
+  const answer = explainSubject(subject, meansNode(call), pools);
   if (answer === undefined) {
     if (!call.flags.filename) refuseStranded(call, loaded, subject);
     const names = pools.flatMap(({ pool, report }) => [
@@ -87,7 +87,7 @@ function subjectOf(call: Call): string {
   });
 }
 
-function answerOf(
+function explainSubject(
   subject: string,
   isNode: boolean,
   pools: readonly ReportedPool[],

@@ -222,8 +222,8 @@ export function indexMembers(
   call: Pick<Call, 'flags'>,
   loaded: LoadedPools,
 ): (name: string) => PoolMember {
-  // Of several pools, the one that has work for the node answers, and a manual one before the
-  // others.
+  // If several pools have the node, the one that has work for it wins, and a manual pool wins over
+  // the others.
   const rankOf = ({ phase, isAuto }: PoolMember): number =>
     (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
   const byName = new Map(

@@ -1,7 +1,7 @@
 /**
  * Why a call did not pass. The message is stored and shown, so it is always a phrase of ours: it
  * never quotes an address, a query, a credential, or what a server or a library said. Only the
- * names of alerts are taken from an answer.
+ * names of alerts are taken from a response.
  */
 export class CallFailure extends Error {
   override readonly name = 'CallFailure';

@@ -23,9 +23,9 @@ export interface PoolCallOptions extends Omit<Caller, 'describeTarget'> {
   readonly clock: Clock;
   readonly log: Pick<Logger, 'info' | 'warn'>;
   readonly enqueue: (pool: string) => void;
-  /** Called for every answer. */
+  /** Called for every result of a check or hook. */
   readonly count: (pool: string, call: Call, isOk: boolean) => void;
-  /** Called for the answers that are logged. */
+  /** Called for the results that are logged. */
   readonly onAnswer?:
     | ((call: Call, answer: CallAnswer, output: string | undefined) => void)
     | undefined;

@@ -12,7 +12,7 @@ export interface Request extends Omit<Credentials, 'url'> {
   readonly json?: object;
 }
 
-/** A complete answer with a status of 2xx. */
+/** A complete response with a status of 2xx. */
 export interface Response {
   readonly status: number;
   readonly body: Buffer;

@@ -11,11 +11,11 @@ export type Answers = Readonly<Record<string, CallAnswer>>;
  * safe to lose.
  */
 export interface CallRunner {
-  /** The latest answers by the id of their call, for the next plan. */
+  /** The latest results of the checks and hooks, by the id of their call, for the next plan. */
   answers(): Answers;
   /**
-   * Call it once a plan's record is stored, with the plan's calls and the answers that it was
-   * given.
+   * Call it once a plan's record is stored, with the plan's calls and the results that the plan was
+   * made with.
    */
   follow(calls: readonly Call[], seen: Answers): void;
   /** Aborts all calls for good. Resolves when they have ended. */
@@ -30,7 +30,7 @@ export interface RunnerOptions {
   readonly notify: (call: Call) => void;
   /** Asks for another plan. */
   readonly enqueue: () => void;
-  /** `isNews` is false for a check that answers as before, or passes from the start. */
+  /** `isNews` is false for a check that has the same result as before, or passes from the start. */
   readonly onAnswer: (
     call: Call,
     answer: CallAnswer,
@@ -50,7 +50,7 @@ interface Entry {
   failures: number;
 }
 
-/** One request or process, and the calls that it answers. */
+/** One request or process, and the calls that share its result. */
 interface Job {
   readonly entries: readonly [Entry, ...Entry[]];
   readonly aborting: AbortController;
@@ -144,7 +144,7 @@ export function createCallRunner({
       if (dueAt > now) {
         next = Math.min(next, dueAt);
       }
-      // A repeat would replace an answer that no record knows yet, and a failure might go
+      // A repeat would replace a result that is not in the record yet, and a failure might go
       // unnoticed.
       else if (last !== undefined && seen[call.id] !== last) {
         continue;

@@ -3,11 +3,13 @@ import { isDenial } from '@gardener-inplace/node-state/internal';
 import type { EvictionAnswer } from '@gardener-inplace/rollout';
 import { evictionIntervalMilliseconds } from '@gardener-inplace/rollout/drain';
 
-/** The API server's answers to recent evictions. It is kept in memory only and is safe to lose. */
+/**
+ * The API server's responses to recent evictions. It is kept in memory only and is safe to lose.
+ */
 export interface EvictionMemory {
-  /** Stores the answer to the eviction of the pod with this UID. `sendWrites` calls it. */
+  /** Stores the response to the eviction of the pod with this UID. `sendWrites` calls it. */
   remember(uid: string, outcome: EvictionOutcome): void;
-  /** For `evictions` of a snapshot, by pod UID. Answers older than an hour are dropped. */
+  /** For `evictions` of a snapshot, by pod UID. Responses older than an hour are dropped. */
   answers(now?: Date): Readonly<Record<string, EvictionAnswer>>;
 }
 
@@ -31,7 +33,10 @@ export function createEvictionMemory(clock: () => Date = () => new Date()): Evic
   const known = new Map<string, Remembered>();
   return {
     remember: (uid, outcome) => {
-      known.set(uid, remembered(answerOf(outcome), clock().getTime(), known.get(uid)));
+      known.set(
+        uid,
+        remembered(interpretEvictionOutcome(outcome), clock().getTime(), known.get(uid)),
+      );
     },
     answers: (now = clock()) => {
       for (const [uid, answer] of known) {
@@ -78,7 +83,7 @@ function readMessage(result: EvictionOutcome): string {
   return '';
 }
 
-export function answerOf(result: EvictionOutcome): Answer {
+export function interpretEvictionOutcome(result: EvictionOutcome): Answer {
   const message = readMessage(result);
   // A webhook that migrates the pod itself must not be asked too often.
   if (isDenial(message)) {
@@ -99,8 +104,8 @@ export function answerOf(result: EvictionOutcome): Answer {
       if (message !== '') {
         return { outcome: 'error', detail: notPassedOn, seconds: acceptedRetrySeconds };
       }
-      // A stale cache still shows the pod. Without an answer, the eviction would be repeated
-      // without a pause.
+      // A stale cache still shows the pod. Without a stored response, the eviction would be
+      // repeated without a pause.
       return { outcome: 'accepted', detail: 'it is gone already', seconds: acceptedRetrySeconds };
     case 'accepted':
       return { outcome: 'accepted', detail: 'eviction accepted', seconds: acceptedRetrySeconds };

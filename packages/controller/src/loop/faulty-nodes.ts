@@ -15,8 +15,8 @@ const longestMilliseconds = 10 * 60_000;
 /** A restarting API server refuses writes too, but not for this long. */
 const permanentAfterMilliseconds = 90_000;
 /**
- * These are mostly answers to every request. A rollout continues soon after such an outage, so
- * their pause does not grow.
+ * With these codes, the server is usually failing every request. A rollout continues soon after
+ * such an outage, so their pause does not grow.
  */
 const outageCodes: ReadonlySet<number | undefined> = new Set([0, 401, 429, 502, 503, 504]);
 

@@ -8,7 +8,8 @@ import {
 /** What one pool's reconciles wrote, and whether the caches show it yet. */
 export interface PoolWrites {
   /**
-   * Performs a write that carries the version which the cache shows now, and remembers its answer.
+   * Performs a write that carries the version which the cache shows now, and remembers the server's
+   * response.
    */
   remember<T extends KubeObject>(
     plural: string,

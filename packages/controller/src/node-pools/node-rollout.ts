@@ -49,7 +49,7 @@ const resignMilliseconds = 5000;
  * @param signal stops the rollout, and aborts the running calls of `update`. Default: it runs until
  *   `isFinal` ends it.
  * @throws the errors of `runConductor`; TypeError if an option is misspelt, misplaced or invalid,
- *   or the target or the answer of a gate is.
+ *   or if the target or the result of a gate is invalid.
  * @example
  * await runNodeRollout({
  *   client,
@@ -285,23 +285,23 @@ function labelledPool(
   };
 }
 
-/** A function that has lost its answer must not turn a manual pool into an automatic one. */
+/** A function that returns undefined must not turn a manual pool into an automatic one. */
 function strategyOf({ updateStrategy }: NodeRolloutOptions): NodesOptions['updateStrategy'] {
   if (typeof updateStrategy !== 'function') return updateStrategy;
-  const answer: NodesOptions['updateStrategy'] = updateStrategy();
-  if (answer === undefined) {
+  const strategy: NodesOptions['updateStrategy'] = updateStrategy();
+  if (strategy === undefined) {
     throw new TypeError(
       'runNodeRollout: "updateStrategy" must return AutoInPlaceUpdate or ManualInPlaceUpdate.',
     );
   }
-  return answer;
+  return strategy;
 }
 
 type Refusals = Map<string, NonNullable<ReturnType<Gate>>>;
 
 /**
- * The Lease repeats the answers of the caller's gates, for `kubectl inplace`. What is not a
- * function is left for `planNodes` to refuse.
+ * Notes the refusals of a caller's gate, which the Lease then shows to `kubectl inplace`. What is
+ * not a function is left for `planNodes` to refuse.
  */
 function noting(gate: Gate, refusals: Refusals): Gate {
   if (typeof gate !== 'function') return gate;

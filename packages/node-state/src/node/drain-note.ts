@@ -1,5 +1,5 @@
-// What a drain notes on its node: for the next process, and for readers, which see no answer to an
-// eviction.
+// What a drain notes on its node, for the next process and for readers, which do not see the
+// eviction responses.
 import { marks, type Node } from '@gardener-inplace/api';
 import { parseJson } from '@gardener-inplace/api/helpers';
 import { amount, flag, list, moment, object, text } from '../objects/shape.js';
@@ -80,8 +80,8 @@ export function drainNoteOf({ metadata }: Node, since?: string): DrainNote {
 }
 
 /**
- * Whether the answer to an eviction is the denial of a webhook or an admission policy, which may
- * come with any status.
+ * Whether an eviction response is a denial by a webhook or an admission policy. A denial may come
+ * with any status code.
  */
 export const isDenial = (message: string): boolean => /denied (the )?request/.test(message);
 

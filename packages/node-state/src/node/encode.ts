@@ -195,7 +195,7 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
-    // A request to retry answers the failure, so it stays until the node starts over.
+    // A request to retry refers to the failure, so it stays until the node starts over.
     if (hasRetryRequest(node) && found.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
     if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node)) {

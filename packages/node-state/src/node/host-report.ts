@@ -4,11 +4,11 @@ import { flag, integer, object, scalar, text } from '../objects/shape.js';
 
 const states = ['up-to-date', 'outdated', 'error'] as const;
 
-/** The last answer of an InPlacePool's `upToDate` on a node. The agent writes it as JSON. */
+/** The last result of an InPlacePool's `upToDate` check on a node. The agent writes it as JSON. */
 export interface HostReport {
   /** The `revision` of the assignment that was asked. */
   readonly revision: string;
-  /** `error`: the command gave neither answer. */
+  /** `error`: the command reported neither that the host is up to date nor that it is outdated. */
   readonly state: (typeof states)[number];
   /**
    * When it was asked, RFC 3339. An agent renews an unchanged report every six hours; after a day

@@ -30,8 +30,8 @@ export type NodeTransition =
        */
       readonly patches: readonly PatchWrite[];
       /**
-       * A copy of the node with the patches applied. It keeps the old resourceVersion, so go on
-       * with the server's answer if you have one.
+       * A copy of the node with the patches applied. It keeps the old resourceVersion, so use the
+       * server's response instead if you have one.
        */
       readonly node: Node;
     }

@@ -7,7 +7,7 @@ import { claimId } from '../node/marks.js';
 import { type ObjectInput, readableNode } from '../objects/read.js';
 import { readiness, readMarks } from '../public/nodes.js';
 
-/** The orchestrator's permission to update a drained node, and the attempt that answers it. */
+/** The orchestrator's permission to update a drained node, and the attempt that carries it out. */
 export interface Order {
   readonly claim: string;
   readonly vocabulary: 'gep' | 'shipped';
@@ -18,8 +18,9 @@ export interface Order {
  * Whether an agent may change its machine now: the node is marked ready, is still cordoned, and
  * shows no result yet. A node that someone has uncordoned since its drain may have pods again.
  *
- * @param options.despiteResult for an agent that remembers which orders it has answered. Under
- *   Gardener's own components, a result can stay on a node that gets a new order. Default: false.
+ * @param options.despiteResult for an agent that remembers for which orders it has reported a
+ *   result. Under Gardener's own components, a result can stay on a node that gets a new order.
+ *   Default: false.
  * @example if (mayStart(node)) await update();
  */
 export function mayStart(

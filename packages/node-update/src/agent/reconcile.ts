@@ -216,7 +216,7 @@ const withoutRun = ({ run: _, ...journal }: Journal): Journal => journal;
 
 /**
  * Updates the rest of the journal to match a changed run, in the same write: leftovers, the applied
- * checksum and the answered order.
+ * checksum and the order that has got its result.
  */
 function withOutcome(journal: Journal, before: Run): Journal {
   const { leftovers, run, ...rest } = journal;

@@ -55,8 +55,8 @@ export async function persistKubeletCredentials({
 }
 
 /**
- * Credentials that are no longer needed are not left lying around. Answers why they are still
- * needed, if they are.
+ * Removes the bootstrap credentials once they are no longer needed. If they are still needed, it
+ * returns the reason.
  */
 export async function forgetBootstrapCredentials(
   context: CredentialContext,

@@ -10,9 +10,9 @@ export interface CredentialManager {
   /** What must be there before a config starts the kubelet. */
   readonly prepare: () => Promise<void>;
   /**
-   * Looks at all credentials once. Answers whether the process must begin again, to use other ones.
+   * Checks all credentials once. Resolves to whether the process must restart to use new ones.
    *
-   * @param isRefused the API server has just answered that it doesn't know the agent
+   * @param isRefused the API server has just refused to authenticate the agent
    */
   readonly check: (isRefused: boolean) => Promise<boolean>;
 }

@@ -68,7 +68,7 @@ function isOpen(order: Order, node: Node): boolean {
   return ready && claim === order.claim && readMarks(node).results.length === 0;
 }
 
-/** A result on the Node answers its order, whichever agent wrote it. */
+/** A result on the Node completes its order, whichever agent wrote it. */
 function answerOn(node: Node | undefined): Pick<Journal, 'answered'> {
   const claim = node && readMarks(node).results.length > 0 ? readiness(node).claim : undefined;
   return claim === undefined ? {} : { answered: claim };

@@ -23,7 +23,7 @@ export interface PoolFacts extends Moment {
   /** Node and pools come from consistent reads that were made for this decision. */
   readonly isConfirmed?: boolean;
   /**
-   * By pool: the last answer of `upToDate`, unless a run has begun or `apply` was started since.
+   * By pool: the last result of `upToDate`, unless a run has begun or `apply` was started since.
    */
   readonly answers: ReadonlyMap<string, Answer>;
   /** What became of the journal's command. `lost`: it is gone without a result. */
@@ -72,8 +72,8 @@ export interface KubeletSigns {
   readonly first: string | undefined;
   readonly latest: string | undefined;
   /**
-   * The health endpoint is asked only without a Lease. `since` is when it began to give this
-   * answer.
+   * The health endpoint is probed only if there is no Lease. `since` is when it began to return
+   * this result.
    */
   readonly health:
     | { readonly healthy: boolean; readonly detail: string; readonly since: number }

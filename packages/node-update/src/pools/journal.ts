@@ -101,7 +101,7 @@ export interface PoolRun extends Moment {
   readonly request?: string | undefined;
   /** The node was claimed only because of a request. */
   readonly isOnRequest?: boolean | undefined;
-  /** The answer that ended the run. */
+  /** The result of `upToDate` that ended the run. */
   readonly report?: HostReport | undefined;
   readonly failure?: string | undefined;
 }

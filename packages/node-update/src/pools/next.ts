@@ -151,7 +151,7 @@ const lostRun: PoolFailure =
 const looping: PoolFailure =
   'UPDATE_DOES_NOT_LAST: the host asked for the update again soon after each of two successful runs, so it was not run a third time; find out why upToDate exits with 1 again, then retry';
 
-/** What an answer changes in the journal; undefined if nothing. */
+/** The journal as a result of `upToDate` changes it. Undefined if nothing changes. */
 function afterAnswer(
   { journal, now }: PoolFacts,
   { revision, interval }: Work,

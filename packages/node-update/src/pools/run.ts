@@ -190,7 +190,8 @@ function saysToAsk({ metadata }: Node): boolean {
 
 /**
  * Such a run begins only if the host is still up to date, or a new version would get past the
- * canaries. Otherwise the agent reports that answer, and the controller gives the node back.
+ * canaries. Otherwise the agent reports that the host is outdated, and the controller gives the
+ * node back.
  */
 export const isFirstTryOnRequest = (
   node: Node,
@@ -213,8 +214,8 @@ function record(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
 }
 
 /**
- * A host that is booting, or whose services have just restarted, gets a while to give the right
- * answer.
+ * A host that is booting, or whose services have just restarted, gets some time before `upToDate`
+ * has to return the expected result.
  */
 function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   const { since, bootID, timeouts } = facts;
@@ -392,7 +393,7 @@ function silenceOf(
       : node.status?.nodeInfo?.bootID;
   if (shownBoot === bootID) return undefined;
   if (latest !== undefined) return latest === first ? 'its Lease was not renewed' : undefined;
-  // A kubelet that cannot run answers too, for a moment after each start.
+  // Even a kubelet that cannot run responds to the health probe for a moment after each start.
   if (health !== undefined) {
     return health.healthy && since - health.since >= 2 * timeouts.poll ? undefined : health.detail;
   }

@@ -101,7 +101,10 @@ export function requestOf(
   };
 }
 
-/** Only 0 and 1 are answers. A missing program must not look like a host that needs a reboot. */
+/**
+ * Only the exit codes 0 and 1 are valid check results. A missing program must not look like a host
+ * that needs a reboot.
+ */
 export function reportOf({ revision }: Work, result: CommandResult, now: number): HostReport {
   const at = new Date(now).toISOString();
   if (result.exitCode === 0 || result.exitCode === 1) {

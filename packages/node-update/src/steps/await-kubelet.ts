@@ -17,15 +17,16 @@ export const awaitKubeletAfterBoot: Step = {
   carryOut: (context) => untilHealthy(context),
 };
 
-/** Looks in a row at which one and the same process answered. */
+/** Consecutive health checks that the same kubelet process passed. */
 interface Streak {
   readonly mainPID: number;
   readonly since: number;
 }
 
 /**
- * Waits until one process of the kubelet has answered for longer than systemd pauses between two
- * starts. A kubelet that can't run answers too, for some 100 ms after each start, before it ends.
+ * Waits until one kubelet process has passed its health check for longer than systemd pauses
+ * between two starts. A kubelet that can't run passes it too, for some 100 ms after each start,
+ * before it exits.
  */
 export async function untilHealthy({
   ports,
@@ -47,7 +48,7 @@ export async function untilHealthy({
       needed = Math.min(running.restartMilliseconds, kubeletHealth);
       if (now - streak.since > needed) return done;
     }
-    // One that answered in time may go on to show that it stays.
+    // A kubelet that became healthy before the deadline gets the time to show that it stays up.
     if (now >= deadline && (streak === undefined || streak.since >= deadline)) {
       return failed(
         'KUBELET_UNHEALTHY',

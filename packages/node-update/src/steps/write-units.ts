@@ -81,7 +81,7 @@ async function removeDropIn(
   await files.removeEmptyDirectory(dropInFolder(unit));
 }
 
-/** Answers whether the unit belongs to somebody else, lives on, and must be restarted. */
+/** Returns whether the unit is not ours and still exists, so that it must be restarted. */
 async function removeUnit(
   { name, isOurs, dropIns }: TouchedUnit,
   remove: Remove,

@@ -5,7 +5,7 @@ import { nameOf } from '../objects/helpers.js';
 
 /**
  * What a gate knows beside the node. To check something outside the cluster, fetch it first and let
- * the gate read the answer.
+ * the gate read the result.
  */
 export interface GateFacts {
   /** The pods on the node. */
@@ -34,7 +34,9 @@ export type Gate<Facts extends GateFacts = GateFacts> = (
   facts: Facts,
 ) => Omit<Cause<string>, 'action'> | undefined;
 
-/** An answer that is not a blocker, such as a promise or `false`, must not pass for consent. */
+/**
+ * A return value that is not a blocker, such as a promise or `false`, must not let the node start.
+ */
 export function callerBlocker(
   gates: readonly Gate[],
   node: Node,

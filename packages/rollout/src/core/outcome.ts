@@ -1,4 +1,4 @@
-// What the gates answer.
+// What the gates decide.
 import type { Blocker } from '../objects/blocker.js';
 import type { Call } from './record/calls.js';
 import type { PoolMemory, RolloutProgress } from './record/progress.js';
@@ -146,7 +146,7 @@ export interface Starts {
   readonly soaking: readonly string[];
   /** No drain has moved pods to the canaries yet, so they stay protected after their soak. */
   readonly isTrialDue?: boolean;
-  /** When the answer changes even if no object does, RFC 3339. */
+  /** When this decision changes even if no object does, RFC 3339. */
   readonly requeueAt: string | undefined;
   readonly warnings?: readonly WindowWarning[];
   readonly drains: DrainOrders;

@@ -136,7 +136,7 @@ export interface UpdatesAround {
   ) => { readonly name: string; readonly ended: number } | undefined;
 }
 
-/** What every part of the core decides on. The functions compute their answer once. */
+/** What every part of the core decides on. The functions compute their result once. */
 export interface RolloutContext<
   N extends RolloutNode = RolloutNode,
   D extends Driver<N> = Driver<N>,
@@ -299,7 +299,7 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   readonly restartsOpenNodes?: boolean | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
-  /** The answers to earlier `calls`, by id. Undefined if the caller makes none. */
+  /** The results of earlier `calls`, by id. Undefined if the caller makes none. */
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   readonly setAside?: SetAsideNodes | undefined;
   /** Undefined if the pool has no control plane node. */

@@ -25,13 +25,13 @@ export const requestText = (
 export const withdrawn = 'withdrawn';
 
 /** A live agent answers within seconds. */
-export const answerMilliseconds = minute;
+export const agentResponseMilliseconds = minute;
 
 /**
  * Whether the agent has let a request wait, so that it has staged nothing and has probably died.
  */
 export function isUnanswered(node: Node, now: string): boolean {
   const staging = stagingOf(node);
-  const isLate = Date.parse(now) >= (askedAt(staging) ?? Infinity) + answerMilliseconds;
+  const isLate = Date.parse(now) >= (askedAt(staging) ?? Infinity) + agentResponseMilliseconds;
   return staging.report?.state === 'waiting' && (isLate || staging.request?.checksum === withdrawn);
 }

@@ -87,8 +87,8 @@ export interface IgnoredKey {
 }
 
 /**
- * The keys that the driver cannot honour. A key at its default asks for nothing, so a resolved
- * policy gives the same answer.
+ * The keys that the driver cannot honor. A key at its default is not listed, so a resolved policy
+ * gives the same result.
  */
 export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
   const resolved = resolvePolicy(policy);

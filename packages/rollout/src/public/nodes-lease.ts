@@ -31,7 +31,10 @@ export interface LeasedPool extends Pick<
   readonly nodes: readonly Input<Node>[];
   /** Of checks and hooks, a Lease holds only the names. It holds no comparator. */
   readonly policy: PoolPolicy;
-  /** The program's options. When read, its gates and `isUpdated` repeat the last answers. */
+  /**
+   * The program's options. When read from a Lease, the gates and `isUpdated` repeat what the
+   * program's own last returned.
+   */
   readonly options: NodesOptions;
   /**
    * When read: why a plan may differ from the program's. The pool must then not count as complete.
@@ -83,7 +86,7 @@ const configuredPolicy = (policy: PoolPolicy): object =>
  * `kubectl inplace` shows it. `runNodeRollout` stores them. Undefined if the Lease has them
  * already. They hold no address, command or Secret of a check or hook.
  *
- * @param pool with `refusals`: what the program's gates answered in the last plan, by node name
+ * @param pool with `refusals`: what the program's gates returned in the last plan, by node name
  */
 export function describeNodesLease(
   lease: { readonly metadata?: Input<ObjectMeta> | undefined } | undefined,
@@ -128,7 +131,10 @@ export function describeNodesLease(
   return { labels: { [marks.nodesPool]: 'true' }, annotations: { [marks.nodesPool]: text } };
 }
 
-/** A gate may word its answer differently each time, which is no reason for a write. */
+/**
+ * The description without the wording of its refusals. A gate may word a refusal differently each
+ * time, which is no reason for a write.
+ */
 function gistOf(text: string | undefined): string | undefined {
   const found = parseJson(text ?? '');
   if (!isDescription(found)) return undefined;

@@ -50,7 +50,7 @@ export interface PodQuestion {
 
 /**
  * Reads the pods that a question needs, which in a large cluster are a small part of all. The
- * answer about the subject is the same as with all pods, with one exception under `reasons`: more
+ * result for the subject is the same as with all pods, with one exception under `reasons`: more
  * than a day after its pool was updated, a node on which nothing starts is found only if a pod is
  * pending there. Do not plan with the result.
  *

@@ -39,11 +39,11 @@ export interface PodSourceInput extends Omit<PodSource, 'list'> {
 }
 
 /**
- * An API server compresses only answers above 128 KiB, so a pod costs about ten times as much in a
- * short list as in a long one.
+ * An API server compresses only responses above 128 KiB, so a pod costs about ten times as much in
+ * a short list as in a long one.
  */
 const costInShortList = 10;
-/** Pods of the usual 8 kB fill such an answer. */
+/** This many pods of the usual 8 kB fill such a response. */
 export const longList = 16;
 /** Assumed until a node has been read. */
 const usualPodsPerNode = 30;

@@ -8,7 +8,7 @@ import { nodePools } from '../drivers/conductor/node-pools.js';
 import { conductorLease } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { parseNodesRecord } from '../drivers/nodes/driver.js';
-import { answerOf } from '../drivers/nodes/reports.js';
+import { judgeHostReport } from '../drivers/nodes/reports.js';
 import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
 import { nameOf } from '../objects/helpers.js';
 import { readNodesLease } from '../public/nodes-lease.js';
@@ -50,7 +50,7 @@ export const poolsOf = (
     const pending = members.filter(
       ({ node, phase }) =>
         phase !== 'Idle' ||
-        answerOf(poolView(node, nameOf(pool)).node, wanted, now) !== 'up-to-date',
+        judgeHostReport(poolView(node, nameOf(pool)).node, wanted, now) !== 'up-to-date',
     );
     const record = parseNodesRecord(pool.status?.record ?? '');
     // A failed workload also blocks the version between two rounds.

@@ -186,7 +186,7 @@ function reportOf(
     ...(checks && { checks }),
   };
   const shown = new Set(nodes.map(({ node }) => node));
-  const answers = snapshot.nodes.flatMap((node) => {
+  const hostReportEntries = snapshot.nodes.flatMap((node) => {
     const found = shown.has(nameOf(node))
       ? hostReportOf(poolView(node, nameOf(pool)).node)
       : undefined;
@@ -199,7 +199,7 @@ function reportOf(
         ]
       : [];
   });
-  const byNode = Object.fromEntries(answers);
+  const byNode = Object.fromEntries(hostReportEntries);
   const remarks = review.warnings.filter(
     (warning) => !report.warnings.some(({ detail }) => warning.includes(detail)),
   );
@@ -209,7 +209,9 @@ function reportOf(
     doubt,
     absence,
     moreData(node) {
-      const hostReports = Object.fromEntries(answers.filter(([name]) => name === (node ?? name)));
+      const hostReports = Object.fromEntries(
+        hostReportEntries.filter(([name]) => name === (node ?? name)),
+      );
       return { inPlacePool: { target: pool.spec.target, warnings: review.warnings, hostReports } };
     },
     // It also counts the nodes that it has lost, or shares with another pool.

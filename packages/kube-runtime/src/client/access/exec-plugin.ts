@@ -64,9 +64,9 @@ const failed = (message: string): KubeError =>
   new KubeError({ code: 0, reason: 'ClientCredentials', message });
 
 /**
- * Runs a credential plugin when its last answer is about to expire or was rejected, and never twice
- * at once. Its output stays out of every message: it may hold the credential. What it writes to
- * standard error reaches the user.
+ * Runs a credential plugin when its last credential is about to expire or was rejected, and never
+ * twice at once. Its output stays out of every message: it may hold the credential. What it writes
+ * to standard error reaches the user.
  *
  * @param cluster what the plugin learns of the cluster if it asks for it; called for each run.
  */

@@ -26,11 +26,11 @@ export interface Probe {
  */
 export const answerLifetime = 20_000;
 
-/** An answer is stored, so it is kept short and on one line. */
+/** The detail of a call's answer is stored, so it is kept short and on one line. */
 export const detailOf = ({ detail }: CallAnswer): string =>
   detail.replace(/\s+/g, ' ').slice(0, 100);
 
-/** @param occasion part of the id, so that an answer from before a change of it does not count */
+/** @param occasion part of the id, so that the check has to run again when it changes */
 export function probesOf(
   { policy, answers, progress, time }: StartContext,
   when: Moment,

@@ -191,7 +191,7 @@ export function mayTry(rollout: RolloutContext): boolean {
 }
 
 /** An agent needs a moment for its question and its report. */
-const answerMilliseconds = 30_000;
+const hostReportMilliseconds = 30_000;
 
 /**
  * Hosts ask at different times. So a node that is to go last is not the canary until each of the
@@ -201,7 +201,7 @@ export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Bl
   const { driver, nodes, now } = rollout;
   if (driver.hostCheckInterval === undefined || each.isOnRequest === true) return undefined;
   const time = Date.parse(now);
-  const longest = driver.hostCheckInterval + answerMilliseconds;
+  const longest = driver.hostCheckInterval + hostReportMilliseconds;
   const end = (waitingSince(each.node) ?? 0) + longest;
   // A time in the future is from a wrong clock.
   const last = time < end && end <= time + longest ? goesLast(rollout, each) : undefined;

@@ -45,8 +45,8 @@ export function decideCalls(
   const ofReturned = [...unreleasedSlots].flatMap(([name, { isCheck }]) =>
     isCheck ? probesAfter(context, tracks.get(name)!) : [],
   );
-  // An answer from before the last node returned, or before its hooks ran, is about another
-  // cluster.
+  // A check result from before the last node returned, or before its hooks ran, describes an
+  // earlier state of the cluster.
   const before =
     overdue === undefined
       ? next.map((name) => probesOf(context, 'before', name, progress.lastEndedAt))
@@ -69,7 +69,8 @@ export function decideCalls(
     next.every((name) => ready.includes(name) || obstacles.get(name)?.state === 'failed');
   const start = lacking === undefined && isWhole ? ready : [];
   const probes = [...ofReturned, ...ofCanaries, ...before.flat()];
-  // The answers that have just freed a slot are not asked for again, but they are the last results.
+  // The checks that have just freed a slot are not run again, but their results are the latest
+  // ones.
   const passed = (given.progress?.tracked ?? [])
     .flatMap(({ name, startedAt }) => probesOf(context, 'after', name, startedAt))
     .filter(({ state }) => state === 'passed');

@@ -284,7 +284,7 @@ export function awaitedAgreement(
 
 /**
  * When we saw the agent's request to reboot, or `asked` before that. Undefined unless the agent
- * waits for an answer.
+ * waits for permission.
  */
 export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | undefined {
   const note = node.metadata?.annotations?.[marks.reboot] ?? '';

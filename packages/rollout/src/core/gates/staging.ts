@@ -2,7 +2,7 @@
 // report nothing pass every gate here.
 import { marks, type Node } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
-import { answerMilliseconds, askedAt, isUnanswered } from '../../node/staging-requests.js';
+import { agentResponseMilliseconds, askedAt, isUnanswered } from '../../node/staging-requests.js';
 import { blocked, hasTrait } from '../../objects/blocker.js';
 import { countOf, listed, nameOf } from '../../objects/helpers.js';
 import { isoTime } from '../../objects/time.js';
@@ -64,9 +64,9 @@ function stagingWait(
     );
   }
   const isDue = report.state === 'waiting' || report.checksum !== (checksum ?? report.checksum);
-  if (!isDue || Date.parse(now) >= asked + answerMilliseconds) return undefined;
+  if (!isDue || Date.parse(now) >= asked + agentResponseMilliseconds) return undefined;
   return blocked('STAGING', `${nameOf(node)} stages its update first`, {
-    until: isoTime(asked + answerMilliseconds),
+    until: isoTime(asked + agentResponseMilliseconds),
   });
 }
 

@@ -64,7 +64,8 @@ export function checkedBack(
       ? probe && `has not passed ${failureText(probe)}`
       : `is back, and its checks wait for ${hook}`;
   if (cause === undefined) return undefined;
-  // It fails by an answer, and not because no program was running to ask.
+  // The node fails only by a check's result, and not because no program was running to make the
+  // check.
   const isRefused = probes.some(({ state, isFresh }) => state === 'failed' && isFresh);
   // Any other failure is over. The hooks have to learn that, because a check may wait for what they
   // undo.

@@ -15,8 +15,8 @@ import { hasSoaked, withoutSoak } from './state.js';
 
 const longestCause = 500;
 /**
- * A check leaves no trace of a failure that was not seen. So after this long without answers, the
- * soak starts again.
+ * A check leaves no trace of a failure that was not seen. So after this long without check results,
+ * the soak starts again.
  */
 const longestGap = 5 * minute;
 

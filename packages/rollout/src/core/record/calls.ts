@@ -57,7 +57,7 @@ export interface CallAnswer {
 export interface CheckResult {
   readonly name: string;
   readonly when: 'before' | 'after';
-  /** Absent until it has answered. */
+  /** Absent until the check has had a result. */
   readonly isOk?: boolean | undefined;
   /** Why it failed, and for which node. */
   readonly detail?: string | undefined;

@@ -17,7 +17,9 @@ export interface PastFault {
   readonly subject?: string | undefined;
   /** When it was first seen, RFC 3339. */
   readonly seenAt: string;
-  /** No further node has to go alone because of it. */
+  /**
+   * The fault needs no new canary any more: no further node has to be updated alone because of it.
+   */
   readonly isAnswered?: boolean | undefined;
 }
 

@@ -81,8 +81,8 @@ function isLeftToOperator(
   if (isDenial(answer?.detail ?? '')) return true;
   const eviction = disruptions.on(node).find((each) => each.pod === pod);
   if (eviction?.blocker !== undefined) return eviction.blocker.code === 'IMPOSSIBLE_BUDGET';
-  // The budget has opened, which is what the drain was waiting for. Its time must not run out
-  // before the pod is asked again.
+  // The budget allows evictions again, which is what the drain was waiting for. The drain must not
+  // time out before the next attempt to evict the pod.
   if (answer !== undefined) return answer.outcome === 'blocked';
   return cluster.evictions === undefined && eviction !== undefined;
 }

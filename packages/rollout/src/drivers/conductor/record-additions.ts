@@ -49,8 +49,8 @@ export function joinPolicy(
 }
 
 /**
- * The first conductors drop these from `progress` with each write, and would be answered with
- * another write for ever.
+ * The first conductors drop these fields from `progress` with each write. If they were stored
+ * there, each such write would cause another one, without end.
  */
 const laterFields: ReadonlySet<string> = new Set(
   `tracked baselines traces unseenSince broken closed lateSince checks checkedAt hooks wasReady ill trial unproven failedWorkloads

@@ -55,7 +55,10 @@ export interface ConductorSnapshot {
    * for one that is gone.
    */
   readonly replicas?: Readonly<Record<string, number>> | undefined;
-  /** The answers to the calls that earlier plans listed, by id. Pass `{}` while there are none. */
+  /**
+   * The results of the check and hook calls that earlier plans listed, by id. Pass `{}` while there
+   * are none.
+   */
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   /**
    * Set it after a start or an outage, until a plan has been applied. A canary that disappeared
@@ -141,8 +144,8 @@ export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' 
 };
 
 /**
- * A write of a conductor that drains. A refused eviction is no failure: remember the answer, and go
- * on.
+ * A write of a conductor that drains. A refused eviction is no failure: remember the eviction
+ * response, and go on.
  */
 export type DrainingWrite =
   | ConductorWrite

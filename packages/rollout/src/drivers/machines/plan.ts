@@ -104,7 +104,7 @@ export function planPool(
 }
 
 /**
- * The policy's checks and hooks whose answers `planPool` needs now. Make the calls once its
+ * The policy's checks and hooks whose results `planPool` needs now. Make the calls once its
  * decisions about the record are applied, and put the answers into later snapshots.
  *
  * @example for (const call of dueCalls({ ...snapshot, answers }, policy, now)) start(call);

@@ -50,7 +50,7 @@ export interface PoolSnapshot {
   readonly replicas?: Readonly<Record<string, number>>;
   /** For `window: shoot`: the `data` of the ConfigMap `kube-system/shoot-info`. */
   readonly shootInfo?: Readonly<Record<string, string>>;
-  /** The answers to `dueCalls`, by id. Pass `{}` while there are none. */
+  /** The results of the `dueCalls`, by id. Pass `{}` while there are none. */
   readonly answers?: Readonly<Record<string, CallAnswer>>;
   /** PodDisruptionBudgets of all namespaces. */
   readonly budgets?: readonly PodDisruptionBudget[];

@@ -98,8 +98,8 @@ const hasExpectedVersion = ({ node }: Member, { expected }: PoolSnapshot): boole
 const unchangedMilliseconds = 10 * 60_000;
 
 /**
- * Whether a node has already applied the pool's configuration, so that its agent would not answer a
- * ready mark. gardenlet may write that configuration much later than the template: until it
+ * Whether a node has already applied the pool's configuration, so that its agent would not respond
+ * to a ready mark. gardenlet may write that configuration much later than the template: until it
  * changes, or ten minutes have passed, it may be that of the former template.
  */
 export function appliedConfiguration(

@@ -1,4 +1,4 @@
-// Results of agents that only set a label. Such a label does not say which update it answers.
+// Results of agents that only set a label. Such a label does not say which update it belongs to.
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
 import { formatAttempt } from '@gardener-inplace/node-state/agent';
@@ -17,7 +17,7 @@ import { isOutdatedClaim } from '../../core/steps/update.js';
 /**
  * Node annotation, set by `planNodes`. The targets that timed out or were replaced while the node
  * was marked ready and showed no attempt, separated by spaces. The node's next success label may
- * answer one of them.
+ * belong to one of them.
  */
 const unansweredAnnotation = 'inplace.gardener.cloud/unanswered-targets';
 
@@ -83,8 +83,8 @@ function settleUnanswered(
 
 /**
  * The agent of GEP-0031 only sets a label. A ready mark is written only to a node without a result,
- * so a success beside the current one answers it. The mark is about to go, and so the attempt is
- * recorded for the agent.
+ * so a success beside the current ready mark belongs to that mark. The mark is about to be removed,
+ * so the attempt is recorded on the agent's behalf.
  */
 function confirmSuccess(
   { name, node, target, marks: found }: RolloutNode,

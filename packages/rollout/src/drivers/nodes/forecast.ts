@@ -45,7 +45,8 @@ export function forecastInPlacePool(
   };
   const snapshot = afterEndsAt === undefined ? answered : afterOthers(answered, nodes);
   const { rollout, policy = {}, invalid, unknown, leftAlone } = rolloutOfInPlacePool(snapshot, now);
-  // A node without an answer is left out of the round, but the forecast has to name it.
+  // A node whose agent has not said whether it needs the update is left out of the round, but the
+  // forecast has to name it.
   const input = forecastInput(
     {
       ...rollout,

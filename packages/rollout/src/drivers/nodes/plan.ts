@@ -43,7 +43,7 @@ type Known<N> = [N] extends [never] ? unknown : unknown extends N ? unknown : N;
  * checks as `planPool`. `maxUnavailable` is 1 by default, and 200 at most.
  *
  * @throws TypeError if a field of the snapshot is missing or malformed, or the policy, the time or
- *   the answer of a gate is invalid
+ *   the result of a gate is invalid
  * @example
  * const plan = planNodes(
  *   { nodes, pods, budgets, target: '1.36.2', record },

@@ -37,7 +37,7 @@ import { memoryOnNodes } from './memory.js';
 import {
   agentNeeds,
   type Answer,
-  answerOf,
+  judgeHostReport,
   askedSince,
   hasDiedLate,
   hasRoundEnded,
@@ -145,7 +145,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     overlapOf(node) ??
     (hasJoinedAhead(node)
       ? 'up-to-date'
-      : (oldAgentOn(node, toAnswer) ?? answerOf(node, wanted, now)));
+      : (oldAgentOn(node, toAnswer) ?? judgeHostReport(node, wanted, now)));
   const answers = new Map(selected.map((node) => [nameOf(node), answerFor(seen(node))]));
   const requests = requestsOf(
     {

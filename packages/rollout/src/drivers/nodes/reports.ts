@@ -48,7 +48,7 @@ const kubeletDelay = 5 * minute;
  */
 const answerDelay = 3 * minute;
 
-/** A node's answer, or why there is none. */
+/** Whether a node is up to date according to its agent, or why that is not known. */
 export type Answer =
   | 'up-to-date'
   | 'outdated'
@@ -109,8 +109,8 @@ export function askedSince(pool: InPlacePool, now: string): number {
 }
 
 /**
- * When the node got its latest claim, if its agent has not seen that yet. A claim that was given
- * back counts until the agent answers.
+ * When the node got its latest claim, if its agent has not acknowledged that yet. A claim that was
+ * given back counts until the agent acknowledges it.
  */
 export function unacknowledgedSince(node: Node): number | undefined {
   const { phase, marks: found } = decodeNode(node);
@@ -128,7 +128,7 @@ export function hostStateOf(node: Node) {
   return report?.onRequest === true ? 'up-to-date' : report?.state;
 }
 
-export function answerOf(
+export function judgeHostReport(
   node: Node,
   { revision, kubernetesVersion, since = 0 }: Wanted,
   now: string,
@@ -174,15 +174,15 @@ export function answerOf(
 }
 
 /**
- * Whether the node went down more than a day after its update, and its agent had answered until
- * then.
+ * Whether the node went down more than a day after its update, and its agent had a valid report
+ * until then.
  */
 export function hasDiedLate(node: Node, wanted: Wanted): boolean {
   const downAt = findCondition(node, 'Ready')?.lastTransitionTime;
   if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true) {
     return false;
   }
-  return typeof answerOf(node, wanted, downAt) === 'string';
+  return typeof judgeHostReport(node, wanted, downAt) === 'string';
 }
 
 /** Whether the kubelet has the pool's version (0), a later patch of it (1), or neither. */

@@ -5,8 +5,8 @@ import type { Success } from '../../core/steps/driver.js';
 import type { NodesOptions } from './types.js';
 
 /**
- * Undefined without `isUpdated`. An answer such as a promise must not pass for "no": every node
- * would be drained.
+ * What the caller's `isUpdated` returns, or undefined if there is none. A result such as a promise
+ * must not be taken for false, because every node would be drained.
  */
 export function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean | undefined {
   if (isUpdated === undefined) return undefined;

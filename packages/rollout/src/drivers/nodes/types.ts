@@ -69,7 +69,7 @@ export interface NodesSnapshot {
    * window stays closed.
    */
   readonly shootInfo?: Readonly<Record<string, string>> | undefined;
-  /** The answers to the calls that earlier plans listed, by id. Pass `{}` while there are none. */
+  /** The results of the calls that earlier plans listed, by id. Pass `{}` while there are none. */
   readonly answers?: Readonly<Record<string, CallAnswer>> | undefined;
   /**
    * Nodes that the rollout goes on without, by name. Each entry applies for as long as you pass it.
