@@ -12,7 +12,10 @@ export interface Obstacle {
   readonly budget?: string | undefined;
   /** Otherwise the UID of its controller, if something else refused it. */
   readonly workload?: string | undefined;
-  /** The budget closed during the drain, so it may open only because the node is back. */
+  /**
+   * The budget became exhausted during the drain, so it may allow evictions again only because the
+   * node was given back.
+   */
   readonly isSelfMade?: boolean | undefined;
   /** Set if evicted pods found no node. */
   readonly room?: Room | undefined;

@@ -28,8 +28,8 @@ export const operators = {
   isLiftedByEviction: ({ metadata }: PodDisruptionBudget): boolean =>
     metadata?.name === 'rook-ceph-osd',
   /**
-   * The budget of a CloudNativePG primary never opens, however recently it closed. It follows the
-   * primary.
+   * The budget of a CloudNativePG primary never allows an eviction, however recently it began to
+   * block. It follows the primary.
    */
   isAlwaysOverridden: ({ metadata }: Pod): boolean =>
     metadata?.ownerReferences?.some(({ apiVersion }) =>

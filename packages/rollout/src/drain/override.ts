@@ -8,8 +8,8 @@ export interface Override {
   /** The result of `overriddenBudgets`. */
   readonly budgets: boolean | readonly string[] | undefined;
   /**
-   * When the rollout began, in milliseconds. Without it no budget counts as closed during the
-   * rollout.
+   * When the rollout began, in milliseconds. Without it no budget counts as having begun to block
+   * during the rollout.
    */
   readonly rolloutStart?: number | undefined;
 }
@@ -43,8 +43,8 @@ export function bindingBlocker(
   if (chosen !== true) {
     return blocker.budgets.every((name) => chosen.includes(name)) ? undefined : blocker;
   }
-  // A budget that is too small for the pods of one node is not closed: it allows evictions until
-  // that node's drain uses it up.
+  // A budget that is too small for the pods of one node does not block every eviction: it allows
+  // them until that node's drain uses it up.
   if (
     (eviction.blocker?.code ?? 'BUDGET_USED_UP') === 'BUDGET_USED_UP' ||
     operators.isAlwaysOverridden(eviction.pod)

@@ -180,8 +180,8 @@ export function planDrain(
 }
 
 /**
- * A critical pod is asked out of turn only if its refusal can end the drain. Its budget is closed,
- * so it stays all the same.
+ * A critical pod is evicted out of turn only if a refusal can end the drain. Its budget allows no
+ * eviction, so the pod stays anyway.
  */
 const isAskedFirst = (pod: Pod, hold: Hold | undefined): boolean =>
   hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));

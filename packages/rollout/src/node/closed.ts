@@ -25,8 +25,8 @@ export const isClosedBy = (node: Node, owner: string): boolean => {
 };
 
 /**
- * The merge patch that closes a node. Undefined if it is closed: the taint of another owner stays
- * as it is.
+ * The merge patch that closes a node to new pods. Undefined if it has the taint already: the taint
+ * of another owner stays as it is.
  */
 export const closingPatch = (node: Node, owner: string): object | undefined =>
   closedBy(node) === undefined
@@ -36,7 +36,9 @@ export const closingPatch = (node: Node, owner: string): object | undefined =>
       ])
     : undefined;
 
-/** The merge patch that opens a node. Undefined unless this owner has closed it. */
+/**
+ * The merge patch that opens a node to new pods again. Undefined unless the taint is this owner's.
+ */
 export const openingPatch = (node: Node, owner: string): object | undefined =>
   isClosedBy(node, owner)
     ? taintsPatch(node, node.spec?.taints?.filter((taint) => !isClosing(taint)) ?? [])

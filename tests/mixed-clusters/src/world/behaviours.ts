@@ -107,7 +107,7 @@ export function opensWhenLeft(
 }
 
 /**
- * One pod may be unavailable. After that, the budget is closed until all have been healthy for
+ * One pod may be unavailable. After that, the budget is exhausted until all have been healthy for
  * `recovery`.
  */
 export function opensAfterRecovery(
@@ -228,7 +228,7 @@ export function refuses(
   world.webhooks.set(template.app, () => (world.minute < until ? code : undefined));
 }
 
-/** Each job has a closed budget of its own. When it ends, the next one starts. */
+/** Each job has an exhausted budget of its own. When it ends, the next one starts. */
 export function protectedJobs(world: World, app: string, homes: Homes, duration: number): void {
   for (const home of homes) {
     let job: ModelPod | undefined;

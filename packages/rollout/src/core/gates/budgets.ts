@@ -1,5 +1,5 @@
-// When disruption budgets keep a drain from beginning. A closed budget alone does not: many
-// operators open theirs only during the drain.
+// When disruption budgets keep a drain from beginning. It is not enough that a budget allows no
+// disruption: many operators open theirs only during the drain.
 import type { Node } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';

@@ -1,5 +1,5 @@
-// A budget that a drain has closed may open just because the node is back in service. The next
-// drain would then close it again.
+// A disruption budget that a drain has used up may allow disruptions again just because the node is
+// back in service. The next drain would then use it up again.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { allowedBy, covers, openSince } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';

@@ -21,8 +21,8 @@ export const inTurn = {
 type Facts = Pick<RolloutContext, 'now' | 'unplaced'>;
 
 /**
- * Whether the pod's budget has closed or opened during this drain, and so recently that a
- * replacement may still be starting.
+ * Whether the pod's budget has stopped or begun to allow disruptions during this drain, and so
+ * recently that a replacement may still be starting.
  */
 export function awaitsItsTurn(
   facts: Facts,

@@ -62,8 +62,8 @@ const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTi
 
 /**
  * Whether the pod is refused in the way of operators that restart their pods themselves: by a
- * webhook or a closed budget. They manage pods that have an identity, so not those of a Deployment.
- * Strimzi's Drain Cleaner is one.
+ * webhook or a disruption budget that allows no eviction. They manage pods that have an identity,
+ * so not those of a Deployment. Strimzi's Drain Cleaner is one.
  */
 function isLeftToOperator(
   { cluster, disruptions }: RolloutContext,

@@ -97,8 +97,8 @@ export function planOf(
   const { selection } = summary;
   const calls = unreadable === undefined ? rollout.starts().calls : [];
   const isOver = (summary.isComplete || summary.isEmpty) && rollout.slots.size === 0;
-  // A closed slot stays until its node shows that, because the caller stores the record before the
-  // write that closes it.
+  // A closed slot stays in the record until its node shows that the slot is closed, because the
+  // caller stores the record before the write that closes it.
   const closed = [...rollout.slots].filter(
     ([name]) => selection.closing.get(name)?.verb === 'patch',
   );
