@@ -25,8 +25,8 @@ export const createPlanPodReader = (schedulerVersion: string | undefined): PodRe
   });
 
 /**
- * Also keeps what `checkDrain` reads, except to look for room. The scheduler's version may change,
- * so every known feature counts, and none as retired.
+ * Also keeps what `checkDrain` reads, except what it needs to look for free capacity. The
+ * scheduler's version may change, so every known feature counts, and none as retired.
  */
 export function createDrainCheckPodReader(): PodReader {
   const newest = registryFor('1.999.0');

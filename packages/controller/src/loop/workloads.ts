@@ -64,7 +64,7 @@ export function objectsOf(
   };
 }
 
-/** Pods without a node whose budget allows nothing. They show that a drain lacks room. */
+/** Pods without a node whose budget allows nothing. They show that a drain lacks free capacity. */
 export function unplacedPods(
   caches: ClusterCaches,
   budgets: readonly PodDisruptionBudget[],

@@ -78,7 +78,8 @@ export function snapshotOf(
     ...awayElsewhere,
     ...(peers?.otherNodes.map(({ metadata }) => metadata.name ?? '') ?? []),
   ];
-  // A drain asks where its pods have room, and whether another node takes traffic.
+  // A drain checks which nodes have free capacity for its pods, and whether another node takes
+  // traffic.
   const needsOthers =
     guarding.length > 0 ||
     nodes.some(({ metadata }) => metadata.annotations?.[marks.target] !== undefined);

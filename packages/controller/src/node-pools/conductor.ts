@@ -76,7 +76,7 @@ export interface ConductorOptions {
   /**
    * Awaited before the first write, for example to ask for confirmation. A KubeError is retried;
    * any other rejection ends the conductor. `objectsOf` returns what `checkDrain` needs for some
-   * nodes, except to look for room.
+   * nodes, except what it needs to look for free capacity.
    */
   readonly onStart?:
     | ((

@@ -22,8 +22,9 @@ export interface Obstacle {
 }
 
 /**
- * Enough of the cluster to tell that it may have more room: nodes that take pods, pods on the rest
- * of the pool, and a hash of the rest.
+ * A summary of the cluster that shows whether it may have gained free capacity: the number of nodes
+ * that take pods, the number of pods on the pool's other nodes, and a hash of the other relevant
+ * facts.
  */
 export type Room = Readonly<Record<'nodes' | 'pods' | 'hash', number>>;
 

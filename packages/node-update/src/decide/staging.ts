@@ -16,7 +16,7 @@ export interface StagingFacts {
   readonly os: 'no-command' | 'wanted' | 'begun' | 'staged' | undefined;
   /** Why the sandbox image was left for containerd to pull. */
   readonly missed: string | undefined;
-  /** Why the disk has no room. */
+  /** Why the disk does not have enough free space. */
   readonly shortage: string | undefined;
   /** How the last try ended, unless it succeeded. */
   readonly lastFailure: StagingFailure | undefined;

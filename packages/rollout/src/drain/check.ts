@@ -59,7 +59,8 @@ export interface DrainCheckOptions {
 
 /**
  * Lists the pods that a drain would disrupt or wait for, each with a reason and a remedy. Pass the
- * objects of the whole cluster, since replicas, jobs, features and free room on other nodes count.
+ * objects of the whole cluster, since replicas, jobs, features and free capacity on other nodes
+ * count.
  *
  * @throws TypeError if `nodeNames` contains a node that is not among the objects.
  * @example

@@ -29,7 +29,9 @@ export interface Disruptions extends Evictions {
   readonly facts: DisruptionFacts;
   /** Why waiting will not let a pod leave, unless the policy overrides that. */
   readonly binding: (eviction: Eviction) => DrainBlocker | undefined;
-  /** A pod of the node whose budget has no room beside what the running drains need. */
+  /**
+   * A pod of the node whose budget has no evictions left beside those that the running drains need.
+   */
   readonly short: Reservations['shortage'];
   /** A fresh copy of those reservations, to add nodes to. */
   readonly reservations: () => Reservations;
@@ -39,7 +41,7 @@ export function disruptionsOf(facts: DisruptionFacts): Disruptions {
   const { draining, override, canGiveBack } = facts;
   const evictions = indexEvictions(facts);
   const reserving = canGiveBack
-    ? (node: string) => evictions.on(node).filter(takesRoom)
+    ? (node: string) => evictions.on(node).filter(needsReservation)
     : evictions.on;
   const reservations = (): Reservations => new Reservations(reserving, draining);
   const reserved = lazy(reservations);
@@ -58,10 +60,10 @@ export function disruptionsOf(facts: DisruptionFacts): Disruptions {
 }
 
 /**
- * Room does not help a pod with several budgets, with one that never allows anything, or with one
- * that has not been computed.
+ * Whether an eviction is reserved in its budget. A reservation does not help a pod with several
+ * budgets, with one that never allows anything, or with one that has not been computed.
  */
-const takesRoom = ({ blocker, budgets }: Eviction): boolean =>
+const needsReservation = ({ blocker, budgets }: Eviction): boolean =>
   (blocker === undefined || blocker.code === 'BUDGET_USED_UP') &&
   allowedBy(budgets[0]!) !== undefined;
 

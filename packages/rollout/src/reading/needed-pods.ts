@@ -39,7 +39,7 @@ export interface PodQuestion {
   /**
    * `reasons`: the figures, warnings and blockers of `explain` and `explainNodePool`. `reports`:
    * their `notes`, `evacuations` and `podProblems` too. `drains`: the result of `checkDrain`, which
-   * needs all pods to know where there is room.
+   * needs all pods to know which nodes have free capacity.
    */
   readonly about: 'reasons' | 'reports' | 'drains';
   /** The name of a pool, or else of a node. Default: every pool. */

@@ -99,8 +99,8 @@ function usedByUpdates(
 }
 
 /**
- * A drain makes no room, so it could only wait too. Only replicas count: other pods may end by
- * themselves behind the cordon.
+ * A pod of the budget has no node yet. A drain frees no capacity for it, so the drain could only
+ * wait too. Only replicas count: other pods may end by themselves behind the cordon.
  */
 function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | undefined {
   if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) {
@@ -221,8 +221,8 @@ export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Bl
 }
 
 /**
- * Those nodes, in order, whose pods find room in their budgets beside each other. Only nodes that
- * `take` accepts use up room.
+ * Those nodes, in order, whose pods the budgets allow to be evicted together. Only nodes that
+ * `take` accepts use up a budget.
  */
 export function* fitting(
   rollout: RolloutContext,

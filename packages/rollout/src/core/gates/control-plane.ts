@@ -330,7 +330,7 @@ export const goesFirst = (name: string): BlockerOfPolicy =>
 
 /**
  * The workers, and the first control plane node that `admit` lets through. The others must not use
- * up room that workers could have.
+ * up capacity that workers could have.
  */
 export function oneControlPlaneNode<T>(
   items: readonly T[],

@@ -107,7 +107,7 @@ const goesLast = ({ controlPlane }: StartContext, name: string): boolean =>
  * repair (kairos#4108). It does not wait for workers that cannot start, nor once its own turn has
  * begun or it needs a repair.
  *
- * @param canStart whether a waiting worker could start as soon as there is room
+ * @param canStart whether a waiting worker could start as soon as a slot is free
  * @param turns the nodes that are closed to new pods
  */
 export function workersFirst(

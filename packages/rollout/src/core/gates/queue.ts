@@ -42,7 +42,7 @@ export interface Queue {
   /** The picked nodes that stage first, and the nodes whose agents are to be asked. */
   readonly staging: ReadonlyMap<string, BlockerOfPolicy>;
   readonly toStage: readonly string[];
-  /** Why none is picked although the pool has room. */
+  /** Why none is picked although a slot may be used. */
   readonly blocker: BlockerOfPolicy | undefined;
   readonly stored: Pick<RolloutProgress, 'zone' | 'podHoldSince' | 'closed'>;
   /** What to remember of the windows, given how many of the picked nodes do start. */

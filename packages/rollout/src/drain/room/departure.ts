@@ -56,7 +56,7 @@ export function indexDepartures(
 
   function moveOf(pod: Pod): Move {
     const [only, another] = isReplaced(pod) ? budgetsOf(pod) : [];
-    // More room does not help against a budget that never allows an eviction.
+    // More free capacity does not help against a budget that never allows an eviction.
     const budget = only && !another && maximumDisruptions(only) ? only : undefined;
     return { pod, budget, isGuarded: budget !== undefined && asks(pod, [budget]) };
   }

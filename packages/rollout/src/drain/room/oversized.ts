@@ -31,8 +31,8 @@ function isOversized(pod: Pod): boolean {
 }
 
 /**
- * It takes no room and needs no other node, so nothing is predicted from it. Its budget, its owner
- * and its data are still checked.
+ * The stand-in uses no capacity and needs no other node, so nothing is predicted from it. Its
+ * budget, its owner and its data are still checked.
  */
 function standInFor(pod: Pod): Pod {
   const { nodeName, priority, restartPolicy, terminationGracePeriodSeconds, volumes } =

@@ -64,8 +64,8 @@ function fixedSequence(): () => number {
 const rehearsals = 16;
 
 /**
- * Where room is short, the order of the pods and the choice of their nodes decide. Neither can be
- * known, so several are tried.
+ * Where free capacity is short, the order of the pods and the choice of their nodes decide. Neither
+ * can be known, so several are tried.
  */
 export function rehearseSeveral(
   { moves, slacks }: Departure,

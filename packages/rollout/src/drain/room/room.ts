@@ -1,5 +1,5 @@
-// Whether the pods of a node find room elsewhere. This is a forecast, so only `checkDrain` asks,
-// and no plan depends on it.
+// Whether the pods of a node find free capacity elsewhere. This is a forecast, so only `checkDrain`
+// uses it, and no plan depends on it.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import { counted, countOf, listed, nameOf, podName } from '../../objects/helpers.js';
@@ -83,7 +83,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   }
   if (!onNote) return risks;
 
-  // The other drains end anyway. One example shows that their pods may still lack room.
+  // The other drains end anyway. One example shows that their pods may still find no free capacity.
   for (const { name, departure } of byDanger.get(false) ?? []) {
     if (pending !== undefined) break;
     if (cluster.effort.steps <= maximumSteps) {
