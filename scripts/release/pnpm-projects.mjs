@@ -87,11 +87,11 @@ export const installIntoPnpmWorkspace = (major) => async (sandbox) => {
     'a failure must leave the files as they were',
   );
 
-  for (const each of [root, await installCopy(root, pnpm)]) {
-    await assertOnly(join(each, 'apps/a'), workerPool);
-    await assertOnly(join(each, 'apps/b'), ['api']);
+  for (const workspace of [root, await installCopy(root, pnpm)]) {
+    await assertOnly(join(workspace, 'apps/a'), workerPool);
+    await assertOnly(join(workspace, 'apps/b'), ['api']);
     assert.match(
-      readFileSync(join(each, 'apps/a/node_modules', scope, 'api/README.md'), 'utf8'),
+      readFileSync(join(workspace, 'apps/a/node_modules', scope, 'api/README.md'), 'utf8'),
       /Changed\.\n$/,
     );
   }

@@ -45,10 +45,10 @@ function readEntries(): Map<string, string> {
 
 /** typedoc's own check cannot be limited to exports: it also asks for a comment on every method. */
 function warnOfBareExports(app: Application, project: ProjectReflection): void {
-  for (const each of (project.children ?? []).flatMap((entry) => entry.children ?? [])) {
-    const hasComment = [each, ...each.getAllSignatures()].some((part) => part.hasComment());
-    if (!hasComment && !each.isReference()) {
-      app.logger.warn(`${each.getFriendlyFullName()} needs a doc comment`);
+  for (const exported of (project.children ?? []).flatMap((entry) => entry.children ?? [])) {
+    const hasComment = [exported, ...exported.getAllSignatures()].some((part) => part.hasComment());
+    if (!hasComment && !exported.isReference()) {
+      app.logger.warn(`${exported.getFriendlyFullName()} needs a doc comment`);
     }
   }
 }

@@ -60,8 +60,8 @@ async function ask(question: string, object: object, oldObject?: object): Promis
 }
 
 const mostEntries = Math.floor(getHeapStatistics().heap_size_limit / 8192);
-const many = <T>(count: number, each: (index: number) => T): T[] =>
-  Array.from({ length: count }, (_, index) => each(index));
+const many = <T>(count: number, create: (index: number) => T): T[] =>
+  Array.from({ length: count }, (_, index) => create(index));
 const usual = shoot('1.35.4', '1443.8.0');
 const [pool] = usual.spec.provider?.workers ?? [];
 const shootWith = (workers: readonly object[], kubernetes: object = {}) => ({

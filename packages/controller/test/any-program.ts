@@ -141,7 +141,7 @@ export async function startAnyPool(program: (typeof programs)[number], policy: P
      */
     async start(
       more: Pick<ControllerOptions, 'policy'> = {},
-      through = (each: KubeClient) => each,
+      through = (client: KubeClient) => client,
     ): Promise<void> {
       await end();
       const client = through(time.observe(clients[1]!));

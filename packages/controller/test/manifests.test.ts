@@ -149,8 +149,8 @@ describe('the manifests of the controller', () => {
   });
 
   it('bind each account by a name of its own where several namespaces have a controller', () => {
-    const bindings = ['shoot--a', 'shoot--b'].map((each) =>
-      controllerManifests({ ...options, config: { namespace: each } })
+    const bindings = ['shoot--a', 'shoot--b'].map((namespace) =>
+      controllerManifests({ ...options, config: { namespace } })
         .control.filter(({ kind }) => kind?.endsWith('Binding') === true)
         .map(({ metadata }) => metadata?.name),
     );

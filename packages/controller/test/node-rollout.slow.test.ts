@@ -134,7 +134,9 @@ async function until(condition: () => boolean): Promise<void> {
         cluster.store.remove(resources.pods, { namespace: 'lab', name: metadata.name! });
       }
     }
-    for (const each of nodes().filter((found) => !idle.has(nameOf(found)))) await actAsAgent(each);
+    for (const member of nodes().filter((found) => !idle.has(nameOf(found)))) {
+      await actAsAgent(member);
+    }
     await setTimeout(20);
   }
 }
@@ -248,7 +250,7 @@ it('continues the soak in a Lease of format 1', async () => {
   cluster.store.put(resources.leases, { metadata: { ...lease, annotations } });
   const rollout = start({
     policy: { canary: 1, soak: '1h' },
-    isUpdated: (each) => nameOf(each) === 'a',
+    isUpdated: (member) => nameOf(member) === 'a',
   });
   await until(() => rollout.plan !== undefined);
   expect(rollout.plan?.blocker).toMatchObject({
@@ -266,11 +268,12 @@ it('follows a new target, and leaves out the nodes that a gate, isUpdated or set
     target: () => target,
     policy: { maxUnavailable: 4 },
     gates: [
-      (each) =>
-        nameOf(each) === 'b' ? { code: 'BACKUP', cause: 'a backup is running' } : undefined,
+      (member) =>
+        nameOf(member) === 'b' ? { code: 'BACKUP', cause: 'a backup is running' } : undefined,
     ],
-    isUpdated: (each, wanted) =>
-      each.metadata?.labels?.['runs'] === wanted || updates.includes(`${nameOf(each)}@${wanted}`),
+    isUpdated: (member, wanted) =>
+      member.metadata?.labels?.['runs'] === wanted ||
+      updates.includes(`${nameOf(member)}@${wanted}`),
     setAside: () => ({ c: { as: 'repair' } }),
   });
   await until(
@@ -324,7 +327,7 @@ it('describes the pool in its Lease, with the answers of its own functions and w
   start({
     policy: { maxUnavailable: 2, checks },
     gates: [() => (isBackupRunning ? { code: 'BACKUP', cause: 'a backup is running' } : undefined)],
-    isUpdated: (each) => nameOf(each) === 'c',
+    isUpdated: (member) => nameOf(member) === 'c',
     setAside: () => ({ b: { as: 'repair' } }),
   });
   const stored = () => cluster.store.get(resources.leases, lease) ?? {};

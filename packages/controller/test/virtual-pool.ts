@@ -218,7 +218,7 @@ export async function startVirtualPool({
         status.availableReplicas === count
       );
     },
-    startController: (through = (each) => each, more = {}) => {
+    startController: (through = (client) => client, more = {}) => {
       const ending = new AbortController();
       const options = {
         control: time.observe(through(noticing(ofController, cluster, inVain))),

@@ -112,9 +112,9 @@ export function reviewInPlacePool(
     (each) => checkStructure('InPlacePool', each, { unknownFields: 'ignore' }).length === 0,
   );
   const others = new Map(
-    (readable as readonly InPlacePool[]).map((each) => [
-      each.metadata?.name ?? '',
-      withPlainSelector(each),
+    (readable as readonly InPlacePool[]).map((readablePool) => [
+      readablePool.metadata?.name ?? '',
+      withPlainSelector(readablePool),
     ]),
   );
   others.delete(name);

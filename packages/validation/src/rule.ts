@@ -223,7 +223,7 @@ export function runRules<Context>(
     if (!Array.isArray(found as unknown)) {
       throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);
     }
-    for (const each of found) errors.push(toError(rule, each));
+    for (const ruleFinding of found) errors.push(toError(rule, ruleFinding));
     if (rule.decisive) break;
   }
   return errors;

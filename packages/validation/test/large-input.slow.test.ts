@@ -136,8 +136,8 @@ describe('two thousand pools of two thousand machine types', () => {
 });
 
 describe('two long lists', () => {
-  const many = <T>(count: number, each: (index: number) => T): T[] =>
-    Array.from({ length: count }, (_, index) => each(index));
+  const many = <T>(count: number, create: (index: number) => T): T[] =>
+    Array.from({ length: count }, (_, index) => create(index));
   const again = (operation: string, times: number): string =>
     many(times, () => operation).join(';');
 

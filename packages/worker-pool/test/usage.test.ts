@@ -36,10 +36,10 @@ describe('typical use', () => {
 
     const worker = buildWorker({ shoot: changed, namespace: 'shoot--dev--botany' });
     if (!worker.ok) throw new Error(worker.error.detail);
-    for (const each of worker.value.spec.pools) {
+    for (const workerPool of worker.value.spec.pools) {
       const built = buildMachineDeployments({
         worker: worker.value,
-        pool: each,
+        pool: workerPool,
         technicalID: 'shoot--dev--botany',
       });
       if (built.ok) {

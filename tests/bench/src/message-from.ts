@@ -11,10 +11,12 @@ export async function messageFrom<T>(
 ): Promise<T> {
   const over = new AbortController();
   const nextMessage = once(child, 'message', over);
-  const ends = [child, ...needed].map(async (each) => {
-    if (each.exitCode === null && each.signalCode === null) await once(each, 'exit', over);
+  const ends = [child, ...needed].map(async (subprocess) => {
+    if (subprocess.exitCode === null && subprocess.signalCode === null) {
+      await once(subprocess, 'exit', over);
+    }
     throw new Error(
-      `${each.spawnargs.join(' ')} ended early, with ${each.signalCode ?? each.exitCode}`,
+      `${subprocess.spawnargs.join(' ')} ended early, with ${subprocess.signalCode ?? subprocess.exitCode}`,
     );
   });
   try {

@@ -71,9 +71,9 @@ export const conformance = async ({
   const count = { passed: 0, failed: broken.length, differ: 0 };
   for (const test of chosen) {
     const { id, area } = test.input;
-    const each = await runBoth(test, areas.get(area), differences, respell);
-    const { outcome } = each;
-    judged.push(each);
+    const judgedCase = await runBoth(test, areas.get(area), differences, respell);
+    const { outcome } = judgedCase;
+    judged.push(judgedCase);
     count[tally[outcome.kind]] += 1;
     if (outcome.kind === 'failed') {
       lines.push(`FAIL ${id} (${area})`, ...outcome.because.map((line) => `     ${line}`));

@@ -68,7 +68,9 @@ export async function packageGraph(usesOf: UsesOf, floors: readonly Floor[]): Pr
   const uses = new Map([...paths.keys()].map((name) => [name, new Set(usesOf(name))]));
   const below = (name: string): Set<string> => {
     const reached = new Set(uses.get(name));
-    for (const each of reached) for (const next of uses.get(each) ?? []) reached.add(next);
+    for (const dependency of reached) {
+      for (const next of uses.get(dependency) ?? []) reached.add(next);
+    }
     return reached;
   };
   const directUses = (name: string): string[] => {

@@ -23,6 +23,8 @@ export function describe({ open, meant, idle }: Sorted, commit: string): string 
 
 const groupByPlace = (open: Sorted['open']): ReadonlyMap<string, Sorted['open']> => {
   const places = new Map<string, Sorted['open'][number][]>();
-  for (const each of open) places.set(each.place, [...(places.get(each.place) ?? []), each]);
+  for (const difference of open) {
+    places.set(difference.place, [...(places.get(difference.place) ?? []), difference]);
+  }
   return places;
 };

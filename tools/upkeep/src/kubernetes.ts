@@ -198,8 +198,8 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
   }
 
   const version = resolveVersion(library, libraryVersion(minor + patch)).replace(/^v0/, '1');
-  const featuresOf = (each: string) =>
-    readFeatures(goFiles(join(download(library, each), featuresFolder)));
+  const featuresOf = (moduleVersion: string) =>
+    readFeatures(goFiles(join(download(library, moduleVersion), featuresFolder)));
   const features = featuresOf(libraryVersion(version));
   const server = resolveVersion(modules.server, `v${minor}`);
   const gateSource = readFileSync(

@@ -144,10 +144,10 @@ export function logicDecisions(before: Sources, after: Sources): readonly string
     if (before[module] === after[module]) return [];
     const changes = watched
       .filter((each) => each.module === module)
-      .flatMap((each) =>
+      .flatMap((watch) =>
         listing(
-          `Ours: ${each.ours}`,
-          changedDeclarations(filesOf(each, before), filesOf(each, after), each.only),
+          `Ours: ${watch.ours}`,
+          changedDeclarations(filesOf(watch, before), filesOf(watch, after), watch.only),
         ),
       );
     const folders = [before, after].map((sources) => download(modules[module], sources[module]));

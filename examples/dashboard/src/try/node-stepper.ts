@@ -112,8 +112,8 @@ export const NodeStepper = defineComponent(() => {
     }
   }
 
-  const phaseItem = (each: Phase): VNode =>
-    h('li', { 'aria-current': each === phase.value ? 'step' : undefined }, each);
+  const phaseItem = (listedPhase: Phase): VNode =>
+    h('li', { 'aria-current': listedPhase === phase.value ? 'step' : undefined }, listedPhase);
 
   const eventButtons = (): VNode[] =>
     commonEvents

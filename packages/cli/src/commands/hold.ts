@@ -135,13 +135,13 @@ async function cancelDrains(
   // A user whose request is refused also needs to know what can stop the pool.
   warnIfHoldIsIgnored(call, read.nodes, read.loaded);
   const found = requireCancelable(call, read);
-  for (const each of found) {
-    const name = nameOf(each.node);
-    const isSent = differs(each.node, hold) && dryRun !== 'client';
+  for (const drain of found) {
+    const name = nameOf(drain.node);
+    const isSent = differs(drain.node, hold) && dryRun !== 'client';
     const state = isSent
-      ? await writeCancellation(call, cluster, each, holdPatch(hold), dryRun === 'server')
-      : each.state;
-    writeLine(call.stdout, resultLine(call, each.node, hold));
+      ? await writeCancellation(call, cluster, drain, holdPatch(hold), dryRun === 'server')
+      : drain.state;
+    writeLine(call.stdout, resultLine(call, drain.node, hold));
     writeLine(call.stderr, `note: node/${name} ${noteOn(state, dryRun !== 'none')}`);
   }
   const isChanged = found.some(({ node }) => differs(node, hold));

@@ -188,9 +188,9 @@ function updatesOf({
 
 /** The updates of each maintenance window, the earliest first. */
 function windowBlocks(versions: readonly MaintainedVersion[], shoot: Shoot): readonly Block[] {
-  const updates = versions.flatMap((each) => {
-    const subject = `${each.pool === undefined ? 'control plane' : `pool ${each.pool}`}: ${each.image ?? 'kubernetes'}`;
-    return updatesOf(each).map(({ from, to = '<none>', window, blockedBy }) => ({
+  const updates = versions.flatMap((maintained) => {
+    const subject = `${maintained.pool === undefined ? 'control plane' : `pool ${maintained.pool}`}: ${maintained.image ?? 'kubernetes'}`;
+    return updatesOf(maintained).map(({ from, to = '<none>', window, blockedBy }) => ({
       window,
       line: `  ${subject} ${from} -> ${to}${blockedBy.length > 0 ? ' (will be refused)' : ''}`,
     }));
@@ -216,8 +216,14 @@ function blocksOf(
   const ifWide = (cell: string): readonly string[] => (isWide ? [cell] : []);
   const versions = all.filter(({ version }) => version !== '');
   const open = all.filter(({ version }) => version === '');
-  const rows = versions.flatMap((each) => {
-    const { pool = '(control plane)', image = 'kubernetes', version, next, unreachable } = each;
+  const rows = versions.flatMap((maintained) => {
+    const {
+      pool = '(control plane)',
+      image = 'kubernetes',
+      version,
+      next,
+      unreachable,
+    } = maintained;
     if (next === undefined) {
       return [
         [
@@ -230,7 +236,7 @@ function blocksOf(
         ],
       ];
     }
-    return updatesOf(each).map((update) => [
+    return updatesOf(maintained).map((update) => [
       pool,
       image,
       update.from,
@@ -239,9 +245,9 @@ function blocksOf(
       describeReason(update),
     ]);
   });
-  const stuck = versions.flatMap((each) =>
-    updatesOf(each).flatMap(({ from, to }) =>
-      to === undefined ? `  ${each.image ?? 'kubernetes'} ${from}` : [],
+  const stuck = versions.flatMap((maintained) =>
+    updatesOf(maintained).flatMap(({ from, to }) =>
+      to === undefined ? `  ${maintained.image ?? 'kubernetes'} ${from}` : [],
     ),
   );
   const refused = versions

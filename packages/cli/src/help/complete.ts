@@ -40,9 +40,9 @@ export async function completions(
     .map(({ value = '' }) => value);
   const open = tokens.at(-1);
   const flag = flagNames.find(
-    (each) =>
-      each === open?.flag &&
-      (isInline || (flagRow(each, command).type === 'string' && open.value === undefined)),
+    (flagName) =>
+      flagName === open?.flag &&
+      (isInline || (flagRow(flagName, command).type === 'string' && open.value === undefined)),
   );
   const typed = isInline ? last.slice(last.indexOf('=') + 1) : last;
   const flags = flagsIn(flag === undefined ? tokens : tokens.slice(0, -1), options);

@@ -24,8 +24,8 @@ export function findFailure(
   const ofWorkload = [needsPerson, blocker, ...reasons].find(isAboutWorkload);
   const [first] = unhealthy;
   if (ofWorkload !== undefined || first === undefined) return ofWorkload;
-  const namesUnhealthyNode = (each: Blocker | undefined): boolean =>
-    unhealthy.some(({ name }) => each?.cause.split(/[ ,:]/).includes(name));
+  const namesUnhealthyNode = (reason: Blocker | undefined): boolean =>
+    unhealthy.some(({ name }) => reason?.cause.split(/[ ,:]/).includes(name));
   const cause = `${first.name} has been unhealthy since its update`;
   const unexplained = {
     code: 'NODE_WORSE',

@@ -70,9 +70,9 @@ const ownerOf = (
 ): MachineDeployment | undefined =>
   set &&
   deployments.find(
-    (each) =>
-      namespaceOf(each) === namespaceOf(set) &&
-      nameOf(each) === set.metadata?.ownerReferences?.[0]?.name,
+    (deployment) =>
+      namespaceOf(deployment) === namespaceOf(set) &&
+      nameOf(deployment) === set.metadata?.ownerReferences?.[0]?.name,
   );
 
 const notFound = (code: string, { kind, name }: Name, detail: string): Problem =>

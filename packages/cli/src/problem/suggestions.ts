@@ -17,10 +17,10 @@ function nearWords(typed: string, known: readonly string[]): readonly string[] {
   const tolerance = maxEditDistance(word);
   // A word that exists, but does not apply here, is no typo.
   const words = known.includes(typed) ? [] : [...new Set(known)];
-  const distances = words.map((each) =>
-    Math.abs(plain(each).length - word.length) > tolerance
+  const distances = words.map((candidate) =>
+    Math.abs(plain(candidate).length - word.length) > tolerance
       ? Infinity
-      : editDistance(word, plain(each)),
+      : editDistance(word, plain(candidate)),
   );
   const least = distances.reduce((a, b) => Math.min(a, b), tolerance);
   const close = words.filter((_, index) => distances[index] === least);

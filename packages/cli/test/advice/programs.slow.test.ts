@@ -63,9 +63,9 @@ describe.each([
     ['does not exist', () => undefined],
     [
       'may not be read',
-      (each: Landscape) => [
-        putLease(where, controller, renewed('11:00:00'))(each),
-        refuse(each, 'leases', 403),
+      (started: Landscape) => [
+        putLease(where, controller, renewed('11:00:00'))(started),
+        refuse(started, 'leases', 403),
       ],
     ],
   ])('none does if its Lease %s', async (__, step) => {

@@ -68,8 +68,8 @@ it('explain counts a failed node as failed', async () => {
   expect(await output('explain os')).toContain('unavailable: 1 (0 selected, 1 failed, 0 down)');
 });
 
-const withoutNodes = (each: Landscape) =>
-  ['m1', 'm2'].forEach((name) => each.cluster.store.remove(resources.nodes, { name }));
+const withoutNodes = (started: Landscape) =>
+  ['m1', 'm2'].forEach((name) => started.cluster.store.remove(resources.nodes, { name }));
 
 it.each([
   [

@@ -220,9 +220,9 @@ async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promi
     const objects = objectsOf(pool);
     const empty = { name: poolName, members: [], isRolling: false, cluster: objects };
     const pools = pool.list<InPlacePool>(resources.inPlacePools);
-    const plain = pools.map((each) => ({
+    const plain = pools.map((inPlacePool) => ({
       ...objects,
-      pool: each,
+      pool: inPlacePool,
       pools,
       review: { errors: [], refusals: {} },
     }));

@@ -43,7 +43,7 @@ beforeEach(async () => {
     node('gpu-3', candidate),
     node('gpu-4', candidate, undefined, { 'inplace.gardener.cloud/hold': '{"reason":"exam"}' }),
   ];
-  for (const each of nodes) shoot.cluster.store.put(resources.nodes, each);
+  for (const shootNode of nodes) shoot.cluster.store.put(resources.nodes, shootNode);
   const spec = { nodeName: 'gpu-3', containers: [{ name: 'main', image: 'notebook' }] };
   shoot.cluster.store.put(resources.pods, {
     metadata: { namespace: 'lab', name: 'notebook' },

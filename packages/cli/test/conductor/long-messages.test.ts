@@ -43,7 +43,7 @@ describe("an agent's failure message of 100 kB", () => {
       // The same advice is given only once.
       const advised = cut.filter((each) => each.includes('fix the cause'));
       expect(advised).not.toEqual([]);
-      for (const each of advised) expect(each).toContain('run kubectl inplace retry a ');
+      for (const message of advised) expect(message).toContain('run kubectl inplace retry a ');
     },
   );
 

@@ -113,10 +113,10 @@ const mayBeLong = (line: string): boolean => isOneWord(line) || isRow(line) || i
 
 it.each(forUsers.map((each) => [each[0], each] as const))(
   '%s fits a terminal, and keeps its commands whole',
-  async (_, each) => {
-    const piped = await printed(each);
+  async (_, testCase) => {
+    const piped = await printed(testCase);
     for (const columns of widths) {
-      const shown = await printed(each, columns);
+      const shown = await printed(testCase, columns);
       if (columns === widths[0]) expect(shown).not.toBe(piped);
       expect(shown.split('\n').filter((line) => line.length > columns && !mayBeLong(line))).toEqual(
         [],
@@ -129,10 +129,10 @@ it.each(forUsers.map((each) => [each[0], each] as const))(
 
 it.each(forPrograms.map((each) => [each[0], each] as const))(
   '%s is the same in a terminal as in a pipe',
-  async (_, each) => {
-    const piped = await printed(each, undefined, false);
+  async (_, testCase) => {
+    const piped = await printed(testCase, undefined, false);
     expect(piped).not.toBe('');
-    expect(await printed(each, 20, false)).toBe(piped);
+    expect(await printed(testCase, 20, false)).toBe(piped);
   },
 );
 

@@ -20,9 +20,13 @@ async function run(start: given.Situation, line: string) {
 const linesWith = (text: string, part: string): readonly string[] =>
   text.split('\n').filter((line) => line.includes(part));
 
-const refuse = (resource: string, code: number) => (each: Landscape) =>
-  each.cluster.faults.add({ match: { resource, verb: 'list' }, effect: { type: 'error', code } });
-const addNode = (node: Node) => (each: Landscape) => each.cluster.store.put(resources.nodes, node);
+const refuse = (resource: string, code: number) => (started: Landscape) =>
+  started.cluster.faults.add({
+    match: { resource, verb: 'list' },
+    effect: { type: 'error', code },
+  });
+const addNode = (node: Node) => (started: Landscape) =>
+  started.cluster.store.put(resources.nodes, node);
 const candidates = ['gpu-1', 'gpu-2'].map((name) => addNode(gpuNode(name, candidate)));
 const machinesAnswer = (code: number) =>
   after(() => startLandscape([]), ...candidates, refuse('machinedeployments', code));

@@ -224,7 +224,9 @@ export function createLoop(options: LoopOptions): Loop {
     const stopCalls = (): void => {
       void calls.stop();
     };
-    for (const each of [signal, cancelled]) each?.addEventListener('abort', stopCalls);
+    for (const abortSignal of [signal, cancelled]) {
+      abortSignal?.addEventListener('abort', stopCalls);
+    }
     try {
       await runController({
         name: 'pool',
@@ -252,7 +254,9 @@ export function createLoop(options: LoopOptions): Loop {
       // Another process may lead from now on, and this one no longer knows how the pools stand.
       if (!options.isStatusFinal?.()) poolMetrics?.removeAll();
       watching.abort();
-      for (const each of [signal, cancelled]) each?.removeEventListener('abort', stopCalls);
+      for (const abortSignal of [signal, cancelled]) {
+        abortSignal?.removeEventListener('abort', stopCalls);
+      }
       await Promise.all([...watches, calls.stop()]);
     }
   }

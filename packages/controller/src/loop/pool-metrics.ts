@@ -160,7 +160,7 @@ export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
   function forget(pool: string): void {
     reported.get(pool)?.cancel();
     reported.delete(pool);
-    for (const each of Object.values(gauges)) each.replace(pool, []);
+    for (const gauge of Object.values(gauges)) gauge.replace(pool, []);
   }
 
   return {

@@ -42,8 +42,8 @@ export const summarizeError = (thrown: unknown): string =>
 
 function chainOf(thrown: unknown): readonly unknown[] {
   const chain = new Set([thrown]);
-  for (const each of chain) {
-    for (const cause of causesOf(each)) if (chain.size < mostCauses) chain.add(cause);
+  for (const error of chain) {
+    for (const cause of causesOf(error)) if (chain.size < mostCauses) chain.add(cause);
   }
   return [...chain];
 }

@@ -86,7 +86,7 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
   requireOptions('preflight', input, ['nodes', 'pods', 'change']);
   const { nodes, pods, change, controlPlaneVersion, registry } = input;
   const changes = [change].flat();
-  for (const each of changes) warnOfUnknownChange(each);
+  for (const nodeChange of changes) warnOfUnknownChange(nodeChange);
   const plans = planNodes(nodes, changes, registry);
   const all = [...plans.values()];
   const versions = new Set(

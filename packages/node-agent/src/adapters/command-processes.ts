@@ -58,10 +58,12 @@ export async function processesOf(
 ): Promise<readonly Process[]> {
   const all = await liveProcesses(attempt);
   const isOurs = all.some((each) => each.session === session && each.hasAttempt);
-  const isMember = (each: Process): boolean =>
-    session === undefined ? each.hasAttempt : isOurs && each.session === session;
+  const isMember = (candidate: Process): boolean =>
+    session === undefined ? candidate.hasAttempt : isOurs && candidate.session === session;
   const members = new Set(all.filter((each) => isMember(each) || known?.has(each.identity)));
-  for (const { pid } of members) for (const each of all) if (each.parent === pid) members.add(each);
+  for (const { pid } of members) {
+    for (const candidate of all) if (candidate.parent === pid) members.add(candidate);
+  }
   return [...members];
 }
 

@@ -126,9 +126,11 @@ it.each<[string, Record<string, string>, number, Record<string, string>?]>([
       version === undefined
         ? [{}]
         : [{ kubernetesVersion: version }, { kubernetesVersion: `v${version}` }];
-    for (const each of spellings) {
+    for (const spelling of spellings) {
       expect(
-        createHost({ ...pool, spec: { ...pool.spec, ...each } }, programs, files).run('upToDate'),
+        createHost({ ...pool, spec: { ...pool.spec, ...spelling } }, programs, files).run(
+          'upToDate',
+        ),
       ).toBe(status);
     }
   }

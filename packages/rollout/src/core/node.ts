@@ -148,8 +148,8 @@ export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
   state === 'waiting' && isOnRequest !== true;
 
 /** A node that may be half updated has to go on, and so has one whose time a user has chosen. */
-export const mayBeCanceled = (each: RolloutNode): boolean =>
-  !isSelectedByUser(each) && !hasOpenAttempt(each.marks);
+export const mayBeCanceled = (member: RolloutNode): boolean =>
+  !isSelectedByUser(member) && !hasOpenAttempt(member.marks);
 
 export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
   marks.cordoned && marks.cordonOwner === wayBackOwner;
@@ -183,8 +183,10 @@ export const faultsSinceUpdate = (
       );
 
 /** Whether the node itself has had such a fault, so that its health proves nothing. */
-export const hasHadFault = (faults: readonly PastFault[], each: RolloutNode): boolean =>
-  faultsSinceUpdate(faults, each).some((fault) => fault.node === each.name || isAboutAll(fault));
+export const hasHadFault = (faults: readonly PastFault[], member: RolloutNode): boolean =>
+  faultsSinceUpdate(faults, member).some(
+    (fault) => fault.node === member.name || isAboutAll(fault),
+  );
 
 /** The parts that nodes play in the canaries' proof. */
 export interface Roles {

@@ -156,10 +156,10 @@ export function memoryOf(
 }
 
 /** A node that has finished only a requested update asks for the first time. */
-function asksAgain(each: RolloutNode | undefined): boolean {
-  if (each === undefined || !awaitsVersion(each)) return false;
-  const request = parseRequestTarget(each.marks.lastUpdate);
-  return request === undefined || request.base === each.target;
+function asksAgain(member: RolloutNode | undefined): boolean {
+  if (member === undefined || !awaitsVersion(member)) return false;
+  const request = parseRequestTarget(member.marks.lastUpdate);
+  return request === undefined || request.base === member.target;
 }
 
 /** A node that had finished needs an update again, so the pool was changed once more. */

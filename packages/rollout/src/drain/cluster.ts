@@ -58,9 +58,9 @@ const distinct = <T extends Node | Pod | PodDisruptionBudget>(
   objects: readonly T[],
 ): readonly T[] => [
   ...new Map(
-    objects.map((each, index) => [
-      `${each.metadata?.namespace ?? ''}/${each.metadata?.name ?? `/${index}`}`,
-      each,
+    objects.map((object, index) => [
+      `${object.metadata?.namespace ?? ''}/${object.metadata?.name ?? `/${index}`}`,
+      object,
     ]),
   ).values(),
 ];

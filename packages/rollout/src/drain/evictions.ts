@@ -120,17 +120,17 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     if (most === undefined) return eviction;
     const node = byName.get(name) ?? {};
     const siblings = coveredOn(name).get(budget)!;
-    const lacksHost = (each: Pod, unavailableNodes?: ReadonlySet<string>): boolean =>
-      !toleratesCordon(each) &&
+    const lacksHost = (sibling: Pod, unavailableNodes?: ReadonlySet<string>): boolean =>
+      !toleratesCordon(sibling) &&
       !searches.some((hostsOf) =>
-        hostsOf(each).some((host) => host !== name && !unavailableNodes?.has(host)),
+        hostsOf(sibling).some((host) => host !== name && !unavailableNodes?.has(host)),
       ) &&
       !hasUnseenHosts(budget);
-    const isTied = (each: Pod): boolean =>
-      claimsOf(each).some((claim) => tiedClaims(node).has(claim));
-    const isStranded = (each: Pod, unavailableNodes?: ReadonlySet<string>): boolean =>
-      isReplaced(each) &&
-      (isTied(each) || (hasLimit?.(name) !== true && lacksHost(each, unavailableNodes)));
+    const isTied = (sibling: Pod): boolean =>
+      claimsOf(sibling).some((claim) => tiedClaims(node).has(claim));
+    const isStranded = (sibling: Pod, unavailableNodes?: ReadonlySet<string>): boolean =>
+      isReplaced(sibling) &&
+      (isTied(sibling) || (hasLimit?.(name) !== true && lacksHost(sibling, unavailableNodes)));
     const deadlock = (detail: string, remedy: string): DrainBlocker => ({
       code: 'IMPOSSIBLE_BUDGET',
       pod: podName(pod),

@@ -73,9 +73,9 @@ const readTime = (value: unknown): unknown =>
 const readWindow: Reader = (value, field, refuse) => {
   if (isRecord(value)) {
     return Object.fromEntries(
-      Object.entries(value).map(([key, each]) => [
+      Object.entries(value).map(([key, written]) => [
         key,
-        key === 'days' ? readDays(each, `${field}.days`, refuse) : readTime(each),
+        key === 'days' ? readDays(written, `${field}.days`, refuse) : readTime(written),
       ]),
     );
   }

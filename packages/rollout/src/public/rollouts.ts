@@ -168,7 +168,7 @@ function placesOf(
   const ofLease: Place = {
     ...known,
     ...decidedOn(metadata, nodes, conductorProgress(lease)),
-    write: (each) => leaseWrite(pool.name, metadata, each),
+    write: (annotations) => leaseWrite(pool.name, metadata, annotations),
   };
   if (view?.holder === undefined) return [ofLease];
   const noted = view.snapshot.deployments.find((deployment) =>

@@ -107,7 +107,7 @@ export async function readNeededPods(
       : shown.flatMap((pool) => eventful(pool, rolling.includes(pool), now));
   const proving = rolling.flatMap((pool) => [...updatedWithin(pool, day, now), ...upToDate(pool)]);
   // A control plane node waits for the etcd and kube-apiserver pods of the others.
-  const isPeer = (each: PoolNode): boolean => isControlPlaneNode(each.node);
+  const isPeer = (poolNode: PoolNode): boolean => isControlPlaneNode(poolNode.node);
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
   // Whether the obstacle of a node that was given back has changed depends on the pods of the whole
   // pool.
@@ -135,7 +135,7 @@ export async function readNeededPods(
       .filter((pod) => isCompared(pod) && !staysBecause(pod))
       .map(ownerOf),
   );
-  for (const each of progress) await readEvicted(lists, each);
+  for (const poolProgress of progress) await readEvicted(lists, poolProgress);
   // A rollout does not end while a pod that it has moved waits for the scheduler.
   if (rolling.some((pool) => hasMovedPods(pool) && pool.pending.length === 0)) {
     await readUnplaced(lists);

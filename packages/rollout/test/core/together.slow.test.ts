@@ -14,9 +14,9 @@ const hooks = [{ name: 'noout', url }] as const;
 const window = { start: '12:00', end: '14:00' };
 const hours = 60;
 
-const slow = (each: Pod, minutes: number): Pod => ({
-  ...each,
-  spec: { ...each.spec, terminationGracePeriodSeconds: minutes * 60 },
+const slow = (pod: Pod, minutes: number): Pod => ({
+  ...pod,
+  spec: { ...pod.spec, terminationGracePeriodSeconds: minutes * 60 },
 });
 
 const staging = (state: 'waiting' | 'staged') => {

@@ -11,10 +11,10 @@ import { candidate, node, type NodeTraits, selected, since } from '../support/bu
 import { poolBeforeUpdate } from '../support/pool-builder.js';
 
 const now = '2026-12-01T14:00:00Z';
-const running = (each: Node, version: number): Node => ({
-  ...each,
+const running = (node: Node, version: number): Node => ({
+  ...node,
   status: {
-    ...each.status,
+    ...node.status,
     nodeInfo: { kubeletVersion: `v1.${version}.0`, osImage: `Linux ${version}` },
   },
 });
@@ -77,9 +77,9 @@ describe('the versions of a pool, from its nodes alone', () => {
       change([35], 36),
     ],
   ])('%s', (_, given, versions) => {
-    const nodes = given.map((each, index) => ({
-      ...each,
-      metadata: { ...each.metadata, name: `n${index}`, uid: `n${index}` },
+    const nodes = given.map((node, index) => ({
+      ...node,
+      metadata: { ...node.metadata, name: `n${index}`, uid: `n${index}` },
     }));
     const [pool] = nodePools({ nodes });
     expect([
@@ -98,11 +98,14 @@ describe('the versions of a pool with machines', () => {
     spec: { ...second!.spec, template: pool.machineSets[1]!.spec.template! },
   };
   const nodeTemplate = { metadata: { labels: { [marks.kubernetesVersion]: '1.37.0' } } };
-  const labelled = pool.deployments.map((each) => ({
-    ...each,
+  const labelled = pool.deployments.map((deployment) => ({
+    ...deployment,
     spec: {
-      ...each.spec,
-      template: { ...each.spec.template, spec: { ...each.spec.template.spec, nodeTemplate } },
+      ...deployment.spec,
+      template: {
+        ...deployment.spec.template,
+        spec: { ...deployment.spec.template.spec, nodeTemplate },
+      },
     },
   }));
   const withConfiguredKubelet = { ...change([35, 36]), kubelet: change([35, 36], 37).kubelet };

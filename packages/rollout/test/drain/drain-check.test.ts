@@ -184,10 +184,10 @@ describe('checkDrain', () => {
         spec: { selector: {}, ...limit },
       };
       const pods = [pod('a'), pod('b', { status: { phase } })];
-      for (const each of [manifest, { ...budget(2, 1), ...manifest }]) {
-        expect(check({ pods, budgets: [each] }).filter((risk) => risk.includes('BUDGET'))).toEqual(
-          expected,
-        );
+      for (const variant of [manifest, { ...budget(2, 1), ...manifest }]) {
+        expect(
+          check({ pods, budgets: [variant] }).filter((risk) => risk.includes('BUDGET')),
+        ).toEqual(expected);
       }
     },
   );

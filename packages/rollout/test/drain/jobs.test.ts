@@ -27,8 +27,8 @@ const using = (...containers: object[]) => ({
 });
 
 describe.each<[string, (pod: Pod) => Pod]>([
-  ['whole pods', (each) => each],
-  ['trimmed pods', (each) => read(each).value!],
+  ['whole pods', (pod) => pod],
+  ['trimmed pods', (pod) => read(pod).value!],
 ])('checkDrain on %s', (_, prepare) => {
   const check = (kind: string, pods: readonly Pod[], nodeNames = ['a', 'b']) =>
     checkDrain(

@@ -11,9 +11,9 @@ const deletions = (snapshot: PoolSnapshot) =>
     .map(({ resource, object }) => `${resource.plural}/${object.name}`);
 
 const lists = ['deployments', 'machineSets', 'machines', 'nodes'] as const;
-const ways: readonly [string, (each: object) => object][] = [
-  ['the same object', (each) => each],
-  ['a copy of it', (each) => structuredClone(each)],
+const ways: readonly [string, (original: object) => object][] = [
+  ['the same object', (original) => original],
+  ['a copy of it', (original) => structuredClone(original)],
 ];
 
 /** At every point of a rollout, not only at its start. */

@@ -16,9 +16,9 @@ interface Schema {
 
 /** Every key, field and listed value, such as `hooks when before`. */
 const wordsOf = ({ properties = {}, items, enum: values = [] }: Schema): readonly string[] => [
-  ...Object.entries(properties).flatMap(([key, each]) => [
+  ...Object.entries(properties).flatMap(([key, schema]) => [
     key,
-    ...wordsOf(each).map((word) => `${key} ${word}`),
+    ...wordsOf(schema).map((word) => `${key} ${word}`),
   ]),
   ...(items === undefined ? [] : wordsOf(items)),
   ...values,
@@ -56,8 +56,8 @@ describe('a pool with a key that needs agents of level 3', () => {
     'updates the other nodes, names the key, and waits until an agent of level %s is upgraded',
     (level) => {
       const cluster = new Cluster('abc', { policy }).report('abc', 'outdated');
-      for (const [name, each] of Object.entries({ a: level, b: 3, c: 4 })) {
-        withLevel(cluster, name, each);
+      for (const [name, agentLevel] of Object.entries({ a: level, b: 3, c: 4 })) {
+        withLevel(cluster, name, agentLevel);
       }
       expect([cluster.finish(), cluster.away(), cluster.waitsFor('a')]).toEqual([
         ['b', 'c'],

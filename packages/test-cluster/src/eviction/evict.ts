@@ -178,8 +178,8 @@ function markDisrupted(
     lastTransitionTime: timestamp(now()),
   };
   const status = objectAt(pod, 'status');
-  const isOfType = (each: unknown): each is JsonObject =>
-    isJsonObject(each) && each['type'] === condition.type;
+  const isOfType = (podCondition: unknown): podCondition is JsonObject =>
+    isJsonObject(podCondition) && podCondition['type'] === condition.type;
   const conditions = arrayAt(status, 'conditions');
   if (conditions.some((each) => isOfType(each) && each['status'] === 'True')) return;
   const others = conditions.filter((each) => !isOfType(each));

@@ -42,11 +42,11 @@ export const certificateSigningRequestRules: KindRules = {
    */
   keep: (before, after, subresource) => {
     const status = objectAt(subresource === 'status' ? after : before, 'status');
-    const conditions = conditionsOf(after).map((each) => {
+    const conditions = conditionsOf(after).map((condition) => {
       const given =
-        verdicts.includes(textOf(each['type'])) &&
-        conditionsOf(before).find(({ type }) => type === each['type']);
-      return given || each;
+        verdicts.includes(textOf(condition['type'])) &&
+        conditionsOf(before).find(({ type }) => type === condition['type']);
+      return given || condition;
     });
     const kept = conditions.length > 0 ? { ...status, conditions } : without(status, 'conditions');
     const withSpec = withField(after, 'spec', before['spec']);

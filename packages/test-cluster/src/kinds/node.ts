@@ -126,9 +126,9 @@ function settledStatus(status: JsonObject): JsonObject {
     ...amounts,
     ...allocatable,
     ...(conditions.length > 0 && {
-      conditions: conditions.map((each) => ({
+      conditions: conditions.map((condition) => ({
         ...noTimes,
-        ...withPlainTimes(each, Object.keys(noTimes)),
+        ...withPlainTimes(condition, Object.keys(noTimes)),
       })),
     }),
     nodeInfo: { ...noInfo, ...objectAt(status, 'nodeInfo') },

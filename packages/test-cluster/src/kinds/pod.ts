@@ -111,9 +111,9 @@ function settledStatus(status: JsonObject): JsonObject {
   if (conditions.length === 0) return without(plain, 'conditions');
   return {
     ...plain,
-    conditions: conditions.map((each) => ({
+    conditions: conditions.map((condition) => ({
       ...noTimes,
-      ...withPlainTimes(each, Object.keys(noTimes)),
+      ...withPlainTimes(condition, Object.keys(noTimes)),
     })),
   };
 }

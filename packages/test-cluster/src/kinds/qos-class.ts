@@ -16,9 +16,9 @@ export function qosClassOf(pod: KubeObject): string {
     ['requests', 'limits'].every((side) => Object.keys(objectAt(each, side)).length === 0),
   );
   if (isEmpty) return 'BestEffort';
-  const isGuaranteed = resources.every((each) => {
-    const limits = objectAt(each, 'limits');
-    const requests = { ...limits, ...objectAt(each, 'requests') };
+  const isGuaranteed = resources.every((requirements) => {
+    const limits = objectAt(requirements, 'limits');
+    const requests = { ...limits, ...objectAt(requirements, 'requests') };
     return ['cpu', 'memory'].every((name) => isSame(limits[name], requests[name]));
   });
   return isGuaranteed ? 'Guaranteed' : 'Burstable';

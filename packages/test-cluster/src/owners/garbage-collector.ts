@@ -36,7 +36,7 @@ export function runGarbageCollector(
       scheduled = undefined;
       const todos = work;
       work = [];
-      for (const each of todos) each();
+      for (const task of todos) task();
     });
   };
 

@@ -8,8 +8,8 @@ const names = ({ body }: Reply): readonly string[] =>
 
 async function withConfigMaps(...all: readonly string[]): Promise<TestCluster> {
   const server = await cluster();
-  for (const each of all) {
-    const [namespace = '', name = ''] = each.split('/');
+  for (const key of all) {
+    const [namespace = '', name = ''] = key.split('/');
     server.store.put(resources.configMaps, { metadata: { namespace, name } });
   }
   return server;

@@ -176,10 +176,10 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
   return withoutOperations(
     shoot,
     operationPath,
-    (each, all) =>
-      each === 'reconcile' ||
-      (each === 'rotate-ssh-keypair' && !hasSsh) ||
-      stepsIncluding(each).some((step) => all.has(`rotate-credentials-${step}`)),
+    (operation, all) =>
+      operation === 'reconcile' ||
+      (operation === 'rotate-ssh-keypair' && !hasSsh) ||
+      stepsIncluding(operation).some((step) => all.has(`rotate-credentials-${step}`)),
   );
 }
 

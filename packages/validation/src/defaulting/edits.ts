@@ -47,9 +47,9 @@ export function withDefaults(value: unknown, defaults: unknown): unknown {
   if (!isMembers(defaults)) return value ?? defaults;
   const given = value ?? {};
   if (!isMembers(given)) return value;
-  const filled = Object.entries(defaults).map(([name, each]) => [
+  const filled = Object.entries(defaults).map(([name, defaultValue]) => [
     name,
-    withDefaults(memberAt(given, name), each),
+    withDefaults(memberAt(given, name), defaultValue),
   ]);
   return { ...given, ...Object.fromEntries(filled) };
 }
@@ -121,7 +121,7 @@ const assigned: readonly (readonly string[])[] = [
  * ```
  */
 export function asUpdateOf(stored: Input<Shoot>, manifest: Input<Shoot>): Shoot {
-  for (const each of [stored, manifest]) warnOfKind(each, 'Shoot');
+  for (const shoot of [stored, manifest]) warnOfKind(shoot, 'Shoot');
   let spec = memberAt(manifest, 'spec');
   for (const path of assigned) {
     const value = memberAt(stored, 'spec', ...path);

@@ -175,9 +175,9 @@ function listedCode(shoot: ShootView, { name, isManual }: Pool): Code | undefine
     return 'ROLLOUT_DEFERRED';
   }
   const isConstrained = entriesOf(statusAt(shoot, 'constraints')).some(
-    (each) =>
-      memberAt(each, 'type') === 'ManualInPlaceWorkersUpdated' &&
-      memberAt(each, 'status') !== 'True',
+    (constraint) =>
+      memberAt(constraint, 'type') === 'ManualInPlaceWorkersUpdated' &&
+      memberAt(constraint, 'status') !== 'True',
   );
   return (isManual && isConstrained && manual.length === 0) || pendingNames(shoot)?.includes(name)
     ? 'NOT_REPORTED'
@@ -191,10 +191,10 @@ function listedCode(shoot: ShootView, { name, isManual }: Pool): Code | undefine
  */
 const hasOutdatedNodes = (shoot: ShootView): boolean =>
   entriesOf(statusAt(shoot, 'conditions')).some(
-    (each) =>
-      memberAt(each, 'type') === 'EveryNodeReady' &&
+    (condition) =>
+      memberAt(condition, 'type') === 'EveryNodeReady' &&
       /^(?:NodesRollOut|OperatingSystemConfigOutdated|KubeletVersionMismatch)/.test(
-        textOf(memberAt(each, 'reason')) ?? '',
+        textOf(memberAt(condition, 'reason')) ?? '',
       ),
   );
 

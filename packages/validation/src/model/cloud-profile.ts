@@ -227,9 +227,9 @@ export function readImageCatalog(
   const byImage = new Map<string, Map<string, ImageVersion>>();
   for (const image of images) {
     const known = byImage.get(image.name) ?? new Map<string, ImageVersion>();
-    for (const each of image.versions) {
-      versions.push(each);
-      if (!known.has(each.version)) known.set(each.version, each);
+    for (const imageVersion of image.versions) {
+      versions.push(imageVersion);
+      if (!known.has(imageVersion.version)) known.set(imageVersion.version, imageVersion);
     }
     byImage.set(image.name, known);
   }
@@ -278,9 +278,9 @@ export function findImageVersion(
 ): ImageVersion | undefined {
   const images = entriesOf(memberAt(profile, 'spec', 'machineImages'));
   for (let imageIndex = 0; imageIndex < images.length; imageIndex += 1) {
-    const each = images[imageIndex];
-    if (!says(each, 'name', image)) continue;
-    const versions = entriesOf(memberAt(each, 'versions'));
+    const imageEntry = images[imageIndex];
+    if (!says(imageEntry, 'name', image)) continue;
+    const versions = entriesOf(memberAt(imageEntry, 'versions'));
     // A load by a literal name rules out nearly all entries, and is much faster than one by a
     // variable.
     const index = versions.findIndex(

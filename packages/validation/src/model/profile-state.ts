@@ -159,9 +159,9 @@ export function namespacedProfileState(
       offered: stored.find(version.image, version.version),
     }));
   const wasDefinedBeforeParent = (
-    each: OverriddenVersion,
-  ): each is OverriddenVersion & { readonly before: ImageVersion } =>
-    each.before !== undefined && saysMore(each.before);
+    override: OverriddenVersion,
+  ): override is OverriddenVersion & { readonly before: ImageVersion } =>
+    override.before !== undefined && saysMore(override.before);
   return {
     settings,
     own,
@@ -173,11 +173,11 @@ export function namespacedProfileState(
     isWhole: false,
     versions: versions.filter((each) => isDefinedHere(each, { parent, old })),
     isUpdate,
-    kubernetes: (inherited.size === 0 ? [] : kubernetes).map((each) => ({
-      version: each,
-      before: earlier.get(each.version),
-      offered: offered.get(each.version),
-      isInParent: inherited.has(each.version),
+    kubernetes: (inherited.size === 0 ? [] : kubernetes).map((kubernetesVersion) => ({
+      version: kubernetesVersion,
+      before: earlier.get(kubernetesVersion.version),
+      offered: offered.get(kubernetesVersion.version),
+      isInParent: inherited.has(kubernetesVersion.version),
     })),
     overrides: shared.filter((each) => !wasDefinedBeforeParent(each)),
     overtaken: shared.filter(wasDefinedBeforeParent),

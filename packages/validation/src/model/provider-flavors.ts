@@ -55,10 +55,10 @@ export function withProviderFlavors(profile: unknown, parent: unknown = profile)
       entriesOf(memberAt(provided.get(textOf(memberAt(image, 'name')) ?? ''), 'versions')),
       versionOf,
     );
-    const versions = entriesOf(memberAt(image, 'versions')).map((each) =>
-      isStored && flavorsOf(each).length > 0
-        ? each
-        : withFlavors(each, entries.get(versionOf(each)) ?? [], type),
+    const versions = entriesOf(memberAt(image, 'versions')).map((version) =>
+      isStored && flavorsOf(version).length > 0
+        ? version
+        : withFlavors(version, entries.get(versionOf(version)) ?? [], type),
     );
     return versions.length === 0 ? image : { ...membersOf(image), versions };
   });

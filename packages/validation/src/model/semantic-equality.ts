@@ -139,12 +139,12 @@ const below = (pair: Pair): readonly Pair[] | undefined => {
   }
   if (isMembers(left) && isMembers(right)) {
     const names = new Set([...Object.keys(left), ...Object.keys(right)]);
-    return [...names].map((each) => ({
-      left: memberOf(left, each),
-      right: memberOf(right, each),
-      name: each,
+    return [...names].map((field) => ({
+      left: memberOf(left, field),
+      right: memberOf(right, field),
+      name: field,
       parent: name,
-      isOpaque: isOpaque || opaque.has(each),
+      isOpaque: isOpaque || opaque.has(field),
     }));
   }
   return sameScalar(pair) ? [] : undefined;
@@ -202,7 +202,7 @@ export function semanticallyEqual(left: unknown, right: unknown): boolean {
     }
     const next = below(pair);
     if (!next) return false;
-    for (const each of next) pending.push(each);
+    for (const childPair of next) pending.push(childPair);
   }
   return true;
 }

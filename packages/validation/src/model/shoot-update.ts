@@ -52,7 +52,7 @@ export function shootState(shoot: unknown, options: ValidationOptions): ShootSta
 
 /** Builds the context for rules about a Shoot update. Accepts malformed input. */
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
-  for (const each of [old, shoot]) warnOfKind(each, 'Shoot');
+  for (const object of [old, shoot]) warnOfKind(object, 'Shoot');
   const settings = settingsOf(options);
   return updateOf(
     readShoot(old, settings.vocabulary),

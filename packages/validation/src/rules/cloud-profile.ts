@@ -260,10 +260,10 @@ export const kubernetesOverrides: Rule<NamespacedProfileState & KubernetesOverri
     'V-NCP-05/past': '{expirationDate} is in the past; choose a later time',
   },
   check: (state) =>
-    state.kubernetes.flatMap((each) => {
-      const { path, version } = each.version;
-      return each.isInParent
-        ? refusedExpiry(each, state)
+    state.kubernetes.flatMap((override) => {
+      const { path, version } = override.version;
+      return override.isInParent
+        ? refusedExpiry(override, state)
         : [notSupported(path.child('version'), version, { problem: 'unknown', version })];
     }),
 };

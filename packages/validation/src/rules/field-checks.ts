@@ -16,7 +16,7 @@ export function collect<T>(
   const found: Finding[] = [];
   for (let index = 0; index < items.length; index += 1) {
     const more = check(items[index] as T, index);
-    if (more.length > 0) for (const each of more) found.push(each);
+    if (more.length > 0) for (const finding of more) found.push(finding);
   }
   return found;
 }
@@ -31,7 +31,7 @@ export function inPools(
   for (const pool of pools) {
     const value = pool.worker[field] === undefined ? undefined : memberAt(pool.worker, field);
     if (value !== undefined) {
-      for (const each of check(value, pool.path.child(field), pool)) found.push(each);
+      for (const finding of check(value, pool.path.child(field), pool)) found.push(finding);
     }
   }
   return found;

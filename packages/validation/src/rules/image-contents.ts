@@ -110,8 +110,8 @@ function flavorFindings(
   const isDerived =
     given.length === 0 && (parent !== undefined || (isMigration && offered.length > 1));
   const flavors = isDerived
-    ? (listed.length > 0 || !isMigration ? listed : ['amd64']).map((each) => ({
-        architecture: [each],
+    ? (listed.length > 0 || !isMigration ? listed : ['amd64']).map((architecture) => ({
+        architecture: [architecture],
       }))
     : given;
   if (flavors.length === 0 && offered.length > 1) {
@@ -189,10 +189,10 @@ export const additionsComplete: Rule<VersionLists> = {
         catalog?.images.find((each) => each.name === name),
       );
       const added = versions.filter((each) => isDefinedHere(each, state));
-      const isBare = (each: ImageVersion): boolean =>
+      const isBare = (imageVersion: ImageVersion): boolean =>
         capabilities.size === 0 &&
-        lacks(each, 'architectures') &&
-        flavorArchitectures(each.entry).length === 0;
+        lacks(imageVersion, 'architectures') &&
+        flavorArchitectures(imageVersion.entry).length === 0;
       const isChanged =
         inherited && before && (before.updateStrategy ?? '') !== (updateStrategy ?? '');
       return [

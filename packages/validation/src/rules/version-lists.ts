@@ -221,11 +221,13 @@ export const oneSupportedPerMinor: Rule<VersionLists> = {
   },
   check({ own, offered, parent, settings: { now } }) {
     const mine = indexOf(own);
-    const isEver = (each: Entry): boolean =>
-      [each, ...each.lifecycle].some(({ classification }) => classification === 'supported');
-    const isNow = (each: Entry): boolean =>
-      each.classification === 'supported' &&
-      (now === undefined ? each.expirationDate === undefined : stageOf(each, now) === 'supported');
+    const isEver = (entry: Entry): boolean =>
+      [entry, ...entry.lifecycle].some(({ classification }) => classification === 'supported');
+    const isNow = (entry: Entry): boolean =>
+      entry.classification === 'supported' &&
+      (now === undefined
+        ? entry.expirationDate === undefined
+        : stageOf(entry, now) === 'supported');
     const lists = listsOf(offered)
       .map(([, list]) => list.filter(isEver))
       .filter((list) => list.every(partsOf));
@@ -233,14 +235,14 @@ export const oneSupportedPerMinor: Rule<VersionLists> = {
       .flatMap((list) => [...groupBy(list, (each) => partsOf(each)![0]).values()])
       .flatMap((minor) => {
         const patches = [...groupBy(minor, (each) => partsOf(each)![1]).values()];
-        return minor.filter(isNow).flatMap((each) => {
-          const other = patches.find(([first]) => partsOf(first!)![1] !== partsOf(each)![1])?.[0];
+        return minor.filter(isNow).flatMap((entry) => {
+          const other = patches.find(([first]) => partsOf(first!)![1] !== partsOf(entry)![1])?.[0];
           if (other === undefined) return [];
           const { path } =
-            parent === undefined ? each : (mine.get(keyOf(each)) ?? mine.get(keyOf(other)) ?? {});
+            parent === undefined ? entry : (mine.get(keyOf(entry)) ?? mine.get(keyOf(other)) ?? {});
           return path === undefined
             ? []
-            : forbidden(path, undefined, { version: each.version, other: other.version });
+            : forbidden(path, undefined, { version: entry.version, other: other.version });
         });
       });
   },
@@ -259,8 +261,8 @@ export const staysAvailable: Rule<VersionLists> = {
   },
   check({ own, old, settings: { now } }) {
     const before = old && indexOf(old);
-    const isAvailable = (each: Entry | undefined): boolean =>
-      each !== undefined && stageOf(each, now) !== 'unavailable';
+    const isAvailable = (entry: Entry | undefined): boolean =>
+      entry !== undefined && stageOf(entry, now) !== 'unavailable';
     const withdrawn = new Set(
       entriesIn(own)
         .filter((each) => isAvailable(before?.get(keyOf(each))) && !isAvailable(each))

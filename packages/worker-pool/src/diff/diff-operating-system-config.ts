@@ -50,7 +50,7 @@ export function diffOperatingSystemConfig(
   desiredInput: Input<OperatingSystemConfig>,
   facts: NodeFacts,
 ): Result<OperatingSystemConfigChanges> {
-  for (const each of [appliedInput, desiredInput]) warnOfKind(each, 'OperatingSystemConfig');
+  for (const config of [appliedInput, desiredInput]) warnOfKind(config, 'OperatingSystemConfig');
   const applied = toPlain<OperatingSystemConfig | undefined>(appliedInput);
   const desired = toPlain<OperatingSystemConfig>(desiredInput);
   const { hostName } = facts ?? {};

@@ -105,16 +105,22 @@ function forecastsOf(size: number, { policy, replicas }: Case) {
  * alone, and against a tenth of the pool.
  */
 export function* poolForecast(): Generator<Comparison> {
-  for (const each of cases) {
-    const { withMachines: ours, fromNodes } = forecastsOf(1_000, each);
+  for (const scenario of cases) {
+    const { withMachines: ours, fromNodes } = forecastsOf(1_000, scenario);
     const name = 'forecast of 1000 nodes';
-    yield { name, input: `${each.input}, against nodes alone`, goal: 5, ours, floor: fromNodes };
     yield {
       name,
-      input: `${each.input}, against 100 nodes`,
+      input: `${scenario.input}, against nodes alone`,
+      goal: 5,
+      ours,
+      floor: fromNodes,
+    };
+    yield {
+      name,
+      input: `${scenario.input}, against 100 nodes`,
       goal: 15,
       ours,
-      floor: forecastsOf(100, each).withMachines,
+      floor: forecastsOf(100, scenario).withMachines,
     };
   }
 }

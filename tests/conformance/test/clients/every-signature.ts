@@ -113,7 +113,9 @@ rollout.hasRelevantChange(node, node);
 rollout.holdOf(node, other);
 rollout.observeLeases(other, nodes, other, other);
 rollout.planConductor(conducted, other, other);
-rollout.planNodes(plainPool, other, other, { isUpdated: (each: V1Node) => each === node });
+rollout.planNodes(plainPool, other, other, {
+  isUpdated: (candidate: V1Node) => candidate === node,
+});
 rollout.planPool(pool, other, other);
 rollout.poolSnapshots(pool);
 rollout.requeueAfter(pool, other);

@@ -33,18 +33,18 @@ const node: V1Node = {
 
 const addressOf = ({ status }: V1Node): string | undefined => status?.addresses?.[0]?.address;
 const createdAt = ({ metadata }: Node): string | undefined => metadata?.creationTimestamp;
-const typedGate = (each: V1Node) =>
-  addressOf(each) === undefined ? { code: 'ADDRESS', cause: 'it has no address' } : undefined;
+const typedGate = (givenNode: V1Node) =>
+  addressOf(givenNode) === undefined ? { code: 'ADDRESS', cause: 'it has no address' } : undefined;
 const olderGate: Gate = () => undefined;
 
 it('planNodes gives a V1Node back to gates and isUpdated, and it is still our Node', () => {
   const seen = new Set<string | undefined>();
-  const note = (each: Node & V1Node): undefined => {
-    seen.add(addressOf(each)).add(createdAt(each));
+  const note = (givenNode: Node & V1Node): undefined => {
+    seen.add(addressOf(givenNode)).add(createdAt(givenNode));
   };
   planNodes({ ...rest, nodes: [node] }, {}, now, {
-    gates: [typedGate, olderGate, (each) => note(each)],
-    isUpdated: (each) => Boolean(note(each)),
+    gates: [typedGate, olderGate, (givenNode) => note(givenNode)],
+    isUpdated: (givenNode) => Boolean(note(givenNode)),
   });
   expect([...seen]).toEqual(['10.0.0.1', expect.stringMatching(/^2026-12-01T08:00:00/)]);
 });
@@ -54,13 +54,13 @@ it('planNodes gives our Node to a caller that has no type of its own', () => {
   const untyped = JSON.parse('[]') as ReturnType<JSON['parse']>;
   const plans = [
     planNodes(snapshot, {}, now, {
-      isUpdated: (each) => each.metadata?.creationTimestamp?.startsWith('2026') === true,
+      isUpdated: (givenNode) => givenNode.metadata?.creationTimestamp?.startsWith('2026') === true,
     }),
     planNodes({ ...rest, nodes: [] }, {}, now, {
-      isUpdated: (each) => each.metadata?.name === 'a',
+      isUpdated: (givenNode) => givenNode.metadata?.name === 'a',
     }),
     planNodes({ ...rest, nodes: untyped }, {}, now, {
-      isUpdated: (each) => each.spec?.taints?.some(({ key }) => key === 'a') === true,
+      isUpdated: (givenNode) => givenNode.spec?.taints?.some(({ key }) => key === 'a') === true,
     }),
   ];
   expect(plans.map(({ isComplete }) => isComplete)).toEqual([true, false, false]);
@@ -74,14 +74,22 @@ it('runNodeRollout takes the type of a Node from update, from a gate or as an ar
     target: 'v2',
   };
   const outcomes = await Promise.allSettled([
-    runNodeRollout({ ...pool, update: (each: V1Node) => addressOf(each), gates: [olderGate] }),
-    runNodeRollout({ ...pool, update: (each) => addressOf(each), gates: [typedGate, olderGate] }),
+    runNodeRollout({
+      ...pool,
+      update: (givenNode: V1Node) => addressOf(givenNode),
+      gates: [olderGate],
+    }),
+    runNodeRollout({
+      ...pool,
+      update: (givenNode) => addressOf(givenNode),
+      gates: [typedGate, olderGate],
+    }),
     runNodeRollout<V1Node>({
       ...pool,
-      update: (each) => addressOf(each)?.concat(each.metadata.name),
-      isUpdated: (each) => !addressOf(each),
+      update: (givenNode) => addressOf(givenNode)?.concat(givenNode.metadata.name),
+      isUpdated: (givenNode) => !addressOf(givenNode),
     }),
-    runNodeRollout({ ...pool, update: (each) => createdAt(each) }),
+    runNodeRollout({ ...pool, update: (givenNode) => createdAt(givenNode) }),
   ]);
   expect(outcomes.filter(({ status }) => status !== 'rejected')).toEqual([]);
 });
@@ -125,7 +133,7 @@ it("the manual's windows compile, and come back as objects", () => {
 });
 
 it('transitionNode can be wrapped, although each event has a signature of its own', () => {
-  const wrapped: typeof transitionNode = (each, event, options) =>
-    transitionNode(each, event, options);
+  const wrapped: typeof transitionNode = (givenNode, event, options) =>
+    transitionNode(givenNode, event, options);
   expect(wrapped(node, 'template-changed', { now })).toMatchObject({ phase: 'Candidate' });
 });

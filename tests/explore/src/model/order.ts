@@ -78,7 +78,7 @@ export const isPrerequisite = (order: Pick<Order, 'writes'> | undefined): boolea
 /** What is left of a plan, given what is left of each of its decisions. */
 export function whatIsLeft<T extends Pick<Order, 'writes'>>(
   plan: readonly T[],
-  leftOf: (each: T) => Order | undefined,
+  leftOf: (decision: T) => Order | undefined,
 ): readonly Order[] {
   const left = plan.map(leftOf);
   return left[0] === undefined && isPrerequisite(plan[0])

@@ -38,9 +38,9 @@ export function stepsFrom(model: Model, state: State, faultsLeft: number): reado
     deeds.push(...model.world.remedies(model, state));
   }
   return deeds.flatMap((deed) => {
-    const step = (each: Deed): Step => ({
-      ...each,
-      next: withoutAccounted(model, after(state, each.change, lag, each.isOver)),
+    const step = (deed: Deed): Step => ({
+      ...deed,
+      next: withoutAccounted(model, after(state, deed.change, lag, deed.isOver)),
     });
     return [step(deed), ...staleViews(deed, state, faultsLeft).map(step)];
   });

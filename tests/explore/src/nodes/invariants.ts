@@ -164,10 +164,10 @@ export function judge(model: Model, state: State, isHelped: boolean): readonly s
     ...nodes
       .filter(({ node }) => !isHelped && isMissing(state, node))
       .map(({ node }) => `9 progress: ${node} is lost, and cannot be set aside`),
-    ...nodes.flatMap((each) =>
-      each.waitsFor === 'DONE'
-        ? unclean(state, each.node)
-        : unjustified(model, state, each, ownReasons),
+    ...nodes.flatMap((report) =>
+      report.waitsFor === 'DONE'
+        ? unclean(state, report.node)
+        : unjustified(model, state, report, ownReasons),
     ),
     ...left
       .filter(

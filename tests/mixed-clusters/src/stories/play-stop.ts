@@ -133,8 +133,10 @@ class Performance {
         pool.askSecondPool?.();
       });
     }
-    for (const [index, each] of story.happenings.entries()) {
-      this.schedule(startOfHappening(index), each, () => happen(stage, each, story.spell));
+    for (const [index, happening] of story.happenings.entries()) {
+      this.schedule(startOfHappening(index), happening, () =>
+        happen(stage, happening, story.spell),
+      );
     }
   }
 

@@ -151,7 +151,7 @@ const machines =
       machines: pool.machines,
     };
     for (const [plural, list] of Object.entries(objects)) {
-      for (const each of list) store.create(plural, each, world.time(-1440));
+      for (const object of list) store.create(plural, object, world.time(-1440));
     }
     store.patch('machinedeployments', 'pool', {
       spec: { strategy: { inPlaceUpdate: { maxUnavailable, orchestrationType } } },

@@ -97,14 +97,14 @@ const node = (index: number): Node => ({
  * costs.
  */
 export const poolOf = (nodes: number): PoolSnapshot => {
-  const each = Array.from({ length: nodes }, (_, index) => index);
+  const indexes = Array.from({ length: nodes }, (_, index) => index);
   const former = deployment('metal-v1', nodes);
   const wanted = deployment('metal-v2', nodes);
   const pool: PoolSnapshot = {
     deployments: [wanted],
     machineSets: [setFor('pool-old', nodes, former), setFor('pool-new', 0, wanted)],
-    machines: each.map(machine),
-    nodes: each.map(node),
+    machines: indexes.map(machine),
+    nodes: indexes.map(node),
   };
   return JSON.parse(JSON.stringify(pool)) as PoolSnapshot;
 };

@@ -43,9 +43,9 @@ export class Store {
       return false;
     }
     const conditions = new Map(
-      [...(old.status?.conditions ?? []), ...(status?.conditions ?? [])].map((each) => [
-        each.type,
-        each,
+      [...(old.status?.conditions ?? []), ...(status?.conditions ?? [])].map((condition) => [
+        condition.type,
+        condition,
       ]),
     );
     this.version += 1;

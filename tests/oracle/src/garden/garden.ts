@@ -168,13 +168,13 @@ async function impact(...words: readonly string[]) {
   };
 }
 
-async function play(program: string, folder: string, each: Case): Promise<Outcome> {
+async function play(program: string, folder: string, testCase: Case): Promise<Outcome> {
   const file = (name: string, object: unknown): string => {
     writeFileSync(join(folder, name), JSON.stringify(object));
     return join(folder, name);
   };
-  const old = store(program, each);
-  const changed = file('new.json', each.shoot);
+  const old = store(program, testCase);
+  const changed = file('new.json', testCase.shoot);
   const asked = await withStandIn(program, { old, cloudProfile }, (server) => {
     const contexts = [{ name: 'garden', context: { cluster: 'garden', user: 'ci' } }];
     const kubeconfig = {
@@ -185,7 +185,7 @@ async function play(program: string, folder: string, each: Case): Promise<Outcom
     };
     return impact('-f', changed, '--kubeconfig', file('kubeconfig', kubeconfig));
   });
-  const offline = each.needsServer
+  const offline = testCase.needsServer
     ? asked
     : await impact(
         '--new',
@@ -195,12 +195,12 @@ async function play(program: string, folder: string, each: Case): Promise<Outcom
         '--cloudprofile',
         file('profile.json', cloudProfile),
       );
-  const ok = each.prints.test(asked.printed) && offline.verdict === asked.verdict;
+  const ok = testCase.prints.test(asked.printed) && offline.verdict === asked.verdict;
   return {
     ok,
     lines: ok
-      ? [`ok    impact -f: ${each.title}`]
-      : [`WRONG impact -f: ${each.title}`, asked.printed, 'from files:', offline.printed],
+      ? [`ok    impact -f: ${testCase.title}`]
+      : [`WRONG impact -f: ${testCase.title}`, asked.printed, 'from files:', offline.printed],
   };
 }
 
@@ -211,7 +211,7 @@ export async function garden(): Promise<readonly Outcome[]> {
   const folder = mkdtempSync(join(tmpdir(), 'oracle-garden-'));
   try {
     const outcomes: Outcome[] = [];
-    for (const each of cases) outcomes.push(await play(built.file, folder, each));
+    for (const testCase of cases) outcomes.push(await play(built.file, folder, testCase));
     return outcomes;
   } finally {
     rmSync(folder, { recursive: true });

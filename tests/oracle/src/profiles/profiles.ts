@@ -50,10 +50,10 @@ function distinct(complaints: readonly Complaint[], hasCapabilities: boolean): r
   return [
     ...new Set(
       texts.filter(
-        (each) =>
-          !repetition.test(each) &&
-          !isDerived(each) &&
-          !(hasCapabilities && unknownArchitecture.test(each)),
+        (text) =>
+          !repetition.test(text) &&
+          !isDerived(text) &&
+          !(hasCapabilities && unknownArchitecture.test(text)),
       ),
     ),
   ].sort();

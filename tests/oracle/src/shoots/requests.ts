@@ -138,15 +138,15 @@ function chooseProfile(shoot: Json, old: Json | undefined, random: Random): bool
   const before = objectAt(old ?? {}, 'spec');
   put(spec, 'cloudProfileName', undefined);
   if (random.chance(0.15)) {
-    for (const each of random.chance(0.8) ? [spec, before] : [spec]) {
-      each['cloudProfile'] = { kind: 'NamespacedCloudProfile', name: 'project' };
+    for (const shootSpec of random.chance(0.8) ? [spec, before] : [spec]) {
+      shootSpec['cloudProfile'] = { kind: 'NamespacedCloudProfile', name: 'project' };
     }
     return true;
   }
   spec['cloudProfile'] = { name: 'metal', ...random.maybe(0.7, 'kind', () => 'CloudProfile') };
   if (random.chance(0.04)) {
-    for (const each of random.chance(0.8) ? [spec, before] : [spec]) {
-      each['cloudProfileName'] = 'metal';
+    for (const shootSpec of random.chance(0.8) ? [spec, before] : [spec]) {
+      shootSpec['cloudProfileName'] = 'metal';
     }
     if (!old || random.chance(0.5)) put(spec, 'cloudProfile', undefined);
   }

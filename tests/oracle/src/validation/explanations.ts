@@ -155,9 +155,9 @@ const explanations: Readonly<Record<string, (sides: Sides, asked: Case) => Sides
   'the server drops an unchanged cloudProfileName before it validates': ([ours, theirs], asked) => [
     ours,
     theirs.filter(
-      (each) =>
-        each !== 'Forbidden spec.cloudProfileName' ||
-        ours.includes(each) ||
+      (complaint) =>
+        complaint !== 'Forbidden spec.cloudProfileName' ||
+        ours.includes(complaint) ||
         !keepsProfileName(asked),
     ),
   ],

@@ -14,7 +14,7 @@ const certificate = [
 ];
 const pem = certificate.join('\n');
 
-const each = (prefix: string, fields: string, values: readonly unknown[]): Values =>
+const forFields = (prefix: string, fields: string, values: readonly unknown[]): Values =>
   Object.fromEntries(fields.split(' ').map((field) => [`${prefix}${field}`, values]));
 
 const counts = [-2, -1, 0, 1, 2, 3, 99, 100, 101];
@@ -91,9 +91,9 @@ const images =
   );
 
 export const poolValues: Values = {
-  ...each('', 'name kubeletDataVolumeName volume.name', names),
-  ...each('', 'minimum maximum priority', counts),
-  ...each('', 'labels annotations', maps),
+  ...forFields('', 'name kubeletDataVolumeName volume.name', names),
+  ...forFields('', 'minimum maximum priority', counts),
+  ...forFields('', 'labels annotations', maps),
   zones: [
     ['z1'],
     ['z1', 'z1'],
@@ -135,18 +135,18 @@ export const poolValues: Values = {
     [{ type: 'gvisor' }, { type: 'gvisor' }],
   ],
   'machine.architecture': ['amd64', 'arm64', 'x86_64', ''],
-  ...each(
+  ...forFields(
     'machineControllerManager.machine',
     'DrainTimeout HealthTimeout CreationTimeout PreserveTimeout',
     durations,
   ),
-  ...each('machineControllerManager.', 'maxEvictRetries autoPreserveFailedMachineMax', counts),
-  ...each(
+  ...forFields('machineControllerManager.', 'maxEvictRetries autoPreserveFailedMachineMax', counts),
+  ...forFields(
     'clusterAutoscaler.scaleDown',
     'UtilizationThreshold GpuUtilizationThreshold',
     [-0.1, 0, 0.5, 1, 1.1],
   ),
-  ...each(
+  ...forFields(
     'clusterAutoscaler.',
     'scaleDownUnneededTime scaleDownUnreadyTime maxNodeProvisionTime',
     durations,
@@ -160,22 +160,22 @@ export const kubeletValues: readonly Values[] = [
     maxPods: [-1, 0, 110, 126, 127, 254, 255],
     containerLogMaxSize: quantities,
   },
-  each(
+  forFields(
     '',
     'podPidsLimit evictionMaxPodGracePeriod registryPullQPS registryBurst containerLogMaxFiles',
     counts,
   ),
-  each(
+  forFields(
     '',
     'evictionPressureTransitionPeriod imageMinimumGCAge imageMaximumGCAge streamingConnectionIdleTimeout',
     durations,
   ),
-  each('evictionHard.', signals, thresholds),
-  each('evictionSoft.', signals, thresholds),
-  each('evictionSoftGracePeriod.', signals, durations),
-  each('evictionMinimumReclaim.', signals, quantities),
-  each('kubeReserved.', 'cpu memory ephemeralStorage pid', quantities),
-  each('imageGC', 'LowThresholdPercent HighThresholdPercent', counts),
+  forFields('evictionHard.', signals, thresholds),
+  forFields('evictionSoft.', signals, thresholds),
+  forFields('evictionSoftGracePeriod.', signals, durations),
+  forFields('evictionMinimumReclaim.', signals, quantities),
+  forFields('kubeReserved.', 'cpu memory ephemeralStorage pid', quantities),
+  forFields('imageGC', 'LowThresholdPercent HighThresholdPercent', counts),
   { serializeImagePulls: flags, maxParallelImagePulls: counts },
   {
     failSwapOn: flags,
@@ -201,7 +201,12 @@ export const kubeletValues: readonly Values[] = [
 ];
 
 export const specValues: Values = {
-  ...each('', 'secretBindingName credentialsBindingName', [undefined, '', 'credentials', 'other']),
+  ...forFields('', 'secretBindingName credentialsBindingName', [
+    undefined,
+    '',
+    'credentials',
+    'other',
+  ]),
   cloudProfileName: ['', 'metal', 'other'],
   addons: [{}, { kubernetesDashboard: { enabled: false } }],
   'dns.providers': [
@@ -223,14 +228,21 @@ export const specValues: Values = {
     ['pods', 'configmaps'],
   ],
   'kubernetes.kubeScheduler.kubeMaxPDVols': ['10'],
-  ...each('kubernetes.clusterAutoscaler.', 'ignoreTaints startupTaints statusTaints', [[], ['a']]),
-  'maintenance.autoUpdate.machineImageVersion': flags,
-  ...each('maintenance.autoRotation.credentials.', 'observability sshKeypair etcdEncryptionKey', [
-    {},
-    ...['0s', '-1h', '29m59s', '30m', '2160h', '2160h1s'].map((rotationPeriod) => ({
-      rotationPeriod,
-    })),
+  ...forFields('kubernetes.clusterAutoscaler.', 'ignoreTaints startupTaints statusTaints', [
+    [],
+    ['a'],
   ]),
+  'maintenance.autoUpdate.machineImageVersion': flags,
+  ...forFields(
+    'maintenance.autoRotation.credentials.',
+    'observability sshKeypair etcdEncryptionKey',
+    [
+      {},
+      ...['0s', '-1h', '29m59s', '30m', '2160h', '2160h1s'].map((rotationPeriod) => ({
+        rotationPeriod,
+      })),
+    ],
+  ),
 };
 
 /**

@@ -72,8 +72,8 @@ const changePoolKubelet = onePool((each, random) =>
   put(objectAt(each, 'kubernetes'), 'kubelet', random.chance(0.2) ? undefined : kubelet(random)),
 );
 
-const stepImage = onePool((each, random) => {
-  const image = objectAt(each, 'machine', 'image');
+const stepImage = onePool((worker, random) => {
+  const image = objectAt(worker, 'machine', 'image');
   put(
     image,
     'version',
@@ -95,21 +95,21 @@ const changeRuntime = onePool((each, random) =>
 const changeVolume = onePool((each, random) =>
   put(each, 'volume', random.chance(0.2) ? undefined : volume(random)),
 );
-const changeSettings = onePool((each, random) =>
+const changeSettings = onePool((worker, random) =>
   put(
-    each,
+    worker,
     'machineControllerManager',
-    random.chance(0.2) ? undefined : machineControllerManager(each['updateStrategy'], random),
+    random.chance(0.2) ? undefined : machineControllerManager(worker['updateStrategy'], random),
   ),
 );
 const decorate = onePool((each, random) => Object.assign(each, decoration(random)));
 const scale = onePool((each, random) => put(each, 'maximum', 2 + random.below(4)));
 
-const changeStrategy = onePool((each, random) => {
-  put(each, 'updateStrategy', strategy(random));
-  const { maxSurge, maxUnavailable } = boundsFor(each['updateStrategy'], random);
-  put(each, 'maxSurge', maxSurge);
-  put(each, 'maxUnavailable', maxUnavailable);
+const changeStrategy = onePool((worker, random) => {
+  put(worker, 'updateStrategy', strategy(random));
+  const { maxSurge, maxUnavailable } = boundsFor(worker['updateStrategy'], random);
+  put(worker, 'maxSurge', maxSurge);
+  put(worker, 'maxUnavailable', maxUnavailable);
 });
 
 const addPool: Change = (shoot, random) => {

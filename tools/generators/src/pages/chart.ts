@@ -74,9 +74,9 @@ export function chart(): Generated {
   // Helm never upgrades what is in crds/. Deleting the CRD would delete every pool.
   const definitions = controller
     .filter(({ kind }) => kind === 'CustomResourceDefinition')
-    .map((each) => ({
-      ...each,
-      metadata: { ...each.metadata, annotations: { 'helm.sh/resource-policy': 'keep' } },
+    .map((definition) => ({
+      ...definition,
+      metadata: { ...definition.metadata, annotations: { 'helm.sh/resource-policy': 'keep' } },
     }));
   const folder = 'charts/gardener-inplace/templates';
   return {

@@ -49,7 +49,7 @@ it.each(cases)(
       const { words, act }: Remedy = remedies[name];
       for (const text of texts) expect(text).toMatch(words);
       const [groups = [], ...others] = texts.map((text) => words.exec(text)!.slice(1));
-      for (const each of others) expect(each).toEqual(groups);
+      for (const otherGroups of others) expect(otherGroups).toEqual(groups);
       await act(world, ...groups);
     }
     // Far less than any timeout or backoff that would end the block by itself.

@@ -63,20 +63,20 @@ export class Capacity {
   }
 
   /** Adds a node to the counts, or takes it out. */
-  count(each: SimulatedNode, change: 1 | -1): void {
-    const tally = this.tallies.get(each.group)!;
+  count(member: SimulatedNode, change: 1 | -1): void {
+    const tally = this.tallies.get(member.group)!;
     const put = (set: Set<SimulatedNode>): void => {
-      if (change > 0) set.add(each);
-      else set.delete(each);
+      if (change > 0) set.add(member);
+      else set.delete(member);
     };
-    const hasSlot = each.state === 'updating' || each.state === 'failed';
-    const isDown = each.isDown === true || (each.state === 'waiting' && !each.isWorking);
-    if (isLeftOut(this.setAside, nameOf(each.node)) || (!hasSlot && !isDown)) {
+    const hasSlot = member.state === 'updating' || member.state === 'failed';
+    const isDown = member.isDown === true || (member.state === 'waiting' && !member.isWorking);
+    if (isLeftOut(this.setAside, nameOf(member.node)) || (!hasSlot && !isDown)) {
       tally.available += change;
     } else {
       put(hasSlot ? tally.selected : tally.down);
     }
-    if (each.hasTarget) tally.updated += change;
+    if (member.hasTarget) tally.updated += change;
     else put(tally.outdated);
   }
 

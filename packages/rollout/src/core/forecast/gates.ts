@@ -79,7 +79,7 @@ function firstOpening(
  */
 export function forecastGates(
   rollout: RolloutContext,
-  isRetried: (each: RolloutNode) => boolean = () => false,
+  isRetried: (member: RolloutNode) => boolean = () => false,
 ): ForecastGates {
   const { driver } = rollout;
   const nodes = rollout.nodes.filter((each) => !isRetried(each));
@@ -103,8 +103,8 @@ export function forecastGates(
     ),
     ofUserSelection: memoized((now) => poolStop(now, undefined)),
     ofNode(name, now, unavailable) {
-      const each = byName.get(name);
-      return each && nodeWait(rollout, each, now, unavailable);
+      const member = byName.get(name);
+      return member && nodeWait(rollout, member, now, unavailable);
     },
   };
 }
@@ -112,15 +112,15 @@ export function forecastGates(
 /** A drain that was canceled is assumed to succeed once its backoff is over. */
 const nodeWait = (
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   now: string,
   unavailable: UnavailableNodes,
 ): Blocker | undefined =>
-  gateBlocker({ ...rollout, now, away: () => unavailable }, each) ??
-  unlessOver(backoffBlocker(rollout, each), now);
+  gateBlocker({ ...rollout, now, away: () => unavailable }, member) ??
+  unlessOver(backoffBlocker(rollout, member), now);
 
-const backoffBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
-  each.settings.isDrainForced === true ? undefined : canceledDrainBlocker(rollout, each);
+const backoffBlocker = (rollout: RolloutContext, member: RolloutNode): Blocker | undefined =>
+  member.settings.isDrainForced === true ? undefined : canceledDrainBlocker(rollout, member);
 
 /**
  * Why a node never starts: neither waiting nor the return of other nodes opens its gates. Staging
@@ -128,14 +128,16 @@ const backoffBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | u
  */
 export function permanentGateBlocker(
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
 ): Blocker | undefined {
-  if ((rollout.obstacleOf(each) ?? backoffBlocker(rollout, each)) === undefined) return undefined;
+  if ((rollout.obstacleOf(member) ?? backoffBlocker(rollout, member)) === undefined) {
+    return undefined;
+  }
   const { permanent } = firstOpening(
-    (now) => nodeWait(rollout, each, now, noneUnavailable),
+    (now) => nodeWait(rollout, member, now, noneUnavailable),
     rollout.now,
   );
-  return permanent ?? stagingFailure(each.node, rollout);
+  return permanent ?? stagingFailure(member.node, rollout);
 }
 
 /** When a node that needs no free slot can start. Undefined if it never can. */

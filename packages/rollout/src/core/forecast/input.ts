@@ -100,16 +100,16 @@ export interface ForecastInput extends Omit<
  */
 export function forecastInput<N extends RolloutNode>(
   rollout: UpdateContext<N>,
-  factsOf: (each: N) => Partial<ForecastNode> = () => ({}),
+  factsOf: (member: N) => Partial<ForecastNode> = () => ({}),
 ): ForecastInput {
   const { driver, nodes, cluster } = rollout;
   const { isNewRollout, changing } = rollout.targets();
   return {
     ...startInput(rollout),
-    nodes: nodes.flatMap((each) =>
-      each.state === 'leaving'
+    nodes: nodes.flatMap((member) =>
+      member.state === 'leaving'
         ? []
-        : { ...each, ...forecastFacts(rollout, each), ...factsOf(each) },
+        : { ...member, ...forecastFacts(rollout, member), ...factsOf(member) },
     ),
     maxUnavailable: driver.limit.maxUnavailable,
     ask: forecastGates(rollout, isRetried),
@@ -129,37 +129,42 @@ export const hasBegun = ({ nodes, cluster }: RolloutContext): boolean =>
 
 const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
 
-function forecastFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
+function forecastFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
   const { policy } = rollout;
-  const { node, marks: found, phase, settings, state } = each;
+  const { node, marks: found, phase, settings, state } = member;
   const isCordoned =
     node.spec?.unschedulable === true &&
     found.cordonOwner !== policy.owner &&
     (!holdsSlot(phase) || found.claim !== undefined) &&
     !isCordonOfMachineController(found);
   const facts = {
-    isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(each) === 'wanted',
+    isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(member) === 'wanted',
     isDown:
-      state === 'waiting' ? !each.isAvailable : isCordoned || (!each.isReady && !holdsSlot(phase)),
+      state === 'waiting'
+        ? !member.isAvailable
+        : isCordoned || (!member.isReady && !holdsSlot(phase)),
     minReadySeconds: policy.waitMinReadySeconds ? settings.minReadySeconds : undefined,
-    unavailableUntil: minReadyWait(rollout, each)?.until,
+    unavailableUntil: minReadyWait(rollout, member)?.until,
   };
-  if (state === 'waiting') return { ...facts, obstacle: permanentObstacle(rollout, each) };
-  if (isRetried(each)) return { ...facts, state: 'updating', stage: 'granted' };
+  if (state === 'waiting') return { ...facts, obstacle: permanentObstacle(rollout, member) };
+  if (isRetried(member)) return { ...facts, state: 'updating', stage: 'granted' };
   return {
     ...facts,
     ...(state === 'failed'
-      ? { obstacle: failureReason(each.name, found.failureMessage) }
-      : updateFacts(rollout, each)),
+      ? { obstacle: failureReason(member.name, found.failureMessage) }
+      : updateFacts(rollout, member)),
   };
 }
 
 /** A failed node is tried again for a new target. */
-const isRetried = (each: RolloutNode): boolean =>
-  each.phase === 'Failed' && !isSelectedByUser(each) && !each.isPaused && isOutdatedClaim(each);
+const isRetried = (member: RolloutNode): boolean =>
+  member.phase === 'Failed' &&
+  !isSelectedByUser(member) &&
+  !member.isPaused &&
+  isOutdatedClaim(member);
 
-function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<ForecastNode> {
-  const { marks: found, phase, isUpdated } = each;
+function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
+  const { marks: found, phase, isUpdated } = member;
   const since = found.claim?.since ?? found.reasonSince;
   if (!holdsSlot(phase)) {
     return isUpdated
@@ -168,30 +173,33 @@ function updateFacts(rollout: UpdateContext, each: RolloutNode): Partial<Forecas
   }
   // A drain is canceled if the pool has returned to the node's version.
   if (phase === 'Draining') {
-    return isUpdated && found.claim?.target !== each.target
+    return isUpdated && found.claim?.target !== member.target
       ? { stage: 'over' }
       : { stage: 'draining', since };
   }
-  const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(each) : undefined;
-  if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(each) };
+  const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(member) : undefined;
+  if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(member) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
-  const obstacle = isSelectedByUser(each) ? reasons.manual : permanentObstacle(rollout, each);
+  const obstacle = isSelectedByUser(member) ? reasons.manual : permanentObstacle(rollout, member);
   return {
     since,
     stage: success && 'over',
-    again: isOutdatedClaim(each) ? { obstacle } : undefined,
+    again: isOutdatedClaim(member) ? { obstacle } : undefined,
   };
 }
 
 /** Why a waiting node never starts. */
-export function permanentObstacle(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const obstacle = permanentGateBlocker(rollout, each);
-  if (each.isPaused && each.phase === 'Idle') return reasons.paused;
-  if (obstacle !== undefined || !isSelectedByUser(each)) return obstacle;
+export function permanentObstacle(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): Blocker | undefined {
+  const obstacle = permanentGateBlocker(rollout, member);
+  if (member.isPaused && member.phase === 'Idle') return reasons.paused;
+  if (obstacle !== undefined || !isSelectedByUser(member)) return obstacle;
   if (rollout.isPaused) return reasons.paused;
-  if (!each.marks.selected) return reasons.manual;
+  if (!member.marks.selected) return reasons.manual;
   // A user may select a node that is not ready, but it does not come back.
-  return each.isReady ? undefined : reasons.notReady;
+  return member.isReady ? undefined : reasons.notReady;
 }
 
 /**

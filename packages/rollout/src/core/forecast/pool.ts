@@ -57,21 +57,24 @@ export class SimulatedPool {
       input.groups,
       lost.map(({ node }) => nameOf(node)),
     );
-    for (const each of input.nodes) {
-      const name = nameOf(each.node);
+    for (const member of input.nodes) {
+      const name = nameOf(member.node);
       const isGivenBack =
-        each.stage === 'draining' &&
-        each.state === 'updating' &&
+        member.stage === 'draining' &&
+        member.state === 'updating' &&
         this.budgets.impossible(name) !== undefined;
-      this.nodes.set(name, each.state === 'waiting' || isGivenBack ? this.asWaiting(each) : each);
-      if (each.unavailableUntil !== undefined) {
-        this.notBack.set(name, Date.parse(each.unavailableUntil));
+      this.nodes.set(
+        name,
+        member.state === 'waiting' || isGivenBack ? this.asWaiting(member) : member,
+      );
+      if (member.unavailableUntil !== undefined) {
+        this.notBack.set(name, Date.parse(member.unavailableUntil));
       }
     }
-    for (const each of this.nodes.values()) this.capacity.count(each, 1);
+    for (const member of this.nodes.values()) this.capacity.count(member, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
-    for (const each of waiting) {
-      if (isSelectedByUser(each) && each.isBlocked !== true) this.chosen.add(each);
+    for (const member of waiting) {
+      if (isSelectedByUser(member) && member.isBlocked !== true) this.chosen.add(member);
     }
     const behind = new Set(
       context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name),
@@ -167,23 +170,23 @@ export class SimulatedPool {
     );
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     return (name) => {
-      const each = this.nodes.get(name);
-      if (each === undefined) return setAsideBlocker(this.input.setAside, name);
+      const member = this.nodes.get(name);
+      if (member === undefined) return setAsideBlocker(this.input.setAside, name);
       const own =
-        each.state === 'waiting'
-          ? (requestGate(each.node, this.context) ?? each.obstacle ?? this.waitOf(each, away))
-          : each.obstacle;
+        member.state === 'waiting'
+          ? (requestGate(member.node, this.context) ?? member.obstacle ?? this.waitOf(member, away))
+          : member.obstacle;
       const turn =
         skipped.get(name) ??
-        (each.state === 'waiting'
-          ? (quorum(each.node) ?? labelLimitBlocker(this.context.policy, each.node, away))
+        (member.state === 'waiting'
+          ? (quorum(member.node) ?? labelLimitBlocker(this.context.policy, member.node, away))
           : undefined);
-      const selectionBlocker = isSelectedByUser(each) ? stopForUserSelection : stop;
+      const selectionBlocker = isSelectedByUser(member) ? stopForUserSelection : stop;
       return (
         own ??
         (turn?.code === 'HELD_BY_POD' ? turn : undefined) ??
         selectionBlocker ??
-        limits.get(each.group) ??
+        limits.get(member.group) ??
         turn
       );
     };
@@ -224,32 +227,32 @@ export class SimulatedPool {
     ]);
   }
 
-  private asWaiting(each: SimulatedNode): SimulatedNode {
-    const obstacle = each.obstacle ?? this.budgets.impossible(nameOf(each.node));
-    return { ...each, state: 'waiting', obstacle, isBlocked: obstacle !== undefined };
+  private asWaiting(member: SimulatedNode): SimulatedNode {
+    const obstacle = member.obstacle ?? this.budgets.impossible(nameOf(member.node));
+    return { ...member, state: 'waiting', obstacle, isBlocked: obstacle !== undefined };
   }
 
-  private put(name: string, each: SimulatedNode | undefined): void {
+  private put(name: string, member: SimulatedNode | undefined): void {
     const before = this.nodes.get(name)!;
     this.capacity.count(before, -1);
     this.queues.delete(before);
     this.chosen.delete(before);
-    if (each === undefined) {
+    if (member === undefined) {
       this.nodes.delete(name);
       return;
     }
-    this.nodes.set(name, each);
-    this.capacity.count(each, 1);
+    this.nodes.set(name, member);
+    this.capacity.count(member, 1);
   }
 
   private finish(name: string, end: number): void {
-    const each = this.nodes.get(name)!;
-    const { group, isDown, selection, isApplied, settings, again, minReadySeconds = 0 } = each;
-    const node = isDown ? each.node : healthyNode(each.node);
+    const member = this.nodes.get(name)!;
+    const { group, isDown, selection, isApplied, settings, again, minReadySeconds = 0 } = member;
+    const node = isDown ? member.node : healthyNode(member.node);
     const back = {
       ...nodeInState(node, 'done', selection),
       hasTarget: again === undefined,
-      isOnRequest: each.isOnRequest === true,
+      isOnRequest: member.isOnRequest === true,
       group,
       isDown,
       isApplied,
@@ -258,7 +261,7 @@ export class SimulatedPool {
     } as const;
     this.put(name, again === undefined ? back : this.asWaiting({ ...back, ...again }));
     this.ends.delete(name);
-    if (again !== undefined && isAutomatic(each)) this.queues.add(this.nodes.get(name)!);
+    if (again !== undefined && isAutomatic(member)) this.queues.add(this.nodes.get(name)!);
     if (again === undefined && minReadySeconds > 0 && !isDown && !this.notBack.has(name)) {
       this.notBack.set(name, end + minReadySeconds * 1000);
     }
@@ -279,10 +282,10 @@ export class SimulatedPool {
       [...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]),
     );
     const absent = this.away;
-    const isOpen = (each: SimulatedNode): boolean => {
-      const wait = this.waitOf(each, absent);
+    const isOpen = (member: SimulatedNode): boolean => {
+      const wait = this.waitOf(member, absent);
       // `decideStarts` applies holds itself, which saves a look at every held node.
-      return each.isBlocked !== true && (wait === undefined || wait.code === 'HELD');
+      return member.isBlocked !== true && (wait === undefined || wait.code === 'HELD');
     };
     // A group that needs no more updates still offers a node: the wait for a marked pod begins only
     // when its node could start.
@@ -306,16 +309,18 @@ export class SimulatedPool {
         .map((each) => [each.node, each]),
     );
     const isCounted = (node: Node): boolean => {
-      const each = seen.get(node);
-      return each?.isDown === true && rooms.get(each.group)!.coversUnavailable && isOpen(each);
+      const member = seen.get(node);
+      return (
+        member?.isDown === true && rooms.get(member.group)!.coversUnavailable && isOpen(member)
+      );
     };
     function* admit(ordered: readonly Node[], mayGo = (_: Node): boolean => true): Iterable<Node> {
       const reserved = budgets.reservedBy(updating);
       const left = new Map(rooms);
       for (const node of ordered) {
-        const each = seen.get(node)!;
-        const room = left.get(each.group)!;
-        const cost = isCounted(node) || (!each.isWorking && behind.includes(each)) ? 0 : 1;
+        const member = seen.get(node)!;
+        const room = left.get(member.group)!;
+        const cost = isCounted(node) || (!member.isWorking && behind.includes(member)) ? 0 : 1;
         if (
           room.remaining <= 0 ||
           room.free < cost ||
@@ -324,7 +329,7 @@ export class SimulatedPool {
         ) {
           continue;
         }
-        left.set(each.group, { ...room, free: room.free - cost, remaining: room.remaining - 1 });
+        left.set(member.group, { ...room, free: room.free - cost, remaining: room.remaining - 1 });
         reserved.reserve(nameOf(node));
         yield node;
       }
@@ -389,4 +394,4 @@ export class SimulatedPool {
   }
 }
 
-const isAutomatic = (each: SimulatedNode): boolean => !isSelectedByUser(each);
+const isAutomatic = (member: SimulatedNode): boolean => !isSelectedByUser(member);

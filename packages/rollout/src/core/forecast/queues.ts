@@ -18,7 +18,7 @@ import type { ForecastGroup } from './input.js';
 const substitutes = 8;
 
 /** Whether the node's own gates let it start now. */
-type IsOpen = (each: SimulatedNode) => boolean;
+type IsOpen = (member: SimulatedNode) => boolean;
 
 /** Waiting nodes that the gates treat alike, in the policy's order. */
 class Queue {
@@ -31,11 +31,11 @@ class Queue {
     private readonly budgets: BudgetModel,
   ) {
     this.nodes = new Set(nodes);
-    for (const each of nodes) this.countUser(each, 1);
+    for (const member of nodes) this.countUser(member, 1);
   }
 
-  delete(each: SimulatedNode): void {
-    if (this.nodes.delete(each)) this.countUser(each, -1);
+  delete(member: SimulatedNode): void {
+    if (this.nodes.delete(member)) this.countUser(member, -1);
   }
 
   /**
@@ -65,12 +65,12 @@ class Queue {
     isOpen: IsOpen,
   ): readonly SimulatedNode[] {
     const found: SimulatedNode[] = [];
-    for (const each of this.nodes) {
-      if (!isOpen(each)) continue;
-      const short = reservations.shortage(nameOf(each.node));
-      if (short === undefined && areTogether) reservations.reserve(nameOf(each.node));
+    for (const member of this.nodes) {
+      if (!isOpen(member)) continue;
+      const short = reservations.shortage(nameOf(member.node));
+      if (short === undefined && areTogether) reservations.reserve(nameOf(member.node));
       if (short === undefined) {
-        found.push(each);
+        found.push(member);
         if (found.length >= count) break;
       } else if (this.users.get(short.budget) === this.nodes.size) {
         // If all nodes need the budget that is in use, there is no point in looking further.
@@ -101,8 +101,8 @@ export class Queues {
   ) {
     const byNode = new Map<Node, SimulatedNode>(waiting.map((each) => [each.node, each]));
     const groups = [...new Set(waiting.map(({ group }) => group))];
-    const kindOf = (each: SimulatedNode): string => {
-      const { node, group, isBlocked } = each;
+    const kindOf = (member: SimulatedNode): string => {
+      const { node, group, isBlocked } = member;
       const hold = holdBlocker(node, context.now);
       return [
         groups.indexOf(group),
@@ -110,7 +110,7 @@ export class Queues {
         hold?.code,
         hold?.until,
         markEnd(context, node),
-        graceOn(context, each)?.time,
+        graceOn(context, member)?.time,
         hasOnlyJobs(context, node),
         isBlocked,
         isControlPlaneNode(node),
@@ -124,12 +124,12 @@ export class Queues {
     this.queues = [...groupBy(ordered, kindOf).values()].map((nodes) => new Queue(nodes, budgets));
   }
 
-  add(each: SimulatedNode): void {
-    this.queues.push(new Queue([each], this.budgets));
+  add(member: SimulatedNode): void {
+    this.queues.push(new Queue([member], this.budgets));
   }
 
-  delete(each: SimulatedNode): void {
-    for (const queue of this.queues) queue.delete(each);
+  delete(member: SimulatedNode): void {
+    for (const queue of this.queues) queue.delete(member);
   }
 
   /**

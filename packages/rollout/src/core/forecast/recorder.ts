@@ -160,10 +160,10 @@ export function nextChance(
   withHolds: boolean,
 ): number {
   return [blocker, ...skipped.values()].reduce(
-    (next, each) =>
-      each?.until === undefined || !isWaitedFor(each, withHolds)
+    (next, wait) =>
+      wait?.until === undefined || !isWaitedFor(wait, withHolds)
         ? next
-        : Math.min(next, Date.parse(each.until)),
+        : Math.min(next, Date.parse(wait.until)),
     Infinity,
   );
 }

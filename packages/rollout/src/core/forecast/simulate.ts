@@ -158,10 +158,10 @@ function startingPoint(input: ForecastInput, now: string) {
       unreleasedSlotBlocker(name, unreleasedSlot),
     ]),
   );
-  const nodes = seen.context.nodes.map((each): RolloutNode =>
-    seen.unreleasedSlots.has(nameOf(each.node))
-      ? { ...each, state: unreleasedSlots.has(nameOf(each.node)) ? 'failed' : 'updating' }
-      : each,
+  const nodes = seen.context.nodes.map((member): RolloutNode =>
+    seen.unreleasedSlots.has(nameOf(member.node))
+      ? { ...member, state: unreleasedSlots.has(nameOf(member.node)) ? 'failed' : 'updating' }
+      : member,
   );
   const { tracked, canaries } = seen.progress;
   const followed = tracked?.flatMap((track) => {
@@ -260,20 +260,21 @@ const simulatedNodes = (
   { nodeNamed }: StartContext,
   wholePool: ForecastGroup,
 ): readonly SimulatedNode[] =>
-  nodes.map((each) => {
-    const name = nameOf(each.node);
-    const { state } = nodeNamed(name) ?? each;
+  nodes.map((member) => {
+    const name = nameOf(member.node);
+    const { state } = nodeNamed(name) ?? member;
     const obstacle =
       state === 'waiting' && isLeftOut(setAside, name)
         ? setAsideBlocker(setAside, name)
-        : each.obstacle;
-    const isRecovering = each.state === 'done' && state === 'updating' && each.stage === undefined;
+        : member.obstacle;
+    const isRecovering =
+      member.state === 'done' && state === 'updating' && member.stage === undefined;
     return {
-      ...each,
+      ...member,
       state,
-      obstacle: obstacle ?? agreementBlocker(controlPlane, each),
-      isDown: each.isDown === true && !isRecovering,
-      group: each.group ?? wholePool,
-      hasTarget: each.state === 'done',
+      obstacle: obstacle ?? agreementBlocker(controlPlane, member),
+      isDown: member.isDown === true && !isRecovering,
+      group: member.group ?? wholePool,
+      hasTarget: member.state === 'done',
     };
   });

@@ -16,17 +16,17 @@ import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
 import { waitingSince } from './order.js';
 import { canceledDrainBlocker, unplacedClause } from './canceled-drains.js';
 
-export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  if (each.settings.isDrainForced === true) return undefined;
+export function budgetBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  if (member.settings.isDrainForced === true) return undefined;
   const waiting =
-    futile(rollout, each) ??
-    canceledDrainBlocker(rollout, each) ??
-    usedByUpdates(rollout, each) ??
-    awaitsRoom(rollout, each);
+    futile(rollout, member) ??
+    canceledDrainBlocker(rollout, member) ??
+    usedByUpdates(rollout, member) ??
+    awaitsRoom(rollout, member);
   if (waiting !== undefined) return waiting;
-  const last = goesLast(rollout, each);
+  const last = goesLast(rollout, member);
   if (last !== undefined) return rollout.mayTry() ? undefined : last;
-  const short = rollout.disruptions.short(each.name);
+  const short = rollout.disruptions.short(member.name);
   const why = 'does not allow all the pods that are tied to the node to leave now';
   return (
     short &&
@@ -39,11 +39,11 @@ export function budgetBlocker(rollout: RolloutContext, each: RolloutNode): Block
  * begin right away, because that deletes what it cannot evict. A timeout that is configured for a
  * conductor does not apply to a budget that was used up before the drain.
  */
-function futile({ disruptions, policy }: RolloutContext, each: RolloutNode): Blocker | undefined {
+function futile({ disruptions, policy }: RolloutContext, member: RolloutNode): Blocker | undefined {
   const { canGiveBack } = disruptions.facts;
   const needsRoom =
-    !canGiveBack || (each.selection === 'handed-over' && hasDrainLimit(policy, each.settings));
-  for (const eviction of disruptions.on(each.name)) {
+    !canGiveBack || (member.selection === 'handed-over' && hasDrainLimit(policy, member.settings));
+  for (const eviction of disruptions.on(member.name)) {
     const { blocker, deadlock } = eviction;
     const binding =
       canGiveBack && deadlock === undefined ? undefined : disruptions.binding(eviction);
@@ -181,11 +181,11 @@ export function goesLast(
  * soon should not wait for hours.
  */
 export function mayTry(rollout: RolloutContext): boolean {
-  const isAboutToGo = (each: RolloutNode): boolean =>
+  const isAboutToGo = (member: RolloutNode): boolean =>
     rollout.disruptions
-      .on(each.name)
+      .on(member.name)
       .every((eviction) => rollout.disruptions.binding(eviction) === undefined) &&
-    usedByUpdates(rollout, each)?.until !== undefined;
+    usedByUpdates(rollout, member)?.until !== undefined;
   const isBusy = rollout.updatesAround().running.some((name) => rollout.slots.has(name));
   return !isBusy && !rollout.nodes.some((each) => each.state === 'waiting' && isAboutToGo(each));
 }
@@ -197,14 +197,17 @@ const hostReportMilliseconds = 30_000;
  * Hosts ask at different times. So a node that is to go last is not the canary until each of the
  * others has had its turn to ask.
  */
-export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+export function awaitsOtherHosts(
+  rollout: RolloutContext,
+  member: RolloutNode,
+): Blocker | undefined {
   const { driver, nodes, now } = rollout;
-  if (driver.hostCheckInterval === undefined || each.isOnRequest === true) return undefined;
+  if (driver.hostCheckInterval === undefined || member.isOnRequest === true) return undefined;
   const time = Date.parse(now);
   const longest = driver.hostCheckInterval + hostReportMilliseconds;
-  const end = (waitingSince(each.node) ?? 0) + longest;
+  const end = (waitingSince(member.node) ?? 0) + longest;
   // A time in the future is from a wrong clock.
-  const last = time < end && end <= time + longest ? goesLast(rollout, each) : undefined;
+  const last = time < end && end <= time + longest ? goesLast(rollout, member) : undefined;
   const mayAsk = ({ phase, isOfThisRollout }: RolloutNode): boolean =>
     phase === 'Idle' && isOfThisRollout !== true;
   if (last === undefined || !nodes.some(mayAsk)) return undefined;
@@ -227,25 +230,32 @@ export function awaitsOtherHosts(rollout: RolloutContext, each: RolloutNode): Bl
 export function* fitting(
   rollout: RolloutContext,
   nodes: readonly RolloutNode[],
-  take: (each: RolloutNode) => boolean,
+  take: (member: RolloutNode) => boolean,
 ): Iterable<Node> {
   const reservations = rollout.disruptions.reservations();
-  const ranked = nodes.map((each) => {
-    const resists = goesLast(rollout, each) !== undefined;
-    const refusal = refusalOf(each.node);
+  const ranked = nodes.map((member) => {
+    const resists = goesLast(rollout, member) !== undefined;
+    const refusal = refusalOf(member.node);
     // Nodes that were given back go last, in the order in which their drains were canceled. One
     // whose obstacle has gone is nearly empty, and gets one turn ahead.
-    const isFreed = !resists && refusal !== undefined && drainNoteOf(each.node).obstacle;
-    return { each, resists, rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists) };
+    const isFreed = !resists && refusal !== undefined && drainNoteOf(member.node).obstacle;
+    return {
+      each: member,
+      resists,
+      rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists),
+    };
   });
   let isFirst = true;
-  for (const { each, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
+  for (const { each: member, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
     // The first has been checked already, and may be forced.
-    if ((!isFirst && (resists || reservations.shortage(each.name) !== undefined)) || !take(each)) {
+    if (
+      (!isFirst && (resists || reservations.shortage(member.name) !== undefined)) ||
+      !take(member)
+    ) {
       continue;
     }
-    reservations.reserve(each.name);
+    reservations.reserve(member.name);
     isFirst = false;
-    yield each.node;
+    yield member.node;
   }
 }

@@ -43,17 +43,17 @@ export function unplacedClause(
  */
 export function describeCanceledDrain(
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   reason: string,
   stuck: StuckPod | undefined,
 ) {
   if (stuck === undefined) return { message: reason, obstacle: undefined };
   const { pod, eviction } = stuck;
   const [budget] = eviction?.budgets ?? [];
-  const isSelfMade = eviction !== undefined && isClosedByDrain(eviction, drainStartOf(each)!);
+  const isSelfMade = eviction !== undefined && isClosedByDrain(eviction, drainStartOf(member)!);
   const room =
     isSelfMade && unplacedClause(rollout, eviction)
-      ? roomAround(rollout, each.name, budget!, rollout.now)
+      ? roomAround(rollout, member.name, budget!, rollout.now)
       : undefined;
   const workload = isTerminating(pod) ? undefined : controllerOf(pod)?.uid;
   const obstacle: Obstacle = {
@@ -65,7 +65,7 @@ export function describeCanceledDrain(
     .canceledDrains()
     .filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
   const count =
-    1 + Math.max(refusalOf(each.node)?.count ?? 0, ...earlier.map((other) => other.count));
+    1 + Math.max(refusalOf(member.node)?.count ?? 0, ...earlier.map((other) => other.count));
   return { message: formatRefusal(count, reason), obstacle };
 }
 
@@ -150,7 +150,7 @@ function isBehind(rollout: RolloutContext, node: string, canceledDrain: Canceled
   const { coveredOn } = rollout.disruptions;
   const reopened = [...coveredOn(name).keys()].find((each) => budgetName(each) === budget);
   if (isSelfMade !== true || reopened === undefined) return false;
-  const countOn = (each: string): number => coveredOn(each).get(reopened)?.length ?? 0;
+  const countOn = (nodeName: string): number => coveredOn(nodeName).get(reopened)?.length ?? 0;
   return countOn(node) >= countOn(name) && wouldCloseAgain(rollout, canceledDrain, reopened);
 }
 
@@ -176,11 +176,11 @@ function hasMoreRoom(rollout: RolloutContext, canceledDrain: CanceledDrain): boo
 /** The latest first. */
 export const listCanceledDrains = (rollout: RolloutContext): readonly CanceledDrain[] =>
   rollout.nodes
-    .flatMap((each): CanceledDrain | [] => {
-      const refusal = each.state === 'waiting' ? refusalOf(each.node) : undefined;
+    .flatMap((member): CanceledDrain | [] => {
+      const refusal = member.state === 'waiting' ? refusalOf(member.node) : undefined;
       return refusal === undefined
         ? []
-        : { ...refusal, name: each.name, member: each, obstacle: drainNoteOf(each.node).obstacle };
+        : { ...refusal, name: member.name, member, obstacle: drainNoteOf(member.node).obstacle };
     })
     .filter(
       (canceledDrain) =>
@@ -192,13 +192,13 @@ export const listCanceledDrains = (rollout: RolloutContext): readonly CanceledDr
 /** Why a node is not tried, because its own drain or one like it was canceled. */
 export function canceledDrainBlocker(
   rollout: RolloutContext,
-  each: RolloutNode,
+  candidate: RolloutNode,
 ): Blocker | undefined {
   // None of these gives a node back.
   if (
     rollout.policy.onDrainTimeout === 'force' ||
     rollout.policy.onDrainTimeout === 'wait' ||
-    isFailing(each.node)
+    isFailing(candidate.node)
   ) {
     return undefined;
   }
@@ -209,7 +209,7 @@ export function canceledDrainBlocker(
   const keepsTurn = ({ member, obstacle, count }: CanceledDrain): boolean =>
     obstacle?.budget !== undefined &&
     count < 3 &&
-    !refusalOf(each.node) &&
+    !refusalOf(candidate.node) &&
     (member.marks.selected || !isSelectedByUser(member)) &&
     !rollout.obstacleOf(member);
   const isOpen = (canceledDrain: CanceledDrain): boolean =>
@@ -218,11 +218,13 @@ export function canceledDrainBlocker(
     keepsTurn(canceledDrain);
   const found = rollout
     .canceledDrains()
-    .find((canceledDrain) => isOpen(canceledDrain) && isBehind(rollout, each.name, canceledDrain));
+    .find(
+      (canceledDrain) => isOpen(canceledDrain) && isBehind(rollout, candidate.name, canceledDrain),
+    );
   if (found === undefined) return undefined;
   const { name, at, reason, obstacle } = found;
   const cause =
-    name === each.name
+    name === candidate.name
       ? `${reason}; the drain was canceled at ${shownTime(at)}`
       : `its drain would be canceled for the same reason as that of ${name} (${reason})`;
   const atOnce = `to try again now, remove the annotation ${marks.drainRefused} from ${name}`;
@@ -234,7 +236,7 @@ export function canceledDrainBlocker(
   }
   const until = isoTime(backoffUntil(found));
   const eviction = rollout.disruptions
-    .on(each.name)
+    .on(candidate.name)
     .find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));
   const remedy = eviction && (rollout.disruptions.binding(eviction) ?? eviction.blocker)?.help;
   const help = `${remedy ?? 'check the pod and what refused it'}; ${atOnce}`;

@@ -19,14 +19,14 @@ import { groupOf, isCounted, minReadyWaits, slotHolders } from './limit.js';
 import { decideStarts, startContext } from './starts.js';
 
 /** Whether the node waits for a slot. A node that users select does so once it is selected. */
-const isInLine = (rollout: RolloutContext, each: RolloutNode): boolean =>
-  rollout.driver.isInLine?.(each) ??
-  ((each.phase === 'Selected' || (each.phase === 'Candidate' && !isSelectedByUser(each))) &&
-    needsSlot(rollout, each));
+const isInLine = (rollout: RolloutContext, member: RolloutNode): boolean =>
+  rollout.driver.isInLine?.(member) ??
+  ((member.phase === 'Selected' || (member.phase === 'Candidate' && !isSelectedByUser(member))) &&
+    needsSlot(rollout, member));
 
 /** What keeps a waiting node back, whatever the pool and the policy say. */
-export const nodeBlocker = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
-  rollout.obstacleOf(each) ?? budgetBlocker(rollout, each);
+export const nodeBlocker = (rollout: RolloutContext, member: RolloutNode): Blocker | undefined =>
+  rollout.obstacleOf(member) ?? budgetBlocker(rollout, member);
 
 export const candidatesOf = <N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] =>
   rollout.nodes.filter(
@@ -106,7 +106,7 @@ export function startsOf(rollout: RolloutContext): Starts {
         : (policy.manualMaximumParallel ?? Infinity) - slotHolders(rollout).length - waits.length,
     isBlocked: (node: Node) => !passed.has(node),
     isCounted: counted.size === 0 ? undefined : (node: Node) => counted.has(node),
-    notYetCanary: (each: RolloutNode) => awaitsOtherHosts(rollout, each),
+    notYetCanary: (member: RolloutNode) => awaitsOtherHosts(rollout, member),
     members: rollout.nodes,
     canGiveBack: rollout.disruptions.facts.canGiveBack !== false,
     heartbeats,
@@ -158,8 +158,8 @@ function surplusAmong(
  * Such a node counts against its group's limit already. If it is down since its update, only the
  * next one can bring it back.
  */
-const needsNoRoom = (rollout: RolloutContext, each: RolloutNode): boolean =>
-  isCounted(rollout, each) || (!each.isAvailable && isTracked(rollout, each));
+const needsNoRoom = (rollout: RolloutContext, member: RolloutNode): boolean =>
+  isCounted(rollout, member) || (!member.isAvailable && isTracked(rollout, member));
 
 /**
  * A node that the last version left degraded goes first, but becomes a candidate one plan later
@@ -167,15 +167,15 @@ const needsNoRoom = (rollout: RolloutContext, each: RolloutNode): boolean =>
  */
 const isDegradedNodeDue = (pool: Pool): boolean =>
   pool.nodes.some(
-    (each) =>
-      each.selection === 'ours' &&
-      each.phase === 'Idle' &&
-      !each.isUpdated &&
-      !each.isGoing &&
-      !each.isLeaving &&
-      !isUpdatedByGardenlet(each.node) &&
-      own(pool.cluster.unwritable, each.name) === undefined &&
-      isTracked(pool, each),
+    (member) =>
+      member.selection === 'ours' &&
+      member.phase === 'Idle' &&
+      !member.isUpdated &&
+      !member.isGoing &&
+      !member.isLeaving &&
+      !isUpdatedByGardenlet(member.node) &&
+      own(pool.cluster.unwritable, member.name) === undefined &&
+      isTracked(pool, member),
   );
 
 /**
@@ -221,25 +221,25 @@ function* admit(
   const closed = closedNames(rollout.record?.progress, rollout.now);
   // Nodes that already run the current configuration go last: the new one may not have been written
   // yet.
-  const isLast = (each: RolloutNode): boolean =>
-    !closed.includes(each.name) && rollout.driver.appliedConfiguration?.(each) !== undefined;
+  const isLast = (member: RolloutNode): boolean =>
+    !closed.includes(member.name) && rollout.driver.appliedConfiguration?.(member) !== undefined;
   const rooms = new Map<NodeGroup, NodeGroup>();
-  const takeRoom = (each: RolloutNode, isAllowed = mayGo): boolean => {
-    const group = groupOf(rollout, each);
+  const takeRoom = (member: RolloutNode, isAllowed = mayGo): boolean => {
+    const group = groupOf(rollout, member);
     const room = rooms.get(group) ?? group;
     const left = {
       ...room,
       remaining: room.remaining - 1,
-      free: room.free - (needsNoRoom(rollout, each) ? 0 : 1),
+      free: room.free - (needsNoRoom(rollout, member) ? 0 : 1),
     };
-    const fits = left.remaining >= 0 && left.free >= 0 && isAllowed(each.node);
+    const fits = left.remaining >= 0 && left.free >= 0 && isAllowed(member.node);
     if (fits) rooms.set(group, left);
     return fits;
   };
   // A closed node that cannot start now still uses the limit of its group.
   const idle = closed.filter((name) => !ordered.some((node) => nameOf(node) === name));
-  for (const each of idle.length > 0 ? rollout.nodes : []) {
-    if (idle.includes(each.name) && each.isWorking) takeRoom(each, () => true);
+  for (const member of idle.length > 0 ? rollout.nodes : []) {
+    if (idle.includes(member.name) && member.isWorking) takeRoom(member, () => true);
   }
   yield* fitting(
     rollout,

@@ -48,10 +48,10 @@ export function turnsOf(
   return new Map(
     closed.flatMap((turn): [string, ClosedNode][] => {
       const { name } = turn;
-      const each = byName.get(name);
+      const member = byName.get(name);
       if (
-        each === undefined ||
-        (context.isBlocked?.(each.node) && each.node.spec?.unschedulable === true)
+        member === undefined ||
+        (context.isBlocked?.(member.node) && member.node.spec?.unschedulable === true)
       ) {
         return [];
       }
@@ -61,7 +61,7 @@ export function turnsOf(
       const wait =
         isScheduled(blocker) || isRunning(context, turn)
           ? blocker
-          : windowWait(context, progress, each);
+          : windowWait(context, progress, member);
       // During a long wait the node takes pods. It is closed again early enough for them to finish:
       // a window may be shorter than a job.
       const closesAt = isScheduled(wait) ? Date.parse(wait.until) - rules.podHold : -Infinity;
@@ -70,7 +70,7 @@ export function turnsOf(
       return [
         [
           name,
-          restartsOpenNodes === true && closedBy(each.node) === undefined
+          restartsOpenNodes === true && closedBy(member.node) === undefined
             ? { ...turn, since: now }
             : turn,
         ],

@@ -254,19 +254,19 @@ export function quorumBlocker(
  */
 export function agreementBlocker(
   controlPlane: ControlPlane | undefined,
-  each: RolloutNode,
+  member: RolloutNode,
 ): BlockerOfPolicy | undefined {
-  if (controlPlane?.get(each.name)?.onlyEtcdPeer === undefined) return undefined;
-  const wantsReboot = each.phase === 'Updating' && rebootRequest(each) !== undefined;
+  if (controlPlane?.get(member.name)?.onlyEtcdPeer === undefined) return undefined;
+  const wantsReboot = member.phase === 'Updating' && rebootRequest(member) !== undefined;
   const isDraining =
-    each.selection === 'handed-over'
-      ? conductedSince(each.node) !== undefined
-      : each.phase === 'Draining';
+    member.selection === 'handed-over'
+      ? conductedSince(member.node) !== undefined
+      : member.phase === 'Draining';
   if (!wantsReboot && !isDraining) return undefined;
   const found = quorumBlocker(
     { controlPlane: () => controlPlane },
-    each,
-    wantsReboot || isReady(each.node),
+    member,
+    wantsReboot || isReady(member.node),
   );
   return needsAgreement(found) ? found : undefined;
 }
@@ -297,22 +297,24 @@ export function rebootRequest({ node }: Pick<RolloutNode, 'node'>): string | und
  */
 export function rebootBlocker(
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
 ): BlockerOfPolicy | undefined {
   const members = [...(rollout.controlPlane()?.keys() ?? [])];
   const { heartbeats } = rollout.cluster;
   const lacksFreshHeartbeat = (name: string): boolean =>
-    name !== each.name &&
-    !(Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(each) ?? ''));
+    name !== member.name &&
+    !(
+      Date.parse(own(heartbeats, name)?.aliveAfter ?? '') >= Date.parse(rebootRequest(member) ?? '')
+    );
   // A living kubelet creates its Lease again. Only where no member has one do the Nodes have to do.
   const silentPeer = members.some((name) => own(heartbeats, name) !== undefined)
     ? members.find(lacksFreshHeartbeat)
     : undefined;
   // Its agent has asked, so its etcd may be voting even if its kubelet is down.
   const found =
-    quorumBlocker(rollout, each, true) ??
+    quorumBlocker(rollout, member, true) ??
     (silentPeer === undefined ? undefined : waitingFor(silentPeer, silent));
-  return found && because(found.code, `${each.name} waits to reboot: ${found.cause}`, found);
+  return found && because(found.code, `${member.name} waits to reboot: ${found.cause}`, found);
 }
 
 /**

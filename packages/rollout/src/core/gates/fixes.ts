@@ -14,18 +14,19 @@ import { isLeftOut } from '../record/set-aside.js';
  * it counts. If none is left, one canary tries the pool's new target, or the next reboot of a host
  * that has the version, or else of another host.
  */
-export function takesFix(seen: Observation, each: RolloutNode): boolean {
+export function takesFix(seen: Observation, member: RolloutNode): boolean {
   const { context, progress, ill, stops } = seen;
-  if (each.isOnRequest === true) return false;
-  if (mayBringLaterVersion(seen, each)) return true;
-  if (ill !== undefined || stops.length === 0) return own(ill, each.name) !== undefined;
-  const isNextReboot = context.isRecurring === true && createAffectedNodeTest(progress)(each.name);
+  if (member.isOnRequest === true) return false;
+  if (mayBringLaterVersion(seen, member)) return true;
+  if (ill !== undefined || stops.length === 0) return own(ill, member.name) !== undefined;
+  const isNextReboot =
+    context.isRecurring === true && createAffectedNodeTest(progress)(member.name);
   const isDue =
     isNextReboot ||
     stops.every(({ hasNewTarget }) => hasNewTarget) ||
     context.time >= otherHostAt(seen);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
-    name !== each.name &&
+    name !== member.name &&
     (state === 'updating' ||
       state === 'failed' ||
       (isOfThisRollout === true && !isLeftOut(context.setAside, name)));
@@ -80,14 +81,14 @@ function awaitsLaterVersion({ context, stops, findings }: Observation): boolean 
  * The unhealthy node may be held, or never ask for an update again. So any host that has the
  * version already may then go, one at a time.
  */
-function mayBringLaterVersion(seen: Observation, each: RolloutNode): boolean {
+function mayBringLaterVersion(seen: Observation, member: RolloutNode): boolean {
   const { context, progress, stops } = seen;
-  if (!awaitsLaterVersion(seen) || !stops.every((stop) => mayHaveFailedKernel(stop, each))) {
+  if (!awaitsLaterVersion(seen) || !stops.every((stop) => mayHaveFailedKernel(stop, member))) {
     return false;
   }
   return (
-    createAffectedNodeTest(progress)(each.name) &&
-    !context.nodes.some(({ name, state }) => name !== each.name && state === 'updating')
+    createAffectedNodeTest(progress)(member.name) &&
+    !context.nodes.some(({ name, state }) => name !== member.name && state === 'updating')
   );
 }
 

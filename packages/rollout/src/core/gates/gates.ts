@@ -196,43 +196,43 @@ export const poolBlocker: PoolGate = (rollout, candidates) =>
   firstOf([...poolGates, ...slotGates], rollout, candidates);
 
 /** Lists 3 and 4 for a waiting node. */
-export const obstacleOf = (rollout: RolloutContext, each: RolloutNode): Blocker | undefined =>
-  gateBlocker(rollout, each) ?? stagingFailure(each.node, rollout);
+export const obstacleOf = (rollout: RolloutContext, member: RolloutNode): Blocker | undefined =>
+  gateBlocker(rollout, member) ?? stagingFailure(member.node, rollout);
 
 /**
  * The same without staging, so that a forecast can ask about a later time: by then, staging that is
  * under way would have timed out.
  */
-export function gateBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
   const { driver, policy, cluster, podsOn, now } = rollout;
-  const { node, name, selection } = each;
-  const driverBlocker = driver.nodeBlocker?.(each);
+  const { node, name, selection } = member;
+  const driverBlocker = driver.nodeBlocker?.(member);
   if (driverBlocker !== undefined) return blockerOf(driverBlocker);
   const facts = {
     pods: podsOn(name),
     now,
     policy,
     selection,
-    isTracked: selection === 'handed-over' && isTracked(rollout, each),
+    isTracked: selection === 'handed-over' && isTracked(rollout, member),
   };
   const byCaller = () =>
     neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
   const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
   const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
-  return found ?? (cause === undefined ? silenceBlocker(rollout, each) : blockerOf(cause));
+  return found ?? (cause === undefined ? silenceBlocker(rollout, member) : blockerOf(cause));
 }
 
 /**
  * An update may have stopped the kubelet. The next one can repair that, and disrupts no pod if the
  * node is empty.
  */
-export function silenceBlocker(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
-  const found = rollout.silenceOn(each.name);
+export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
+  const found = rollout.silenceOn(member.name);
   const isRepair = () =>
-    isSelectedByUser(each) ||
-    isTracked(rollout, each) ||
-    own(rollout.record?.progress?.ill, each.name) !== undefined;
-  return found && isRepair() && podsToDrain(rollout.podsOn(each.name)).length === 0
+    isSelectedByUser(member) ||
+    isTracked(rollout, member) ||
+    own(rollout.record?.progress?.ill, member.name) !== undefined;
+  return found && isRepair() && podsToDrain(rollout.podsOn(member.name)).length === 0
     ? undefined
     : found;
 }

@@ -86,8 +86,8 @@ export function unsettledNodes({
   unreleasedSlots,
   workloadHealth,
 }: Observation): BlockerOfPolicy | undefined {
-  const isAwaited = (each: Finding): boolean =>
-    isRealProblem(each) || (each.pod !== undefined && workloadHealth.isMissed(each.pod));
+  const isAwaited = (finding: Finding): boolean =>
+    isRealProblem(finding) || (finding.pod !== undefined && workloadHealth.isMissed(finding.pod));
   const found = findings.find((each) => !unreleasedSlots.has(each.node.name) && isAwaited(each));
   return found && unhealthyNodeBlocker(found);
 }

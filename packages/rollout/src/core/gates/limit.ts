@@ -85,17 +85,17 @@ const wholePool: NodeGroup = {
   blocker: undefined,
 };
 
-export const groupOf = ({ driver }: RolloutContext, each: RolloutNode): NodeGroup =>
-  driver.groupOf?.(each) ?? wholePool;
+export const groupOf = ({ driver }: RolloutContext, member: RolloutNode): NodeGroup =>
+  driver.groupOf?.(member) ?? wholePool;
 
 /**
  * Whether a waiting node counts against the limits already, and the other unavailable nodes leave
  * it that slot.
  */
-export const isCounted = (rollout: RolloutContext, each: RolloutNode): boolean =>
-  !each.isAvailable &&
+export const isCounted = (rollout: RolloutContext, member: RolloutNode): boolean =>
+  !member.isAvailable &&
   coversUnavailable(rollout.driver.limit) &&
-  groupOf(rollout, each).coversUnavailable;
+  groupOf(rollout, member).coversUnavailable;
 
 /** A node that is set aside does not count, unless it is being deleted. */
 const isExempt = (
@@ -121,21 +121,22 @@ export function noFreeSlot(
   );
   return limitUsedUp(
     limit,
-    holders.map((each) => ({
-      name: each.name,
-      isDown: isDownOutsideUpdate(each, rollout.now),
-      needsRetry: each.phase === 'Failed',
-      detail: each.phase === 'Idle' ? 'about to count as available' : undefined,
+    holders.map((member) => ({
+      name: member.name,
+      isDown: isDownOutsideUpdate(member, rollout.now),
+      needsRetry: member.phase === 'Failed',
+      detail: member.phase === 'Idle' ? 'about to count as available' : undefined,
     })),
     unavailable(),
   );
 }
 
 /** For a node with a slot: whether it is not Ready before its update, or still not after it. */
-export function isDownOutsideUpdate(each: RolloutNode, now: string): boolean {
-  if (each.isReady) return false;
+export function isDownOutsideUpdate(member: RolloutNode, now: string): boolean {
+  if (member.isReady) return false;
   return (
-    each.phase === 'Draining' || (each.phase === 'Succeeded' && !isJustBack(each, Date.parse(now)))
+    member.phase === 'Draining' ||
+    (member.phase === 'Succeeded' && !isJustBack(member, Date.parse(now)))
   );
 }
 
@@ -255,20 +256,22 @@ type Timed = Pick<RolloutContext, 'nodes' | 'record' | 'policy' | 'now'>;
  */
 export function minReadyWait(
   { policy, now }: Timed,
-  each: RolloutNode,
+  member: RolloutNode,
 ): BlockerOfPolicy | undefined {
-  const seconds = policy.waitMinReadySeconds ? (each.settings.minReadySeconds ?? 0) : 0;
+  const seconds = policy.waitMinReadySeconds ? (member.settings.minReadySeconds ?? 0) : 0;
   const times =
-    seconds > 0 && each.isUpdated && each.isAvailable ? lastUpdateTimes(each.marks) : undefined;
+    seconds > 0 && member.isUpdated && member.isAvailable
+      ? lastUpdateTimes(member.marks)
+      : undefined;
   if (times === undefined) return undefined;
   // After an update without a restart, the Ready condition is older than the update.
-  const readySince = Date.parse(findCondition(each.node, 'Ready')?.lastTransitionTime ?? '') || 0;
+  const readySince = Date.parse(findCondition(member.node, 'Ready')?.lastTransitionTime ?? '') || 0;
   const end = Math.min(Math.max(times.ended, readySince) + seconds * 1000, Date.UTC(9999, 0));
   if (end <= Date.parse(now)) return undefined;
   const until = timestamp(end);
   return blocked(
     'MIN_READY',
-    `${each.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`,
+    `${member.name} is updated, but counts as unavailable until ${shownTime(until)} because of minReadySeconds`,
     {
       until,
     },
@@ -294,7 +297,7 @@ export function notBack(pool: Timed): ReadonlySet<string> {
       .filter(({ state }) => state === 'updating' || state === 'worse')
       .map(({ name }) => name),
   );
-  const isStillUnavailable = (each: RolloutNode): boolean =>
-    each.isUpdated && (unproven.has(each.name) || minReadyWait(pool, each) !== undefined);
+  const isStillUnavailable = (member: RolloutNode): boolean =>
+    member.isUpdated && (unproven.has(member.name) || minReadyWait(pool, member) !== undefined);
   return new Set(pool.nodes.filter(isStillUnavailable).map(({ name }) => name));
 }

@@ -15,12 +15,12 @@ import { minReadyWait } from './limit.js';
  */
 export function findUnavailableNodes(rollout: RolloutContext): UnavailableNodes {
   const found = rollout.nodes.filter(
-    (each) =>
-      !isLeftOut(rollout.setAside, each.name) &&
-      (['updating', 'failed'].includes(each.state) ||
-        each.isPending === true ||
-        !each.isAvailable ||
-        minReadyWait(rollout, each)),
+    (member) =>
+      !isLeftOut(rollout.setAside, member.name) &&
+      (['updating', 'failed'].includes(member.state) ||
+        member.isPending === true ||
+        !member.isAvailable ||
+        minReadyWait(rollout, member)),
   );
   const absent = (rollout.driver.absent?.() ?? []).filter(
     (name) => !isLeftOut(rollout.setAside, name),

@@ -120,8 +120,8 @@ function repairs(
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
     !isWorking && isReady(node) && node.spec?.unschedulable !== true;
   const isAnythingBroken = hasSomethingToFix(seen);
-  const needsFix = (each: RolloutNode): boolean =>
-    isAnythingBroken ? takesFix(seen, each) : isLeftBehind(seen, each.node);
+  const needsFix = (member: RolloutNode): boolean =>
+    isAnythingBroken ? takesFix(seen, member) : isLeftBehind(seen, member.node);
   const found = nodes.filter(
     (each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)),
   );
@@ -268,17 +268,17 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
   const nodes = [...unreleasedSlots.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(
-      (each) =>
-        each.state === 'waiting' &&
-        isSelectedByUser(each) === queue.isSelectedByUser &&
-        !given.isBlocked?.(each.node),
+      (member) =>
+        member.state === 'waiting' &&
+        isSelectedByUser(member) === queue.isSelectedByUser &&
+        !given.isBlocked?.(member.node),
     )
     .filter((each) => blockerFor(takesFix(seen, each) ? 'fixAgain' : 'again', seen) === undefined)
     .filter(
-      (each) =>
-        holdBlocker(each.node, given.now) === undefined &&
-        !missesWindow(given, progress, each) &&
-        !quorum(each.node),
+      (member) =>
+        holdBlocker(member.node, given.now) === undefined &&
+        !missesWindow(given, progress, member) &&
+        !quorum(member.node),
     )
     .map(({ node }) => node);
   if (nodes.length === 0) return {};

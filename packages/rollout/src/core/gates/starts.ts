@@ -248,8 +248,8 @@ function withControlPlane(
  */
 function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
   const { nodes, setAside } = seen.context;
-  const isOver = (each: RolloutNode): boolean =>
-    isDone(each) || seen.unreleasedSlots.has(each.name) || isLeftOut(setAside, each.name);
+  const isOver = (member: RolloutNode): boolean =>
+    isDone(member) || seen.unreleasedSlots.has(member.name) || isLeftOut(setAside, member.name);
   return nodes.every(isOver) ? blockerFor('end', seen) : undefined;
 }
 

@@ -146,11 +146,11 @@ function nextSteps(
   const startsCordoned = ({ node }: RolloutNode): boolean =>
     context.isCounted?.(node) === true && context.isBlocked?.(node) !== true;
   const held = context.nodes.filter(
-    (each) =>
-      each.state === 'waiting' &&
-      each.marks.cordoned &&
-      takesFix(seen, each) &&
-      !startsCordoned(each),
+    (member) =>
+      member.state === 'waiting' &&
+      member.marks.cordoned &&
+      takesFix(seen, member) &&
+      !startsCordoned(member),
   );
   if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)} (${seeExplain})`];
   const wait = `the other nodes wait until ${name} has run on an updated node`;
@@ -288,8 +288,8 @@ export function planAlert(seen: Observation) {
   });
   const isAnswered = ({ id }: Call): boolean => own(context.answers, id) !== undefined;
   const notified = [...told, ...calls.filter(isAnswered).map(({ name }) => name)];
-  const noted = (each: FailedWorkload): FailedWorkload =>
-    overdue.includes(each) && notified.length > 0 ? { ...each, notified } : each;
+  const noted = (workload: FailedWorkload): FailedWorkload =>
+    overdue.includes(workload) && notified.length > 0 ? { ...workload, notified } : workload;
   return {
     alert,
     calls: calls.filter((call) => !isAnswered(call)),

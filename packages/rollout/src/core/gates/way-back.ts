@@ -37,10 +37,10 @@ const membersOf = ({ context }: Observation): readonly RolloutNode[] => context.
 /** The nodes that have the version, may have it, or will have it when they next take pods. */
 function suspectNodes(seen: Observation): readonly RolloutNode[] {
   const isAffected = createAffectedNodeTest(seen.progress);
-  return membersOf(seen).filter((each) => {
-    if (isAffected(each.name) || own(seen.ill, each.name) !== undefined) return true;
-    if (each.state === 'updating') return each.isUntouched !== true || !mayBeCanceled(each);
-    return each.state !== 'waiting' && !seen.workloadHealth.isOld(each.name);
+  return membersOf(seen).filter((member) => {
+    if (isAffected(member.name) || own(seen.ill, member.name) !== undefined) return true;
+    if (member.state === 'updating') return member.isUntouched !== true || !mayBeCanceled(member);
+    return member.state !== 'waiting' && !seen.workloadHealth.isOld(member.name);
   });
 }
 
@@ -93,19 +93,19 @@ export function wayBackAdvice(seen: Observation, workload: FailedWorkload): read
 }
 
 /** We would uncordon it after its update, unless the cordon has another owner by then. */
-const hasCordonOfUpdate = (each: RolloutNode): boolean =>
-  each.state === 'updating' &&
-  each.marks.claim !== undefined &&
-  each.marks.cordonOwner !== undefined &&
-  !hasWayBackCordon(each);
+const hasCordonOfUpdate = (member: RolloutNode): boolean =>
+  member.state === 'updating' &&
+  member.marks.claim !== undefined &&
+  member.marks.cordonOwner !== undefined &&
+  !hasWayBackCordon(member);
 
 const isUpdatedByManager = ({ state, selection, marks }: RolloutNode): boolean =>
   state === 'updating' && selection === 'handed-over' && marks.claim === undefined;
 
-const isForeignCordon = (each: RolloutNode): boolean =>
-  each.marks.cordoned &&
-  !hasWayBackCordon(each) &&
-  (each.state === 'done' || each.state === 'waiting');
+const isForeignCordon = (member: RolloutNode): boolean =>
+  member.marks.cordoned &&
+  !hasWayBackCordon(member) &&
+  (member.state === 'done' || member.state === 'waiting');
 
 const noteOn = (text: string, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [`${text}: ${names.join(', ')}`];

@@ -40,12 +40,12 @@ const spareMilliseconds = minute;
  */
 export function graceOn(
   { rules: { policy }, podsOn, time }: Context,
-  each: Subject,
+  member: Subject,
 ): { time: number; pod: Pod } | undefined {
   if (isAlwaysOpen(policy)) return undefined;
   const timeFor = (pod: Pod): number =>
     Math.min(graceOf(pod), (Date.parse(pod.metadata?.deletionTimestamp ?? '') || Infinity) - time);
-  const slow = selectedPods(podsOn(nameOf(each.node)), policy.drainPodSelector)
+  const slow = selectedPods(podsOn(nameOf(member.node)), policy.drainPodSelector)
     .filter((pod) => timeFor(pod) > usualGraceMilliseconds && staysBecause(pod) === undefined)
     .sort((a, b) => timeFor(b) - timeFor(a));
   if (slow.length === 0) return undefined;
@@ -55,7 +55,9 @@ export function graceOn(
     0,
   );
   const timeout =
-    each.settings.isDrainForced === true ? 0 : longestGrace(resolvePolicy(policy), each.settings);
+    member.settings.isDrainForced === true
+      ? 0
+      : longestGrace(resolvePolicy(policy), member.settings);
   return timeout > 0 ? { time: Math.min(inTurn, timeout), pod: slow[0]! } : undefined;
 }
 
@@ -83,16 +85,16 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
     return known.get(grace);
   };
   return {
-    fitsNone(each: Subject): boolean {
-      const grace = graceOn(context, each);
+    fitsNone(member: Subject): boolean {
+      const grace = graceOn(context, member);
       return grace !== undefined && fit(grace.time) === 'never';
     },
     /**
      * @param isDue whether a node that fits no window may start although this one has been open for
      *   a while
      */
-    blockerOf(each: Subject, isDue: (openedAt: number) => boolean): BlockerOfPolicy | undefined {
-      const grace = graceOn(context, each);
+    blockerOf(member: Subject, isDue: (openedAt: number) => boolean): BlockerOfPolicy | undefined {
+      const grace = graceOn(context, member);
       const found = grace && fit(grace.time);
       if (grace === undefined || found === undefined) return undefined;
       const at = opened();
@@ -104,7 +106,7 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
         return undefined;
       }
       const until = found === 'never' ? next() : found.until;
-      const needs = `${graceText(grace.pod)}, so node ${nameOf(each.node)} may take ${durationText(estimate() + grace.time)}`;
+      const needs = `${graceText(grace.pod)}, so node ${nameOf(member.node)} may take ${durationText(estimate() + grace.time)}`;
       const cause = `${needs}, ${found === 'never' ? 'which fits no window' : 'and no window is open for that long'}`;
       const when = found === 'never' ? 'it starts when the next one opens,' : 'it can start';
       return blocked('WINDOW_CLOSED', cause, {
@@ -122,11 +124,11 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
 export const missesWindow = (
   context: Context,
   progress: RolloutProgress,
-  each: Subject,
+  member: Subject,
   since = '',
 ): boolean =>
   judgeWindows(context, progress).blockerOf(
-    each,
+    member,
     () => context.time < Date.parse(since) + openingMilliseconds,
   ) !== undefined;
 
@@ -139,9 +141,9 @@ const wasPassedOver =
 export const windowWait = (
   context: Context,
   progress: RolloutProgress,
-  each: Subject,
+  member: Subject,
 ): BlockerOfPolicy | undefined =>
-  judgeWindows(context, progress).blockerOf(each, wasPassedOver(progress));
+  judgeWindows(context, progress).blockerOf(member, wasPassedOver(progress));
 
 /**
  * Which of the nodes the windows let start now. One that fits no window goes first when a window
@@ -156,9 +158,9 @@ export function windowTurns(
   const { fitsNone, blockerOf } = judgeWindows(context, progress);
   const isDue = wasPassedOver(progress);
   const refused = new Map<RolloutNode, BlockerOfPolicy>();
-  for (const each of nodes) {
-    const blocker = blockerOf(each, isDue);
-    if (blocker !== undefined) refused.set(each, blocker);
+  for (const member of nodes) {
+    const blocker = blockerOf(member, isDue);
+    if (blocker !== undefined) refused.set(member, blocker);
   }
   const tooLong = nodes.filter(fitsNone);
   const startable = nodes.filter(({ node }) => !context.isBlocked?.(node));

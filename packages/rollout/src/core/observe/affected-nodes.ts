@@ -29,16 +29,16 @@ export function followAffectedNodes(
 ) {
   if (accusing.length === 0) return undefined;
   const nodesWithFailures = accusing.flatMap(({ nodes }) => nodes);
-  const updatedAt = (each: RolloutNode | undefined): number | undefined =>
-    each && successTime(each.marks);
+  const updatedAt = (member: RolloutNode | undefined): number | undefined =>
+    member && successTime(member.marks);
   const earliest = Math.min(
     ...nodesWithFailures.flatMap((name) => updatedAt(context.nodeNamed(name)) ?? []),
   );
-  const hasVersion = (each: RolloutNode): boolean =>
-    each.state === 'done' &&
+  const hasVersion = (member: RolloutNode): boolean =>
+    member.state === 'done' &&
     (context.isRecurring !== true ||
-      each.isOfThisRollout === true ||
-      (updatedAt(each) ?? 0) >= earliest);
+      member.isOfThisRollout === true ||
+      (updatedAt(member) ?? 0) >= earliest);
   const names = [...nodesWithFailures, ...context.nodes.filter(hasVersion).map(({ name }) => name)];
   return [...new Set([...exposed, ...names.map(shortHash)])].slice(0, maximumAffected).sort();
 }

@@ -52,10 +52,10 @@ export function draDevices(
   for (const { driver = '', pool: { name, generation = 0 } = {}, devices = [] } of specs) {
     if (
       specs.some(
-        (each) =>
-          each.driver === driver &&
-          each.pool?.name === name &&
-          (each.pool?.generation ?? 0) > generation,
+        (other) =>
+          other.driver === driver &&
+          other.pool?.name === name &&
+          (other.pool?.generation ?? 0) > generation,
       )
     ) {
       continue;

@@ -209,11 +209,11 @@ function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload)
 export const hasRecoveredThere = (
   faults: readonly PastFault[],
   { name, nodes }: FailedWorkload,
-  each: RolloutNode,
+  member: RolloutNode,
 ): boolean =>
-  !nodes.includes(each.name) &&
-  faultsSinceUpdate(faults, each).some(
-    ({ node, subject }) => node === each.name && subject === name,
+  !nodes.includes(member.name) &&
+  faultsSinceUpdate(faults, member).some(
+    ({ node, subject }) => node === member.name && subject === name,
   );
 
 /**
@@ -227,20 +227,24 @@ function runsOnTarget(
   facts: Facts,
 ) {
   const { hasNewTarget, nodes, stands } = workload;
-  const hasFix = (each: RolloutNode | undefined): boolean =>
-    each === undefined || each.isOfThisRollout === true;
+  const hasFix = (member: RolloutNode | undefined): boolean =>
+    member === undefined || member.isOfThisRollout === true;
   const isReplaced =
     hasNewTarget === true && facts.updated.some(hasFix) && nodes.map(nodeNamed).every(hasFix);
-  const hasVersion = (each: RolloutNode): boolean =>
-    stands === true ? facts.isAffected(each.name) : facts.workloadHealth.isNew(each);
+  const hasVersion = (member: RolloutNode): boolean =>
+    stands === true ? facts.isAffected(member.name) : facts.workloadHealth.isNew(member);
   return ({ spec }: Pod): boolean => {
-    const each = nodeNamed(spec?.nodeName ?? '');
-    if (each?.state !== 'done' || !each.isReady || hasRecoveredThere(facts.harms, workload, each)) {
+    const member = nodeNamed(spec?.nodeName ?? '');
+    if (
+      member?.state !== 'done' ||
+      !member.isReady ||
+      hasRecoveredThere(facts.harms, workload, member)
+    ) {
       return false;
     }
     // A user who has taken the way back decides when the workload is tried again.
-    if (hasWayBackCordon(each)) return false;
-    return isRecurring !== true || isReplaced || hasVersion(each);
+    if (hasWayBackCordon(member)) return false;
+    return isRecurring !== true || isReplaced || hasVersion(member);
   };
 }
 
@@ -377,8 +381,8 @@ function isBeingFixed(
   { retried }: Roles,
 ): boolean {
   const { nodeNamed, time } = context;
-  const isUpdating = (each: RolloutNode | undefined): boolean =>
-    each?.state === 'updating' && each.name !== retried;
+  const isUpdating = (member: RolloutNode | undefined): boolean =>
+    member?.state === 'updating' && member.name !== retried;
   if (hasNewTarget !== true) return nodes.map(nodeNamed).some(isUpdating);
   const problems = pods.map((pod) => diagnosePod(pod, time, undefined));
   return (

@@ -13,12 +13,12 @@ import { activeStops } from './failed-workloads.js';
 import type { KnownVersions } from './workload-health.js';
 
 /** Whether the node was updated in the running rollout or in the last 24 hours. */
-export function isRecent(context: StartContext, each: RolloutNode): boolean {
+export function isRecent(context: StartContext, member: RolloutNode): boolean {
   const { progress, memory, isNewRollout } = context;
   const isRolling = progress !== undefined && isNewRollout !== true;
   return (
-    (isRolling && each.isOfThisRollout === true) ||
-    isOfLastDay(context, progress ?? memory, successTime(each.marks))
+    (isRolling && member.isOfThisRollout === true) ||
+    isOfLastDay(context, progress ?? memory, successTime(member.marks))
   );
 }
 
@@ -46,11 +46,11 @@ export const isNodeDown = ({ heartbeats }: StartContext, { name, node }: Rollout
 export function wentDownLate(
   context: StartContext,
   memory: PoolMemory,
-  each: RolloutNode,
+  member: RolloutNode,
 ): boolean {
-  const updatedAt = isNodeDown(context, each) ? successTime(each.marks) : undefined;
+  const updatedAt = isNodeDown(context, member) ? successTime(member.marks) : undefined;
   if (updatedAt === undefined || isOfLastDay(context, memory, updatedAt)) return false;
-  return wasUpForADay(each.node, updatedAt) ?? true;
+  return wasUpForADay(member.node, updatedAt) ?? true;
 }
 
 /**
@@ -96,11 +96,11 @@ export function knownVersions(
    * Where no version is configured, a host that says it is up to date may just not have asked for
    * the update yet.
    */
-  function hasYetToAsk(each: RolloutNode): boolean {
-    if (!isRecurring || configuredVersion !== undefined || isRecent(context, each)) return false;
+  function hasYetToAsk(member: RolloutNode): boolean {
+    if (!isRecurring || configuredVersion !== undefined || isRecent(context, member)) return false;
     const mayHaveJoinedWithIt =
-      successTime(each.marks) === undefined && createdAt(each) > beforeVersion();
-    const kernel = kernelOf(each);
+      successTime(member.marks) === undefined && createdAt(member) > beforeVersion();
+    const kernel = kernelOf(member);
     const showsNewKernel =
       kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);
     return !mayHaveJoinedWithIt && !showsNewKernel;
@@ -113,28 +113,33 @@ export function knownVersions(
     !isAffected(name);
 
   function isOld(name: string): boolean {
-    const each = byName().get(name);
-    if (each === undefined || !isUnsuspected(each)) return false;
-    if (needsNone(each)) return hasYetToAsk(each);
-    return each.isOnRequest !== true && (each.state === 'waiting' || each.isUntouched === true);
+    const member = byName().get(name);
+    if (member === undefined || !isUnsuspected(member)) return false;
+    if (needsNone(member)) return hasYetToAsk(member);
+    return (
+      member.isOnRequest !== true && (member.state === 'waiting' || member.isUntouched === true)
+    );
   }
 
-  const isUnknown = (each: RolloutNode): boolean =>
-    each.state === 'done' && isUnsuspected(each) && !isRecent(context, each) && !hasYetToAsk(each);
+  const isUnknown = (member: RolloutNode): boolean =>
+    member.state === 'done' &&
+    isUnsuspected(member) &&
+    !isRecent(context, member) &&
+    !hasYetToAsk(member);
 
   const hasNewVersion = lazy(() =>
     members.some(
       (each) => each.state === 'done' && each.isOnRequest !== true && isRecent(context, each),
     ),
   );
-  const mayLackVersion = (each: RolloutNode): boolean =>
-    isUnknown(each) ||
-    (each.isOnRequest === true && each.isOfThisRollout !== true && hasNewVersion());
+  const mayLackVersion = (member: RolloutNode): boolean =>
+    isUnknown(member) ||
+    (member.isOnRequest === true && member.isOfThisRollout !== true && hasNewVersion());
 
   return {
     isOld,
-    isNew: (each) =>
-      each.state === 'done' && !isOld(each.name) && !(isRecurring && mayLackVersion(each)),
-    mayBeNew: (each) => isUnknown(each) && newKernels().has(kernelOf(each)),
+    isNew: (member) =>
+      member.state === 'done' && !isOld(member.name) && !(isRecurring && mayLackVersion(member)),
+    mayBeNew: (member) => isUnknown(member) && newKernels().has(kernelOf(member)),
   };
 }

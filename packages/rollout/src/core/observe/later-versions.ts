@@ -58,12 +58,12 @@ const latestClaimOf = (nodes: readonly RolloutNode[]): number =>
 /**
  * A Node that has stopped reporting its kernel may still have the one on which the workload failed.
  */
-const hasOtherKernel = ({ kernels }: FailedVersions, each: RolloutNode): boolean =>
-  kernels.length === 0 || (Boolean(kernelOf(each)) && !isAmong(kernels, kernelOf(each)));
+const hasOtherKernel = ({ kernels }: FailedVersions, member: RolloutNode): boolean =>
+  kernels.length === 0 || (Boolean(kernelOf(member)) && !isAmong(kernels, kernelOf(member)));
 
-export const mayHaveFailedKernel = ({ accused }: FailedWorkload, each: RolloutNode): boolean =>
+export const mayHaveFailedKernel = ({ accused }: FailedWorkload, member: RolloutNode): boolean =>
   accused !== undefined &&
-  (accused.kernels.length === 0 || isAmong(accused.kernels, kernelOf(each)));
+  (accused.kernels.length === 0 || isAmong(accused.kernels, kernelOf(member)));
 
 /** @param culprits nodes that have a version on which the workload has failed */
 function addFailedVersions(

@@ -14,12 +14,12 @@ export const hasSlot = ({ slots }: Pick<Pool, 'slots'>, { name }: NodeFacts): bo
   slots.has(name);
 
 /** Without a target, a pause would leave the node waiting with its slot. */
-export const needsSlot = (pool: Pool, each: RolloutNode): boolean =>
-  each.target !== undefined &&
-  !each.isUpdated &&
-  !each.isGoing &&
-  !each.isLeaving &&
-  !hasSlot(pool, each);
+export const needsSlot = (pool: Pool, member: RolloutNode): boolean =>
+  member.target !== undefined &&
+  !member.isUpdated &&
+  !member.isGoing &&
+  !member.isLeaving &&
+  !hasSlot(pool, member);
 
 /** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
 const isUntouched = ({ phase, marks: found }: NodeState): boolean =>
@@ -43,9 +43,9 @@ export const isCompared = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts
 /**
  * Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new.
  */
-export const isFitForRelease = (pool: Pick<Pool, 'record'>, each: NodeFacts): boolean =>
-  isHealthyNode(each.node, each.settings.problemConditions) ||
-  (each.isReady && isCompared(pool, each));
+export const isFitForRelease = (pool: Pick<Pool, 'record'>, facts: NodeFacts): boolean =>
+  isHealthyNode(facts.node, facts.settings.problemConditions) ||
+  (facts.isReady && isCompared(pool, facts));
 
 export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts): boolean =>
   record?.progress?.tracked?.some((track) => track.name === name) === true;
@@ -58,10 +58,10 @@ export const drainStartOf = ({ selection, node, marks: found }: NodeFacts): stri
  * When the first pod may be evicted in a drain that began at `since`, in milliseconds. Its timeouts
  * count from there.
  */
-export function evictionStartOf(each: NodeFacts, since: string, time: number): number {
+export function evictionStartOf(facts: NodeFacts, since: string, time: number): number {
   const begun = Date.parse(since);
   // A node that is down does not wait.
-  return Math.max(begun, Math.min(endOfDelay(each.node) ?? begun, time));
+  return Math.max(begun, Math.min(endOfDelay(facts.node) ?? begun, time));
 }
 
 /**
@@ -71,19 +71,19 @@ export function evictionStartOf(each: NodeFacts, since: string, time: number): n
 const returnAllowance = 5 * minute;
 
 /** How far a node is that we claim ourselves, by its marks and its slot. */
-function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): UpdateState {
-  const { name, node, marks: found, phase } = each;
-  if (each.isGoing) return { state: 'leaving' };
+function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFacts): UpdateState {
+  const { name, node, marks: found, phase } = facts;
+  if (facts.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
   // A node that has registered again does not inherit the slot of the earlier Node with its name.
   if (pool.slots.get(name)?.uid === (node.metadata?.uid ?? '')) {
     return {
       state: 'updating',
-      isUntouched: isUntouched(each),
-      isReturning: phase === 'Succeeded' && !isFitForRelease(pool, each),
+      isUntouched: isUntouched(facts),
+      isReturning: phase === 'Succeeded' && !isFitForRelease(pool, facts),
     };
   }
-  if (!each.isUpdated) return { state: each.isLeaving ? 'leaving' : 'waiting' };
+  if (!facts.isUpdated) return { state: facts.isLeaving ? 'leaving' : 'waiting' };
   // It was given back, and has the version by other means. The record must see it wait, or it would
   // count as a canary or as a success.
   const isGivenBack =
@@ -101,7 +101,7 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, each: NodeFacts): U
     times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
   const endedAt = isEndKnown ? timestamp(times.ended + returnAllowance) : undefined;
   const isOfThisRollout =
-    each.wasOnlyDrained !== true && found.lastUpdate?.startsWith(`${each.target}@`);
+    facts.wasOnlyDrained !== true && found.lastUpdate?.startsWith(`${facts.target}@`);
   return { state: 'done', hasSuccess: true, isOfThisRollout, endedAt };
 }
 

@@ -77,10 +77,10 @@ export function findCurrentFaults(
 ): readonly Sign[] {
   const { rules, nodeNamed, time } = context;
   const { canaries, tracked = [], failedWorkloads = [], ill } = progress;
-  const isStarting = (each: RolloutNode): boolean =>
-    isJustBack(each, time) &&
+  const isStarting = (member: RolloutNode): boolean =>
+    isJustBack(member, time) &&
     tracked.some(
-      ({ name, state }) => name === each.name && (state === 'updating' || state === 'worse'),
+      ({ name, state }) => name === member.name && (state === 'updating' || state === 'worse'),
     );
   const isCompared = ({ name }: RolloutNode): boolean =>
     rules.isCompared || canaries.includes(name);
@@ -106,15 +106,15 @@ export function findCurrentFaults(
     ...ofThisTarget.flatMap(({ name, nodes }) => nodes.map((node) => ({ node, subject: name }))),
   ];
   const isRecoveringByFix = ({ node = '' }: Sign): boolean => {
-    const each = nodeNamed(node);
-    return each !== undefined && own(ill, node) !== undefined && isJustBack(each, time);
+    const member = nodeNamed(node);
+    return member !== undefined && own(ill, node) !== undefined && isJustBack(member, time);
   };
   return signs.filter((sign) => !isRecoveringByFix(sign));
 }
 
 function updateTimeOf({ nodeNamed }: StartContext, name = ''): number {
-  const each = nodeNamed(name);
-  return (each && successTime(each.marks)) ?? 0;
+  const member = nodeNamed(name);
+  return (member && successTime(member.marks)) ?? 0;
 }
 
 /** A host's clock may be ahead, and a fault must not look older than the updates of its nodes. */

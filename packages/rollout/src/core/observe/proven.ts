@@ -103,11 +103,11 @@ export function provenWorkloads(
   );
   const needed = provingTime(rules);
   // A node that is set aside is not watched, so its faults would not show.
-  const vouches = (each: RolloutNode): boolean =>
-    !soaking.includes(each.name) &&
-    !setAside?.has(each.name) &&
-    own(ill, each.name) === undefined &&
-    !hasHadFault(harms, each);
+  const vouches = (member: RolloutNode): boolean =>
+    !soaking.includes(member.name) &&
+    !setAside?.has(member.name) &&
+    own(ill, member.name) === undefined &&
+    !hasHadFault(harms, member);
   const hasNewVersion = updates.some(({ node }) => !wasUpdatedOnRequest(node.marks));
   for (const { node, endedAt, covers } of updates) {
     // A node that was updated on request may not have the version of the others.

@@ -55,19 +55,19 @@ export function observeHealth(
   const { tracks, workloadHealth, roles } = tracking;
   const isAffected = createAffectedNodeTest(progress);
   const wasUnhealthy = ({ name }: RolloutNode): boolean => own(progress.ill, name) !== undefined;
-  const isWatched = (each: RolloutNode): boolean => {
-    if (wasUnhealthy(each) || tracks.has(each.name)) return true;
+  const isWatched = (member: RolloutNode): boolean => {
+    if (wasUnhealthy(member) || tracks.has(member.name)) return true;
     return (
-      (isAffected(each.name) || isRecent(context, each)) &&
-      !isLateOutage(context, progress, roles, each)
+      (isAffected(member.name) || isRecent(context, member)) &&
+      !isLateOutage(context, progress, roles, member)
     );
   };
-  const counts = (each: RolloutNode): boolean =>
-    !setAside?.has(each.name) &&
-    !each.isGoing &&
-    each.isInOtherPool !== true &&
-    whyBeingRemoved(each.node) === undefined;
-  const isJudged = (each: RolloutNode): boolean => isWatched(each) && counts(each);
+  const counts = (member: RolloutNode): boolean =>
+    !setAside?.has(member.name) &&
+    !member.isGoing &&
+    member.isInOtherPool !== true &&
+    whyBeingRemoved(member.node) === undefined;
+  const isJudged = (member: RolloutNode): boolean => isWatched(member) && counts(member);
   // A forecast has no members, and only its canaries count.
   const judged = (
     members.length > 0 ? members : progress.canaries.flatMap((name) => nodeNamed(name) ?? [])
@@ -98,10 +98,10 @@ export function observeHealth(
   const stops = activeStops(context, failedWorkloads);
   // A pod that crashes again and again never shows five minutes of failure by itself.
   const findings = found
-    .map((each): Finding =>
-      each.hasError && stops.some((one) => isPodOf(one, each.pod))
-        ? { ...each, stage: 'failed' }
-        : each,
+    .map((finding): Finding =>
+      finding.hasError && stops.some((one) => isPodOf(one, finding.pod))
+        ? { ...finding, stage: 'failed' }
+        : finding,
     )
     .sort((a, b) => Number(b.stage === 'failed') - Number(a.stage === 'failed'));
   const unhealthy = new Set([
@@ -140,10 +140,10 @@ function findingsOn(
   context: StartContext,
   progress: RolloutProgress,
   { tracks, unreleasedSlots, workloadHealth }: Tracking,
-  each: RolloutNode,
+  member: RolloutNode,
 ): readonly Omit<Finding, 'node'>[] {
   const { rules, time, isRecurring = false } = context;
-  const { name, state } = each;
+  const { name, state } = member;
   const track = tracks.get(name);
   const unreleasedSlot = unreleasedSlots.get(name);
   const wasUnhealthy = own(progress.ill, name) !== undefined;
@@ -158,7 +158,7 @@ function findingsOn(
     unreleasedSlot?.isFailed === true ||
     (!unreleasedSlot?.isCheck && degradedFor > startupAllowance);
   if (unreleasedSlot?.code === 'NODE_LOST') return [];
-  if (isNodeDown(context, each)) {
+  if (isNodeDown(context, member)) {
     return isCompared && (unreleasedSlot === undefined || isSettled) ? failed(notReady.text) : [];
   }
   // Without a memory of the last rollout, its faults cannot be distinguished from older problems.
@@ -176,11 +176,11 @@ function findingsOn(
     .filter(
       ({ pod, stage }) =>
         (isCompared || !belongsToNode(pod)) &&
-        (!awaitsVersion(each) || wasUnhealthy || stage === 'failed'),
+        (!awaitsVersion(member) || wasUnhealthy || stage === 'failed'),
     );
   const regression =
     track?.state === 'waiting' && wasUnhealthy
-      ? findRegressions(context, workloadHealth, track, each)[0]
+      ? findRegressions(context, workloadHealth, track, member)[0]
       : undefined;
   const ofNode =
     isSettled && unreleasedSlot

@@ -169,8 +169,8 @@ export function createWorkloadHealth(
     );
   };
   const isOnNewNode = (pod: Pod): boolean => {
-    const each = nodeNamed(nodeOf(pod));
-    return each !== undefined && versions.isNew(each);
+    const member = nodeNamed(nodeOf(pod));
+    return member !== undefined && versions.isNew(member);
   };
   const factsOf = memoized((peers: readonly Pod[]) => {
     const old = peers.filter((pod) => isOld(nodeOf(pod)));
@@ -207,8 +207,8 @@ export function createWorkloadHealth(
    * Time on other nodes clears the version. It does not show that this node has come back whole.
    */
   function isUntested(name: string): boolean {
-    const each = nodeNamed(name);
-    const updatedAt = each?.state === 'updating' ? time : each && successTime(each.marks);
+    const member = nodeNamed(name);
+    const updatedAt = member?.state === 'updating' ? time : member && successTime(member.marks);
     return (
       own(ill, name) !== undefined ||
       (updatedAt !== undefined && time - updatedAt < provingTime(rules))
@@ -217,16 +217,17 @@ export function createWorkloadHealth(
 
   function isProven(pod: Pod): boolean {
     const covered = proven && own(proven, templateKey(pod));
-    const each = covered === undefined ? undefined : nodeNamed(nodeOf(pod));
+    const member = covered === undefined ? undefined : nodeNamed(nodeOf(pod));
     if (
       covered === undefined ||
-      each === undefined ||
-      (belongsToNode(pod) && isUntested(each.name))
+      member === undefined ||
+      (belongsToNode(pod) && isUntested(member.name))
     ) {
       return false;
     }
     return (
-      covered >= (versions.mayBeNew(each) ? lastUpdate() : (successTime(each.marks) ?? Infinity))
+      covered >=
+      (versions.mayBeNew(member) ? lastUpdate() : (successTime(member.marks) ?? Infinity))
     );
   }
 
@@ -236,8 +237,9 @@ export function createWorkloadHealth(
 
   /** Whether any application runs on the version of this rollout, or of an earlier one. */
   const carriesPods = memoized((isOfThisRollout: boolean) => {
-    const hasVersion = (each: RolloutNode): boolean =>
-      each.isOfThisRollout === true || (!isOfThisRollout && successTime(each.marks) !== undefined);
+    const hasVersion = (member: RolloutNode): boolean =>
+      member.isOfThisRollout === true ||
+      (!isOfThisRollout && successTime(member.marks) !== undefined);
     const runsPods = ({ name }: RolloutNode): boolean =>
       podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod));
     return members.some((each) => hasVersion(each) && !hasHadFault(harms, each) && runsPods(each));
@@ -409,13 +411,13 @@ export function createWorkloadHealth(
       }
       // What an earlier version has broken is no reason to ignore a problem.
       const old = here.filter((each) => isOld(nodeOf(each)));
-      for (const each of old) {
-        const isDown = belongsToNode(each)
-          ? diagnose(each) !== undefined
-          : stableNameOf(each) === podName(each) && has(each, 'unready');
-        if (isDown) entries.set(podEntry(each), 0);
-        else entries.delete(podEntry(each));
-        if (has(each, 'restarts')) entries.set(workloadEntry(each, 'restarts'), 0);
+      for (const oldPod of old) {
+        const isDown = belongsToNode(oldPod)
+          ? diagnose(oldPod) !== undefined
+          : stableNameOf(oldPod) === podName(oldPod) && has(oldPod, 'unready');
+        if (isDown) entries.set(podEntry(oldPod), 0);
+        else entries.delete(podEntry(oldPod));
+        if (has(oldPod, 'restarts')) entries.set(workloadEntry(oldPod, 'restarts'), 0);
       }
       // This drain lowers the number of ready pods, which must not make a standby look like a
       // regression.

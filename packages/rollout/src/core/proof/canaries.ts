@@ -93,8 +93,8 @@ function wasUnhealthy({ progress }: StartContext, name: string): boolean {
 function wasNeededForTrial(context: StartContext, { updated }: Health, name: string): boolean {
   const { progress, nodeNamed } = context;
   if (progress?.harms !== undefined && untriedCanaries(progress).includes(name)) return true;
-  const each = nodeNamed(name);
-  return updated.length === 0 && each !== undefined && isNodeDown(context, each);
+  const member = nodeNamed(name);
+  return updated.length === 0 && member !== undefined && isNodeDown(context, member);
 }
 
 /**
@@ -115,17 +115,19 @@ function followNextCanary(
   health: Health,
 ): RolloutProgress {
   if (progress.successor === undefined) return progress;
-  const each = nodeNamed(progress.successor);
-  const isGivenBack = each?.state === 'waiting' && each.isPending !== true;
-  if (each === undefined || isGivenBack || !needsNextCanary(health)) {
+  const member = nodeNamed(progress.successor);
+  const isGivenBack = member?.state === 'waiting' && member.isPending !== true;
+  if (member === undefined || isGivenBack || !needsNextCanary(health)) {
     return { ...progress, successor: undefined };
   }
   const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
-  const areOnlyManualNodesLeft = isSelectedByUser(each) && !automatic(nodes).some(awaitsVersion);
-  if (rules.canary === 0 || areOnlyManualNodesLeft) return each.state === 'done' ? after : progress;
+  const areOnlyManualNodesLeft = isSelectedByUser(member) && !automatic(nodes).some(awaitsVersion);
+  if (rules.canary === 0 || areOnlyManualNodesLeft) {
+    return member.state === 'done' ? after : progress;
+  }
   const isDue =
-    each.state !== 'waiting' && !isSelectedByUser(each) && runningTrial(progress) === undefined;
-  return isDue ? beginAgain(after, [each.name]) : progress;
+    member.state !== 'waiting' && !isSelectedByUser(member) && runningTrial(progress) === undefined;
+  return isDue ? beginAgain(after, [member.name]) : progress;
 }
 
 const isWorker = ({ nodeNamed }: StartContext, name: string): boolean =>
@@ -196,7 +198,7 @@ function withWorkloadTrial(
 ): RolloutProgress {
   const trial = { node, givesBack: true };
   if (stops.length === 0) return { ...progress, trial, hasTriedRelease: true };
-  const counted = (each: FailedWorkload): FailedWorkload =>
-    each.unattendedSince ? { ...each, trials: (each.trials ?? 0) + 1 } : each;
+  const counted = (workload: FailedWorkload): FailedWorkload =>
+    workload.unattendedSince ? { ...workload, trials: (workload.trials ?? 0) + 1 } : workload;
   return { ...progress, trial, failedWorkloads: progress.failedWorkloads?.map(counted) };
 }

@@ -20,8 +20,8 @@ const longestCause = 500;
  */
 const longestGap = 5 * minute;
 
-const isBack = (each: RolloutNode | undefined): boolean =>
-  each?.state === 'done' && each.isInOtherPool !== true;
+const isBack = (member: RolloutNode | undefined): boolean =>
+  member?.state === 'done' && member.isInOtherPool !== true;
 
 /** Brings the soak of these canaries up to date. */
 export function followSoak(

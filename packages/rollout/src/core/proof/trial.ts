@@ -292,26 +292,26 @@ function observeTrial(
   const { trial, wasReady, awaitsFirstPod = false } = progress;
   const { rules, nodeNamed, podsOn, podSelector, time, now } = context;
   if (trial === undefined || (rules.canary === 0 && trial.givesBack !== true)) return undefined;
-  const each = nodeNamed(trial.node);
+  const member = nodeNamed(trial.node);
   // A request does not take back a trial that has ended, and its withdrawal does not end one.
-  const isRequested = each?.isOnRequest === true;
+  const isRequested = member?.isOnRequest === true;
   if (isRequested && trial.outcome !== undefined && trial.givesBack !== true) return trial;
-  if (isRequested && each.state === 'done') return undefined;
-  if (each?.state === 'waiting' && each.isPending !== true) return undefined;
+  if (isRequested && member.state === 'done') return undefined;
+  if (member?.state === 'waiting' && member.isPending !== true) return undefined;
   if (trial.outcome !== undefined) return trial;
-  if (each === undefined || each.state === 'failed') return undefined;
+  if (member === undefined || member.state === 'failed') return undefined;
   const { node, givesBack, drainedAt = now, calmSince = now } = trial;
-  if (each.state !== 'done') {
+  if (member.state !== 'done') {
     if (givesBack === true && arePodsToStay(context, health)) {
       return { node, givesBack, outcome: 'idle' };
     }
-    if (trial.hasFailed === true && mayBeCanceled(each)) return trial;
+    if (trial.hasFailed === true && mayBeCanceled(member)) return trial;
     const isDrained =
-      each.state !== 'waiting' &&
-      podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(each)).length === 0;
+      member.state !== 'waiting' &&
+      podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(member)).length === 0;
     const isTooSlow =
       givesBack === true &&
-      time >= evictionStartOf(each, drainStartOf(each) ?? now, time) + longestTrial;
+      time >= evictionStartOf(member, drainStartOf(member) ?? now, time) + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
     const isStable =
       findTrialProblems(progress, health).length === 0 &&
@@ -320,7 +320,7 @@ function observeTrial(
       ? time >= Date.parse(calmSince) + stableMilliseconds
       : time >= Date.parse(drainedAt) + longestTrial;
     if (!isOver) return { node, givesBack, drainedAt, calmSince: isStable ? calmSince : undefined };
-    if (awaitsFirstPod && givesBack !== true && mayBeCanceled(each)) {
+    if (awaitsFirstPod && givesBack !== true && mayBeCanceled(member)) {
       return { node, hasFailed: true };
     }
   }

@@ -54,13 +54,13 @@ function isSound({ unplaced }: Facts, budget: PodDisruptionBudget): boolean {
  */
 export function allAwaitTheirTurn(
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   { stuck, refusal, idleMilliseconds }: Drain,
 ): boolean {
   if (idleMilliseconds > startupAllowance) return false;
   if (refusal !== undefined && isInformative(refusal)) return false;
   const evictions = new Map(
-    rollout.disruptions.on(each.name).map((eviction) => [podName(eviction.pod), eviction]),
+    rollout.disruptions.on(member.name).map((eviction) => [podName(eviction.pod), eviction]),
   );
   const refused = [
     ...stuck.map(({ pod }) => podName(pod)),
@@ -69,6 +69,6 @@ export function allAwaitTheirTurn(
   return refused.every((name) => {
     const eviction = evictions.get(name);
     if (eviction === undefined || eviction.deadlock !== undefined) return false;
-    return awaitsItsTurn(rollout, eviction, drainStartOf(each));
+    return awaitsItsTurn(rollout, eviction, drainStartOf(member));
   });
 }

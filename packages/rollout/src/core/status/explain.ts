@@ -78,34 +78,34 @@ export function selectionStop(
 /**
  * What the record and users' decisions say about a node, where that matters more than its phase.
  *
- * @param each undefined if the node does not exist
+ * @param member undefined if the node does not exist
  */
 export function recordedReason(
   rollout: RolloutContext,
   starts: Starts | undefined,
   name: string,
-  each?: RolloutNode,
+  member?: RolloutNode,
 ): Blocker | undefined {
   const unreleasedSlot = starts?.unreleasedSlots.get(name);
   const refused =
-    each?.phase === 'Failed' || unreleasedSlot !== undefined
+    member?.phase === 'Failed' || unreleasedSlot !== undefined
       ? undefined
       : refusedWrites(unwritableNodes(rollout), name);
   if (
     unreleasedSlot !== undefined &&
-    (unreleasedSlot.isFailed || !holdsSlot(each?.phase ?? 'Idle')) &&
+    (unreleasedSlot.isFailed || !holdsSlot(member?.phase ?? 'Idle')) &&
     !starts?.start.includes(name)
   ) {
     return unreleasedSlotBlocker(name, unreleasedSlot);
   }
   const isJudged =
-    each?.phase === 'Idle' && each.isUpdated && starts?.reliesOn.includes(name) === true;
+    member?.phase === 'Idle' && member.isUpdated && starts?.reliesOn.includes(name) === true;
   // While nodes wait, their lines give the reason.
   const isLast =
     isJudged &&
     starts.unreleasedSlots.size === 0 &&
     rollout.nodes.every(({ isUpdated }) => isUpdated);
-  const isUnhealthy = each?.state === 'done' && starts?.blocker?.action?.node === name;
+  const isUnhealthy = member?.state === 'done' && starts?.blocker?.action?.node === name;
   const proof =
     (isLast || isUnhealthy) && isAboutHealth(starts?.blocker) ? starts?.blocker : undefined;
   return setAsideBlocker(rollout.setAside, name) ?? refused ?? proof;
@@ -118,47 +118,47 @@ export function recordedReason(
  */
 export function phaseReason(
   rollout: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
   stop: Blocker | undefined,
 ): Blocker {
-  const { node, phase } = each;
+  const { node, phase } = member;
   if (isUpdatedByGardenlet(node)) return reasons.gardenlet;
   // No step of an update is taken on such a node.
-  if (each.isGoing && holdsSlot(phase)) return blocked('DELETION', 'the node is being deleted');
-  const wait = minReadyWait(rollout, each);
+  if (member.isGoing && holdsSlot(phase)) return blocked('DELETION', 'the node is being deleted');
+  const wait = minReadyWait(rollout, member);
   if (wait !== undefined) return wait;
-  if (phase === 'Idle' && each.isUpdated) return doneReason(rollout, each);
+  if (phase === 'Idle' && member.isUpdated) return doneReason(rollout, member);
   if (phase === 'Draining') {
-    return isDrainedElsewhere(rollout, each)
-      ? untilDrained(rollout, each, reasons.machineController)
-      : drainReason(rollout, each);
+    return isDrainedElsewhere(rollout, member)
+      ? untilDrained(rollout, member, reasons.machineController)
+      : drainReason(rollout, member);
   }
   if (phase === 'Ready' || phase === 'Updating' || phase === 'Failed') {
-    return updateReasonIn(rollout, each);
+    return updateReasonIn(rollout, member);
   }
   return phase === 'Succeeded'
-    ? releaseReason(rollout, each)
-    : waitingReason(rollout, each, stop && waitReason(stop));
+    ? releaseReason(rollout, member)
+    : waitingReason(rollout, member, stop && waitReason(stop));
 }
 
 function waitingReason(
   rollout: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
   stop: Blocker | undefined,
 ): Blocker {
-  if (each.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
-  if (each.phase === 'Idle' && each.isPaused) return reasons.paused;
+  if (member.isLeaving) return blocked('DELETION', 'its deployment is being deleted');
+  if (member.phase === 'Idle' && member.isPaused) return reasons.paused;
   const isPassedOver =
-    each.phase === 'Idle' ||
-    (!isSelectedByUser(each) && (stop === undefined || isAboutNodes(stop)));
+    member.phase === 'Idle' ||
+    (!isSelectedByUser(member) && (stop === undefined || isAboutNodes(stop)));
   const skipped =
-    nodeBlocker(rollout, each) ??
-    rollout.starts().skipped.get(each.name) ??
-    (isPassedOver ? goesLast(rollout, each) : undefined);
-  if (each.phase === 'Idle' && skipped === undefined) {
+    nodeBlocker(rollout, member) ??
+    rollout.starts().skipped.get(member.name) ??
+    (isPassedOver ? goesLast(rollout, member) : undefined);
+  if (member.phase === 'Idle' && skipped === undefined) {
     return blocked('START', 'becomes a candidate next');
   }
-  if (each.phase === 'Idle' && skipped !== undefined) {
+  if (member.phase === 'Idle' && skipped !== undefined) {
     return blocked('START', `becomes a candidate next, but will then wait: ${skipped.cause}`, {
       help: skipped.help,
       until: skipped.until,
@@ -167,7 +167,9 @@ function waitingReason(
   }
   return (
     skipped ??
-    (isSelectedByUser(each) ? manualReason(rollout, each) : slotReason(rollout, each, stop)) ??
+    (isSelectedByUser(member)
+      ? manualReason(rollout, member)
+      : slotReason(rollout, member, stop)) ??
     blocked('SLOT', 'is about to be selected')
   );
 }
@@ -175,22 +177,22 @@ function waitingReason(
 /** The limit of the node's group is named unless something else stops the whole pool. */
 const slotReason = (
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   stop: Blocker | undefined,
 ): Blocker | undefined =>
   (stop === undefined || stop.code === 'NO_FREE_SLOT'
-    ? groupOf(rollout, each).blocker
+    ? groupOf(rollout, member).blocker
     : undefined) ?? stop;
 
-function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+function manualReason(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
   const selectionBlocker = poolBlocker(rollout, undefined);
-  if (each.phase === 'Candidate') {
+  if (member.phase === 'Candidate') {
     return selectionBlocker !== undefined && needsManualAction(selectionBlocker)
       ? selectionBlocker
       : reasons.manual;
   }
   const { start, unreleasedSlots, blocker } = rollout.starts();
-  if (selectionBlocker !== undefined || start.includes(each.name)) return selectionBlocker;
+  if (selectionBlocker !== undefined || start.includes(member.name)) return selectionBlocker;
   const { manualMaximumParallel: most = Infinity } = rollout.policy;
   const holders = [
     ...new Set([...slotHolders(rollout), ...unreleasedSlots.keys(), ...start]),
@@ -206,25 +208,25 @@ function manualReason(rollout: RolloutContext, each: RolloutNode): Blocker | und
   return blocked('NO_FREE_SLOT', cause, { shownAs: isMoving ? 'QUEUED' : undefined });
 }
 
-function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
-  if (rollout.driver.judgeSuccess(each).is !== 'confirmed') {
-    return rollout.driver.whyUnconfirmed(each);
+function releaseReason(rollout: UpdateContext, member: RolloutNode): Blocker {
+  if (rollout.driver.judgeSuccess(member).is !== 'confirmed') {
+    return rollout.driver.whyUnconfirmed(member);
   }
-  if (!each.isReady) return notReadyReason(each, rollout.now);
-  const shownAs = isJustBack(each, Date.parse(rollout.now)) ? 'STARTING' : undefined;
-  if (!hasShownLife(rollout.cluster.heartbeats, each.node, each.marks)) {
+  if (!member.isReady) return notReadyReason(member, rollout.now);
+  const shownAs = isJustBack(member, Date.parse(rollout.now)) ? 'STARTING' : undefined;
+  if (!hasShownLife(rollout.cluster.heartbeats, member.node, member.marks)) {
     return blocked('KUBELET_SILENT', 'updated, but its kubelet has not renewed its Lease since', {
       shownAs,
     });
   }
-  if (!isFitForRelease(rollout, each)) {
+  if (!isFitForRelease(rollout, member)) {
     return blocked(
       'NODE_NOT_READY',
       'updated and Ready, but another condition is unhealthy, so it counts as unavailable',
-      advice({ type: 'inspect', node: each.name }),
+      advice({ type: 'inspect', node: member.name }),
     );
   }
-  const taint = awaitedTaint(rollout, each);
+  const taint = awaitedTaint(rollout, member);
   return taint === undefined
     ? reasons.move
     : blocked(
@@ -232,7 +234,7 @@ function releaseReason(rollout: UpdateContext, each: RolloutNode): Blocker {
         `updated, but its new taint ${taint} keeps pods off, so it counts as unavailable`,
         {
           shownAs,
-          until: isoTime(taintWaitEnd(each.marks)),
+          until: isoTime(taintWaitEnd(member.marks)),
         },
       );
 }

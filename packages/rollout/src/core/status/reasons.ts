@@ -89,17 +89,17 @@ export function updateReason(
 }
 
 /** A node that has reported success and is not Ready. */
-export const notReadyReason = (each: Pick<RolloutNode, 'marks'>, now: string): Blocker =>
-  isJustBack(each, Date.parse(now)) ? reasons.starting : reasons.notReady;
+export const notReadyReason = (member: Pick<RolloutNode, 'marks'>, now: string): Blocker =>
+  isJustBack(member, Date.parse(now)) ? reasons.starting : reasons.notReady;
 
 /** The same where the driver knows the node's own timeout. */
-export const updateReasonIn = (rollout: RolloutContext, each: RolloutNode): Blocker =>
-  (each.phase === 'Updating' && rebootRequest(each) !== undefined
-    ? rebootBlocker(rollout, each)
+export const updateReasonIn = (rollout: RolloutContext, member: RolloutNode): Blocker =>
+  (member.phase === 'Updating' && rebootRequest(member) !== undefined
+    ? rebootBlocker(rollout, member)
     : undefined) ??
   updateReason(
-    each,
-    timeoutOf(each.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds),
+    member,
+    timeoutOf(member.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds),
     rollout.now,
     rollout.driver.updater,
   );
@@ -133,14 +133,14 @@ export const waitReason = (blocker: Blocker): Blocker =>
     : blocker;
 
 /** What a node waits for while we drain it. What does not move is named before what does. */
-export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker {
-  const drain = drainOf(rollout, each);
+export function drainReason(rollout: RolloutContext, member: RolloutNode): Blocker {
+  const drain = drainOf(rollout, member);
   if (drain === undefined) return blocked('SLOT', 'its selection is about to be stored');
-  const unwanted = whyUnwanted(rollout, each);
+  const unwanted = whyUnwanted(rollout, member);
   if (unwanted !== undefined) return blocked('DRAIN', `${unwanted}, so it is uncordoned next`);
   const { plan, deadline, loadBalancers } = drain;
   if (loadBalancers !== undefined) return loadBalancerReason(rollout, loadBalancers.until);
-  if (plan.isUnreachable && !isUnreachable(each.node)) return rollout.silenceOn(each.name)!;
+  if (plan.isUnreachable && !isUnreachable(member.node)) return rollout.silenceOn(member.name)!;
   if (plan.isUnreachable) {
     return blocked(
       'NODE_UNREACHABLE',
@@ -151,16 +151,16 @@ export function drainReason(rollout: RolloutContext, each: RolloutNode): Blocker
     );
   }
   if (plan.givenUp !== undefined) return blocked('DRAIN_GIVEN_UP', plan.givenUp);
-  if (plan.isDrained && each.target === undefined && each.selection !== 'handed-over') {
-    return each.isPaused
+  if (plan.isDrained && member.target === undefined && member.selection !== 'handed-over') {
+    return member.isPaused
       ? reasons.paused
       : blocked('START', 'drained, and about to get the new target');
   }
   if (plan.isDrained) {
-    return quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each) ?? reasons.drained;
+    return quorumBlocker(rollout, member) ?? awaitedTrial(rollout, member) ?? reasons.drained;
   }
   const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
-  return { ...(until !== undefined && { until }), ...podsReason(rollout, each, drain) };
+  return { ...(until !== undefined && { until }), ...podsReason(rollout, member, drain) };
 }
 
 function loadBalancerReason({ policy }: RolloutContext, until: string | undefined): Blocker {
@@ -172,13 +172,13 @@ function loadBalancerReason({ policy }: RolloutContext, until: string | undefine
   );
 }
 
-function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): Blocker {
+function podsReason(rollout: RolloutContext, member: RolloutNode, drain: Drain): Blocker {
   const { plan, stuck, refusal } = drain;
   const force =
     rollout.policy.onDrainTimeout === 'force'
       ? '; without progress, the pod is deleted after the timeout'
       : '';
-  const ordinary = allAwaitTheirTurn(rollout, each, drain) ? inTurn : undefined;
+  const ordinary = allAwaitTheirTurn(rollout, member, drain) ? inTurn : undefined;
   const end =
     plan.asksUntil === undefined || ordinary !== undefined
       ? force
@@ -200,7 +200,7 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
       : (own(refusals, refused.outcome) ?? refusals.error);
     return blocked(code, `pod ${refused.pod}: ${refused.detail}${end}`, ordinary);
   }
-  const returned = returnedPod(rollout, each);
+  const returned = returnedPod(rollout, member);
   if (returned !== undefined) {
     const help = 'remove spec.nodeName from its workload, or let its pods tolerate the cordon';
     return blocked(
@@ -214,7 +214,7 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   if (deleted > 0) return blocked('DRAIN', `${podsAre(deleted)} deleted next`);
   const [leaving] = plan.waiting;
   const last = rollout
-    .podsOn(each.name)
+    .podsOn(member.name)
     .filter((pod) => isLeftForLast(plan, pod))
     .map(podName);
   const isOnlyCritical = last.length === plan.waiting.length;
@@ -228,7 +228,7 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
   const [volume = ''] = plan.volumes;
   return blocked(
     'VOLUMES',
-    `volume ${volume} is still ${each.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`,
+    `volume ${volume} is still ${member.node.status?.volumesInUse?.includes(volume) ? 'in use' : 'attached'}${then}`,
   );
 }
 
@@ -236,11 +236,14 @@ function podsReason(rollout: RolloutContext, each: RolloutNode, drain: Drain): B
  * A pod that has to leave although it was created after the cordon. The scheduler does not place
  * such a pod, so its workload did.
  */
-function returnedPod({ podsOn, disruptions }: RolloutContext, each: RolloutNode): Pod | undefined {
-  const since = drainStartOf(each);
+function returnedPod(
+  { podsOn, disruptions }: RolloutContext,
+  member: RolloutNode,
+): Pod | undefined {
+  const since = drainStartOf(member);
   const cordonedAt = Date.parse(since ?? '') + clocksDifferByMilliseconds;
   const leaving = podsToDrain(
-    selectedPods(podsOn(each.name), disruptions.facts.podSelector),
+    selectedPods(podsOn(member.name), disruptions.facts.podSelector),
     since,
   );
   return leaving.find(({ metadata }) => Date.parse(metadata?.creationTimestamp ?? '') > cordonedAt);

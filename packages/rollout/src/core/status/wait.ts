@@ -190,8 +190,10 @@ export function activityOf(
     } else if (state === 'waiting' && fewest < Infinity) {
       pods.push([name, fewest]);
     } else if (state !== 'waiting') {
-      for (const each of milestonesOf(found)) {
-        if (each > progressAt && each <= time + clockSkew) progressAt = Math.min(each, time);
+      for (const milestoneAt of milestonesOf(found)) {
+        if (milestoneAt > progressAt && milestoneAt <= time + clockSkew) {
+          progressAt = Math.min(milestoneAt, time);
+        }
       }
     }
   }

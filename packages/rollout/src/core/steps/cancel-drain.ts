@@ -14,26 +14,28 @@ const isWorkloadTrial = ({ record }: RolloutContext, { name }: RolloutNode): boo
  * Why a drain has lost its purpose. That also applies to a node that a user has selected, but not
  * for one that may be half updated.
  */
-export function whyUnwanted({ now }: RolloutContext, each: RolloutNode): string | undefined {
-  if (hasOpenAttempt(each.marks)) return undefined;
-  if (cancelsDrain(each.node, now)) return 'a hold has canceled its drain';
-  return each.needsNoUpdate === true ? 'it has become up to date during its drain' : undefined;
+export function whyUnwanted({ now }: RolloutContext, member: RolloutNode): string | undefined {
+  if (hasOpenAttempt(member.marks)) return undefined;
+  if (cancelsDrain(member.node, now)) return 'a hold has canceled its drain';
+  return member.needsNoUpdate === true ? 'it has become up to date during its drain' : undefined;
 }
 
 /** Why a drain is canceled. */
-export const whyCanceled = (rollout: RolloutContext, each: RolloutNode): string | undefined =>
-  whyUnwanted(rollout, each) ?? whyTooRisky(rollout, each);
+export const whyCanceled = (rollout: RolloutContext, member: RolloutNode): string | undefined =>
+  whyUnwanted(rollout, member) ?? whyTooRisky(rollout, member);
 
 /** Applies `DrainOrders` to one node. */
-function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undefined {
-  if (!mayBeCanceled(each)) return undefined;
+function whyTooRisky(rollout: RolloutContext, member: RolloutNode): string | undefined {
+  if (!mayBeCanceled(member)) return undefined;
   const { cancelReason, fixes, workloadTrial } = rollout.starts().drains;
-  if (!isWorkloadTrial(rollout, each)) return fixes.includes(each.name) ? undefined : cancelReason;
-  if (workloadTrial !== each.name) {
+  if (!isWorkloadTrial(rollout, member)) {
+    return fixes.includes(member.name) ? undefined : cancelReason;
+  }
+  if (workloadTrial !== member.name) {
     return cancelReason ?? 'its pods have been tried on the updated nodes';
   }
   // A conductor's force would hand the node over to its update.
-  return drainOf(rollout, each)?.plan.force === undefined
+  return drainOf(rollout, member)?.plan.force === undefined
     ? undefined
     : 'no pod is deleted for a trial';
 }
@@ -42,11 +44,11 @@ function whyTooRisky(rollout: RolloutContext, each: RolloutNode): string | undef
  * Why a drained node is not updated yet. Only a stored outcome counts, because it is based on pods
  * that were read from the server.
  */
-export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocker | undefined {
+export function awaitedTrial(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
   const { trial } = rollout.starts().drains;
   const triesCanary =
-    runningTrial(rollout.record?.progress)?.node === each.name && rollout.rules().canary > 0;
-  if (triesCanary || isWorkloadTrial(rollout, each)) {
+    runningTrial(rollout.record?.progress)?.node === member.name && rollout.rules().canary > 0;
+  if (triesCanary || isWorkloadTrial(rollout, member)) {
     return (
       trial ??
       blocked(
@@ -55,14 +57,14 @@ export function awaitedTrial(rollout: RolloutContext, each: RolloutNode): Blocke
       )
     );
   }
-  return waitForSuspectedFailure(rollout, each);
+  return waitForSuspectedFailure(rollout, member);
 }
 
 /** Why a node is not updated yet: a workload has begun to fail on an updated node. */
 export function waitForSuspectedFailure(
   { starts }: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
 ): Blocker | undefined {
   const { suspectedFailure, fixes } = starts().drains;
-  return mayBeCanceled(each) && !fixes.includes(each.name) ? suspectedFailure : undefined;
+  return mayBeCanceled(member) && !fixes.includes(member.name) ? suspectedFailure : undefined;
 }

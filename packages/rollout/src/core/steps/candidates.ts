@@ -16,44 +16,49 @@ import { taintOfCandidate } from './soft-taints.js';
  * @source machine-controller-manager, deployment_inplace.go
  */
 export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    const { name, marks: found, phase, target } = each;
+  decideEach(rollout.nodes, (member) => {
+    const { name, marks: found, phase, target } = member;
     if (target === undefined) return undefined;
-    if (!each.isUpdated) {
-      return phase === 'Idle' && !each.isPaused && !each.isLeaving
-        ? markCandidate(rollout, each)
+    if (!member.isUpdated) {
+      return phase === 'Idle' && !member.isPaused && !member.isLeaving
+        ? markCandidate(rollout, member)
         : undefined;
     }
     // machine-controller-manager protects updated nodes from the autoscaler too. What it left
     // behind goes with the rollout.
-    if (phase === 'Idle' && !staysProtected(rollout, each)) {
+    if (phase === 'Idle' && !staysProtected(rollout, member)) {
       return decide(
         'release',
         `Node/${name}`,
         'the node is no longer being updated',
-        markNode(rollout, each, ['release autoscaler']),
+        markNode(rollout, member, ['release autoscaler']),
       );
     }
     const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
     // A drain that a machine controller has begun cannot be canceled.
-    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, each)) {
+    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, member)) {
       return undefined;
     }
-    if (!isTakenUpElsewhere(found)) return letGo(rollout, each);
+    if (!isTakenUpElsewhere(found)) return letGo(rollout, member);
     const why = 'the machine controller would otherwise keep draining the node';
-    return decide('repair', `Node/${name}`, why, markNode(rollout, each, ['cordon', 'start over']));
+    return decide(
+      'repair',
+      `Node/${name}`,
+      why,
+      markNode(rollout, member, ['cordon', 'start over']),
+    );
   });
 
 /**
  * The owner of a node that was rebooted outside its window has to learn that the pool did not do
  * it.
  */
-function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const decision = transition(rollout, each, ['release', 'template-reverted']);
+function letGo(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const decision = transition(rollout, member, ['release', 'template-reverted']);
   if (decision === undefined || rollout.driver.isRecurring !== true) return decision;
-  const changedAt = findCondition(each.node, 'Ready')?.lastTransitionTime ?? '';
+  const changedAt = findCondition(member.node, 'Ready')?.lastTransitionTime ?? '';
   const wasDown =
-    Date.parse(changedAt) > Date.parse(annotationsOf(each.node)[marks.waitingSince] ?? '');
+    Date.parse(changedAt) > Date.parse(annotationsOf(member.node)[marks.waitingSince] ?? '');
   const cause = wasDown
     ? "it has been down meanwhile, so something else may have rebooted it without a drain, such as the host's own updater"
     : 'a request was withdrawn, the pool has changed, or something else has updated or rebooted the host';
@@ -63,13 +68,13 @@ function letGo(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   };
 }
 
-function markCandidate(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
+function markCandidate(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const { why, then } = transitionFor('Idle', 'template-changed', 'orchestrator')!;
   const queue = rollout.driver.isRecurring === true ? (['join queue'] as const) : [];
   return decide(
     'candidate',
-    `Node/${each.name}`,
+    `Node/${member.name}`,
     why,
-    markNode(rollout, each, [...then, ...queue, ...taintOfCandidate(rollout, each)]),
+    markNode(rollout, member, [...then, ...queue, ...taintOfCandidate(rollout, member)]),
   );
 }

@@ -45,8 +45,8 @@ export function planOpenings(rollout: UpdateContext): readonly Decision[] {
   if (closed.length === 0) return [];
   const { progress, start } = rollout.starts();
   const wanted = [...closedNames(progress, rollout.now), ...start];
-  const isAboutToDrain = (each: RolloutNode): boolean =>
-    hasSlot(rollout, each) && !each.marks.cordoned && !rollout.isPaused;
+  const isAboutToDrain = (member: RolloutNode): boolean =>
+    hasSlot(rollout, member) && !member.marks.cordoned && !rollout.isPaused;
   return decideEach(closed, (each) =>
     wanted.includes(each.name) || isAboutToDrain(each) ? undefined : opening(rollout, each.node),
   );

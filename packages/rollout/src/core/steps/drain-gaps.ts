@@ -45,11 +45,12 @@ interface DrainSoFar {
 
 export function observeEvictionAttempts(
   { cluster, policy, now }: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   drain: DrainSoFar,
 ): EvictionAttempts {
   const { begun, note, remaining, timeout } = drain;
-  const mayEndByForce = hasDrainLimit(policy, each.settings) || Boolean(overriddenBudgets(policy));
+  const mayEndByForce =
+    hasDrainLimit(policy, member.settings) || Boolean(overriddenBudgets(policy));
   if (!mayEndByForce) {
     return { areEvictionsDecided: true, isInGap: false, skipGaps: (moment) => moment };
   }

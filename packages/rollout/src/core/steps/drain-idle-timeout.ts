@@ -34,25 +34,25 @@ interface Standstill {
  */
 export function chooseIdleTimeout(
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   { remaining, note, progressAt, idleTimeout }: Standstill,
 ): number {
   const { policy } = rollout;
   const isDefault =
     (policy.onDrainTimeout ?? 'give-back') === 'give-back' &&
     !policy.isDrainTimeoutStated &&
-    !each.settings.drainTimeout;
+    !member.settings.drainTimeout;
   if (!isDefault) return idleTimeout;
-  const operated = remaining.filter((pod) => isLeftToOperator(rollout, each.name, pod, note));
+  const operated = remaining.filter((pod) => isLeftToOperator(rollout, member.name, pod, note));
   // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod
   // that it was asked for.
-  const { at = '', count = 0 } = refusalOf(each.node) ?? {};
+  const { at = '', count = 0 } = refusalOf(member.node) ?? {};
   const isNew = (pod: Pod): boolean =>
     createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
   const hasNewPod = remaining.some(
     (pod) => isNew(pod) && (!isReplaced(pod) || operated.includes(pod)),
   );
-  const restarts = operated.flatMap((pod) => restartsBeside(rollout, each.name, pod));
+  const restarts = operated.flatMap((pod) => restartsBeside(rollout, member.name, pod));
   // Later restarts do not count, so the wait has an end.
   const caughtUpAt = Math.min(progressAt, Math.max(...restarts)) + catchUpMilliseconds;
   return Math.max(idleTimeout * (hasNewPod ? 2 ** Math.min(count, 3) : 1), caughtUpAt - progressAt);

@@ -65,9 +65,9 @@ export const isDrainedElsewhere = (
 
 export const mirror = (
   { driver }: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
   milestone: Milestone,
-): readonly Write[] => driver.mirror?.(each, milestone) ?? [];
+): readonly Write[] => driver.mirror?.(member, milestone) ?? [];
 
 type Marked = Pick<RolloutNode, 'node' | 'marks'> & Partial<Pick<RolloutNode, 'selection'>>;
 
@@ -98,12 +98,12 @@ export function markNode(
  */
 export function transition(
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   [kind, event]: readonly [DecisionKind, NodeEvent],
   facts?: Parameters<typeof markNode>[3],
 ): Decision | undefined {
-  const row = transitionFor(each.phase, event, 'orchestrator');
+  const row = transitionFor(member.phase, event, 'orchestrator');
   return (
-    row && decide(kind, `Node/${each.name}`, row.why, markNode(rollout, each, row.then, facts))
+    row && decide(kind, `Node/${member.name}`, row.why, markNode(rollout, member, row.then, facts))
   );
 }

@@ -30,20 +30,20 @@ export interface LoadBalancerWait {
  */
 export function loadBalancerWait(
   rollout: RolloutContext,
-  each: RolloutNode,
+  member: RolloutNode,
   since: string,
 ): LoadBalancerWait | undefined {
   // A node that is down gets no traffic anyway.
-  if (!each.isReady || each.settings.isDrainForced === true) return undefined;
+  if (!member.isReady || member.settings.isDrainForced === true) return undefined;
   const time = Date.parse(rollout.now);
   const delay = rollout.rules().loadBalancerDelay;
-  const end = endOfDelay(each.node);
-  if (delay > 0 && needsLabel(rollout, each, since)) {
-    return { until: undefined, writes: [waitUntil(each, time + delay, exclusionMarks)] };
+  const end = endOfDelay(member.node);
+  if (delay > 0 && needsLabel(rollout, member, since)) {
+    return { until: undefined, writes: [waitUntil(member, time + delay, exclusionMarks)] };
   }
   if (end === undefined || end <= time) return undefined;
   const isShortened = end > time + delay + clockSkew;
-  return { until: timestamp(end), writes: isShortened ? [waitUntil(each, time + delay)] : [] };
+  return { until: timestamp(end), writes: isShortened ? [waitUntil(member, time + delay)] : [] };
 }
 
 /**
@@ -71,12 +71,12 @@ function needsLabel(
  * For a node that is past its drain and has lost our label, as with a conductor that was evicted
  * from it. Nothing waits for that.
  */
-export function exclusionWrites(rollout: RolloutContext, each: RolloutNode): readonly Write[] {
+export function exclusionWrites(rollout: RolloutContext, member: RolloutNode): readonly Write[] {
   const isDue =
     rollout.rules().loadBalancerDelay > 0 &&
-    endOfDelay(each.node) === undefined &&
-    needsLabel(rollout, each, rollout.now);
-  return isDue ? [waitUntil(each, Date.parse(rollout.now), exclusionMarks)] : [];
+    endOfDelay(member.node) === undefined &&
+    needsLabel(rollout, member, rollout.now);
+  return isDue ? [waitUntil(member, Date.parse(rollout.now), exclusionMarks)] : [];
 }
 
 function waitUntil(

@@ -15,16 +15,20 @@ import { markNode, mirror, type UpdateContext } from './driver.js';
  * autoscaler annotation go.
  */
 export const planReleases = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    const target = each.isGoing ? undefined : reachedTarget(rollout, each);
-    if (target === undefined || !rollout.driver.hasStored(each, target)) return undefined;
+  decideEach(rollout.nodes, (member) => {
+    const target = member.isGoing ? undefined : reachedTarget(rollout, member);
+    if (target === undefined || !rollout.driver.hasStored(member, target)) return undefined;
     const row = transitionFor('Succeeded', 'move-seen', 'orchestrator')!;
-    const effects = staysProtected(rollout, each)
+    const effects = staysProtected(rollout, member)
       ? row.then.filter((effect) => effect !== 'release autoscaler')
       : row.then;
-    return decide('release', `Node/${each.name}`, row.why, [
-      ...mirror(rollout, each, 'released'),
-      ...markNode(rollout, each, rollout.policy.taintAfterUpdate ? [...effects, 'taint'] : effects),
+    return decide('release', `Node/${member.name}`, row.why, [
+      ...mirror(rollout, member, 'released'),
+      ...markNode(
+        rollout,
+        member,
+        rollout.policy.taintAfterUpdate ? [...effects, 'taint'] : effects,
+      ),
     ]);
   });
 
@@ -32,26 +36,28 @@ export const planReleases = (rollout: UpdateContext): readonly Decision[] =>
  * The target of a finished update, which may no longer be the wanted one. A node that is not
  * healthy has not finished.
  */
-export function reachedTarget(rollout: UpdateContext, each: RolloutNode): string | undefined {
-  if (each.phase !== 'Succeeded' || each.marks.ready || !isSettled(rollout, each)) return undefined;
-  const success = rollout.driver.judgeSuccess(each);
+export function reachedTarget(rollout: UpdateContext, member: RolloutNode): string | undefined {
+  if (member.phase !== 'Succeeded' || member.marks.ready || !isSettled(rollout, member)) {
+    return undefined;
+  }
+  const success = rollout.driver.judgeSuccess(member);
   return success.is === 'confirmed' ? success.target : undefined;
 }
 
 /** Whether a node is healthy, alive, and free of the taints that its update caused. */
-export const isSettled = (rollout: UpdateContext, each: RolloutNode): boolean =>
-  isFitForRelease(rollout, each) &&
-  hasShownLife(rollout.cluster.heartbeats, each.node, each.marks) &&
-  awaitedTaint(rollout, each) === undefined;
+export const isSettled = (rollout: UpdateContext, member: RolloutNode): boolean =>
+  isFitForRelease(rollout, member) &&
+  hasShownLife(rollout.cluster.heartbeats, member.node, member.marks) &&
+  awaitedTaint(rollout, member) === undefined;
 
 /**
  * A taint that keeps a node cordoned after its update. A node with a baseline is compared after the
  * uncordon instead.
  */
-export const awaitedTaint = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
-  each.marks.claim === undefined || isCompared(rollout, each)
+export const awaitedTaint = (rollout: UpdateContext, member: RolloutNode): string | undefined =>
+  member.marks.claim === undefined || isCompared(rollout, member)
     ? undefined
-    : taintOfUpdate(each.node, each.marks, each.settings.wantedTaints, rollout.now);
+    : taintOfUpdate(member.node, member.marks, member.settings.wantedTaints, rollout.now);
 
 /**
  * Whether the node stays protected from the autoscaler although the update is over. A soaking
@@ -59,11 +65,11 @@ export const awaitedTaint = (rollout: UpdateContext, each: RolloutNode): string 
  */
 export const staysProtected = (
   { driver, record, starts }: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
 ): boolean =>
-  driver.isProtected?.(each) === true ||
+  driver.isProtected?.(member) === true ||
   driver.unreadable !== undefined ||
-  ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(each.name));
+  ((record?.progress?.canaries.length ?? 0) > 0 && starts().soaking.includes(member.name));
 
 /**
  * Takes our marks off a node that has left the pool. The ready mark goes first, so that no agent

@@ -18,17 +18,17 @@ import { markNode, type UpdateContext } from './driver.js';
  * cordon of ours without a slot.
  */
 export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    const [why = '', effects = []] = repairOf(rollout, each) ?? [];
+  decideEach(rollout.nodes, (member) => {
+    const [why = '', effects = []] = repairOf(rollout, member) ?? [];
     return effects.length === 0
       ? undefined
-      : decide('repair', `Node/${each.name}`, why, markNode(rollout, each, effects));
+      : decide('repair', `Node/${member.name}`, why, markNode(rollout, member, effects));
   });
 
 type Repair = readonly [why: string, effects: readonly (Effect | TaintEffect)[]];
 
-function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined {
-  const { marks: found, phase, isUpdated } = each;
+function repairOf(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
+  const { marks: found, phase, isUpdated } = member;
   if (isClaimOver(found)) {
     return [
       'machine-controller-manager finished the update',
@@ -53,17 +53,17 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   ) {
     return ['the time at which the node became ready for update is missing', ['add ready']];
   }
-  if (!isSelectedByUser(each) && found.selected && mayUnselect(rollout, each)) {
+  if (!isSelectedByUser(member) && found.selected && mayUnselect(rollout, member)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
   const isNotBeingUpdated =
     (phase === 'Idle' || phase === 'Candidate') &&
     found.claim === undefined &&
-    !hasSlot(rollout, each);
+    !hasSlot(rollout, member);
   if (isNotBeingUpdated && found.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }
-  if ((found.claim === undefined || phase === 'Succeeded') && isExclusionLeftOver(each.node)) {
+  if ((found.claim === undefined || phase === 'Succeeded') && isExclusionLeftOver(member.node)) {
     return [
       'the node is back in service, but was still excluded from its load balancers',
       ['rejoin load balancers'],
@@ -78,7 +78,7 @@ function repairOf(rollout: UpdateContext, each: RolloutNode): Repair | undefined
   if (found.claim !== undefined && !found.candidate && !isUpdated) {
     return ['the candidate label was removed during the update of the node', ['add candidate']];
   }
-  if (hasLostExclusion(each.node)) {
+  if (hasLostExclusion(member.node)) {
     return [
       'the label that excludes the node from load balancers was changed or removed',
       ['disown exclusion'],

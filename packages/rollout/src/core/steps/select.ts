@@ -65,8 +65,8 @@ export function selectNodes<N extends RolloutNode>(
   const unsafe = pending.filter(
     ({ node }) => !holdsSlot(node.phase) && controlPlaneBlocker(rollout, node) !== undefined,
   );
-  const isWithdrawn = (each: Grant<N>): boolean =>
-    isTooLate(rollout, each) || (unsafe.includes(each) && !waitsOutTie(rollout, each));
+  const isWithdrawn = (granted: Grant<N>): boolean =>
+    isTooLate(rollout, granted) || (unsafe.includes(granted) && !waitsOutTie(rollout, granted));
   const withdrawn = new Set(pending.filter(isWithdrawn).map(({ node }) => node));
   const starts = mayGrant && needsStarts(rollout) ? rollout.starts() : undefined;
   const added = isGranting ? nodesNamed(rollout, starts?.start ?? []) : [];
@@ -109,17 +109,21 @@ function phaseToResume<N extends RolloutNode>(rollout: UpdateContext<N>, member:
   return member.phase === 'Updating' ? 'Ready' : member.phase;
 }
 
-function grant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N, since: string): Grant<N> {
-  const claim = { target: each.target!, since };
-  const phase = phaseToResume(rollout, each);
+function grant<N extends RolloutNode>(
+  rollout: UpdateContext<N>,
+  member: N,
+  since: string,
+): Grant<N> {
+  const claim = { target: member.target!, since };
+  const phase = phaseToResume(rollout, member);
   const effects =
     transitionFor(phase, holdsSlot(phase) ? 'taken-over' : 'slot-granted', 'orchestrator')?.then ??
     [];
   const writes =
-    own(rollout.cluster.unwritable, each.name) === undefined
-      ? markNode(rollout, each, effects, { claim })
+    own(rollout.cluster.unwritable, member.name) === undefined
+      ? markNode(rollout, member, effects, { claim })
       : [];
-  return { node: each, slot: { uid: each.node.metadata?.uid ?? '', ...claim }, writes };
+  return { node: member, slot: { uid: member.node.metadata?.uid ?? '', ...claim }, writes };
 }
 
 /**
@@ -128,12 +132,17 @@ function grant<N extends RolloutNode>(rollout: UpdateContext<N>, each: N, since:
  */
 function pendingGrant<N extends RolloutNode>(
   rollout: UpdateContext<N>,
-  each: N,
+  member: N,
 ): Grant<N> | undefined {
-  const { name, node, marks: found, phase } = each;
+  const { name, node, marks: found, phase } = member;
   // A success without a claim no longer needs one.
   if (phase === 'Idle' || phase === 'Succeeded' || found.claim !== undefined) return undefined;
-  if (each.isUpdated || each.target === undefined || each.isGoing || isUpdatedByGardenlet(node)) {
+  if (
+    member.isUpdated ||
+    member.target === undefined ||
+    member.isGoing ||
+    isUpdatedByGardenlet(node)
+  ) {
     return undefined;
   }
   const slot = own(rollout.record?.selected, name);
@@ -141,7 +150,7 @@ function pendingGrant<N extends RolloutNode>(
     slot !== undefined &&
     slot.uid === node.metadata?.uid &&
     found.lastUpdate !== slotId(slot) &&
-    isUnused(rollout, each, slot);
+    isUnused(rollout, member, slot);
   // A claim that is younger than the other orchestrator's ready mark would revoke it.
   const ordered =
     (phase === 'Ready' || phase === 'Updating') && isOrderOfOthers(found)
@@ -151,27 +160,28 @@ function pendingGrant<N extends RolloutNode>(
   if (!isTakenUp && (!isRecorded || holdsSlot(phase))) return undefined;
   return grant(
     rollout,
-    each,
+    member,
     ordered ??
       (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(found, rollout.now)),
   );
 }
 
 /** A slot for a target that the driver does not know is a leftover. */
-const isUnused = ({ driver }: UpdateContext, each: RolloutNode, { target }: Slot): boolean =>
-  !each.isUpdated && (target === each.target || driver.isKnownTarget?.(each, target) === true);
+const isUnused = ({ driver }: UpdateContext, member: RolloutNode, { target }: Slot): boolean =>
+  !member.isUpdated &&
+  (target === member.target || driver.isKnownTarget?.(member, target) === true);
 
 /**
  * A crash or a pause can leave a slot unused for hours. By then the node may be held or set aside,
  * the window closed or a check stale, or a marked job may have landed on it.
  */
-function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean {
+function isTooLate(rollout: UpdateContext, { node: member, slot }: Grant): boolean {
   const { driver, cluster, policy, rules, setAside, podsOn, starts, now } = rollout;
-  const { name, node, phase } = each;
+  const { name, node, phase } = member;
   if (holdsSlot(phase)) return false;
   if (own(cluster.unwritable, name) !== undefined) return true;
   const others = new Map(
-    [...rollout.away()].filter(([other]) => other !== name || !each.isAvailable),
+    [...rollout.away()].filter(([other]) => other !== name || !member.isAvailable),
   );
   if (
     (requestGate(node, { setAside, now }) ??
@@ -179,7 +189,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   ) {
     return true;
   }
-  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, each)) !== undefined) {
+  if ((stagingFailure(node, { policy, now }) ?? silenceBlocker(rollout, member)) !== undefined) {
     return true;
   }
   const { progress, blocker, drains } = starts();
@@ -189,14 +199,14 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
     progress !== undefined &&
     waitsForNextCanary(progress, name) &&
     !isSpared &&
-    each.isOnRequest !== true
+    member.isOnRequest !== true
   ) {
     return true;
   }
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) {
     return true;
   }
-  if (isSelectedByUser(each)) return false;
+  if (isSelectedByUser(member)) return false;
   const context = {
     rules: rules(),
     shootInfo: cluster.shootInfo,
@@ -211,7 +221,7 @@ function isTooLate(rollout: UpdateContext, { node: each, slot }: Grant): boolean
   if (progress === undefined) return false;
   return (
     outsideWindow(context, progress) !== undefined ||
-    missesWindow(context, progress, each, slot.since)
+    missesWindow(context, progress, member, slot.since)
   );
 }
 

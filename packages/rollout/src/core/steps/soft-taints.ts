@@ -21,12 +21,12 @@ const needsTaint = (
 /** What the patch that makes a node a candidate does about its taint. */
 export function taintOfCandidate(
   rollout: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
 ): readonly TaintEffect[] {
   // machine-controller-manager taints before it labels. Without an owner, its taint goes with the
   // rollout.
-  if (each.settings.isTaintedByManager === true && hasSoftTaint(each.node)) return [];
-  return [needsTaint(rollout, each) ? 'add soft taint' : 'suspend soft taint'];
+  if (member.settings.isTaintedByManager === true && hasSoftTaint(member.node)) return [];
+  return [needsTaint(rollout, member) ? 'add soft taint' : 'suspend soft taint'];
 }
 
 /**
@@ -35,18 +35,18 @@ export function taintOfCandidate(
  * writes for ever.
  */
 export const planSoftTaints = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    const { name, node, phase } = each;
+  decideEach(rollout.nodes, (member) => {
+    const { name, node, phase } = member;
     const change = (why: string, effect: TaintEffect) =>
-      decide('configure', `Node/${name}`, why, markNode(rollout, each, [effect]));
+      decide('configure', `Node/${name}`, why, markNode(rollout, member, [effect]));
     const owner = taintOwnerOf(node);
     if (phase === 'Idle') {
       return owner === undefined
         ? undefined
         : change('the node no longer waits for an update', 'remove soft taint');
     }
-    if (!needsTaint(rollout, each)) {
-      return hasTaintOfRollout(node, each.marks)
+    if (!needsTaint(rollout, member)) {
+      return hasTaintOfRollout(node, member.marks)
         ? change('the rollout goes on without the node', 'suspend soft taint')
         : undefined;
     }

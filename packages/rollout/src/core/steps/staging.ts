@@ -12,16 +12,16 @@ import type { UpdateContext } from './driver.js';
  */
 export function planStaging(rollout: UpdateContext): readonly Decision[] {
   const { policy, now } = rollout;
-  return decideEach(rollout.nodes, (each) => {
-    const { name, node, phase } = each;
+  return decideEach(rollout.nodes, (member) => {
+    const { name, node, phase } = member;
     const { report, request } = stagingOf(node);
     const write = (why: string, value: string | null) =>
       decide('configure', `Node/${name}`, why, [
         annotateNode(node, {
-          [rollout.driver.requestKeyOf?.(each) ?? marks.stagingRequest]: value,
+          [rollout.driver.requestKeyOf?.(member) ?? marks.stagingRequest]: value,
         }),
       ])!;
-    if (report === undefined || (each.isUpdated && phase === 'Idle')) {
+    if (report === undefined || (member.isUpdated && phase === 'Idle')) {
       return request?.owner === policy.owner
         ? write('the node has nothing to stage', null)
         : undefined;
@@ -33,7 +33,7 @@ export function planStaging(rollout: UpdateContext): readonly Decision[] {
         requestText(node, policy.owner, now, withdrawn),
       );
     }
-    if (!needsSlot(rollout, each) || isAsked(node)) return undefined;
+    if (!needsSlot(rollout, member) || isAsked(node)) return undefined;
     const starts = rollout.starts();
     if (!starts.toStage?.includes(name)) return undefined;
     const decision = write(

@@ -16,37 +16,41 @@ import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } 
 
 /** Takes every node that holds a slot one step further: drain, ready mark, deadline, result. */
 export const planUpdates = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    if (each.isGoing) return undefined;
-    if (each.phase === 'Draining') {
-      return whyStopped(rollout, each) === undefined ? drain(rollout, each) : undefined;
+  decideEach(rollout.nodes, (member) => {
+    if (member.isGoing) return undefined;
+    if (member.phase === 'Draining') {
+      return whyStopped(rollout, member) === undefined ? drain(rollout, member) : undefined;
     }
-    if (each.phase === 'Updating' && rebootRequest(each) !== undefined) {
-      return answerReboot(rollout, each);
+    if (member.phase === 'Updating' && rebootRequest(member) !== undefined) {
+      return answerReboot(rollout, member);
     }
-    if (each.phase === 'Ready' || each.phase === 'Updating') return watchDeadline(rollout, each);
-    if (each.phase === 'Failed') return acceptFailure(rollout, each) ?? answerReboot(rollout, each);
-    return each.phase === 'Succeeded' ? acceptSuccess(rollout, each) : undefined;
+    if (member.phase === 'Ready' || member.phase === 'Updating') {
+      return watchDeadline(rollout, member);
+    }
+    if (member.phase === 'Failed') {
+      return acceptFailure(rollout, member) ?? answerReboot(rollout, member);
+    }
+    return member.phase === 'Succeeded' ? acceptSuccess(rollout, member) : undefined;
   });
 
-const whyStopped = (rollout: UpdateContext, each: RolloutNode): string | undefined =>
-  each.marks.claim === undefined || isDrainedElsewhere(rollout, each)
+const whyStopped = (rollout: UpdateContext, member: RolloutNode): string | undefined =>
+  member.marks.claim === undefined || isDrainedElsewhere(rollout, member)
     ? undefined
-    : whyCanceled(rollout, each);
+    : whyCanceled(rollout, member);
 
 const cancelTransition = () => transitionFor('Draining', 'drain-given-up', 'orchestrator')!;
 
 function cancelDrain(
   rollout: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
   cause: string,
 ): Decision | undefined {
   const effects = cancelTransition().then.filter((effect) => effect !== 'remember refusal');
   return decide(
     'give-up',
-    `Node/${each.name}`,
+    `Node/${member.name}`,
     `${cause}; the node is uncordoned without an update`,
-    markNode(rollout, each, effects),
+    markNode(rollout, member, effects),
   );
 }
 
@@ -55,11 +59,14 @@ function cancelDrain(
  * cancel a drain and get the node back.
  */
 export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    const isOurDrain = each.phase === 'Draining' && each.marks.claim !== undefined && !each.isGoing;
+  decideEach(rollout.nodes, (member) => {
+    const isOurDrain =
+      member.phase === 'Draining' && member.marks.claim !== undefined && !member.isGoing;
     const cause =
-      isOurDrain && cancelsDrain(each.node, rollout.now) ? whyUnwanted(rollout, each) : undefined;
-    return cause === undefined ? undefined : cancelDrain(rollout, each, cause);
+      isOurDrain && cancelsDrain(member.node, rollout.now)
+        ? whyUnwanted(rollout, member)
+        : undefined;
+    return cause === undefined ? undefined : cancelDrain(rollout, member, cause);
   });
 
 /**
@@ -67,45 +74,47 @@ export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
  * only costs capacity.
  */
 export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    if (each.phase !== 'Draining' || each.isGoing || isDrainedElsewhere(rollout, each)) {
+  decideEach(rollout.nodes, (member) => {
+    if (member.phase !== 'Draining' || member.isGoing || isDrainedElsewhere(rollout, member)) {
       return undefined;
     }
-    const cause = whyStopped(rollout, each);
-    if (cause !== undefined) return cancelDrain(rollout, each, cause);
-    const { plan, canceledDrain } = drainOf(rollout, each) ?? {};
+    const cause = whyStopped(rollout, member);
+    if (cause !== undefined) return cancelDrain(rollout, member, cause);
+    const { plan, canceledDrain } = drainOf(rollout, member) ?? {};
     if (canceledDrain === undefined) return undefined;
     const { why, then } = cancelTransition();
     // A user's selection stays, so that the node gets its next turn like any other.
     const effects = then.filter(
-      (effect) => effect !== 'remove selected' || !isSelectedByUser(each),
+      (effect) => effect !== 'remove selected' || !isSelectedByUser(member),
     );
     return decide(
       'give-up',
-      `Node/${each.name}`,
+      `Node/${member.name}`,
       `${plan?.givenUp}; ${why}`,
-      markNode(rollout, each, effects, canceledDrain),
+      markNode(rollout, member, effects, canceledDrain),
     );
   });
 
 export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): boolean =>
   claim !== undefined && target !== undefined && claim.target !== target;
 
-function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const { name, marks: found } = each;
+function drain(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { name, marks: found } = member;
   const { claim } = found;
   if (claim === undefined) return undefined;
   // If the pool has returned to the node's version, `planCandidates` cancels the drain.
-  if (isOutdatedClaim(each)) return each.isUpdated ? undefined : retarget(rollout, each);
+  if (isOutdatedClaim(member)) return member.isUpdated ? undefined : retarget(rollout, member);
   if (isRunOver(found)) {
-    return transition(rollout, each, ['select', 'run-over'], {
+    return transition(rollout, member, ['select', 'run-over'], {
       claim: { target: claim.target, since: claimTime(found, rollout.now) },
     });
   }
-  if (isDrainedElsewhere(rollout, each)) return undefined;
-  if (rollout.driver.appliedConfiguration?.(each) === 'wanted') return finishAtOnce(rollout, each);
+  if (isDrainedElsewhere(rollout, member)) return undefined;
+  if (rollout.driver.appliedConfiguration?.(member) === 'wanted') {
+    return finishAtOnce(rollout, member);
+  }
   if (!found.cordoned) return undefined;
-  const { plan, before, after, loadBalancers } = drainOf(rollout, each)!;
+  const { plan, before, after, loadBalancers } = drainOf(rollout, member)!;
   if (loadBalancers !== undefined) {
     return decide(
       'drain',
@@ -120,34 +129,36 @@ function drain(rollout: UpdateContext, each: RolloutNode): Decision | undefined 
   }
   // The template has changed, and the claim can follow only once the driver is ready for the new
   // one.
-  if (each.target === undefined) return undefined;
-  if ((quorumBlocker(rollout, each) ?? awaitedTrial(rollout, each)) !== undefined) return undefined;
-  const hasPeers = isControlPlaneNode(each.node) && rollout.controlPlane()!.size > 1;
+  if (member.target === undefined) return undefined;
+  if ((quorumBlocker(rollout, member) ?? awaitedTrial(rollout, member)) !== undefined) {
+    return undefined;
+  }
+  const hasPeers = isControlPlaneNode(member.node) && rollout.controlPlane()!.size > 1;
   const row = transitionFor('Draining', 'drained', 'orchestrator')!;
   const decision = decide('mark-ready', `Node/${name}`, row.why, [
     ...checkDrained(name, claim.since, rollout.policy.drainPodSelector),
-    ...mirror(rollout, each, 'drained'),
-    ...markNode(rollout, each, hasPeers ? [...row.then, 'ask before reboot'] : row.then),
+    ...mirror(rollout, member, 'drained'),
+    ...markNode(rollout, member, hasPeers ? [...row.then, 'ask before reboot'] : row.then),
   ])!;
-  return isControlPlaneNode(each.node)
+  return isControlPlaneNode(member.node)
     ? { ...decision, reliesOn: [...rollout.controlPlane()!.keys()] }
     : decision;
 }
 
 /** The wait may be long and is not the update's fault, so its timeout starts again afterwards. */
-function answerReboot(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const request = rebootRequest(each);
+function answerReboot(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const request = rebootRequest(member);
   const { now } = rollout;
   const answer = (why: string, notes: Record<string, string>) =>
-    decide('configure', `Node/${each.name}`, why, [annotateNode(each.node, notes)])!;
-  if (request === undefined || !isAtWork(each)) return undefined;
+    decide('configure', `Node/${member.name}`, why, [annotateNode(member.node, notes)])!;
+  if (request === undefined || !isAtWork(member)) return undefined;
   if (!isMoment(request) || Date.parse(request) > Date.parse(now) + minute) {
     return answer('its agent asks to reboot', { [marks.reboot]: `seen ${now}` });
   }
-  if (rebootBlocker(rollout, each) !== undefined) return undefined;
+  if (rebootBlocker(rollout, member) !== undefined) return undefined;
   const notes = {
     [marks.reboot]: 'agreed',
-    ...(each.marks.readySince && { [marks.readySince]: now }),
+    ...(member.marks.readySince && { [marks.readySince]: now }),
   };
   return {
     ...answer('the other control plane nodes are alive, so it may reboot', notes),
@@ -156,82 +167,82 @@ function answerReboot(rollout: UpdateContext, each: RolloutNode): Decision | und
 }
 
 /** An agent never reports a configuration that it has applied before. */
-const finishAtOnce = (rollout: UpdateContext, each: RolloutNode): Decision | undefined =>
-  transition(rollout, each, ['acknowledge', 'already-updated']);
+const finishAtOnce = (rollout: UpdateContext, member: RolloutNode): Decision | undefined =>
+  transition(rollout, member, ['acknowledge', 'already-updated']);
 
-function watchDeadline(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
+function watchDeadline(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const { policy, driver, now } = rollout;
-  const { name, marks: found, phase, settings } = each;
-  const applied = phase === 'Ready' ? driver.appliedConfiguration?.(each) : undefined;
-  if (applied === 'wanted') return finishAtOnce(rollout, each);
+  const { name, marks: found, phase, settings } = member;
+  const applied = phase === 'Ready' ? driver.appliedConfiguration?.(member) : undefined;
+  if (applied === 'wanted') return finishAtOnce(rollout, member);
   const since = readyMarkSince(found);
   if (since === undefined) return undefined;
   const isOver =
     Date.parse(now) - Date.parse(since) >
     timeoutOf(settings.updateTimeout, policy.updateTimeoutMilliseconds);
-  if (!isOver || applied === 'stale') return driver.whileUpdating?.(each);
+  if (!isOver || applied === 'stale') return driver.whileUpdating?.(member);
   const row = transitionFor(phase, 'deadline-passed', 'orchestrator')!;
-  const recorded = mirror(rollout, each, 'overdue');
+  const recorded = mirror(rollout, member, 'overdue');
   return decide(
     'fail-overdue',
     `Node/${name}`,
     row.why,
-    recorded.length > 0 ? recorded : markNode(rollout, each, row.then),
+    recorded.length > 0 ? recorded : markNode(rollout, member, row.then),
   );
 }
 
-function acceptFailure(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  if (!isSelectedByUser(each) && isOutdatedClaim(each)) return retarget(rollout, each);
+function acceptFailure(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  if (!isSelectedByUser(member) && isOutdatedClaim(member)) return retarget(rollout, member);
   const retry =
-    hasRetryRequest(each.node) && each.marks.claim !== undefined
-      ? retarget(rollout, each)
+    hasRetryRequest(member.node) && member.marks.claim !== undefined
+      ? retarget(rollout, member)
       : undefined;
   if (retry !== undefined) return { ...retry, why: 'a user asked for a retry' };
   // The ready mark of an overdue node stays, so that a late success still counts.
-  return each.isOverdue ? undefined : acknowledge(rollout, each, 'failed');
+  return member.isOverdue ? undefined : acknowledge(rollout, member, 'failed');
 }
 
-function acceptSuccess(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const success = rollout.driver.judgeSuccess(each);
-  if (success.is === 'for another target') return reject(rollout, each);
-  if (success.is === 'outdated') return retarget(rollout, each);
-  return success.is === 'unconfirmed' && each.marks.claim !== undefined
+function acceptSuccess(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const success = rollout.driver.judgeSuccess(member);
+  if (success.is === 'for another target') return reject(rollout, member);
+  if (success.is === 'outdated') return retarget(rollout, member);
+  return success.is === 'unconfirmed' && member.marks.claim !== undefined
     ? undefined
-    : acknowledge(rollout, each, 'succeeded');
+    : acknowledge(rollout, member, 'succeeded');
 }
 
 function acknowledge(
   rollout: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
   result: 'failed' | 'succeeded',
 ): Decision | undefined {
-  const row = transitionFor(each.phase, 'acknowledged', 'orchestrator')!;
+  const row = transitionFor(member.phase, 'acknowledged', 'orchestrator')!;
   const writes = [
-    ...mirror(rollout, each, result),
-    ...(each.marks.ready ? markNode(rollout, each, row.then) : []),
+    ...mirror(rollout, member, result),
+    ...(member.marks.ready ? markNode(rollout, member, row.then) : []),
   ];
-  return decide('acknowledge', `Node/${each.name}`, row.why, writes);
+  return decide('acknowledge', `Node/${member.name}`, row.why, writes);
 }
 
 /**
  * Another run may reach the right target, but after a few the node fails, so that a user notices.
  */
-function reject(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const { attempt, claim, rejectedResults } = each.marks;
+function reject(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { attempt, claim, rejectedResults } = member.marks;
   const event =
     rejectedResults >= rollout.policy.maximumRejectedResults
       ? 'rejected-too-often'
       : 'result-rejected';
   const message = `The agent keeps reporting success for ${attempt?.target ?? 'no target'} instead of ${claim?.target ?? 'no target'}`;
-  return transition(rollout, each, ['repair', event], { message });
+  return transition(rollout, member, ['repair', event], { message });
 }
 
 /** Claims the node for the wanted target, and drains it again. */
-function retarget(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const { target, marks: found } = each;
+function retarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const { target, marks: found } = member;
   return target === undefined
     ? undefined
-    : transition(rollout, each, ['select', 'retargeted'], {
+    : transition(rollout, member, ['select', 'retargeted'], {
         claim: { target, since: claimTime(found, rollout.now) },
       });
 }

@@ -93,27 +93,29 @@ const having = (purpose: 'note' | 'drain', writes: readonly Write[]) =>
 export function drainStep(
   view: ConductorView,
   rollout: ConductorRollout,
-  each: ConductedNode,
+  member: ConductedNode,
 ): readonly DrainingWrite[] {
-  const { name, node, marks: found } = each;
+  const { name, node, marks: found } = member;
   const { now, cluster, disruptions } = rollout;
   const since = conductedSince(node);
   if (
     found.cordonOwner === undefined &&
-    !each.isCandidate &&
+    !member.isCandidate &&
     node.metadata?.annotations?.[marks.drainRefused] !== undefined
   ) {
     return [
-      nodeWrite('note', each, { annotations: { [marks.drain]: null, [marks.drainRefused]: null } }),
+      nodeWrite('note', member, {
+        annotations: { [marks.drain]: null, [marks.drainRefused]: null },
+      }),
     ];
   }
   if (hasLostExclusion(node)) {
-    return [nodeWrite('note', each, { annotations: { [marks.excludedByUs]: null } })];
+    return [nodeWrite('note', member, { annotations: { [marks.excludedByUs]: null } })];
   }
   const isHandedOver =
-    each.step !== undefined && since === undefined && found.cordonOwner === view.owner;
+    member.step !== undefined && since === undefined && found.cordonOwner === view.owner;
   if (isHandedOver && cluster.evictions !== undefined) {
-    return having('note', exclusionWrites(rollout, each));
+    return having('note', exclusionWrites(rollout, member));
   }
   // After a change of the pool, the node has to pass the gates again: it may have to wait for a new
   // canary.
@@ -121,13 +123,17 @@ export function drainStep(
     since === undefined ||
     requestGate(node, rollout) !== undefined ||
     view.started.get(name)?.isSuperseded === true;
-  if (isUnwanted || found.cordonOwner !== view.owner || whyCanceled(rollout, each) !== undefined) {
-    return releaseWrites(each, view.owner);
+  if (
+    isUnwanted ||
+    found.cordonOwner !== view.owner ||
+    whyCanceled(rollout, member) !== undefined
+  ) {
+    return releaseWrites(member, view.owner);
   }
 
   const { plan, canceledDrain, stuck, refusal, isGuarded, deadline, before, after } = drainOf(
     rollout,
-    each,
+    member,
   )!;
   if (cluster.evictions === undefined) {
     // A conductor that may evict could be at work. If a pod is protected, only the end of that
@@ -138,9 +144,9 @@ export function drainStep(
     const end = isProtected
       ? Date.parse(drainNoteOf(node).at ?? since) + rollout.policy.drainTimeoutMilliseconds
       : Date.parse(since);
-    return Date.parse(now) < end + minute ? [] : releaseWrites(each, view.owner);
+    return Date.parse(now) < end + minute ? [] : releaseWrites(member, view.owner);
   }
-  if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(each, view.owner);
+  if (plan.isUnreachable && Date.parse(now) > deadline) return releaseWrites(member, view.owner);
   if (canceledDrain !== undefined) {
     const { message, obstacle } = canceledDrain;
     const annotations = {
@@ -148,18 +154,20 @@ export function drainStep(
       [marks.drainRefused]: `${now} ${message}`,
       ...(obstacle && { [marks.drain]: JSON.stringify({ obstacle }) }),
     };
-    return [nodeWrite('give-back', each, rejoining(each, annotations), { unschedulable: null })];
+    return [
+      nodeWrite('give-back', member, rejoining(member, annotations), { unschedulable: null }),
+    ];
   }
   // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares
   // none.
   const isForced =
     !isGuarded &&
     plan.end.length + plan.remove.length > 0 &&
-    waitForSuspectedFailure(rollout, each) === undefined;
+    waitForSuspectedFailure(rollout, member) === undefined;
   if (
-    !(plan.isDrained ? awaitedTrial(rollout, each) === undefined : isForced) ||
-    each.isBeingRemoved ||
-    quorumBlocker(rollout, each) !== undefined
+    !(plan.isDrained ? awaitedTrial(rollout, member) === undefined : isForced) ||
+    member.isBeingRemoved ||
+    quorumBlocker(rollout, member) !== undefined
   ) {
     const { writes } = drainWrites({ ...plan, end: [], remove: [] }, now);
     return [...having('note', before), ...having('drain', writes), ...having('note', after)];
@@ -177,6 +185,6 @@ export function drainStep(
   const annotations = { [marks.drain]: JSON.stringify(note), [marks.drainRefused]: null };
   return [
     ...having('drain', isForced ? [] : check),
-    nodeWrite('select', each, { labels: { [marks.selected]: 'true' }, annotations }),
+    nodeWrite('select', member, { labels: { [marks.selected]: 'true' }, annotations }),
   ];
 }

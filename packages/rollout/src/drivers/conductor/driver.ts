@@ -114,11 +114,11 @@ export function rolloutOfConductor(
         : undefined,
     // A pending node may be selected at any moment by a late patch. Until that is settled, only the
     // pending nodes may start.
-    isInLine: (each) =>
-      isWaiting(each) &&
-      !started.has(each.name) &&
-      !stalled.has(each.name) &&
-      (pending.size === 0 || pending.has(each.name)),
+    isInLine: (member) =>
+      isWaiting(member) &&
+      !started.has(member.name) &&
+      !stalled.has(member.name) &&
+      (pending.size === 0 || pending.has(member.name)),
     gates: [],
     unavailable: () =>
       unavailableNodes.flatMap(({ name, outOfService }) =>

@@ -29,11 +29,12 @@ export function forecastConductor(
     [...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]),
   );
   const rollout = rolloutOfConductor({ ...view, started }, snapshot, policy, now);
-  const nodes = rollout.nodes.map((each) => {
-    const obstacle = each.state === 'waiting' ? permanentObstacle(rollout, each) : undefined;
+  const nodes = rollout.nodes.map((member) => {
+    const obstacle = member.state === 'waiting' ? permanentObstacle(rollout, member) : undefined;
     const isDown =
-      each.state !== 'updating' && (!isReady(each.node) || each.node.spec?.unschedulable === true);
-    return { ...each, obstacle: obstacle && asConducted(obstacle, each), isDown };
+      member.state !== 'updating' &&
+      (!isReady(member.node) || member.node.spec?.unschedulable === true);
+    return { ...member, obstacle: obstacle && asConducted(obstacle, member), isDown };
   });
   const { pods, maxUnavailable } = view;
   const input = {

@@ -261,12 +261,12 @@ export function judgeConducted(
   starting?: readonly string[],
 ) {
   const context = reasonContext(rollout, nodes, blocker);
-  const members = rollout.nodes.map((each): Line => {
-    const line = lineOf(each, () =>
-      reasonOf(poolNodeOf(each.node, rollout.podsOn(each.name)), context),
+  const members = rollout.nodes.map((member): Line => {
+    const line = lineOf(member, () =>
+      reasonOf(poolNodeOf(member.node, rollout.podsOn(member.name)), context),
     );
     // An update from before the pool was changed again is still one.
-    return each.state === 'waiting' && each.step !== undefined
+    return member.state === 'waiting' && member.step !== undefined
       ? { ...line, state: 'updating' }
       : line;
   });

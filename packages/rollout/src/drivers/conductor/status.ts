@@ -31,15 +31,15 @@ export function nodeStatuses(
   const gate = rollout.starts();
   const { now } = rollout;
   const nodes = new Map(
-    rollout.nodes.map((each) => {
-      const obstacle = isWaiting(each) ? nodeBlocker(rollout, each) : undefined;
+    rollout.nodes.map((member) => {
+      const obstacle = isWaiting(member) ? nodeBlocker(rollout, member) : undefined;
       const status = nodeStatus(
         view,
-        each,
-        firstCause(gate.skipped.get(each.name), obstacle && asConducted(obstacle, each)),
+        member,
+        firstCause(gate.skipped.get(member.name), obstacle && asConducted(obstacle, member)),
       );
-      const stuck = drainOf(rollout, each)?.stuck[0];
-      return [each.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
+      const stuck = drainOf(rollout, member)?.stuck[0];
+      return [member.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
     }),
   );
   for (const [name, { code, cause, isFailed }] of gate.unreleasedSlots) {
@@ -79,19 +79,19 @@ export function withEvidence(
   const { about } = evidenceOf({
     nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes],
   });
-  return nodes.map((each) => {
-    const { name, state, isAway, detail, blocker } = each;
+  return nodes.map((status) => {
+    const { name, state, isAway, detail, blocker } = status;
     const node = isAway ? view.byName.get(name)?.node : undefined;
-    if (node === undefined) return each;
+    if (node === undefined) return status;
     // The message of a failure is the agent's own.
     const problems = state === 'failed' ? [] : agentProblemsOf(node).slice(0, 1);
     const facts = [
       ...about({ node }),
       ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`),
     ];
-    if (facts.length === 0) return each;
+    if (facts.length === 0) return status;
     return {
-      ...each,
+      ...status,
       detail: [detail ?? [], facts].flat().join('; '),
       ...(blocker && { blocker: withFacts(blocker, facts) }),
     };

@@ -158,8 +158,8 @@ function driverOf(
       // good.
       return set === undefined ? target !== member.deployment.hash : set === member.set;
     },
-    mirror: (each, milestone) => mirrorOnMachine(each, milestone, facts),
-    whileUpdating: (each) => markMachineUpdating(each, facts),
+    mirror: (machineNode, milestone) => mirrorOnMachine(machineNode, milestone, facts),
+    whileUpdating: (machineNode) => markMachineUpdating(machineNode, facts),
     isProtected: ({ member }) => preservation.kept.has(member),
     removalOf: removalsOf(view),
     missingCount: missingNodes(view),

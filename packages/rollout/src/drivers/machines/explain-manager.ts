@@ -83,11 +83,11 @@ export const whyNoNode = (member: Member): Blocker =>
 
 /** What a node waits for under machine-controller-manager. */
 export function managerReason(member: Member, context: StepContext): Blocker {
-  const each = context.nodeOf(member);
-  if (each === undefined) return whyNoNode(member);
-  const { name, node, phase, isUpdated } = each;
+  const machineNode = context.nodeOf(member);
+  if (machineNode === undefined) return whyNoNode(member);
+  const { name, node, phase, isUpdated } = machineNode;
   const { isAuto } = member.deployment;
-  if (each.isGoing) return reasons.deleted;
+  if (machineNode.isGoing) return reasons.deleted;
   const isWaiting = phase === 'Candidate' || (phase === 'Idle' && !isUpdated);
   const hold = isWaiting ? holdBlocker(node, context.now) : undefined;
   if (hold !== undefined) {
@@ -102,8 +102,8 @@ export function managerReason(member: Member, context: StepContext): Blocker {
   if (stall !== undefined) return stall;
   switch (phase) {
     case 'Idle':
-      if (isUpdated) return doneReason(context, each);
-      return each.isPaused
+      if (isUpdated) return doneReason(context, machineNode);
+      return machineNode.isPaused
         ? reasons.paused
         : blocked('START', 'machine-controller-manager makes it a candidate next');
     case 'Candidate':
@@ -114,11 +114,11 @@ export function managerReason(member: Member, context: StepContext): Blocker {
     case 'Selected':
       return blocked('SLOT', 'the machine controller drains it next');
     case 'Draining':
-      return untilDrained(context, each, reasons.machineController);
+      return untilDrained(context, machineNode, reasons.machineController);
     case 'Ready':
     case 'Updating':
     case 'Failed':
-      return updateReasonIn(context, each);
+      return updateReasonIn(context, machineNode);
     case 'Succeeded':
       return blocked('MOVE', 'machine-controller-manager moves its machine next');
   }
@@ -144,11 +144,11 @@ function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext
  * normal progress.
  */
 function isOnItsWay(member: Member, context: StepContext): boolean {
-  const each = context.nodeOf(member);
-  if (each === undefined || each.phase === 'Candidate') return false;
-  if (isDownOutsideUpdate(each, context.now)) return false;
+  const machineNode = context.nodeOf(member);
+  if (machineNode === undefined || machineNode.phase === 'Candidate') return false;
+  if (isDownOutsideUpdate(machineNode, context.now)) return false;
   const { code, shownAs, until } = managerReason(member, context);
-  if (code === 'SLOT') return each.isReady;
+  if (code === 'SLOT') return machineNode.isReady;
   if (code === 'MACHINE_CONTROLLER') return until !== undefined;
   return code === 'MOVE' || shownAs === 'UPDATING';
 }

@@ -171,7 +171,7 @@ function memberReport(
   keepsSlot: boolean,
 ): NodeReport {
   const { machine, phase } = member;
-  const each = context.nodeOf(member);
+  const machineNode = context.nodeOf(member);
   // A missing node may be there under another name.
   const absent = {
     metadata: { name: nodeNameOf(member) },
@@ -179,7 +179,7 @@ function memberReport(
   };
   const blocker = withFacts(reason, [
     ...lastOperation(member, reason),
-    ...(each === undefined ? evidence.about({ node: absent }) : []),
+    ...(machineNode === undefined ? evidence.about({ node: absent }) : []),
   ]);
   const facts = {
     machine: nameOf(machine),
@@ -187,7 +187,7 @@ function memberReport(
     isUpdated: member.isUpdated && !keepsSlot,
     blocker,
   };
-  if (each === undefined) {
+  if (machineNode === undefined) {
     return {
       ...absentNodeReport('', blocker),
       ...facts,
@@ -198,13 +198,13 @@ function memberReport(
     name,
     node,
     settings: { problemConditions },
-  } = each;
+  } = machineNode;
   const { leader } = context.view.snapshot;
   return nodeReport(
     node,
     {
       ...facts,
-      notes: notesOn(context, each, leader === 'machine-controller-manager'),
+      notes: notesOn(context, machineNode, leader === 'machine-controller-manager'),
       pods: context.podsOn(name),
       problemConditions,
       leader,

@@ -146,8 +146,8 @@ export function planNodeDrain(
   node: string,
 ): DrainPlan | undefined {
   const context = contextOf(snapshot, policy, requireTimestamp(time, 'planNodeDrain: now'));
-  const each = context.nodes.find(({ name }) => name === node);
-  return each && drainOf(context, each)?.plan;
+  const machineNode = context.nodes.find(({ name }) => name === node);
+  return machineNode && drainOf(context, machineNode)?.plan;
 }
 
 /**

@@ -39,9 +39,9 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
       : (recordedReason(context, starts, nodeNameOf(member), context.nodeOf(member)) ??
         memberReason(member, context, stop));
   const members = view.members.map((member, index): Line => {
-    const each = context.memberNodes[index];
+    const machineNode = context.memberNodes[index];
     const reason = (): Blocker => reasonOf(member);
-    if (each !== undefined) return lineOf(each, reason);
+    if (machineNode !== undefined) return lineOf(machineNode, reason);
     return {
       name: nodeNameOf(member) || nameOf(member.machine),
       phase: member.phase,
@@ -71,7 +71,7 @@ function memberReason(member: Member, context: StepContext, stop: Blocker | unde
   const replacement = healthOf(context, member)?.blocked;
   if (replacement !== undefined) return blocked('REPLACEMENT_BLOCKED', replacement);
   if (isFailedAndKept(context, member) && !member.holdsSlot) return blockerOf(whyPreserved(member));
-  const each = context.nodeOf(member);
-  if (each === undefined) return whyNoNode(member);
-  return member.isGoing ? reasons.deleted : phaseReason(context, each, stop);
+  const machineNode = context.nodeOf(member);
+  if (machineNode === undefined) return whyNoNode(member);
+  return member.isGoing ? reasons.deleted : phaseReason(context, machineNode, stop);
 }

@@ -25,18 +25,18 @@ const unansweredTargets = (node: Node): readonly string[] =>
   annotationsOf(node)[unansweredAnnotation]?.split(' ') ?? [];
 
 /** What the node has to show before its result is acted on. */
-export function planBareResult(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const claimed = each.marks.claim?.target;
+export function planBareResult(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const claimed = member.marks.claim?.target;
   if (claimed === undefined) return undefined;
-  if (each.phase === 'Failed' && each.marks.failureMessage === timeoutMessage) {
-    return expectLateResult(each, claimed);
+  if (member.phase === 'Failed' && member.marks.failureMessage === timeoutMessage) {
+    return expectLateResult(member, claimed);
   }
-  if (each.phase === 'Failed') return forgetLastUpdate(each, claimed);
-  if (each.phase !== 'Succeeded') return undefined;
+  if (member.phase === 'Failed') return forgetLastUpdate(member, claimed);
+  if (member.phase !== 'Succeeded') return undefined;
   return (
-    settleUnanswered(rollout, each, claimed) ??
-    confirmSuccess(each, rollout.now) ??
-    forgetLastUpdate(each, claimed)
+    settleUnanswered(rollout, member, claimed) ??
+    confirmSuccess(member, rollout.now) ??
+    forgetLastUpdate(member, claimed)
   );
 }
 
@@ -44,16 +44,16 @@ export function planBareResult(rollout: UpdateContext, each: RolloutNode): Decis
  * An uncordon removes the ready mark, and with it the last sign that an agent may be installing a
  * replaced target.
  */
-export const planReplacedTarget = (each: RolloutNode): Decision | undefined =>
-  each.phase === 'Ready' && isOutdatedClaim(each)
-    ? expectLateResult(each, each.marks.claim!.target)
+export const planReplacedTarget = (member: RolloutNode): Decision | undefined =>
+  member.phase === 'Ready' && isOutdatedClaim(member)
+    ? expectLateResult(member, member.marks.claim!.target)
     : undefined;
 
-function expectLateResult(each: RolloutNode, claimed: string): Decision | undefined {
-  const { name, node, marks: found } = each;
+function expectLateResult(member: RolloutNode, claimed: string): Decision | undefined {
+  const { name, node, marks: found } = member;
   const targets = unansweredTargets(node);
   if (found.attempt?.target === claimed || targets.includes(claimed)) {
-    return forgetLastUpdate(each, claimed);
+    return forgetLastUpdate(member, claimed);
   }
   const write = annotateNode(node, { [unansweredAnnotation]: [...targets, claimed].join(' ') });
   return decide('configure', `Node/${name}`, 'its agent may still be at work', [write]);
@@ -62,10 +62,10 @@ function expectLateResult(each: RolloutNode, claimed: string): Decision | undefi
 /** Without its ready mark, a bare success is rejected, and the agent is asked again. */
 function settleUnanswered(
   rollout: UpdateContext,
-  each: RolloutNode,
+  member: RolloutNode,
   claimed: string,
 ): Decision | undefined {
-  const { name, node, marks: found } = each;
+  const { name, node, marks: found } = member;
   const targets = unansweredTargets(node);
   if (targets.length === 0) return undefined;
   if (found.ready && targets.some((target) => target !== claimed)) {
@@ -73,7 +73,7 @@ function settleUnanswered(
       'acknowledge',
       `Node/${name}`,
       'the success may answer an earlier target',
-      markNode(rollout, each, ['close gate']),
+      markNode(rollout, member, ['close gate']),
     );
   }
   return decide('configure', `Node/${name}`, 'its agent has answered', [

@@ -105,7 +105,7 @@ export interface Overlay {
   readonly driver: Partial<UpdateDriver>;
   /** The node without what belongs to other pools. */
   readonly stateOf: (node: Node) => NodeState & { readonly node: Node };
-  readonly node: (each: NodeFacts) => NodeFacts;
+  readonly node: (member: NodeFacts) => NodeFacts;
   /** Nodes that another pool has claimed first, so that a slot of ours is void. */
   readonly lost: readonly string[];
   /** Whether a node outside the pool has its claim. */
@@ -160,8 +160,8 @@ export function rolloutOfNodes(
     .map(stateOf);
   // Changing a label must not erase a failure or leave a request to reboot unanswered, so such a
   // node stays in the pool until a user sets it aside.
-  const stays = (each: (typeof claimed)[number]): boolean =>
-    isHalfUpdated(each) || (isAtWork(each) && marks.reboot in annotationsOf(each.node));
+  const stays = (state: (typeof claimed)[number]): boolean =>
+    isHalfUpdated(state) || (isAtWork(state) && marks.reboot in annotationsOf(state.node));
   const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
   const left = claimed.filter((each) => !stays(each));
   for (const { node } of kept) names.add(nameOf(node));
@@ -231,7 +231,7 @@ export function rolloutOfNodes(
     staging: {},
     deadlineOf: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
 
-    judgeSuccess: (each) => judgeSuccess(each, options),
+    judgeSuccess: (member) => judgeSuccess(member, options),
     whyUnconfirmed: ({ marks: { attempt } }) =>
       blocked(
         'UNCONFIRMED',

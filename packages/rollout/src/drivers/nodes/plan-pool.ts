@@ -80,19 +80,21 @@ export function planInPlacePool(
   // No record names the candidates, so any node could pose as one that has left. The pool waits for
   // one only if the server refuses to give it back, which a node cannot bring about.
   const awaited = found.left.filter(
-    (each) =>
-      !found.leftWaiting.includes(each) ||
-      own(snapshot.unwritable, nameOf(each.node)) !== undefined,
+    (departed) =>
+      !found.leftWaiting.includes(departed) ||
+      own(snapshot.unwritable, nameOf(departed.node)) !== undefined,
   );
   const summary = summaryOf(rollout, awaited, {
-    whyNotUpdated(each) {
-      const { name, phase, target } = each;
-      if (!each.isUpdated && found.sharing?.useOf(name)) return found.sharing.findBlocker(name, []);
-      if (phase === 'Draining' && unacknowledgedSince(each.node) !== undefined) {
+    whyNotUpdated(member) {
+      const { name, phase, target } = member;
+      if (!member.isUpdated && found.sharing?.useOf(name)) {
+        return found.sharing.findBlocker(name, []);
+      }
+      if (phase === 'Draining' && unacknowledgedSince(member.node) !== undefined) {
         return unknown(name) ?? waitingForAgent;
       }
       if (phase === 'Draining' && target === undefined) {
-        return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(each);
+        return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(member);
       }
       return holdsSlot(phase) ? undefined : unknown(name);
     },
@@ -198,9 +200,9 @@ const callOffs = ({
   pauseOf,
   requests,
 }: PoolRollout): readonly Decision[] =>
-  decideEach(rollout.nodes, (each) => {
-    const { name, node, phase, marks: found } = each;
-    const endOfRequest = requests.whyCanceled(each);
+  decideEach(rollout.nodes, (member) => {
+    const { name, node, phase, marks: found } = member;
+    const endOfRequest = requests.whyCanceled(member);
     if (endOfRequest !== undefined) return giveBack(rollout, node, endOfRequest);
     const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
     const whyUnknown = unknown(name);
@@ -218,7 +220,7 @@ const callOffs = ({
     if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
     if (!isOutdated) return undefined;
     const blocker =
-      whyUnknown !== undefined && needsManualAction(whyUnknown) ? whyUnknown : pauseOf(each);
+      whyUnknown !== undefined && needsManualAction(whyUnknown) ? whyUnknown : pauseOf(member);
     return blocker && giveBack(rollout, node, blocker.cause);
   });
 
@@ -302,10 +304,10 @@ function withoutEarlySteps(
   const early = grants.filter(isEarly);
   const isForeign = ({ kind, subject }: Decision): boolean =>
     kind !== 'record' && foreign.has(subject.slice('Node/'.length));
-  const awaitsAgent = (each: RolloutNode): boolean =>
-    each.phase === 'Draining' &&
-    unacknowledgedSince(each.node) !== undefined &&
-    whyUnwanted(rollout, each) === undefined;
+  const awaitsAgent = (member: RolloutNode): boolean =>
+    member.phase === 'Draining' &&
+    unacknowledgedSince(member.node) !== undefined &&
+    whyUnwanted(rollout, member) === undefined;
   const silent = rollout.nodes.filter(awaitsAgent).map(({ name }) => `Node/${name}`);
   const isDrain = ({ kind, subject }: Decision): boolean =>
     ['drain', 'give-up', 'mark-ready'].includes(kind) && silent.includes(subject);

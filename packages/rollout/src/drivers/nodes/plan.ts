@@ -218,10 +218,10 @@ function decisionsOf(
 }
 
 /** The note outlives the claim, and is how the next plans know that the node is updated. */
-function noteTarget(rollout: UpdateContext, each: RolloutNode): Decision | undefined {
-  const target = each.isGoing ? undefined : reachedTarget(rollout, each);
-  if (target === undefined || rollout.driver.hasStored(each, target)) return undefined;
-  return decide('move', `Node/${each.name}`, `the node has reached ${target}`, [
-    annotateNode(each.node, { [marks.reachedTarget]: target }),
+function noteTarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
+  const target = member.isGoing ? undefined : reachedTarget(rollout, member);
+  if (target === undefined || rollout.driver.hasStored(member, target)) return undefined;
+  return decide('move', `Node/${member.name}`, `the node has reached ${target}`, [
+    annotateNode(member.node, { [marks.reachedTarget]: target }),
   ]);
 }

@@ -170,19 +170,19 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   // A pool that shares our other nodes would not take over what is held against this one.
   const hasMoved = (node: Node): boolean =>
     pools.some(
-      (each) =>
-        selectsNode(each, node) &&
+      (knownPool) =>
+        selectsNode(knownPool, node) &&
         sharing
           ?.overlappingPoolsOn(nameOf(node))
-          .some((overlapping) => overlapping.name === nameOf(each)) !== true,
+          .some((overlapping) => overlapping.name === nameOf(knownPool)) !== true,
     );
   // A mistyped selector must not cost an updated node its baseline and its soak.
   const isUnproven = (node: Node): boolean =>
     (selected.length === 0 || (soak === 'running' && canaries.includes(nameOf(node)))) &&
     tracks.some(
-      (each) =>
-        each.name === nameOf(node) &&
-        (each.state !== 'updating' || readMarks(node).attempt !== undefined),
+      (track) =>
+        track.name === nameOf(node) &&
+        (track.state !== 'updating' || readMarks(node).attempt !== undefined),
     );
   const isUnhealthy = (node: Node): boolean =>
     unhealthy.has(nameOf(node)) && !isReregistered({ tracked: tracks }, node);
@@ -205,16 +205,16 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   // Another pool has the node, or has marked it last and we have no use for it. Its marks are that
   // pool's to change.
   function isForeign(node: Node): boolean {
-    const each = nameOf(node);
+    const nodeName = nameOf(node);
     const notes = annotationsOf(node);
     const owner = poolNamedIn(notes[marks.target] ?? notes[poolAnnotation] ?? notes[marks.attempt]);
-    const isOutdated = answers.get(each) === 'outdated' || requests.due.has(each);
+    const isOutdated = answers.get(nodeName) === 'outdated' || requests.due.has(nodeName);
     const isWanted =
-      (isOutdated && !setAside.has(each)) || own(record?.selected, each) !== undefined;
+      (isOutdated && !setAside.has(nodeName)) || own(record?.selected, nodeName) !== undefined;
     return (
-      useOf(each) !== undefined ||
+      useOf(nodeName) !== undefined ||
       (!isWanted &&
-        sharing!.overlappingPoolsOn(each).some((overlapping) => overlapping.name === owner))
+        sharing!.overlappingPoolsOn(nodeName).some((overlapping) => overlapping.name === owner))
     );
   }
   const foreign = new Set(sharing === undefined ? [] : members.filter(isForeign).map(nameOf));
@@ -294,41 +294,43 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     return isOutOfService(useOf(node));
   }
 
-  function asReported(each: NodeFacts): NodeFacts {
-    const answer = answers.get(each.name);
-    const claim = parseTarget(each.marks.claim?.target);
-    const isClaimed = holdsSlot(each.phase) && claim?.revision === revision;
+  function asReported(member: NodeFacts): NodeFacts {
+    const answer = answers.get(member.name);
+    const claim = parseTarget(member.marks.claim?.target);
+    const isClaimed = holdsSlot(member.phase) && claim?.revision === revision;
     const isKnown = typeof answer === 'string';
     // A node that another pool has left half updated changes hands when a user retries it.
     const isOurs =
-      (claim?.pool ?? name) === name || (each.phase === 'Draining' && hasOpenAttempt(each.marks));
+      (claim?.pool ?? name) === name ||
+      (member.phase === 'Draining' && hasOpenAttempt(member.marks));
     const mayRetarget =
-      isOurs && !(holdsSlot(each.phase) && (refusalOf(each.name) ?? pauseOf(each)) !== undefined);
-    const isDisowned = answer === undefined || unknown(each.name)?.code === 'POOL_OVERLAP';
+      isOurs &&
+      !(holdsSlot(member.phase) && (refusalOf(member.name) ?? pauseOf(member)) !== undefined);
+    const isDisowned = answer === undefined || unknown(member.name)?.code === 'POOL_OVERLAP';
     const isWithheld =
-      each.phase === 'Draining' && (refusalOf(each.name) !== undefined || isDisowned);
+      member.phase === 'Draining' && (refusalOf(member.name) !== undefined || isDisowned);
     // To the core, a finished node that waits again means a new version, which ends what is held
     // against the old one.
     const isDone =
-      (answer === 'up-to-date' && !requests.due.has(each.name)) ||
+      (answer === 'up-to-date' && !requests.due.has(member.name)) ||
       (!isKnown &&
-        (hasRun(each.node, target) ||
-          (each.phase === 'Idle' && !isNewRollout && canaries.includes(each.name))));
-    const requested = requests.factsOf(each, onlyRequests ? undefined : target);
+        (hasRun(member.node, target) ||
+          (member.phase === 'Idle' && !isNewRollout && canaries.includes(member.name))));
+    const requested = requests.factsOf(member, onlyRequests ? undefined : target);
     return {
-      ...each,
+      ...member,
       isOnRequest: requested.isOnRequest,
-      ...(isInOtherPool(each.name) && { isInOtherPool: true }),
-      ...(isUnavailableElsewhere(each.name) && { isAvailable: false, isWorking: false }),
+      ...(isInOtherPool(member.name) && { isInOtherPool: true }),
+      ...(isUnavailableElsewhere(member.name) && { isAvailable: false, isWorking: false }),
       target:
         (isClaimed && !isWithheld) || (isKnown && mayRetarget)
           ? (requested.target ?? target)
           : undefined,
-      needsNoUpdate: answer === 'up-to-date' && !requests.valid.has(each.name),
-      wasOnlyDrained: wasOnlyDrained(each.marks),
-      isUpdated: isDone && (!isClaimed || each.phase === 'Succeeded'),
+      needsNoUpdate: answer === 'up-to-date' && !requests.valid.has(member.name),
+      wasOnlyDrained: wasOnlyDrained(member.marks),
+      isUpdated: isDone && (!isClaimed || member.phase === 'Succeeded'),
       // One silent agent must not keep the round open, and with it a soak that has long passed.
-      isLeaving: !isKnown && each.phase === 'Idle' && !tracked.has(each.name),
+      isLeaving: !isKnown && member.phase === 'Idle' && !tracked.has(member.name),
     };
   }
 

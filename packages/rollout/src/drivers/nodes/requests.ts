@@ -80,8 +80,8 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
       return phase === 'Draining' && !valid.has(name) ? 'the request was withdrawn' : undefined;
     },
     /** @param round the target of the round, unless only requests are left */
-    factsOf: (each: NodeFacts, round: string | undefined) =>
-      targetFacts(facts, each, round, due.has(each.name)),
+    factsOf: (member: NodeFacts, round: string | undefined) =>
+      targetFacts(facts, member, round, due.has(member.name)),
     warnings: (reports: NodesPlan['nodes']) =>
       requests.map((request) => warningOf(request, reports)),
   };
@@ -161,17 +161,17 @@ function isNeededAsCanary({ stored, answers }: Facts, node: Node): boolean {
  */
 function targetFacts(
   { revision, stored, answers }: Facts,
-  each: NodeFacts,
+  member: NodeFacts,
   round: string | undefined,
   isDue: boolean,
 ) {
-  const { claim, attempt, lastUpdate = '' } = each.marks;
+  const { claim, attempt, lastUpdate = '' } = member.marks;
   if (claim !== undefined) {
     const isOnRequest =
       isRequestTarget(claim.target) && parseTarget(claim.target)?.revision === revision;
     return { target: isOnRequest ? claim.target : undefined, isOnRequest };
   }
-  if (answers.get(each.name) === 'outdated') return { target: undefined, isOnRequest: false };
+  if (answers.get(member.name) === 'outdated') return { target: undefined, isOnRequest: false };
   const last = parseTarget(attempt?.target);
   const base = formatTarget(revision, last?.revision === revision ? last.round : 0);
   const count = parseRequestTarget(attempt?.target)?.count ?? 0;
@@ -179,7 +179,7 @@ function targetFacts(
 
   const wasRequested = isRequestTarget(lastUpdate);
   const isJustBack =
-    wasRequested && stored.running?.some(({ name }) => name === each.name) === true;
+    wasRequested && stored.running?.some(({ name }) => name === member.name) === true;
   // This is the target of its last update unless the request was withdrawn, which tells the hooks
   // what has happened.
   if (isJustBack) return { target: formatRequestTarget(base, count), isOnRequest: true };

@@ -134,13 +134,13 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   const isProving =
     stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
   const used = new Map<string, Use>();
-  for (const each of isProving && pool.spec.paused !== true ? canaries : []) {
-    used.set(each, 'canary');
+  for (const canary of isProving && pool.spec.paused !== true ? canaries : []) {
+    used.set(canary, 'canary');
   }
   // A node that waits for the next version only keeps its baseline.
   const unsettled = tracked.filter(({ state }) => state !== 'back' && state !== 'waiting');
-  for (const each of unsettled) {
-    used.set(each.name, each.state === 'updating' ? 'returning' : 'unproven');
+  for (const track of unsettled) {
+    used.set(track.name, track.state === 'updating' ? 'returning' : 'unproven');
   }
   // A failed workload stops its pool wherever the node is, so the pool need not keep the node.
   const suspects = stops.flatMap((each) => each.nodes);
@@ -148,18 +148,18 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   const isFailingCanary = (node: string): boolean =>
     isInService(nodes.get(node)) &&
     tracked.some((each) => each.name === node && each.state === 'unhealthy');
-  for (const each of Object.keys(ill)) {
-    const isReleased = !isOutOfService(used.get(each)) || isFailingCanary(each);
-    used.set(each, suspects.includes(each) && isReleased ? 'suspect' : 'unhealthy');
+  for (const nodeName of Object.keys(ill)) {
+    const isReleased = !isOutOfService(used.get(nodeName)) || isFailingCanary(nodeName);
+    used.set(nodeName, suspects.includes(nodeName) && isReleased ? 'suspect' : 'unhealthy');
   }
   const slots = slotsOf(record, (each) => nodes.get(each), []);
-  for (const each of [...slots.keys(), ...closedNames(record?.progress, now)]) {
-    used.set(each, 'granted');
+  for (const nodeName of [...slots.keys(), ...closedNames(record?.progress, now)]) {
+    used.set(nodeName, 'granted');
   }
-  for (const [each, node] of members) {
+  for (const [nodeName, node] of members) {
     const phase =
       poolNamedIn(annotationsOf(node)[marks.target]) === name ? decodeNode(node).phase : 'Idle';
-    if (holdsSlot(phase)) used.set(each, phase === 'Failed' ? 'failed' : 'claimed');
+    if (holdsSlot(phase)) used.set(nodeName, phase === 'Failed' ? 'failed' : 'claimed');
   }
   const checked = checkPolicy(pool.spec.policy ?? {});
   const policy = checked.ok ? checked.value : {};
@@ -425,8 +425,8 @@ export function sharingOf(
           comesBack(holderOf(canaryInOtherPool, among)?.use),
         );
       }
-      const isPreparing = (each: OverlappingPool): boolean =>
-        stagingOf(poolView(byName.get(name)!, each.name).node).report?.state === 'staging';
+      const isPreparing = (other: OverlappingPool): boolean =>
+        stagingOf(poolView(byName.get(name)!, other.name).node).report?.state === 'staging';
       const preparing = overlappingPoolsOn(name).find(isPreparing);
       if (preparing !== undefined) {
         return waitFor(`${name} runs the prepare of pool ${preparing.name}`);
@@ -443,9 +443,9 @@ export function sharingOf(
 
   const findBlocker = gateAmong(everyone);
   // If two pools have stored slots at the same time, the one with the later name withdraws.
-  const yielding = (each: OverlappingPool): OverlappingPool => ({
-    ...each,
-    used: new Map([...each.used].filter(([, use]) => use !== 'granted' && use !== 'returning')),
+  const yielding = (other: OverlappingPool): OverlappingPool => ({
+    ...other,
+    used: new Map([...other.used].filter(([, use]) => use !== 'granted' && use !== 'returning')),
   });
   const inTie = lazy(() =>
     gateAmong(everyone.map((each) => (each.name > self.name ? yielding(each) : each))),
@@ -481,9 +481,9 @@ export function sharingOf(
     /** Whether one of these pools cannot go on until the node is back. */
     holdsUp: (name: string, pools: ReadonlySet<string>): boolean =>
       everyone.some(
-        (each) =>
-          pools.has(each.name) &&
-          (each.members.has(name) || each.queued?.behind.includes(self.name) === true),
+        (other) =>
+          pools.has(other.name) &&
+          (other.members.has(name) || other.queued?.behind.includes(self.name) === true),
       ),
     /** The entry for the record, given the nodes that wait and those that are unavailable. */
     queuedFor(waiting: readonly string[], unavailable: readonly string[]): NodesRecord['queued'] {

@@ -37,7 +37,7 @@ export type DepartedNodes = readonly Pick<RolloutNode, 'node' | 'phase' | 'marks
 /** What an InPlacePool adds. */
 interface Remarks extends Pick<StatusInput, 'alert' | 'isPlanned' | 'isEdited'> {
   /** Why a node is neither updated nor about to be, whatever the core makes of it. */
-  readonly whyNotUpdated: (each: RolloutNode) => Blocker | undefined;
+  readonly whyNotUpdated: (member: RolloutNode) => Blocker | undefined;
   /** Nodes that the pool selects and leaves alone, each with the reason. */
   readonly leftAlone: readonly (readonly [Node, Blocker])[];
   readonly whenEmpty: Blocker;
@@ -59,10 +59,10 @@ const notGivenBack = (left: DepartedNodes): Blocker =>
   );
 
 /** No step fails a node that has left the pool. */
-const isOverdue = ({ policy, now }: RolloutContext, each: DepartedNodes[number]): boolean =>
-  isAtWork(each) &&
+const isOverdue = ({ policy, now }: RolloutContext, departed: DepartedNodes[number]): boolean =>
+  isAtWork(departed) &&
   !(
-    Date.parse(now) - Date.parse(readyMarkSince(each.marks) ?? '') <=
+    Date.parse(now) - Date.parse(readyMarkSince(departed.marks) ?? '') <=
     policy.updateTimeoutMilliseconds
   );
 
@@ -75,14 +75,14 @@ export function summaryOf(rollout: UpdateContext, left: DepartedNodes, remarks?:
   const selection = selectNodes(rollout, driver.unreadable === undefined);
   const starts = rollout.starts();
   const stop = selectionStop(rollout)?.blocker;
-  const members = nodes.map((each) => {
-    const doubt = remarks?.whyNotUpdated(each);
+  const members = nodes.map((member) => {
+    const doubt = remarks?.whyNotUpdated(member);
     const reason = () =>
       driver.unreadable ??
-      recordedReason(rollout, starts, each.name, each) ??
+      recordedReason(rollout, starts, member.name, member) ??
       doubt ??
-      phaseReason(rollout, each, stop);
-    return lineOf(each, reason, doubt);
+      phaseReason(rollout, member, stop);
+    return lineOf(member, reason, doubt);
   });
   const leftAlone = new Map(
     remarks?.leftAlone.map(([node, doubt]) => [nameOf(node), { node, doubt }]),

@@ -146,10 +146,10 @@ function optimistic({ view, starts }: StepContext): PoolSnapshot {
   const hasBegun = inFlight.size + starting.size + (snapshot.awayElsewhere?.length ?? 0) > 0;
   return {
     ...snapshot,
-    deployments: snapshot.deployments.map((each) =>
-      each === holder && recorded
-        ? (mergePatch(each, { metadata: { annotations: recorded } }) as typeof each)
-        : each,
+    deployments: snapshot.deployments.map((deployment) =>
+      deployment === holder && recorded
+        ? (mergePatch(deployment, { metadata: { annotations: recorded } }) as typeof deployment)
+        : deployment,
     ),
     nodes: snapshot.nodes
       .map((node) =>

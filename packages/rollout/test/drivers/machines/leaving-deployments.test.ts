@@ -33,9 +33,9 @@ describe('a deployment that is being deleted', () => {
 
   it('holds the record where nobody stays', () => {
     const leaving = poolBeforeUpdate({ nodes: 2, zones: 2 }).deployments.map(
-      (each): MachineDeployment => ({
-        ...each,
-        metadata: { ...each.metadata, ...deleted.metadata },
+      (deployment): MachineDeployment => ({
+        ...deployment,
+        metadata: { ...deployment.metadata, ...deleted.metadata },
       }),
     );
     expect(recordHolder([...leaving].reverse())?.metadata?.name).toBe('pool-z1');

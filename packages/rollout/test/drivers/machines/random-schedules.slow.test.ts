@@ -72,8 +72,8 @@ describe('pools of up to 200 nodes under random schedules', () => {
         const pool = drive(poolBeforeUpdate({ nodes: size, zones, maxUnavailable }), {
           vocabulary,
         });
-        for (const each of events) {
-          happen(pool, each);
+        for (const event of events) {
+          happen(pool, event);
           expectKept(pool, size, vocabulary);
         }
         finish(pool);

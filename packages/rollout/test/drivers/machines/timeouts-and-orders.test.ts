@@ -226,9 +226,9 @@ describe('deletions', () => {
       }
     }
     expect(failures).toBeGreaterThan(1);
-    const machine = (each: Machine) => [
-      each.status?.currentStatus?.phase,
-      each.metadata?.deletionTimestamp,
+    const machine = (machine: Machine) => [
+      machine.status?.currentStatus?.phase,
+      machine.metadata?.deletionTimestamp,
     ];
     expect(pool.world.snapshot().machines.map(machine)).toEqual(
       Array.from({ length: 3 }, () => ['Running', undefined]),

@@ -151,12 +151,12 @@ describe('the arguments of planNodes', () => {
       .settle()
       .update('a');
   };
-  const revived = <T>(value: T, revive: (each: unknown) => unknown): T =>
+  const revived = <T>(value: T, revive: (part: unknown) => unknown): T =>
     JSON.parse(JSON.stringify(value), (_, each) => revive(each)) as T;
 
-  it.each<[string, (each: unknown) => unknown]>([
-    ['frozen', (each) => Object.freeze(each)],
-    ['in the reverse order', (each) => (Array.isArray(each) ? each.toReversed() : each)],
+  it.each<[string, (part: unknown) => unknown]>([
+    ['frozen', (part) => Object.freeze(part)],
+    ['in the reverse order', (part) => (Array.isArray(part) ? part.toReversed() : part)],
   ])('give the same plan if they are %s', (_, revive) => {
     const pool = busy();
     expect(pool.plan().decisions).not.toEqual([]);

@@ -18,10 +18,10 @@ class WithApplications extends Shared {
   otherPods: readonly Pod[] = [];
 
   override snapshot(name?: string): InPlacePoolSnapshot {
-    const pods = Object.entries(this.places ?? {}).flatMap(([each, node]): readonly Pod[] =>
+    const pods = Object.entries(this.places ?? {}).flatMap(([application, node]): readonly Pod[] =>
       this.away().includes(node)
         ? []
-        : [app(each, node, this.broken.has(each) ? crashing : undefined)],
+        : [app(application, node, this.broken.has(application) ? crashing : undefined)],
     );
     return { ...super.snapshot(name), pods: [...pods, ...(this.otherPods ?? [])] };
   }
@@ -50,7 +50,7 @@ class WithApplications extends Shared {
   }
 
   crash(...applications: readonly string[]): this {
-    for (const each of applications) this.broken.add(each);
+    for (const application of applications) this.broken.add(application);
     return this.settle().settle(5).settle(10);
   }
 }

@@ -130,10 +130,10 @@ const reencrypting = (
 const within = (asked: Operations, shoot: ShootView): readonly Finding[] => {
   const names = namesIn(asked);
   const isChanging = isEncryptionChanging(shoot);
-  return asked.flatMap((each) => [
-    ...retired(each, shoot),
-    ...besideOthers(each, names),
-    ...reencrypting(each, isChanging),
+  return asked.flatMap((operation) => [
+    ...retired(operation, shoot),
+    ...besideOthers(operation, names),
+    ...reencrypting(operation, isChanging),
   ]);
 };
 

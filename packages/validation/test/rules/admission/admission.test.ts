@@ -110,7 +110,7 @@ describe('V-ADM-03: an existing pool moves where its version is accepted', () =>
     ],
     ['1.4.1', 'it does not support in-place updates'],
   ])('says why %s is out of reach', (version, why) => {
-    const at = (each: string) => shoot({ pools: [inPlacePool(imageVersion(each))] });
+    const at = (image: string) => shoot({ pools: [inPlacePool(imageVersion(image))] });
     const errors = admitShoot(
       { operation: 'update', old: at('1.0.0'), shoot: at(version), cloudProfile: profile },
       { now },

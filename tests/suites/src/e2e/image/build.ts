@@ -24,8 +24,8 @@ const base = 'localhost/node:stand-in';
 
 /**
  * Builds the repository's Dockerfile without a container engine. Everything is written to `folder`.
- * This is buildah's equivalent of `docker build --tag registry.example/gardener-inplace:0.1.0
- * --push .` in docs/start/install.md.
+ * This is buildah's equivalent of this command in docs/start/install.md:
+ * `docker build --tag registry.example/gardener-inplace:0.1.0 --push .`
  */
 export async function buildImage(folder: string): Promise<BuiltImage> {
   // In a mount namespace of its own, so that an interrupted build leaves no mounts.

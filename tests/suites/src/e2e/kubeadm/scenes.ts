@@ -240,7 +240,7 @@ const stoppedKubelet: Scene = async function* (stage) {
     (await observer.stop()).order,
     [node],
   );
-  for (const each of workers) await on(each, 'touch', '/run/harmless');
+  for (const worker of workers) await on(worker, 'touch', '/run/harmless');
   await on(node, 'systemctl', 'start', 'kubelet');
   await reaches(stage, 'stopping', 'Complete');
   yield equals(

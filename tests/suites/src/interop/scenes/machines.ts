@@ -148,10 +148,10 @@ const preservedCheck = (
       return {
         problems: [
           ...unless(machines.length === 3, `the pool has ${machines.length} machines`),
-          ...machines.flatMap((each) =>
+          ...machines.flatMap((machine) =>
             unless(
-              stateOf(each) === wanted(each.metadata?.name),
-              `${each.metadata?.name} is ${stateOf(each)}`,
+              stateOf(machine) === wanted(machine.metadata?.name),
+              `${machine.metadata?.name} is ${stateOf(machine)}`,
             ),
           ),
           ...unless(

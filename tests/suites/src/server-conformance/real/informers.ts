@@ -26,8 +26,8 @@ const survives = (
   title,
   run: (plane) =>
     withNamespace(plane, name, async (client, namespace) => {
-      for (const each of ['kept', 'changed', 'deleted']) {
-        await client.create(configMaps, configMap(each, namespace));
+      for (const configMapName of ['kept', 'changed', 'deleted']) {
+        await client.create(configMaps, configMap(configMapName, namespace));
       }
       const received = new Map<string, string | undefined>();
       const informer = createInformer(client, configMaps, { namespace, freeze: true });

@@ -23,17 +23,17 @@ import { machinePatch, machineStatus } from '../writes.js';
  * have no phases for that.
  */
 export function mirrorOnMachine(
-  each: MachineNode,
+  machineNode: MachineNode,
   milestone: Milestone,
   { policy, now }: Pick<StepContext, 'policy' | 'now'>,
 ): readonly Write[] {
-  const { member } = each;
+  const { member } = machineNode;
   const { machine, machinePhase } = member;
   if (milestone === 'released') {
     return machinePhase.startsWith('InPlaceUpdat') ? [running(machine, now)] : [];
   }
   if (milestone === 'drained') {
-    return fenceMachine(machine, claimId(each.marks.claim!), policy, now);
+    return fenceMachine(machine, claimId(machineNode.marks.claim!), policy, now);
   }
   if (policy.vocabulary !== 'shipped') return [];
   const write = (
@@ -122,20 +122,23 @@ export const planMachinePhases = (context: StepContext): readonly Decision[] =>
     ) {
       return undefined;
     }
-    const each = context.nodeOf(member);
-    if (each === undefined) {
+    const machineNode = context.nodeOf(member);
+    if (machineNode === undefined) {
       return machinePhase === 'InPlaceUpdating' ? failIfOverdue(context, machine) : undefined;
     }
     if (
       phase !== 'Idle' ||
       machinePhase !== 'InPlaceUpdateSuccessful' ||
-      !isSettled(context, each)
+      !isSettled(context, machineNode)
     ) {
       return undefined;
     }
-    return decide('acknowledge', `Node/${each.name}`, 'the node is no longer being updated', [
-      running(machine, context.now),
-    ]);
+    return decide(
+      'acknowledge',
+      `Node/${machineNode.name}`,
+      'the node is no longer being updated',
+      [running(machine, context.now)],
+    );
   });
 
 function failIfOverdue({ policy, now }: StepContext, machine: Machine): Decision | undefined {

@@ -72,9 +72,9 @@ export function stageOf(start: PoolSnapshot, checksum: string): Stage {
       stage
         .nodes()
         .some(
-          (each) =>
-            nameOf(each) === metadata?.name &&
-            each.metadata?.resourceVersion === metadata?.resourceVersion,
+          (node) =>
+            nameOf(node) === metadata?.name &&
+            node.metadata?.resourceVersion === metadata?.resourceVersion,
         ),
     conditionOf: (name) =>
       stage

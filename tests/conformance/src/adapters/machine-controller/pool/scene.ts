@@ -194,8 +194,8 @@ export function filledUp(form: PoolForm): PoolForm {
     const missing =
       (set.spec?.replicas ?? 0) -
       machines.filter((machine) => ownerIndex(machine, sets) === index).length;
-    return Array.from({ length: Math.max(0, missing) }, (_, each): MachineForm => ({
-      name: `${name}-unnamed-${each}`,
+    return Array.from({ length: Math.max(0, missing) }, (_, position): MachineForm => ({
+      name: `${name}-unnamed-${position}`,
       ownerSet: name,
     }));
   });

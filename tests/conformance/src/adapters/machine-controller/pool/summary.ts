@@ -44,15 +44,15 @@ export function sceneOfCounts({
   machineSets.forEach((set, index) => {
     const name = setName(set, index);
     const standings = standingsOf(set, inFlightIn[index]!);
-    standings.forEach((state, each) => {
+    standings.forEach((state, position) => {
       const isDone = set.role === 'old' && state === 'idle' && toMove > 0;
       if (isDone) toMove -= 1;
-      const node = `${name}-node-${String(each).padStart(3, '0')}`;
+      const node = `${name}-node-${String(position).padStart(3, '0')}`;
       const isPreserved = state === 'down' && toPreserve > 0;
       if (isPreserved) toPreserve -= 1;
       const phase = isPreserved ? 'Failed' : machinePhases[state];
       machines.push({
-        name: `${name}-${String(each).padStart(3, '0')}`,
+        name: `${name}-${String(position).padStart(3, '0')}`,
         ownerSet: name,
         labels: { [marks.machineNode]: node },
         status: { phase, ...(isPreserved ? { preserveExpiresInSeconds: 3600 } : {}) },

@@ -26,11 +26,11 @@ const podNamed = (name: string, isDemanding: boolean, more: Partial<PodSpec> = {
   },
 });
 
-const each = 20;
+const podsPerApp = 20;
 
 export async function* schedulingChecks({ client, kubelets, hosts }: Stage): AsyncIterable<Check> {
-  const pods = Array.from({ length: 2 * each }, (_, number) =>
-    podNamed(`pod-${number}`, number < each),
+  const pods = Array.from({ length: 2 * podsPerApp }, (_, number) =>
+    podNamed(`pod-${number}`, number < podsPerApp),
   );
   await Promise.all(
     pods.map((pod) => client.create(resources.pods, pod, { fieldValidation: 'Strict' })),
@@ -52,7 +52,7 @@ export async function* schedulingChecks({ client, kubelets, hosts }: Stage): Asy
           !willing.has(spec.nodeName),
       );
       return {
-        figures: `${running.length} pods on ${new Set(items.map(({ spec }) => spec?.nodeName)).size} nodes, ${each} of them need ${feature}`,
+        figures: `${running.length} pods on ${new Set(items.map(({ spec }) => spec?.nodeName)).size} nodes, ${podsPerApp} of them need ${feature}`,
         problems: [
           ...unless(
             running.length === pods.length,
