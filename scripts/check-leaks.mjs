@@ -106,11 +106,11 @@ const listFiles = () => {
 };
 
 const files = listFiles();
-const found = files.flatMap(findings);
-found.forEach((line) => console.log(line));
+const leaks = files.flatMap(findings);
+leaks.forEach((line) => console.log(line));
 console.log(
   files.length === 0
     ? 'no git repository here: nothing to look through'
-    : `${files.length} files: ${found.length} leaks`,
+    : `${files.length} files: ${leaks.length} leaks`,
 );
-process.exitCode = found.length === 0 ? 0 : 1;
+process.exitCode = leaks.length === 0 ? 0 : 1;

@@ -55,10 +55,10 @@ try {
   const packed = await pack();
   say(`${packed.length} packages packed`);
   for (const [title, work] of steps(packed)) {
-    const found = await work();
-    say(`${title}: ${found.length === 0 ? 'ok' : `${found.length} problems`}`);
-    found.forEach((problem) => console.log(`  ${problem}`));
-    problems.push(...found);
+    const stepProblems = await work();
+    say(`${title}: ${stepProblems.length === 0 ? 'ok' : `${stepProblems.length} problems`}`);
+    stepProblems.forEach((problem) => console.log(`  ${problem}`));
+    problems.push(...stepProblems);
   }
 } finally {
   rmSync(elsewhere, { recursive: true, force: true });

@@ -63,12 +63,12 @@ export const previousReleases = async () => {
   const git = (...args) => execute('git', args, { cwd: root });
   const tag = await git('describe', '--tags', '--abbrev=0', '--match', `${scope}/*`, 'HEAD^');
   if (tag.ok) return [tag.stdout.trim()];
-  const found = await Promise.all(
+  const lookups = await Promise.all(
     beforeFirstRelease.map((commit) =>
       git('rev-parse', '--verify', '--short', `${commit}^{commit}`),
     ),
   );
-  return found.map(({ stdout }) => stdout.trim() || undefined);
+  return lookups.map(({ stdout }) => stdout.trim() || undefined);
 };
 
 const folderOf = (revision) => `previous-${revision.replaceAll(/\W/g, '-')}`;

@@ -52,10 +52,10 @@ const provideProgram = async (program) => {
     ).provideGo(console.log);
     return go.ok ? undefined : go.reason;
   }
-  const found = (await import('../../tests/suites/dist/browser/chromium.js')).findChromium({
+  const chromium = (await import('../../tests/suites/dist/browser/chromium.js')).findChromium({
     install: true,
   });
-  return 'missing' in found ? found.missing : undefined;
+  return 'missing' in chromium ? chromium.missing : undefined;
 };
 
 const interruption = () => {

@@ -59,11 +59,11 @@ function mainApiOf(entry: DeclarationReflection): DeclarationReflection[] {
     .filter(({ kind }) => kind === 'inline-tag')
     .map(({ text }) => text.trim());
   return [...new Set(names)].map((name) => {
-    const found = entry.children?.find((each) => each.name === name);
-    if (found === undefined || found.isDeprecated()) {
+    const declaration = entry.children?.find((each) => each.name === name);
+    if (declaration === undefined || declaration.isDeprecated()) {
       throw new Error(`the main API of ${entry.name} names ${name}, which is gone or deprecated`);
     }
-    return found;
+    return declaration;
   });
 }
 

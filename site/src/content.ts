@@ -101,9 +101,9 @@ export function writeContent(inserts: Inserts): void {
       codeOrLink,
       (code, _fence, target: string | undefined) => {
         if (target === undefined) return code;
-        const found = resolveLink(path, target, files);
-        wanted.add(found);
-        return `./${posix.relative(posix.dirname(pageOf(path)), pageOf(found))}`;
+        const linkedPath = resolveLink(path, target, files);
+        wanted.add(linkedPath);
+        return `./${posix.relative(posix.dirname(pageOf(path)), pageOf(linkedPath))}`;
       },
     );
     if (!path.endsWith('.md')) return linked;

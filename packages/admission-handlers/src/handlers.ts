@@ -135,14 +135,14 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
     const ignored = unknownOptions({ ...fixed, ...current });
     const answer = (errors: readonly FieldError[]) =>
       firstRefusal(request, { kind: 'Shoot', group: 'core.gardener.cloud' }, [() => errors]);
-    const judge = (found: unknown): Verdict => {
-      const problem = kindProblem(offeredProfile(found), 'CloudProfile');
-      const isUsable = Boolean(found) && problem === undefined;
+    const judge = (profile: unknown): Verdict => {
+      const problem = kindProblem(offeredProfile(profile), 'CloudProfile');
+      const isUsable = Boolean(profile) && problem === undefined;
       const {
         errors,
         refusedBy,
         warnings = [],
-      } = judgeShoot({ old, shoot, cloudProfile: isUsable ? found : { spec: {} } }, settings);
+      } = judgeShoot({ old, shoot, cloudProfile: isUsable ? profile : { spec: {} } }, settings);
       const isUnknown =
         !isUsable &&
         (refusedBy === 'cloudProfile' || (refusedBy === undefined && needsProfile(shoot, old)));
@@ -161,13 +161,15 @@ export function shootHandler(options: AnyShootHandlerOptions): Handler {
       if (errors.length === 0) throw failure;
       return answer(errors);
     };
-    let found: unknown;
+    let profileOrPromise: unknown;
     try {
-      found = cloudProfileOf(shoot);
+      profileOrPromise = cloudProfileOf(shoot);
     } catch (failure) {
       return recover(failure);
     }
-    return isPromise(found) ? Promise.resolve(found).then(judge, recover) : judge(found);
+    return isPromise(profileOrPromise)
+      ? Promise.resolve(profileOrPromise).then(judge, recover)
+      : judge(profileOrPromise);
   };
 }
 
@@ -236,8 +238,10 @@ export function namespacedCloudProfileHandler(
       );
     const malformed = structure('NamespacedCloudProfile', request);
     if (malformed.length > 0) return answer(malformed);
-    const found = parentOf(profile);
-    return isPromise(found) ? Promise.resolve(found).then(judge) : judge(found);
+    const parentOrPromise = parentOf(profile);
+    return isPromise(parentOrPromise)
+      ? Promise.resolve(parentOrPromise).then(judge)
+      : judge(parentOrPromise);
   };
 }
 

@@ -90,12 +90,17 @@ export function stateOf(
     return no(`the cluster has no ${fullName(about)}`);
   }
   for (const name of reads) {
-    const found = reading(name);
+    const sourceState = reading(name);
     // Older Gardener releases have no NamespacedCloudProfiles.
-    if (found === 'read' || (found === 'absent' && name === 'namespacedcloudprofiles')) continue;
-    if (found === 'absent') return no(`the cluster has no ${fullName(name)}`);
+    if (
+      sourceState === 'read' ||
+      (sourceState === 'absent' && name === 'namespacedcloudprofiles')
+    ) {
+      continue;
+    }
+    if (sourceState === 'absent') return no(`the cluster has no ${fullName(name)}`);
     return no(
-      found === 'forbidden'
+      sourceState === 'forbidden'
         ? `the account may not list ${fullName(name)}`
         : `${fullName(name)} are not known yet`,
     );

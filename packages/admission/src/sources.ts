@@ -78,7 +78,7 @@ export function createSources(
 ): Sources {
   const { client, log, clock } = options;
   const refusals = new Map<SourceName, Reading>();
-  const found = new Set<SourceName>();
+  const existingKinds = new Set<SourceName>();
   const refuse = (name: SourceName, error: unknown): void => {
     const refusal = refusalIn(error);
     // Refusals are logged with the questions, and a filled cache that stays behind is reported as
@@ -106,10 +106,10 @@ export function createSources(
 
   /** Checks once whether the kind exists. Its objects arrive with each request. */
   const look = async (name: SourceName, signal: AbortSignal): Promise<void> => {
-    while (!signal.aborted && !found.has(name) && !refusals.has(name)) {
+    while (!signal.aborted && !existingKinds.has(name) && !refusals.has(name)) {
       try {
         await client.list(served[name], { limit: 1, signal });
-        found.add(name);
+        existingKinds.add(name);
         changed();
       } catch (error) {
         if (signal.aborted) return;
@@ -121,7 +121,9 @@ export function createSources(
 
   return {
     reading: (name) =>
-      informers[name].hasSynced() || found.has(name) ? 'read' : (refusals.get(name) ?? 'unknown'),
+      informers[name].hasSynced() || existingKinds.has(name)
+        ? 'read'
+        : (refusals.get(name) ?? 'unknown'),
     informer: <T extends KubeObject>(name: SourceName) => informers[name] as Informer<T>,
     isCurrent: (name) => isCurrent(informers[name].health()),
     stalledMilliseconds: () =>

@@ -29,10 +29,10 @@ it.each([
     const node: Node = {
       metadata: { name: 'a', labels, annotations: { [marks.appliedChecksum]: applied } },
     };
-    const found = [];
+    const versions = [];
     for (minutes of [0, 9, 10]) {
-      found.push(await secrets.versionsOf({ namespace: 'kube-system', name: 'agents' }, [node]));
+      versions.push(await secrets.versionsOf({ namespace: 'kube-system', name: 'agents' }, [node]));
     }
-    expect(found).toEqual(expected);
+    expect(versions).toEqual(expected);
   },
 );

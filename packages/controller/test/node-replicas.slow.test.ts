@@ -125,8 +125,8 @@ async function start(name: string, replica: Replica = {}) {
     error: undefined as unknown,
   };
 
-  async function update(found: Node, target: string, signal: AbortSignal): Promise<void> {
-    if (nameOf(found) !== 'a') return;
+  async function update(node: Node, target: string, signal: AbortSignal): Promise<void> {
+    if (nameOf(node) !== 'a') return;
     const flash: Flash = { replica: name, target, begun: time.clock.now() };
     flashes.push(flash);
     onFlash?.();

@@ -141,16 +141,16 @@ async function until(condition: () => boolean): Promise<void> {
   }
 }
 
-async function actAsAgent(found: Node): Promise<void> {
-  const { phase, marks: shown } = decodeNode(found);
+async function actAsAgent(member: Node): Promise<void> {
+  const { phase, marks: shown } = decodeNode(member);
   if (phase !== 'Ready' && phase !== 'Updating') return;
-  const left = pods().filter(({ spec }) => spec?.nodeName === nameOf(found));
-  const next = transitionNode(found, phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
+  const left = pods().filter(({ spec }) => spec?.nodeName === nameOf(member));
+  const next = transitionNode(member, phase === 'Ready' ? 'attempt-started' : 'update-succeeded', {
     now: new Date(),
   });
   const isApplied = next.ok && (await sendWrites(next.patches, client)).applied;
   if (isApplied && phase === 'Ready') {
-    updates.push([`${nameOf(found)}@${shown.claim?.target}`, ...left.map(nameOf)].join(' '));
+    updates.push([`${nameOf(member)}@${shown.claim?.target}`, ...left.map(nameOf)].join(' '));
   }
 }
 

@@ -57,9 +57,9 @@ async function start(update: Update = () => undefined, more: Partial<NodeRollout
   });
   const client = time.observe(connection);
   const stopping = new AbortController();
-  const counted: Update = (found, target, signal) => {
-    calls.push(`${nameOf(found)}@${target}${found.spec?.unschedulable ? '' : ' uncordoned'}`);
-    return update(found, target, signal);
+  const counted: Update = (member, target, signal) => {
+    calls.push(`${nameOf(member)}@${target}${member.spec?.unschedulable ? '' : ' uncordoned'}`);
+    return update(member, target, signal);
   };
   const pool = {
     client,
@@ -124,8 +124,8 @@ it('two replicas call it once for each node, amid heartbeats and lost answers, a
     requests += 1;
     if (requests % 7 === 0) beat();
   });
-  const update: Update = async (found) => {
-    await seconds(nameOf(found) === 'a' ? 30 : 0);
+  const update: Update = async (member) => {
+    await seconds(nameOf(member) === 'a' ? 30 : 0);
     cluster.faults.add({
       match: { verb: 'patch', resource: 'nodes' },
       times: 1,
@@ -138,9 +138,9 @@ it('two replicas call it once for each node, amid heartbeats and lost answers, a
 });
 
 it('records the outcome after an outage of the API server, which no other replica takes for a crash', async () => {
-  const update: Update = (found) => {
+  const update: Update = (member) => {
     const end =
-      nameOf(found) === 'a'
+      nameOf(member) === 'a'
         ? cluster.faults.add({ effect: { type: 'error', code: 503 } })
         : undefined;
     void seconds(30).then(end);
@@ -189,10 +189,10 @@ it('the end of an attempt that has timed out does not count against its retry', 
 });
 
 it('an update that makes its node register again is not repeated, by no replica', async () => {
-  const update: Update = async (found) => {
-    cluster.store.remove(resources.nodes, { name: nameOf(found) });
+  const update: Update = async (member) => {
+    cluster.store.remove(resources.nodes, { name: nameOf(member) });
     await seconds(3);
-    register(nameOf(found));
+    register(nameOf(member));
     await seconds(15);
   };
   await Promise.all([start(update), start(update)]);
@@ -204,11 +204,11 @@ it('a new target waits for the call that has timed out, whichever replica makes 
   let target = 'v2';
   let atOnce = 0;
   let most = 0;
-  const update: Update = async (found, version) => {
+  const update: Update = async (member, version) => {
     atOnce += 1;
     most = Math.max(most, atOnce);
     if (version === 'v2') {
-      while (decodeNode(node(nameOf(found))).marks.claim?.target !== 'v3') await seconds(1);
+      while (decodeNode(node(nameOf(member))).marks.claim?.target !== 'v3') await seconds(1);
       await seconds(15);
     }
     atOnce -= 1;

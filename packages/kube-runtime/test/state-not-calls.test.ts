@@ -56,10 +56,10 @@ const leavesNoState: Readonly<Record<string, string>> = {
 describe('the state of the world is asserted, not the calls', () => {
   it('in every test but those of what leaves no state', () => {
     const own = 'packages/kube-runtime/test/state-not-calls.test.ts';
-    const found = files.filter(
+    const matchingFiles = files.filter(
       (file) => file !== own && listensToCalls.test(readFileSync(join(root, file), 'utf8')),
     );
-    expect(found.toSorted()).toEqual(Object.keys(leavesNoState));
+    expect(matchingFiles.toSorted()).toEqual(Object.keys(leavesNoState));
   });
 
   it.each([

@@ -91,8 +91,11 @@ describe('the revision of a pool', () => {
   ])(
     'is compared with the target of a node that was claimed %s',
     (_, target, isClaimed, isClaimedOnRequest) => {
-      const found = assigned([os], has.claimFor(target, '12:00:00'));
-      expect([found.isClaimed, found.isClaimedOnRequest]).toEqual([isClaimed, isClaimedOnRequest]);
+      const assignment = assigned([os], has.claimFor(target, '12:00:00'));
+      expect([assignment.isClaimed, assignment.isClaimedOnRequest]).toEqual([
+        isClaimed,
+        isClaimedOnRequest,
+      ]);
     },
   );
 });

@@ -258,10 +258,10 @@ describe('a claim that machine-controller-manager has left behind', () => {
   });
 
   it('is not over, and neither is its attempt, if there is no claim', () => {
-    const found = decodeNode(
+    const nodeMarks = decodeNode(
       nodeWith(has.condition('UpdateSuccessful', '12:05:00'), has.attempt('v2', '12:05:00')),
     ).marks;
-    expect([isClaimOver(found), isRunOver(found)]).toEqual([false, false]);
+    expect([isClaimOver(nodeMarks), isRunOver(nodeMarks)]).toEqual([false, false]);
   });
 
   it('is ignored by machine-controller-manager, and so is what the ready mark was for', () => {

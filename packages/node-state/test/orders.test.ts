@@ -329,8 +329,8 @@ describe('what a node shows of an order', () => {
     ],
   ])('its last patch reports %s', (_, parts, clock, failure, expected, end) => {
     const patch = viewOf(claimOfOrder, [...parts, recorded]).endPatch(today(clock), failure);
-    const found = decodeNode(patched(nodeWith(...parts), patch)).marks;
-    expect(found).toMatchObject({ ...expected, attempt: { ...attempt, ended: today(end) } });
+    const nodeMarks = decodeNode(patched(nodeWith(...parts), patch)).marks;
+    expect(nodeMarks).toMatchObject({ ...expected, attempt: { ...attempt, ended: today(end) } });
   });
 
   it('needs a whole order', () => {

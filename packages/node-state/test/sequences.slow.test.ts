@@ -51,8 +51,8 @@ const drainedByGardener = changed(bare, {
  * are there.
  */
 function keyOf(node: Node): string {
-  const { marks: found } = decodeNode(node);
-  const { lastUpdate, rejectedResults, failureMessage, ...deciding } = found;
+  const { marks: nodeMarks } = decodeNode(node);
+  const { lastUpdate, rejectedResults, failureMessage, ...deciding } = nodeMarks;
   const text = JSON.stringify([
     deciding,
     Object.keys(node.metadata?.labels ?? {}).sort(),
@@ -70,12 +70,14 @@ function keyOf(node: Node): string {
 
 /** What must never be true of a node, not even between two patches of one event. */
 function faultOf(node: Node): string | undefined {
-  const { phase, marks: found } = decodeNode(node);
-  if (found.ready && !found.cordoned) return 'it is in service and marked ready';
-  if (found.ready && (!holdsSlot(phase) || phase === 'Draining')) {
+  const { phase, marks: nodeMarks } = decodeNode(node);
+  if (nodeMarks.ready && !nodeMarks.cordoned) return 'it is in service and marked ready';
+  if (nodeMarks.ready && (!holdsSlot(phase) || phase === 'Draining')) {
     return `it is ${phase} and marked ready`;
   }
-  if (phase === 'Idle' && found.cordonOwner !== undefined) return 'it is Idle and has our cordon';
+  if (phase === 'Idle' && nodeMarks.cordonOwner !== undefined) {
+    return 'it is Idle and has our cordon';
+  }
   return phase === 'Idle' && node.spec?.taints !== undefined
     ? 'it is Idle and has the taint of a rollout'
     : undefined;

@@ -156,14 +156,16 @@ it('after any sequence of events, the noted target is one for which a success ca
       let installing: string | undefined;
       let installed: string | undefined;
       for (const { choice, target, agentNamesTarget, seconds } of steps) {
-        const { phase, marks: found } = decodeNode(node);
+        const { phase, marks: nodeMarks } = decodeNode(node);
         const rows = possibleTransitions(phase).flatMap((row) =>
           Array.from({ length: weights[row.on] ?? 1 }, () => row),
         );
         const { on: event, by } = rows[choice % rows.length]!;
         const isAgent = by.endsWith('agent');
         const subject =
-          event === 'attempt-started' ? found.claim?.target : (installing ?? found.claim?.target);
+          event === 'attempt-started'
+            ? nodeMarks.claim?.target
+            : (installing ?? nodeMarks.claim?.target);
         // An agent that has reported once no longer has an attempt that could tell its target.
         const named = agentNamesTarget || installing === undefined ? subject : undefined;
         time += seconds;
@@ -172,7 +174,7 @@ it('after any sequence of events, the noted target is one for which a success ca
           target: isAgent ? named : target,
         });
         if (event === 'move-seen') {
-          expect(next.ok).toBe(installed === found.claim?.target);
+          expect(next.ok).toBe(installed === nodeMarks.claim?.target);
           if (next.ok) ended += 1;
           else refused += 1;
         }
@@ -180,7 +182,7 @@ it('after any sequence of events, the noted target is one for which a success ca
         const before = notedTarget(node);
         node = next.patches.reduce(patched, node);
         if (event === 'update-succeeded') installed = subject;
-        if (event === 'already-updated') installed = found.claim?.target;
+        if (event === 'already-updated') installed = nodeMarks.claim?.target;
         if (isAgent || event === 'already-updated') {
           installing = event === 'attempt-started' ? subject : undefined;
         }

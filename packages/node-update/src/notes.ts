@@ -13,10 +13,10 @@ export function changedNotes(
   notes: Readonly<Record<string, string | undefined>>,
   staging?: { checksum: string },
 ): Notes {
-  const found = node.metadata?.annotations ?? {};
+  const existing = node.metadata?.annotations ?? {};
   const isRequestCurrent =
     staging !== undefined && stagingOf(node).request?.checksum === staging.checksum;
-  const request = isRequestCurrent ? found[marks.stagingRequest] : undefined;
+  const request = isRequestCurrent ? existing[marks.stagingRequest] : undefined;
   const wanted = {
     ...notes,
     [marks.staging]: staging && JSON.stringify(staging),
@@ -24,7 +24,7 @@ export function changedNotes(
   };
   return Object.fromEntries(
     Object.entries(wanted).flatMap(([key, value]) =>
-      found[key] === value ? [] : [[key, value ?? null]],
+      existing[key] === value ? [] : [[key, value ?? null]],
     ),
   );
 }

@@ -88,12 +88,12 @@ async function stagingNode(first = config(), options: MemoryNodeOptions = {}) {
     pulled: () => world.downloads.map(({ image }) => image),
     stagedFiles: () => [...memory.files.keys()].filter((path) => path.includes('/staged')),
     mark: (metadata: { labels?: object; annotations?: object }) =>
-      memory.setNode((found) => ({
-        ...found,
+      memory.setNode((node) => ({
+        ...node,
         metadata: {
-          ...found?.metadata,
-          labels: { ...found?.metadata?.labels, ...metadata.labels },
-          annotations: { ...found?.metadata?.annotations, ...metadata.annotations },
+          ...node?.metadata,
+          labels: { ...node?.metadata?.labels, ...metadata.labels },
+          annotations: { ...node?.metadata?.annotations, ...metadata.annotations },
         },
       })),
   };

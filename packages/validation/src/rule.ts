@@ -218,12 +218,12 @@ export function runRules<Context>(
   const errors: FieldError[] = [];
   for (const rule of rules) {
     if (rule.strict && !strict) continue;
-    const found = rule.check(context);
-    if (found?.length === 0) continue;
-    if (!Array.isArray(found as unknown)) {
+    const findings = rule.check(context);
+    if (findings?.length === 0) continue;
+    if (!Array.isArray(findings as unknown)) {
       throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);
     }
-    for (const ruleFinding of found) errors.push(toError(rule, ruleFinding));
+    for (const ruleFinding of findings) errors.push(toError(rule, ruleFinding));
     if (rule.decisive) break;
   }
   return errors;

@@ -22,8 +22,8 @@ export const loadAdapters = async (caseFile: string): Promise<Adapters> => {
   const problems: string[] = [];
   for (const name of modulesIn(join(import.meta.dirname, 'adapters', caseFile))) {
     const path = `./adapters/${caseFile}/${name}.js`;
-    const found = await load<Readonly<Record<string, Area>>>(path, 'areas', problems);
-    for (const [area, adapter] of Object.entries(found ?? {})) {
+    const exportedAreas = await load<Readonly<Record<string, Area>>>(path, 'areas', problems);
+    for (const [area, adapter] of Object.entries(exportedAreas ?? {})) {
       if (areas.has(area)) {
         problems.push(`${path}: another adapter already answers for area ${area}`);
       } else {

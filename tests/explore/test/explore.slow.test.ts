@@ -109,8 +109,8 @@ describe('exploration', () => {
   it('finds a pool that waits for a lost node and cannot set it aside', () => {
     const deaf: Subject = {
       ...stateMachine,
-      setAsideWrite: (found, name, _, options) =>
-        stateMachine.setAsideWrite(found, name, undefined, options),
+      setAsideWrite: (rollout, name, _, options) =>
+        stateMachine.setAsideWrite(rollout, name, undefined, options),
     };
     const losing = { ...pool, nodes: 1, lag: 0, faults: 1, decisions: 'in order' } as const;
     expect(explore(stateMachine, losing)).toMatchObject({ end: 'exhausted', findings: [] });

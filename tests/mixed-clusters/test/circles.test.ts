@@ -18,7 +18,7 @@ function circleInBlockedDrain(
     pool.act();
     eachMinute(world);
   }
-  return world.circles.found;
+  return world.circles.firstCircle;
 }
 
 function uncordonAll(world: World): void {
@@ -36,5 +36,5 @@ test.each(Object.keys(stopKinds))(
 test('passes that never settle are a circle, even if no state comes back', () => {
   const world = new World(1);
   settle(world, () => true);
-  expect(world.circles.found).toBe('the planner does not stop writing');
+  expect(world.circles.firstCircle).toBe('the planner does not stop writing');
 });

@@ -57,10 +57,10 @@ export async function downloadNode(folder: string, target = platform): Promise<s
 /** Must pass before that Node is run. */
 export async function verifyNode(release: string, target = platform): Promise<void> {
   const file = join(release, 'bin/node');
-  const found = sha256(await readFile(file));
-  if (found !== checksums[target]) {
+  const checksum = sha256(await readFile(file));
+  if (checksum !== checksums[target]) {
     throw new Error(
-      `${file} is not Node ${nodeVersion} for ${target}: its SHA-256 is ${found}, not ${checksums[target]}`,
+      `${file} is not Node ${nodeVersion} for ${target}: its SHA-256 is ${checksum}, not ${checksums[target]}`,
     );
   }
 }

@@ -82,9 +82,9 @@ function firstMissing(expected: readonly string[], output: string): string | und
   let position = 0;
   for (const line of expected) {
     for (const part of line.split('...').map(squeeze)) {
-      const found = actual.indexOf(part, position);
-      if (found === -1) return line;
-      position = found + part.length;
+      const index = actual.indexOf(part, position);
+      if (index === -1) return line;
+      position = index + part.length;
     }
   }
   return undefined;

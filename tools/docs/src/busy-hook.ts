@@ -4,9 +4,9 @@ import { register, type ResolveHook } from 'node:module';
 import { isMainThread } from 'node:worker_threads';
 
 export const resolve: ResolveHook = async (specifier, context, next) => {
-  const found = await next(specifier, context);
-  if (specifier !== '@gardener-inplace/test-cluster') return found;
-  const real = JSON.stringify(found.url);
+  const resolved = await next(specifier, context);
+  if (specifier !== '@gardener-inplace/test-cluster') return resolved;
+  const real = JSON.stringify(resolved.url);
   const busy = JSON.stringify(new URL('busy-cluster.js', import.meta.url).href);
   const source = `export * from ${real};
     import { startTestCluster as start } from ${real};

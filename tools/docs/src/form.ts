@@ -12,7 +12,7 @@ type Read = (path: string) => string;
 /** What is wrong with the pages without running anything, each as `path:line: problem`. */
 export function formProblems(pages: readonly Page[], exists: Exists, read: Read): string[] {
   return pages.flatMap((page) => {
-    const found: (readonly [line: number, problem: string | undefined])[] = [
+    const problemsByLine: (readonly [line: number, problem: string | undefined])[] = [
       [1, lengthProblem(page)],
       ...page.lines.map(
         (text, index) => [index + 1, widthProblem(text, page.rows.has(index + 1))] as const,
@@ -25,7 +25,7 @@ export function formProblems(pages: readonly Page[], exists: Exists, read: Read)
         (block) => [block.line, blockProblem(block, exists, read)] as const,
       ),
     ];
-    return found.flatMap(([line, problem]) =>
+    return problemsByLine.flatMap(([line, problem]) =>
       problem === undefined ? [] : [`${page.path}:${line}: ${problem}`],
     );
   });
@@ -50,10 +50,10 @@ function linesAboutToday({ path, lines }: Page): readonly string[] {
 }
 
 function historyProblem(text: string): string | undefined {
-  const found = commitHash.exec(text) ?? pastRelease.exec(text);
-  return found === null
+  const match = commitHash.exec(text) ?? pastRelease.exec(text);
+  return match === null
     ? undefined
-    : `"${found[0]}" is history; describe the product as it is today`;
+    : `"${match[0]}" is history; describe the product as it is today`;
 }
 
 function lengthProblem({ path, lines: { length } }: Page): string | undefined {

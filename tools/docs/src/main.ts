@@ -41,8 +41,8 @@ async function runPages(queue: Page[], kept: string | undefined): Promise<void> 
   // Pages install and delete things: never in a cluster that the developer happens to be logged in
   // to.
   delete process.env['KUBECONFIG'];
-  const found = findControlPlane();
-  const binaries = found.from === 'binaries' ? found.folder : undefined;
+  const controlPlane = findControlPlane();
+  const binaries = controlPlane.from === 'binaries' ? controlPlane.folder : undefined;
   const stopping = new AbortController();
   for (const name of ['SIGINT', 'SIGTERM']) process.on(name, () => stopping.abort());
   const scratch = kept === undefined ? mkdtempSync(join(tmpdir(), 'docs-')) : resolve(kept);

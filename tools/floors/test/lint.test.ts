@@ -139,11 +139,13 @@ describe.each(Object.entries(faults))('%s', (_title, cases) => {
   it.each(cases.map((fault) => [fault[0], fault[1].slice(0, 100), fault] as const))(
     '%s: %j',
     (_where, _text, fault) => {
-      const found = diagnostics.filter(
+      const fileDiagnostics = diagnostics.filter(
         ({ filename }) => filename === fileOf(fault, all.indexOf(fault)),
       );
       // A code is `plugin(rule)`.
-      expect(found.map(({ code }) => code.split(/[()]/)[1]).sort()).toEqual(fault.slice(2).sort());
+      expect(fileDiagnostics.map(({ code }) => code.split(/[()]/)[1]).sort()).toEqual(
+        fault.slice(2).sort(),
+      );
     },
   );
 });

@@ -27,17 +27,17 @@ const sourcesIn = (folder: string): readonly string[] =>
     .filter((path) => path.endsWith('.ts') && !path.endsWith('.generated.ts'));
 
 function stringsIn(node: ts.Node): readonly string[] {
-  const found = ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node) ? [node.text] : [];
+  const strings = ts.isStringLiteral(node) || ts.isTemplateLiteralToken(node) ? [node.text] : [];
   node.forEachChild((child) => {
-    found.push(...stringsIn(child));
+    strings.push(...stringsIn(child));
   });
-  return found;
+  return strings;
 }
 
 it("messages use the manual's words", () => {
   const paths = ['packages', 'examples'].flatMap(sourcesIn);
   expect(paths.length).toBeGreaterThan(100);
-  const found = paths.flatMap((path) =>
+  const offending = paths.flatMap((path) =>
     stringsIn(
       ts.createSourceFile(path, readFileSync(join(root, path), 'utf8'), ts.ScriptTarget.Latest),
     )
@@ -46,5 +46,5 @@ it("messages use the manual's words", () => {
       .filter((text) => privateWords.test(text.replace(denial, '')))
       .map((text) => `${path}: ${text}`),
   );
-  expect(found).toEqual([]);
+  expect(offending).toEqual([]);
 });

@@ -34,8 +34,8 @@ describe('what no doc comment explains', () => {
       '/** Either. */\nexport type Result = { readonly ok: true } | string;',
       ['Result.ok'],
     ],
-  ])('%s', (_, content, found) => {
-    expect(undocumentedIn(content)).toEqual(found);
+  ])('%s', (_, content, expected) => {
+    expect(undocumentedIn(content)).toEqual(expected);
   });
 
   it('types that are not exported and open-ended fields need none', () => {

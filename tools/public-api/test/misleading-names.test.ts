@@ -15,8 +15,8 @@ export declare function skipsMinor(a: string): Result<boolean>;
 export declare function hasRoom(node: object): object;`;
 
 it('finds the functions that would always hold in an if', () => {
-  const found = misleadingNames(new Map([['sample/index.d.ts', declared]]));
-  expect(found.map((line) => line.split(' ')[1]).sort()).toEqual([
+  const reported = misleadingNames(new Map([['sample/index.d.ts', declared]]));
+  expect(reported.map((line) => line.split(' ')[1]).sort()).toEqual([
     'crossesMinor',
     'hasRoom',
     'isSame',

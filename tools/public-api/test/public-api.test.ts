@@ -23,10 +23,10 @@ const treeOf = (side: 'before' | 'after'): Declarations =>
   );
 
 /** One compiler for all cases: starting it takes longer than they do. */
-const found = comparePackages(treeOf('before'), treeOf('after'));
+const breakingChanges = comparePackages(treeOf('before'), treeOf('after'));
 const toldOf = (wanted: Omit<Case, 'told'>): readonly string[] => {
   const name = `case-${all.findIndex(({ title }) => title === wanted.title)}: `;
-  return found
+  return breakingChanges
     .filter(({ place }) => place.startsWith(name))
     .map(({ place, what }) => `${place.slice(name.length)}: ${what}`);
 };

@@ -84,11 +84,11 @@ export function resolveVersion(module: string, wanted: string): string {
   const matching = listed.filter(
     (version) => version === wanted || version.startsWith(`${wanted}.`),
   );
-  const found = matching.findLast((version) => !version.includes('-')) ?? matching.at(-1);
-  if (found === undefined) {
+  const newest = matching.findLast((version) => !version.includes('-')) ?? matching.at(-1);
+  if (newest === undefined) {
     throw new Error(`${module} has no version ${wanted}. The newest is ${listed.at(-1)}.`);
   }
-  return found;
+  return newest;
 }
 
 const announced = new Set<string>();

@@ -35,8 +35,8 @@ function mistakeIn(value: unknown, kind: string): string | undefined {
   const template = object.template ?? object.spec?.template ?? object.spec?.jobTemplate;
   if (kind === 'Pod' && isRecord(template)) return 'a workload: pass its pod template';
   if (kind === 'Pod' && Array.isArray(object.containers)) return 'its spec: pass { spec }';
-  const found = kindOf(object) ?? kind;
-  return found === kind ? undefined : `the kind ${JSON.stringify(found.slice(0, 63))}`;
+  const actualKind = kindOf(object) ?? kind;
+  return actualKind === kind ? undefined : `the kind ${JSON.stringify(actualKind.slice(0, 63))}`;
 }
 
 /**

@@ -64,12 +64,12 @@ export function timeOf(value: unknown): number | undefined {
 export function requireTime(value: unknown, name: string): number {
   const time = timeOf(value);
   if (time !== undefined) return time;
-  const found =
+  const shownValue =
     typeof value === 'string'
       ? JSON.stringify(value.slice(0, 60))
       : (formatDate(value) ?? typeof value);
   const problem =
-    value === undefined || value === null ? 'is required' : `is not a time (got ${found})`;
+    value === undefined || value === null ? 'is required' : `is not a time (got ${shownValue})`;
   throw new TypeError(
     `${name} ${problem}. Pass a Date or an RFC 3339 string such as "2026-03-01T12:00:00Z".`,
   );

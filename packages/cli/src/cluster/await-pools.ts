@@ -122,16 +122,16 @@ const timedOut = (progress: string, explain: string): Problem =>
 
 /** A change that the pool's program has not seen yet may be the remedy. */
 function findManualActionProblem(pools: readonly ReportedPool[]): Problem | undefined {
-  const found = pools.find(
+  const blockedPool = pools.find(
     ({ report, doubt }) => report.poolStatus.needsPerson !== undefined && !doubt?.isStale,
   );
-  const { code = '' } = found?.report.poolStatus.needsPerson ?? {};
+  const { code = '' } = blockedPool?.report.poolStatus.needsPerson ?? {};
   return (
-    found &&
+    blockedPool &&
     new Problem(code, {
-      where: `pool ${found.pool}`,
+      where: `pool ${blockedPool.pool}`,
       detail: 'the pool needs manual action',
-      help: `see ${explainCommand(found)}`,
+      help: `see ${explainCommand(blockedPool)}`,
     })
   );
 }

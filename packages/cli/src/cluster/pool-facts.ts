@@ -170,6 +170,7 @@ async function checksumOf(
   { snapshot }: NamedPool,
 ): Promise<string | undefined> {
   const secret = needsChecksum(snapshot) ? agentSecretOf(snapshot) : undefined;
-  const found = secret && (await ifVisible(target.get<Secret>(resources.secrets, secret, options)));
-  return found?.metadata?.annotations?.[marks.secretChecksum];
+  const storedSecret =
+    secret && (await ifVisible(target.get<Secret>(resources.secrets, secret, options)));
+  return storedSecret?.metadata?.annotations?.[marks.secretChecksum];
 }

@@ -59,10 +59,10 @@ export async function readLeaders(
   cluster: Cluster,
   namespace: string,
 ): Promise<ReturnType<typeof leadersOf>> {
-  const found = await Promise.all(
+  const visibleLeases = await Promise.all(
     leaderLeases.map((name) => getLease(cluster, cluster.control, namespace, name)),
   );
-  const leases = found.filter((lease) => lease !== undefined);
+  const leases = visibleLeases.filter((lease) => lease !== undefined);
   const { leader, ...others } = leadersOf(leases, cluster.now());
   const ofLeaders = leases.filter(
     (lease) => nameOf(lease) === controllerLease || nameOf(lease) === managerLease,
@@ -90,10 +90,10 @@ export async function readControllerLease(
       fieldSelector: `metadata.name=${controllerLease}`,
     }),
   );
-  const found =
+  const visibleLeases =
     all?.items ??
     (namespace === undefined ? [] : [await getLease(cluster, target, namespace, controllerLease)]);
-  const leases = found.filter((lease) => lease !== undefined);
+  const leases = visibleLeases.filter((lease) => lease !== undefined);
   if (leases.every((lease) => lapsedOf(cluster, [lease]) === undefined)) return undefined;
   // A controller of Machines has a Lease of the same name.
   const everywhere = await ifVisible(listAll(target, resources.machineDeployments, options));

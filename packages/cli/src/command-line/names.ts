@@ -85,10 +85,10 @@ export async function withPlainNames(given: Call, command: Command): Promise<Cal
   const namespace = namespaceOf(positionals, given);
   const located =
     namespace === undefined ? given : { ...given, flags: { ...given.flags, namespace } };
-  const found = typed.some(needsLookUp)
+  const lookedUp = typed.some(needsLookUp)
     ? await (await import('../pools/machine-names.js')).lookUpMachines(located, typed)
     : undefined;
-  const { call, names: all } = found ?? { call: located, names: typed };
+  const { call, names: all } = lookedUp ?? { call: located, names: typed };
   const names = all.slice(0, positionals.length);
   const pool = all[positionals.length];
   return {

@@ -54,12 +54,12 @@ export async function execute(call: Call): Promise<number> {
     );
   }
   const notes = new Set<string>();
-  const found = grouped(targets, (target) => JSON.stringify([target.policy])).flatMap((group) =>
+  const allRisks = grouped(targets, (target) => JSON.stringify([target.policy])).flatMap((group) =>
     drainRisks(call, loaded.objects, namesOf(group), group[0].policy, (note) => notes.add(note)),
   );
   // A job can span nodes with different timeouts.
   const risks = grouped(
-    found,
+    allRisks,
     ({ pod, job, detail }) => `${job ? pod.split('/')[0] : pod} ${detail}`,
   ).map(([first]) => first);
   const checked = new Set(namesOf(targets));
@@ -217,7 +217,7 @@ function targetsOf(
     all.some(({ needsUpdate }) => needsUpdate) ? all.filter(({ needsUpdate }) => needsUpdate) : all,
   );
   const ofPool = meansNode(call) ? [] : pending.filter(({ pool }) => pool === (subject ?? pool));
-  const found =
+  const targets =
     ofPool.length > 0
       ? ofPool
       : [...byPool.flat(), ...others].filter(({ node }) => node === (subject ?? node));
@@ -227,7 +227,7 @@ function targetsOf(
       `note: skipping ${counted(others.length, 'node')} in no in-place pool; name a node to check it`,
     );
   }
-  if (found.length > 0) return found;
+  if (targets.length > 0) return targets;
   const names = [...byPool.flat(), ...others].flatMap(({ pool, node }) => [pool ?? node, node]);
   throw new Problem('POOL_UNKNOWN', {
     where: subject ?? 'kubectl inplace drain-check',

@@ -134,8 +134,8 @@ async function cancelDrains(
   const read = await readNodesAndPools(cluster, names);
   // A user whose request is refused also needs to know what can stop the pool.
   warnIfHoldIsIgnored(call, read.nodes, read.loaded);
-  const found = requireCancelable(call, read);
-  for (const drain of found) {
+  const drains = requireCancelable(call, read);
+  for (const drain of drains) {
     const name = nameOf(drain.node);
     const isSent = differs(drain.node, hold) && dryRun !== 'client';
     const state = isSent
@@ -144,7 +144,7 @@ async function cancelDrains(
     writeLine(call.stdout, resultLine(call, drain.node, hold));
     writeLine(call.stderr, `note: node/${name} ${noteOn(state, dryRun !== 'none')}`);
   }
-  const isChanged = found.some(({ node }) => differs(node, hold));
+  const isChanged = drains.some(({ node }) => differs(node, hold));
   return exitCodeFor(call, isChanged);
 }
 

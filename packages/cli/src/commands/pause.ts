@@ -45,9 +45,9 @@ export async function execute(call: Call): Promise<number> {
 
 /** If an InPlacePool shares its name, the name means the other pool. */
 function poolsNamed({ stderr }: Call, pools: readonly Pool[], wanted: Name): readonly Pool[] {
-  const found = onlyPool(pools, wanted);
-  const others = found.filter(({ kind }) => kind !== 'inplacepool');
-  if (others.length === 0 || others.length === found.length) return found;
+  const matches = onlyPool(pools, wanted);
+  const others = matches.filter(({ kind }) => kind !== 'inplacepool');
+  if (others.length === 0 || others.length === matches.length) return matches;
   writeLine(
     stderr,
     `note: skipping the InPlacePool of the same name; name it as inplacepool/${wanted.name}`,

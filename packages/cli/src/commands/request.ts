@@ -71,8 +71,8 @@ function poolOf(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
   if (named === undefined && selectedBy.length > 1) {
     throw refusal(node, `the pools ${listed(selectedBy)} select the node`, 'name one with --pool');
   }
-  const found = obeyed.find((each) => named === undefined || nameOf(each) === named);
-  if (found !== undefined) return found;
+  const obeyedPool = obeyed.find((each) => named === undefined || nameOf(each) === named);
+  if (obeyedPool !== undefined) return obeyedPool;
   const { pool } = indexMembers(call, loaded)(nameOf(node));
   if (pool.kind === 'inplacepool') {
     throw refusal(node, `the node does not obey pool ${named}`, `use --pool ${pool.name}`);

@@ -155,18 +155,18 @@ async function decide(
     ...known.filter(({ result }) => result.ok && result.value),
     ...known,
   ];
-  const [found, other] = known.every(({ pool }) => overlappingPools.includes(pool.name))
+  const [chosen, other] = known.every(({ pool }) => overlappingPools.includes(pool.name))
     ? open.slice(0, 1)
     : known;
   // A node that is gone is unknown once it counts again.
-  if (found === undefined && isChanged) return undefined;
-  if (found === undefined) refuseShortWorkload(call, loaded, name, cluster.now());
-  if (found === undefined && isWorkload(name)) {
+  if (chosen === undefined && isChanged) return undefined;
+  if (chosen === undefined) refuseShortWorkload(call, loaded, name, cluster.now());
+  if (chosen === undefined && isWorkload(name)) {
     const detail = `${wanted === undefined ? 'no pool knows a' : `pool ${wanted} knows no`} failed workload of this name`;
     const help = `${knownPools(visible)}; for the command that fits each verdict, run ${commandsFor(call).status()}`;
     throw new Problem('NODE_UNKNOWN', { where, detail, help });
   }
-  if (found === undefined) {
+  if (chosen === undefined) {
     const hint =
       wanted === undefined
         ? '; if it was the last node of its pool, name the pool with --pool'
@@ -182,7 +182,7 @@ async function decide(
   if (other !== undefined) {
     throw usage(`several pools know ${where}`, 'name one with --pool, and its namespace with -n');
   }
-  const { pool, lease, result } = found;
+  const { pool, lease, result } = chosen;
   // A Lease that the user may not read must not pass for one that does not exist.
   if (lease === undefined && pool.mayBeConducted) await readLease(cluster, pool.name);
   if (!result.ok) {

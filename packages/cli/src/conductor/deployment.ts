@@ -54,8 +54,8 @@ export async function withProbes<T>(call: Call, work: (probes: Probes) => Promis
   try {
     return await work({
       metrics,
-      onWatching: (found) => {
-        checks = found;
+      onWatching: (currentChecks) => {
+        checks = currentChecks;
       },
     });
   } finally {

@@ -193,12 +193,12 @@ export async function requireManual(
   pool: string,
   nodeNames: readonly string[],
 ): Promise<boolean> {
-  const found = await listVisible<MachineDeployment>(
+  const visibleDeployments = await listVisible<MachineDeployment>(
     cluster,
     resources.machineDeployments,
     cluster.namespace,
   );
-  const deployments = found.filter((deployment) => poolNameOf(deployment) === pool);
+  const deployments = visibleDeployments.filter((deployment) => poolNameOf(deployment) === pool);
   let isVisible = false;
   for (const at of new Set(deployments.map(({ metadata }) => metadata?.namespace))) {
     // A seed holds the machines of many Shoots, whose pools may have the same name.

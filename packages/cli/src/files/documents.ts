@@ -34,11 +34,11 @@ export const documentsOf = (file: TextFile, options?: YamlOptions): readonly Fil
  * @throws Problem `NOT_YAML` with the place.
  */
 export function refuseRepeatedJsonKeys(file: TextFile): void {
-  const found = fromJson(file) && repeatedKey(file.text);
-  if (found) {
+  const repeated = fromJson(file) && repeatedKey(file.text);
+  if (repeated) {
     throw notYaml(
-      `${file.name}:${lineFinder(file.text)(found.at)}`,
-      `${givenTwice(found.key)}: remove one`,
+      `${file.name}:${lineFinder(file.text)(repeated.at)}`,
+      `${givenTwice(repeated.key)}: remove one`,
     );
   }
 }

@@ -98,20 +98,20 @@ function* placesIn(text: string, start: number): Generator<readonly [name: strin
 function offsets(text: string, start: number): JsonValue['offset'] {
   const opened = new Map<
     number,
-    { readonly found: Map<string, Place>; readonly others: ReturnType<typeof placesIn> }
+    { readonly places: Map<string, Place>; readonly others: ReturnType<typeof placesIn> }
   >();
   const placeIn = (container: number, name: string): Place | undefined => {
-    const { found, others } = opened.get(container) ?? {
-      found: new Map<string, Place>(),
+    const { places, others } = opened.get(container) ?? {
+      places: new Map<string, Place>(),
       others: placesIn(text, container),
     };
-    opened.set(container, { found, others });
-    while (!found.has(name)) {
+    opened.set(container, { places, others });
+    while (!places.has(name)) {
       const { value, done } = others.next();
       if (done) break;
-      found.set(...value);
+      places.set(...value);
     }
-    return found.get(name);
+    return places.get(name);
   };
   return (field) => {
     let place: Place = { at: start, value: start };

@@ -100,12 +100,12 @@ export function ofKind(
     kinds.some((kind) => kind === value['kind']),
   );
   if (first !== undefined) return [first, ...others];
-  const found = objects.map(({ value: { kind } }) =>
+  const actualKinds = objects.map(({ value: { kind } }) =>
     typeof kind === 'string' ? `a ${kind}` : 'an object without a kind',
   );
   throw new Problem('WRONG_KIND', {
     where: objects[0]?.where('kind') ?? 'files',
-    detail: `found ${[...new Set(found)].slice(0, 5).join(' and ')}, not a ${kinds[0]}`,
+    detail: `found ${[...new Set(actualKinds)].slice(0, 5).join(' and ')}, not a ${kinds[0]}`,
     help: `pass a ${kinds[0]}`,
   });
 }

@@ -50,7 +50,7 @@ export async function listFiles(
     if (path === '-') {
       files.set(files.size, { path, name: 'stdin', isFound: false });
     } else if (await isFolder(path)) {
-      for (const found of await filesIn(source, path, skip)) await add(found, true);
+      for (const file of await filesIn(source, path, skip)) await add(file, true);
     } else {
       await add(path, false);
     }

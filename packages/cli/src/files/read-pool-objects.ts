@@ -46,7 +46,7 @@ export async function readPoolObjects(
   call: Pick<Call, 'stdin' | 'stderr'>,
   paths: readonly string[],
 ): Promise<ClusterObjects> {
-  const found = new Map<Kind, Map<unknown, object>>();
+  const objectsByKind = new Map<Kind, Map<unknown, object>>();
   const warnings = createTally(mostWarnings);
   const copies = createTally(1);
   const skippedKinds = new Set<unknown>();
@@ -57,8 +57,8 @@ export async function readPoolObjects(
       skippedKinds.add(value['kind']);
       return undefined;
     }
-    const objects = found.get(kind) ?? new Map<unknown, object>();
-    found.set(kind, objects);
+    const objects = objectsByKind.get(kind) ?? new Map<unknown, object>();
+    objectsByKind.set(kind, objects);
     // A pod stays on its node, so a pod of the same name on another node is a different pod.
     const key =
       identityOf(value).name === ''
@@ -86,7 +86,8 @@ export async function readPoolObjects(
       `note: skipping ${counted(copies.count(), 'object')} listed twice, such as ${copies.lines[0]}; the first copy counts`,
     );
   }
-  const all = <T>(kind: Kind): readonly T[] => [...(found.get(kind)?.values() ?? [])] as T[];
+  const all = <T>(kind: Kind): readonly T[] =>
+    [...(objectsByKind.get(kind)?.values() ?? [])] as T[];
   return {
     deployments: all<MachineDeployment>('MachineDeployment'),
     machineSets: all<MachineSet>('MachineSet'),

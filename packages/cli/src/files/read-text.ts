@@ -104,8 +104,8 @@ export class FileReader {
 
   /** Removes the text up to an end, or up to the end of the file. */
   async take(find: FindEnd): Promise<Required<TextFile>> {
-    const found = await this.seek(find);
-    const end = found < 0 ? this.bytes.length : found;
+    const offset = await this.seek(find);
+    const end = offset < 0 ? this.bytes.length : offset;
     const part = this.peek(end);
     this.skip(end);
     return part;

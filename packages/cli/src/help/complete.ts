@@ -56,11 +56,11 @@ export async function completions(
       ? commandChoices(commands)
       : argumentChoices(call, command, commands);
   };
-  const found = await choices();
+  const offered = await choices();
   const lines =
-    found === 'files'
+    offered === 'files'
       ? [':0']
-      : [...found.filter((choice) => choice.startsWith(typed) && isPlainChoice(choice)), ':4'];
+      : [...offered.filter((choice) => choice.startsWith(typed) && isPlainChoice(choice)), ':4'];
   return lines.map((line) => `${line}\n`).join('');
 }
 

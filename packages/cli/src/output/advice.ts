@@ -222,11 +222,11 @@ export const detailOf = (
   );
 
 const withHelp = <Found extends PoolWarning | AgentProblem>(
-  found: Found,
+  problem: Found,
   advice: Advice,
 ): Found => ({
-  ...found,
-  help: helpOf(found, advice),
+  ...problem,
+  help: helpOf(problem, advice),
 });
 
 /** The report of a pool, with commands in its sentences. */

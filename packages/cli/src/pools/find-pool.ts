@@ -161,8 +161,8 @@ export function onlyPool<Named extends NamedPool>(
   if (given === undefined) return pools;
   const wanted = typeof given === 'string' ? { name: given } : given;
   const { name } = wanted;
-  const found = pools.filter((pool) => hasName(pool, wanted));
-  if (found.length > 0) return found;
+  const matches = pools.filter((pool) => hasName(pool, wanted));
+  if (matches.length > 0) return matches;
   throw new Problem('POOL_UNKNOWN', {
     where: `pool ${name}`,
     detail: pools.some((pool) => pool.name === name)
@@ -266,14 +266,14 @@ export function strandedNodes(call: Pick<Call, 'flags'>, loaded: LoadedPools) {
   const { nodes, inPlacePools = [], areInPlacePoolsHidden } = loaded.objects;
   return (areInPlacePoolsHidden === true ? [] : nodes).flatMap((node) => {
     const name = nameOf(node);
-    const { phase, marks: found } = decodeNode(node);
+    const { phase, marks: nodeMarks } = decodeNode(node);
     if (
       phase !== 'Failed' ||
       planOrphanedNodes([node], inPlacePools, new Date(0), true).length === 0
     ) {
       return [];
     }
-    const detail = `its update has failed (${found.failureMessage ?? 'no result in time'}), and its InPlacePool is gone`;
+    const detail = `its update has failed (${nodeMarks.failureMessage ?? 'no result in time'}), and its InPlacePool is gone`;
     const help = `create the pool again, or check the host and run ${commandsFor(call, '').releaseFailed(name)}`;
     return assignmentOf(node, inPlacePools).selectedBy.length > 0
       ? []
@@ -282,6 +282,6 @@ export function strandedNodes(call: Pick<Call, 'flags'>, loaded: LoadedPools) {
 }
 
 export function refuseStranded(call: Pick<Call, 'flags'>, loaded: LoadedPools, name: string): void {
-  const found = strandedNodes(call, loaded).find(({ where }) => where === `node/${name}`);
-  if (found !== undefined) throw new Problem('NODE_UNKNOWN', found);
+  const stranded = strandedNodes(call, loaded).find(({ where }) => where === `node/${name}`);
+  if (stranded !== undefined) throw new Problem('NODE_UNKNOWN', stranded);
 }

@@ -54,9 +54,9 @@ const namespaceOf = ({ metadata }: Stored): string => metadata?.namespace ?? '';
 
 /** With `-A` or in files, several namespaces may have an object of this name. */
 function onlyNamed<T extends Stored>(objects: readonly T[], { kind, name }: Name): T | undefined {
-  const found = objects.filter((object) => nameOf(object) === name);
-  const namespaces = [...new Set(found.map(namespaceOf))];
-  if (namespaces.length <= 1) return found[0];
+  const matches = objects.filter((object) => nameOf(object) === name);
+  const namespaces = [...new Set(matches.map(namespaceOf))];
+  if (namespaces.length <= 1) return matches[0];
   throw new Problem('USAGE', {
     where: `${kind}/${name}`,
     detail: `several namespaces have an object of this name: ${listed(namespaces)}`,

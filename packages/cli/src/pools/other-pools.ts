@@ -19,7 +19,7 @@ export interface OtherPool {
 export function otherPools({
   objects: { deployments, leaders },
 }: LoadedPools): readonly OtherPool[] {
-  const found = new Map<string, OtherPool>();
+  const poolsByKey = new Map<string, OtherPool>();
   for (const deployment of deployments) {
     const { namespace = '', deletionTimestamp } = deployment.metadata ?? {};
     const pool = poolNameOf(deployment);
@@ -30,10 +30,10 @@ export function otherPools({
       !deletionTimestamp &&
       leader !== 'machine-controller-manager'
     ) {
-      found.set(`${namespace}/${pool}`, { namespace, pool, strategy, leader });
+      poolsByKey.set(`${namespace}/${pool}`, { namespace, pool, strategy, leader });
     }
   }
-  return [...found.keys()].sort().map((key) => found.get(key)!);
+  return [...poolsByKey.keys()].sort().map((key) => poolsByKey.get(key)!);
 }
 
 export function otherPoolLines(pools: readonly OtherPool[]): readonly string[] {

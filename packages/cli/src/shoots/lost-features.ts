@@ -18,12 +18,12 @@ export interface ShootChange extends ShootImpact {
  * and replace the review's own.
  */
 export function changeOf(review: ShootReview, errors?: readonly FieldError[]): ShootChange {
-  const found = review.impact(errors);
-  const pools = found.pools.map((pool): PoolChange => {
+  const impact = review.impact(errors);
+  const pools = impact.pools.map((pool): PoolChange => {
     const lostFeatures = lostFeaturesOf(review, pool);
     return lostFeatures.length === 0 ? pool : { ...pool, lostFeatures };
   });
-  return { ...found, pools };
+  return { ...impact, pools };
 }
 
 export const lostFeatureBlocks = (pools: readonly PoolChange[]): readonly Block[] =>

@@ -90,23 +90,23 @@ export async function readProfiles(
     });
   };
   const missing = (detail: string, help: string): Problem => {
-    const found = given.map(({ value }) => titleOf(identityOf(value))).join(', ');
+    const givenTitles = given.map(({ value }) => titleOf(identityOf(value))).join(', ');
     return new Problem('PROFILE_UNKNOWN', {
       where: paths?.join(', ') ?? '',
-      detail: `${detail}; the files contain ${found}`,
+      detail: `${detail}; the files contain ${givenTitles}`,
       help,
     });
   };
   const lookUp = (wanted: Identity): CloudProfile | undefined => {
-    const found = findObject(all, wanted);
+    const match = findObject(all, wanted);
     const differs = ({ value }: FileObject): boolean =>
-      keyOf(value) === keyOf(found?.value) && !isDeepStrictEqual(value, found?.value);
+      keyOf(value) === keyOf(match?.value) && !isDeepStrictEqual(value, match?.value);
     const twin = (given.length > 0 ? given : all).find(differs);
     if (twin) {
       writeLine(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
     }
-    if (given.length === 0) return found && tryResolve(found);
-    if (found !== undefined) return resolve(found);
+    if (given.length === 0) return match && tryResolve(match);
+    if (match !== undefined) return resolve(match);
     if (only === undefined) {
       throw missing(
         `${titleOf(wanted)} was not found`,
@@ -127,9 +127,9 @@ export async function readProfiles(
     ofShoot: (shoot) => lookUp(profileReference(shoot)),
     parentOf: (namespaced) => lookUp(parentReference(namespaced)),
     choose: (name) => {
-      const found =
+      const match =
         name === undefined ? only : given.find(({ value }) => identityOf(value).name === name);
-      if (found !== undefined) return resolve(found);
+      if (match !== undefined) return resolve(match);
       const detail =
         name === undefined ? 'there are several profiles' : `there is no profile ${name}`;
       throw missing(detail, 'add the name of one to this command');

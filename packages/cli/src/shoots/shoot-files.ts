@@ -59,16 +59,16 @@ export function earlierShoot(
 ): FileObject {
   const shoots = ofKind(objects, 'Shoot');
   const wanted = identityOf(shoot.value);
-  const found =
+  const match =
     shoots.length === 1
       ? shoots[0]
       : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
   const twin =
-    found && shoots.find((other) => other !== found && keyOf(other.value) === keyOf(found.value));
+    match && shoots.find((other) => other !== match && keyOf(other.value) === keyOf(match.value));
   if (twin) {
     writeLine(stderr, `warning: ${twin.where()}: ignoring a second Shoot ${namesOf([twin])}`);
   }
-  if (found !== undefined) return found;
+  if (match !== undefined) return match;
   throw new Problem('SHOOT_UNKNOWN', {
     where: shoots[0].where(),
     detail: `no single old Shoot matches ${namesOf([shoot])}; the file contains ${namesOf(shoots)}`,

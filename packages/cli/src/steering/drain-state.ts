@@ -35,21 +35,23 @@ export function drainStateOf(
   member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>,
 ): DrainState {
   const node = readableNode(given);
-  const { phase, marks: found } = decodeNode(node);
+  const { phase, marks: nodeMarks } = decodeNode(node);
   // The pool also knows of a timeout, and of an update whose labels were removed.
   const phases = [phase, member?.phase ?? phase];
   if (phases.includes('Failed')) return 'failed';
   if (phases.some((each) => holdsSlot(each) && each !== 'Draining')) return 'ordered';
   // A node with our claim is ours until a machine controller shows that it has taken it up.
   const isTakenUp =
-    found.claim === undefined ? isDrainedByMachineController(found) : isTakenUpElsewhere(found);
+    nodeMarks.claim === undefined
+      ? isDrainedByMachineController(nodeMarks)
+      : isTakenUpElsewhere(nodeMarks);
   const isGardeners = node.metadata?.labels?.[marks.pool] !== undefined && isTakenUp;
   if (isUpdatedByGardenlet(node) || (member?.isDrainedByGardener ?? isGardeners)) return 'gardener';
-  if (phase === 'Draining' && found.claim === undefined) return 'gardener';
-  if (phase === 'Draining') return hasOpenAttempt(found) ? 'half-updated' : 'ours';
+  if (phase === 'Draining' && nodeMarks.claim === undefined) return 'gardener';
+  if (phase === 'Draining') return hasOpenAttempt(nodeMarks) ? 'half-updated' : 'ours';
   const isConducted =
-    found.cordoned &&
-    found.cordonOwner?.startsWith(conductorPrefix) === true &&
+    nodeMarks.cordoned &&
+    nodeMarks.cordonOwner?.startsWith(conductorPrefix) === true &&
     !drainNoteOf(node).handedOver;
   return isConducted ? 'conducted' : 'none';
 }

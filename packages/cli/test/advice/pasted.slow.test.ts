@@ -409,7 +409,7 @@ it('finds no advice in the source that bypasses the table of commands', () => {
   const lines = files.flatMap((file) => readFileSync(join(source, file), 'utf8').split('\n'));
   const isText = (line: string): boolean =>
     !/^\s*(\/?\*|\/\/)/.test(line) && !line.includes('--help');
-  const found = lines
+  const mentions = lines
     .filter(isText)
     .flatMap(
       (line) =>
@@ -418,7 +418,7 @@ it('finds no advice in the source that bypasses the table of commands', () => {
         ) ?? [],
     );
   // These mention a command, but do not ask the user to run it as written.
-  expect(found.sort()).toEqual([
+  expect(mentions.sort()).toEqual([
     'kubectl inplace manifests" for pool',
     'kubectl inplace roll in a terminal',
     'kubectl inplace roll updates up to',

@@ -41,9 +41,9 @@ it.each([
 
 it('shows it if machines are visible', async () => {
   const landscape = await startLandscape([poolFixture('gpu', 'Auto', 1)]);
-  landscape.changeNode('gpu-1', (found) => ({
-    ...found,
-    metadata: { ...found.metadata, annotations: reporting() },
+  landscape.changeNode('gpu-1', (node) => ({
+    ...node,
+    metadata: { ...node.metadata, annotations: reporting() },
   }));
   const { stdout } = await landscape.inplace('status');
   await landscape.stop();

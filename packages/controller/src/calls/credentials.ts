@@ -84,11 +84,11 @@ async function readDirectory(directory: string, signal: AbortSignal): Promise<Va
  * sees no alerts.
  */
 function credentialsOf(values: Values, source: string): Credentials {
-  const found = (what: string): CallFailure => new CallFailure(`found ${what} in its ${source}`);
+  const failure = (what: string): CallFailure => new CallFailure(`found ${what} in its ${source}`);
   const present = keys.filter((key) => values[key] !== undefined);
-  if (present.length === 0) throw found(`none of the keys ${keys.join(', ')}`);
+  if (present.length === 0) throw failure(`none of the keys ${keys.join(', ')}`);
   const empty = present.find((key) => values[key]?.trim() === '');
-  if (empty !== undefined) throw found(`an empty ${empty}`);
+  if (empty !== undefined) throw failure(`an empty ${empty}`);
   const { 'ca.crt': ca, 'tls.crt': cert, 'tls.key': key } = values;
   // Editors and `echo` end a file with a line break.
   const token = values.token?.trim();
@@ -96,12 +96,14 @@ function credentialsOf(values: Values, source: string): Credentials {
   const password = values.password?.replace(/\r?\n$/, '');
   const url = values.url?.trim();
   if ((username === undefined) !== (password === undefined)) {
-    throw found('only one of username and password');
+    throw failure('only one of username and password');
   }
-  if ((cert === undefined) !== (key === undefined)) throw found('only one of tls.crt and tls.key');
-  if (token !== undefined && username !== undefined) throw found('both a token and a username');
+  if ((cert === undefined) !== (key === undefined)) {
+    throw failure('only one of tls.crt and tls.key');
+  }
+  if (token !== undefined && username !== undefined) throw failure('both a token and a username');
   if (token !== undefined && !/^[!-~]+$/.test(token)) {
-    throw found('a token with white space or other than ASCII');
+    throw failure('a token with white space or other than ASCII');
   }
   const basic = username && `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`;
   return {

@@ -72,13 +72,13 @@ export function callSecretAccess({ checks = [], hooks = [] }: PoolPolicy = {}): 
   const references = [...new Set([...checks, ...hooks].flatMap(({ secret }) => secret ?? []))]
     .sort()
     .map((each) => each.split('/'));
-  return [...groupBy(references, ([namespace = '']) => namespace)].map(([namespace, found]) => ({
+  return [...groupBy(references, ([namespace = '']) => namespace)].map(([namespace, secrets]) => ({
     namespace,
     rules: [
       {
         apiGroups: [''],
         resources: ['secrets'],
-        resourceNames: found.map(([, name = '']) => name),
+        resourceNames: secrets.map(([, name = '']) => name),
         verbs: ['get'],
       },
     ],

@@ -142,21 +142,21 @@ export function createInPlacePoolDriver(
   ): Promise<Plan> {
     const { pool, nodes, pods } = snapshot;
     const replicas = await pass.replicas({ record: pool.status?.record, pods });
-    const found = planInPlacePool({ ...snapshot, replicas }, pass.facts().now);
-    const { decisions, calls = [], requeueAfter } = found;
-    const write = status.plan(pool, found.status);
+    const poolPlan = planInPlacePool({ ...snapshot, replicas }, pass.facts().now);
+    const { decisions, calls = [], requeueAfter } = poolPlan;
+    const write = status.plan(pool, poolPlan.status);
     return {
-      work: workOf(found.poolStatus),
+      work: workOf(poolPlan.poolStatus),
       reliesOn: {
         // A plan that changes nothing trusts nothing.
-        nodes: decisions.length === 0 && write.steps.length === 0 ? [] : found.reliesOn,
+        nodes: decisions.length === 0 && write.steps.length === 0 ? [] : poolPlan.reliesOn,
         async replan(live) {
           const [liveNodes, livePods] = await Promise.all([live.nodes(nodes), live.pods(pods)]);
           return planOf({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
         },
       },
       view: () => ({
-        ...viewOf(pool, found.poolStatus),
+        ...viewOf(pool, poolPlan.poolStatus),
         warnings: [...snapshot.review.warnings, ...unmatchedNamespaces(pool)],
       }),
       calls: () => calls,

@@ -37,17 +37,18 @@ export const poolNamesOf = (node: KubeObject | undefined): readonly string[] => 
 
 /** Whether anything has closed, cordoned, selected or claimed the node for an update. */
 export function isTaken(node: CheckedObject<Node>): boolean {
-  const { phase, marks: found } = decodeNode(node);
+  const { phase, marks: nodeMarks } = decodeNode(node);
   // A drain of machine-controller-manager goes on by the condition, even without the labels.
-  const isDraining = found.reason === 'SelectedForUpdate' || found.reason === 'DrainSuccessful';
+  const isDraining =
+    nodeMarks.reason === 'SelectedForUpdate' || nodeMarks.reason === 'DrainSuccessful';
   const isClosed = node.value?.spec?.taints?.some(({ key }) => key === marks.closed) === true;
-  const isCordoned = found.cordoned && found.cordonOwner !== undefined;
+  const isCordoned = nodeMarks.cordoned && nodeMarks.cordonOwner !== undefined;
   return (
     holdsSlot(phase) ||
     isDraining ||
     isCordoned ||
     isClosed ||
-    found.selected ||
+    nodeMarks.selected ||
     node.metadata.annotations?.[marks.target] !== undefined
   );
 }

@@ -136,8 +136,8 @@ async function request(
         : conflictOrGone(`${resource.kind} ${object.name} changed meanwhile`);
     }
     case 'check-gone': {
-      const found = await find(client, resource, object, signal);
-      return found?.metadata?.uid === write.uid
+      const current = await find(client, resource, object, signal);
+      return current?.metadata?.uid === write.uid
         ? conflictOrGone(`${resource.kind} ${object.name} is still there`)
         : done;
     }

@@ -124,16 +124,16 @@ export function createReconciler(
   ): Promise<void> {
     const why = failingReads.failed(error, what);
     if (why === undefined) return;
-    const found = driver.interrupted(pool, why);
+    const interruption = driver.interrupted(pool, why);
     // The next plan needs no Leases to see that the pool is gone.
-    if (found === undefined) {
+    if (interruption === undefined) {
       work = undefined;
       return;
     }
     metrics?.setInterrupted(pool, why);
-    if (why.needsPerson) events.interrupted(found.regarding, why.blocker);
+    if (why.needsPerson) events.interrupted(interruption.regarding, why.blocker);
     // A write may well fail too. The failed read is the one to report.
-    await apply(found.steps ?? [], [], signal, () => undefined).catch(() => undefined);
+    await apply(interruption.steps ?? [], [], signal, () => undefined).catch(() => undefined);
   }
 
   /** @param isCounted whether the outcome says something about the node */

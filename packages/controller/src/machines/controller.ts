@@ -108,15 +108,15 @@ export async function runPoolController(
     metrics,
   } = options;
   const policyOf = (pool: string): PoolPolicy => {
-    const found = typeof policy === 'function' ? policy(pool) : policy;
-    refuseTypos('runPoolController', found);
-    refuseCommands('runPoolController', found);
-    if (found.drainPodSelector !== undefined) {
+    const poolPolicy = typeof policy === 'function' ? policy(pool) : policy;
+    refuseTypos('runPoolController', poolPolicy);
+    refuseCommands('runPoolController', poolPolicy);
+    if (poolPolicy.drainPodSelector !== undefined) {
       throw new TypeError(
         "runPoolController: policy.drainPodSelector is not allowed for Gardener's pools.",
       );
     }
-    return found;
+    return poolPolicy;
   };
   if (typeof policy !== 'function') policyOf('');
   const stopping = new AbortController();

@@ -133,10 +133,10 @@ function adoptableBy(
 ) {
   const machineSets = [...ownSets, ...valuesOf(caches.machineSets.byIndex(index.owner, unowned))];
   const machines = valuesOf(caches.machines.byIndex(index.owner, unowned));
-  const found = poolSnapshots({ deployments, machineSets, machines, nodes: [] })[0]?.snapshot;
+  const snapshot = poolSnapshots({ deployments, machineSets, machines, nodes: [] })[0]?.snapshot;
   return {
-    machineSets: found?.machineSets.filter((set) => !ownSets.includes(set)) ?? [],
-    machines: found?.machines ?? [],
+    machineSets: snapshot?.machineSets.filter((set) => !ownSets.includes(set)) ?? [],
+    machines: snapshot?.machines ?? [],
   };
 }
 

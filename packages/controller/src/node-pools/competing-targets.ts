@@ -187,13 +187,13 @@ export function createCompetingTargets(
       own: string,
       isUnfinished: boolean,
     ): 'plan' | 'ask' | 'wait' {
-      const found = readLease(lease);
-      const { stored, question, resourceVersion } = found;
+      const leaseState = readLease(lease);
+      const { stored, question, resourceVersion } = leaseState;
       abandoned = undefined;
       const hasAnswer =
         standby?.askedWith === own && question === undefined && stored !== undefined;
       if (stored === own || hasAnswer) announcedTarget = own;
-      if (mayPlan(found, own)) {
+      if (mayPlan(leaseState, own)) {
         standby = undefined;
         isInCharge = true;
         return 'plan';
@@ -203,7 +203,7 @@ export function createCompetingTargets(
       // A replica in charge would create a missing Lease again, so that is a question too.
       const isAwaited = question !== undefined || stored === undefined;
       const silence = isAwaited ? standby.silenceOf(resourceVersion) : 0;
-      const isGone = silence >= chooseSilenceTimeout(found, own);
+      const isGone = silence >= chooseSilenceTimeout(leaseState, own);
       const takesOver = isGone && announcedTarget !== own;
       if (takesOver && !isInCharge && standby.hasWarned) {
         onWarning(

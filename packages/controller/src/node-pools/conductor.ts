@@ -265,25 +265,27 @@ function manualPool(
         isStagingDenied: unused.wasDenied('stage'),
       };
       const mayDrain = await unused.mayDrain(evictions);
-      const found = planConductor(
+      const conductorPlan = planConductor(
         { ...snapshot, evictions: mayDrain ? evictions : undefined },
         policy,
         now,
       );
-      const forPolicy = isFirst ? runningPolicyWrites(snapshot, found, policy) : [];
+      const forPolicy = isFirst ? runningPolicyWrites(snapshot, conductorPlan, policy) : [];
       // The plan still waits for the checks and hooks that this write takes out of the record.
-      const isStale = forPolicy.length > 0 && found.blocker?.code === 'CHECK_MISSING';
+      const isStale = forPolicy.length > 0 && conductorPlan.blocker?.code === 'CHECK_MISSING';
       const writes = [
         ...forPolicy,
-        ...(isStale ? [] : found.writes.filter(({ purpose }) => !unused.wasDenied(purpose))),
+        ...(isStale
+          ? []
+          : conductorPlan.writes.filter(({ purpose }) => !unused.wasDenied(purpose))),
       ];
       const plan = {
-        ...found,
+        ...conductorPlan,
         writes: writes.filter((write) => write.purpose !== 'drain'),
         ...(isStale && {
           blocker: undefined,
           requeueAt: now.toISOString(),
-          poolStatus: unblocked(found.poolStatus),
+          poolStatus: unblocked(conductorPlan.poolStatus),
         }),
       };
       unused.note(snapshot, plan);

@@ -96,10 +96,10 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
   let current: { readonly plan: P; readonly polled: string; readonly until: number } | undefined;
   const nextPoll = (until: number): number => Math.min(pollMilliseconds, until - clock.now());
   let lastLease: KubeObject | undefined;
-  const leaseReference = (found: KubeObject | undefined): KubeObject => ({
+  const leaseReference = (storedLease: KubeObject | undefined): KubeObject => ({
     apiVersion: 'coordination.k8s.io/v1',
     kind: 'Lease',
-    metadata: found?.metadata ?? lease,
+    metadata: storedLease?.metadata ?? lease,
   });
   loop.enqueue(pool);
 

@@ -232,11 +232,11 @@ function labelledPool(
         isUpdated: isUpdated && ((node: Node) => isUpdated(node, target)),
         updateStrategy,
       };
-      const found = planNodes(snapshot, policy, now, asked);
+      const nodesPlan = planNodes(snapshot, policy, now, asked);
       const reported = () => ({ isRunning: annotationOf(lease, updatingAnnotation) !== undefined });
       if (abandoned !== undefined) {
         return {
-          plan: asAbandoned(found, snapshot, own),
+          plan: asAbandoned(nodesPlan, snapshot, own),
           snapshot,
           steps: [],
           requeueAt: Infinity,
@@ -244,7 +244,7 @@ function labelledPool(
         };
       }
       const explained = withGardenersNodes(
-        withHelpForLabels(found, labels),
+        withHelpForLabels(nodesPlan, labels),
         matched.filter(isGardeners),
       );
       const plan = options.update === undefined ? explained : forOwnUpdates(explained);

@@ -72,12 +72,15 @@ const isRunning = (note: Note | undefined): boolean => isRecord(note) && 'runnin
 /** One that cannot be read may be that of a running call. */
 function parse(text: string | undefined): Note {
   try {
-    const found: unknown = JSON.parse(text ?? 'null');
-    if (found === null || (isRecord(found) && ('stopped' in found || isRecord(found['carried'])))) {
-      return found;
+    const parsed: unknown = JSON.parse(text ?? 'null');
+    if (
+      parsed === null ||
+      (isRecord(parsed) && ('stopped' in parsed || isRecord(parsed['carried'])))
+    ) {
+      return parsed;
     }
     const numberAt = (key: string): number =>
-      isRecord(found) && typeof found[key] === 'number' ? found[key] : 0;
+      isRecord(parsed) && typeof parsed[key] === 'number' ? parsed[key] : 0;
     return { runningAt: 0, timeout: numberAt('timeout'), deaths: numberAt('deaths') };
   } catch {
     return { runningAt: 0 };

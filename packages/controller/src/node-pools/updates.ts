@@ -187,9 +187,9 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     }
 
     while (!isStopping()) {
-      const found = await persist(name, tryOnce, isStopping);
-      if (found === undefined) break;
-      if (found !== 'wait') return found;
+      const run = await persist(name, tryOnce, isStopping);
+      if (run === undefined) break;
+      if (run !== 'wait') return run;
       await sleep(clock, Math.max(pollMilliseconds, 100 * workers.size), closing.signal);
     }
     // If its patch was stored, other replicas need not wait for a call that was never made.

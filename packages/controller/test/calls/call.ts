@@ -20,19 +20,21 @@ export const checkOf = (
 
 /** A cluster whose every Secret has these keys, or that answers with this status. */
 export const withSecret = (
-  found: Readonly<Record<string, string>> | number = 404,
+  dataOrCode: Readonly<Record<string, string>> | number = 404,
 ): { readonly target: Pick<KubeClient, 'get'> } => ({
   target: {
     async get() {
-      if (typeof found === 'number') {
+      if (typeof dataOrCode === 'number') {
         throw new KubeError({
-          code: found,
+          code: dataOrCode,
           reason: 'Forbidden',
           message: 'secrets "hidden" is forbidden',
         });
       }
       return {
-        data: Object.fromEntries(Object.entries(found).map(([key, value]) => [key, btoa(value)])),
+        data: Object.fromEntries(
+          Object.entries(dataOrCode).map(([key, value]) => [key, btoa(value)]),
+        ),
       } as never;
     },
   },

@@ -25,14 +25,14 @@ export async function startEndpoint(
     request: http.IncomingMessage,
     response: http.ServerResponse,
   ): Promise<void> {
-    const found = {
+    const receivedRequest = {
       method: request.method,
       path: request.url ?? '',
       headers: request.headers,
       body: await text(request),
     };
-    received.push(found);
-    endpoint.respond(response, found);
+    received.push(receivedRequest);
+    endpoint.respond(response, receivedRequest);
   }
   server.on('request', (request: http.IncomingMessage, response: http.ServerResponse) => {
     void receive(request, response);

@@ -30,11 +30,11 @@ export const blockedNode = (
 export const byNode = (
   departures: readonly Departure[],
 ): ReadonlyMap<NodePlan, readonly Departure[]> => {
-  const found = new Map<NodePlan, Departure[]>();
+  const departuresByNode = new Map<NodePlan, Departure[]>();
   for (const departure of departures) {
-    const known = found.get(departure.plan);
+    const known = departuresByNode.get(departure.plan);
     if (known) known.push(departure);
-    else found.set(departure.plan, [departure]);
+    else departuresByNode.set(departure.plan, [departure]);
   }
-  return found;
+  return departuresByNode;
 };

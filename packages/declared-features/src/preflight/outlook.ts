@@ -89,16 +89,16 @@ export const outlookAfter = (
   if (!isChecking) return outlook([]);
 
   const registry = custom ?? registryFor(version);
-  const found = proof(before, custom ?? registryFor(before.version));
+  const inferred = proof(before, custom ?? registryFor(before.version));
   const discovered = discover(
     {
       featureGates: {
         ...defaultGates(release),
-        ...found.gates,
+        ...inferred.gates,
         ...change.featureGates,
         NodeDeclaredFeatures: true,
       },
-      runtimeFeatures: { ...found.flags, ...change.runtimeFeatures },
+      runtimeFeatures: { ...inferred.flags, ...change.runtimeFeatures },
       ...(version !== undefined && { kubeletVersion: version }),
     },
     registry,

@@ -30,8 +30,8 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
   const takenIn = createReception(classes, classifier);
   const known = new Map<Prospect, Receptions>();
   const receptionsOf = (prospect: Prospect): Receptions => {
-    const found = known.get(prospect);
-    if (found) return found;
+    const cached = known.get(prospect);
+    if (cached) return cached;
     const before = takenIn(prospect.before);
     const after = prospect.after === prospect.before ? before : takenIn(prospect.after);
     const loses: number[] = [];

@@ -130,8 +130,8 @@ const field = <K extends keyof ExtenderArgs>(
   args: Input<ExtenderArgs>,
   name: K,
 ): Input<ExtenderArgs>[K] => {
-  const found = Object.entries(args ?? {}).find(
+  const match = Object.entries(args ?? {}).find(
     ([key]) => key.toLowerCase() === name.toLowerCase(),
   );
-  return found?.[1] as Input<ExtenderArgs>[K];
+  return match?.[1] as Input<ExtenderArgs>[K];
 };

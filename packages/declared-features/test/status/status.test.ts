@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { isFeatureName, storedFeatures, validateDeclaredFeatures } from '../../src/index.js';
 
-const found = (list: unknown): string[] =>
+const describeErrors = (list: unknown): string[] =>
   validateDeclaredFeatures(list as readonly string[]).map(({ type, field, message }) => {
     const detail = [
       'invalid feature name',
@@ -75,7 +75,7 @@ describe('a list of declared features', () => {
     ],
     ['that is no list', 'A', ['Invalid status.declaredFeatures: must be a list']],
   ])('%s', (_, list, expected) => {
-    expect(found(list)).toEqual(expected);
+    expect(describeErrors(list)).toEqual(expected);
   });
 
   it('is told off as an API server would', () => {

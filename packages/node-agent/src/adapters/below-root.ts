@@ -17,24 +17,24 @@ export async function belowRoot(
   last: 'followed' | 'itself',
 ): Promise<string> {
   const pending = resolve('/', path).split('/').filter(isName);
-  const found: string[] = [];
+  const resolvedParts: string[] = [];
   for (let links = 0; ;) {
     const name = pending.shift();
-    if (name === undefined) return join(root, ...found);
+    if (name === undefined) return join(root, ...resolvedParts);
     if (name === '..') {
-      found.pop();
+      resolvedParts.pop();
       continue;
     }
     const isLast = pending.length === 0;
     const target =
-      isLast && last === 'itself' ? undefined : await targetOf(join(root, ...found, name));
+      isLast && last === 'itself' ? undefined : await targetOf(join(root, ...resolvedParts, name));
     if (target === undefined) {
-      found.push(name);
+      resolvedParts.push(name);
       continue;
     }
     links += 1;
     if (links > mostLinks) throw new Error(`${path}: too many symbolic links`);
-    if (target.startsWith('/')) found.length = 0;
+    if (target.startsWith('/')) resolvedParts.length = 0;
     pending.unshift(...target.split('/').filter(isName));
   }
 }

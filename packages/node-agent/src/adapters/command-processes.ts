@@ -23,7 +23,7 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
   const pids = (await readdir('/proc').catch(() => [])).filter(
     (name) => /^\d+$/.test(name) && Number(name) !== process.pid,
   );
-  const found: Process[] = [];
+  const processes: Process[] = [];
   // One at a time: a node has more processes than the agent may open files.
   for (const pid of pids) {
     const stat = await textOf(pid, 'stat');
@@ -32,7 +32,7 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
     const hasAttempt = (await textOf(pid, 'environ'))
       .split('\0')
       .includes(`INPLACE_ATTEMPT=${attempt}`);
-    found.push({
+    processes.push({
       pid: Number(pid),
       parent: Number(parent),
       session: Number(session),
@@ -40,7 +40,7 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
       hasAttempt,
     });
   }
-  return found;
+  return processes;
 }
 
 /**
@@ -78,12 +78,12 @@ export async function stopProcesses(attempt: string, session: number | undefined
   let kills = 0;
   // A process that waits for a dead disk outlasts SIGKILL.
   while (kills < 10) {
-    const found = await processesOf(attempt, session, known);
-    if (found.length === 0) return;
-    for (const { identity } of found) known.add(identity);
+    const remaining = await processesOf(attempt, session, known);
+    if (remaining.length === 0) return;
+    for (const { identity } of remaining) known.add(identity);
     if (performance.now() >= end) kills += 1;
     if (isFirst || kills > 0) {
-      for (const { pid } of found) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
+      for (const { pid } of remaining) send(pid, isFirst ? 'SIGTERM' : 'SIGKILL');
     }
     await sleep(pollMilliseconds);
     isFirst = false;

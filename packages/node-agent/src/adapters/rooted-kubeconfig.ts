@@ -27,11 +27,11 @@ export async function kubeconfigBelowRoot(
   if (!isRecord(value)) return text;
   const moved = async (entry: unknown): Promise<unknown> => {
     if (!isRecord(entry)) return entry;
-    const fields = Object.entries(entry).map(async ([name, found]) => {
-      const isPath = paths.includes(name) && typeof found === 'string' && found !== '';
+    const fields = Object.entries(entry).map(async ([name, fieldValue]) => {
+      const isPath = paths.includes(name) && typeof fieldValue === 'string' && fieldValue !== '';
       return [
         name,
-        isPath ? await belowRoot(root, resolve(folder, found), 'followed') : found,
+        isPath ? await belowRoot(root, resolve(folder, fieldValue), 'followed') : fieldValue,
       ] as const;
     });
     return Object.fromEntries(await Promise.all(fields));

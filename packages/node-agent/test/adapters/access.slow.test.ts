@@ -95,11 +95,11 @@ it.each([
     spec,
   } as never);
   if (code !== undefined) cluster.faults.add({ effect: { type: 'error', code } });
-  const found = await createNodeApi(client, { nodeName, clock: systemClock })
+  const renewal = await createNodeApi(client, { nodeName, clock: systemClock })
     .getLeaseRenewal!().catch(() => 'an error');
   await client.close();
   await cluster.stop();
-  expect(found).toBe(expected);
+  expect(renewal).toBe(expected);
 });
 
 it('the rules can be about named Secrets alone, and without a name about none', () => {

@@ -77,12 +77,20 @@ describe("a node's view of its cluster", () => {
     ] as const) {
       cluster.store.put(resources.pods, pod(name, nodeName));
     }
-    const [found] = await api.listPods();
+    const [listedPod] = await api.listPods();
     expect((await api.listPods()).map(({ metadata }) => metadata?.name)).toEqual(['here']);
     await api.deletePod({ namespace: 'default', name: 'here', uid: 'another' });
     expect(await api.listPods()).toHaveLength(1);
-    await api.deletePod({ namespace: 'default', name: 'here', uid: found?.metadata?.uid ?? '' });
-    await api.deletePod({ namespace: 'default', name: 'here', uid: found?.metadata?.uid ?? '' });
+    await api.deletePod({
+      namespace: 'default',
+      name: 'here',
+      uid: listedPod?.metadata?.uid ?? '',
+    });
+    await api.deletePod({
+      namespace: 'default',
+      name: 'here',
+      uid: listedPod?.metadata?.uid ?? '',
+    });
     expect(cluster.store.list(resources.pods).map(({ metadata }) => metadata.name)).toEqual([
       'there',
     ]);

@@ -12,9 +12,9 @@ describeOnLinux('on Linux', () => {
     const shell = spawn('sh', ['-c', script]);
     shell.stdin.write('started');
     await once(shell.stdout, 'data');
-    const found = await childOf(shell.pid!);
+    const childName = await childOf(shell.pid!);
     shell.stdin.end();
     await once(shell, 'exit');
-    expect(found).toBe(name);
+    expect(childName).toBe(name);
   });
 });

@@ -27,19 +27,19 @@ export interface Readiness {
  * @source GEP-0031 "Gardener Node Agent"
  */
 export function readiness(node: Node): Readiness {
-  const { phase, marks: found } = decodeNode(node);
+  const { phase, marks: nodeMarks } = decodeNode(node);
   const labels = labelsOf(node);
   const isGep = marks.readyForUpdate in labels || marks.readyToUpdate in labels;
   let result: Result | undefined;
   if (phase === 'Succeeded') result = 'successful';
   if (phase === 'Failed') result = 'failed';
   return {
-    ready: isReadyMarkCurrent(found),
+    ready: isReadyMarkCurrent(nodeMarks),
     vocabulary: isGep ? 'gep' : 'shipped',
-    target: found.claim?.target,
-    claim: found.ready ? (found.readyFor ?? unclaimedOrder(node)) : undefined,
+    target: nodeMarks.claim?.target,
+    claim: nodeMarks.ready ? (nodeMarks.readyFor ?? unclaimedOrder(node)) : undefined,
     result,
-    attempt: found.attempt,
+    attempt: nodeMarks.attempt,
   };
 }
 

@@ -62,14 +62,14 @@ const isResultStale = (phase: Phase, reason: string | undefined): boolean =>
  */
 export function conditionOf(input: Input<Node>): Condition | undefined {
   const node = readableNode(input);
-  const { phase, marks: found } = decodeNode(node);
+  const { phase, marks: nodeMarks } = decodeNode(node);
   const existing = inPlaceCondition(node);
   if (phase === 'Idle') return existing;
   if (phase === 'Draining' && existing?.reason === 'DrainSuccessful') return existing;
   if ((phase === 'Succeeded' || phase === 'Failed') && isResultStale(phase, existing?.reason)) {
     return inPlaceConditionFor('SelectedForUpdate');
   }
-  return inPlaceConditionFor(conditionReasonOf(phase), found.failureMessage);
+  return inPlaceConditionFor(conditionReasonOf(phase), nodeMarks.failureMessage);
 }
 
 /**

@@ -18,23 +18,28 @@ export const decodeNode = (node: Node): NodeState => stateOf(readMarks(node));
 
 /** A node as machine-controller-manager sees it, which ignores our claims. */
 export function decodeUnclaimed(node: Node): NodeState {
-  const found = readMarks(node);
-  return stateOf({ ...found, claim: undefined, readyFor: undefined, readySince: undefined });
+  const nodeMarks = readMarks(node);
+  return stateOf({ ...nodeMarks, claim: undefined, readyFor: undefined, readySince: undefined });
 }
 
-const stateOf = (found: NodeMarks): NodeState => ({ phase: phaseOf(found), marks: found });
+const stateOf = (nodeMarks: NodeMarks): NodeState => ({
+  phase: phaseOf(nodeMarks),
+  marks: nodeMarks,
+});
 
-export function phaseOf(found: NodeMarks): Phase {
-  const isClaimed = found.claim !== undefined && !isClaimOver(found);
-  const takenUp = isClaimed || (found.candidate && found.selected);
-  if (takenUp && found.results.length > 0) {
-    return found.results.includes('failed') ? 'Failed' : 'Succeeded';
+export function phaseOf(nodeMarks: NodeMarks): Phase {
+  const isClaimed = nodeMarks.claim !== undefined && !isClaimOver(nodeMarks);
+  const takenUp = isClaimed || (nodeMarks.candidate && nodeMarks.selected);
+  if (takenUp && nodeMarks.results.length > 0) {
+    return nodeMarks.results.includes('failed') ? 'Failed' : 'Succeeded';
   }
-  if (takenUp && isReadyMarkCurrent(found)) return isAttemptRunning(found) ? 'Updating' : 'Ready';
+  if (takenUp && isReadyMarkCurrent(nodeMarks)) {
+    return isAttemptRunning(nodeMarks) ? 'Updating' : 'Ready';
+  }
   if (isClaimed) return 'Draining';
-  if (found.candidate && isTakenUpElsewhere(found)) return 'Draining';
-  if (found.candidate && found.selected) return 'Selected';
-  return found.candidate ? 'Candidate' : 'Idle';
+  if (nodeMarks.candidate && isTakenUpElsewhere(nodeMarks)) return 'Draining';
+  if (nodeMarks.candidate && nodeMarks.selected) return 'Selected';
+  return nodeMarks.candidate ? 'Candidate' : 'Idle';
 }
 
 /**
@@ -64,10 +69,10 @@ export const isClaimOver = ({
  * agent must not start before this drain ends. So is a mark whose attempt has ended and whose
  * result was removed: the agent must wait for a new one.
  */
-export function isReadyMarkCurrent(found: NodeMarks): boolean {
-  if (!found.ready) return false;
-  const { claim, readyFor, results, attempt, reasonSince = '' } = found;
-  if (isOrderOfOthers(found)) {
+export function isReadyMarkCurrent(nodeMarks: NodeMarks): boolean {
+  if (!nodeMarks.ready) return false;
+  const { claim, readyFor, results, attempt, reasonSince = '' } = nodeMarks;
+  if (isOrderOfOthers(nodeMarks)) {
     return (
       results.length > 0 ||
       claim === undefined ||
@@ -77,7 +82,7 @@ export function isReadyMarkCurrent(found: NodeMarks): boolean {
   }
   return (
     (claim === undefined ? readyFor === undefined : readyFor === claimId(claim)) &&
-    (results.length > 0 || !isRunOver(found))
+    (results.length > 0 || !isRunOver(nodeMarks))
   );
 }
 
@@ -129,8 +134,11 @@ const isAttemptRunning = ({ attempt, claim }: NodeMarks): boolean =>
  * Whether the agent may be changing the host. On a node that has failed by its deadline, the
  * agent's attempt is still running.
  */
-export const isAtWork = ({ phase, marks: found }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
-  phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(found));
+export const isAtWork = ({
+  phase,
+  marks: nodeMarks,
+}: Pick<NodeState, 'phase' | 'marks'>): boolean =>
+  phase === 'Updating' || (phase === 'Failed' && isAttemptRunning(nodeMarks));
 
 /** machine-controller-manager reports its progress only in the condition. */
 export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean =>
@@ -143,13 +151,13 @@ export const isTakenUpElsewhere = ({ reason }: NodeMarks): boolean =>
  * @source machine-controller-manager, machine_util.go (updateNodeConditionBasedOnLabel,
  *   inPlaceUpdate)
  */
-export const isDrainedByMachineController = (found: NodeMarks): boolean =>
-  isTakenUpElsewhere(found) ||
-  (found.candidate &&
-    found.selected &&
-    (found.reason === undefined ||
-      found.reason === 'CandidateForUpdate' ||
-      (found.reason === 'UpdateSuccessful' && found.results.length === 0)));
+export const isDrainedByMachineController = (nodeMarks: NodeMarks): boolean =>
+  isTakenUpElsewhere(nodeMarks) ||
+  (nodeMarks.candidate &&
+    nodeMarks.selected &&
+    (nodeMarks.reason === undefined ||
+      nodeMarks.reason === 'CandidateForUpdate' ||
+      (nodeMarks.reason === 'UpdateSuccessful' && nodeMarks.results.length === 0)));
 
 /**
  * Whether gardenlet is updating this node itself, as it does in Shoots without managed machines.

@@ -91,7 +91,7 @@ const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFa
  */
 const resultTexts = [marks.updateFailedReason, marks.updateFailureMessage, marks.updatingOsVersion];
 
-type Writer = (draft: Draft, found: NodeMarks, context: Context, node: Node) => void;
+type Writer = (draft: Draft, nodeMarks: NodeMarks, context: Context, node: Node) => void;
 
 const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'add candidate': (draft) => {
@@ -121,10 +121,10 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     draft.labels[marks.selected] = null;
     draft.annotations[marks.selectedFor] = null;
   },
-  claim: (draft, found, { claim }, node) => {
+  claim: (draft, nodeMarks, { claim }, node) => {
     if (claim === undefined) return;
-    if (found.claim === undefined) draft.annotations[marks.taintsBefore] = taintsBefore(node);
-    if (claim.target !== found.claim?.target) draft.annotations[marks.rejectedResults] = null;
+    if (nodeMarks.claim === undefined) draft.annotations[marks.taintsBefore] = taintsBefore(node);
+    if (claim.target !== nodeMarks.claim?.target) draft.annotations[marks.rejectedResults] = null;
     draft.annotations[marks.target] = claim.target;
     draft.annotations[marks.selectedSince] = claim.since;
   },
@@ -147,26 +147,26 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'forget attempt': (draft) => {
     draft.annotations[marks.attempt] = null;
   },
-  'count rejection': (draft, found) => {
-    draft.annotations[marks.rejectedResults] = String(found.rejectedResults + 1);
+  'count rejection': (draft, nodeMarks) => {
+    draft.annotations[marks.rejectedResults] = String(nodeMarks.rejectedResults + 1);
   },
-  cordon: (draft, found, { owner }, node) => {
+  cordon: (draft, nodeMarks, { owner }, node) => {
     // An existing cordon belongs to someone else, and stays after the update. A conductor hands its
     // own over with the node.
     if (
-      found.cordoned &&
-      !isCordonOfMachineController(found) &&
-      !isCordonOfConductor(node, found)
+      nodeMarks.cordoned &&
+      !isCordonOfMachineController(nodeMarks) &&
+      !isCordonOfConductor(node, nodeMarks)
     ) {
       return;
     }
     draft.unschedulable = true;
     draft.annotations[marks.cordonOwner] = owner;
   },
-  uncordon: (draft, found, context, node) => {
+  uncordon: (draft, nodeMarks, context, node) => {
     const { owner } = context;
-    writers['rejoin load balancers'](draft, found, context, node);
-    if (found.cordonOwner !== owner && !isCordonOfMachineController(found)) return;
+    writers['rejoin load balancers'](draft, nodeMarks, context, node);
+    if (nodeMarks.cordonOwner !== owner && !isCordonOfMachineController(nodeMarks)) return;
     draft.unschedulable = false;
     draft.annotations[marks.cordonOwner] = null;
   },
@@ -178,8 +178,8 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     Object.assign(draft.labels, labels);
     Object.assign(draft.annotations, annotations);
   },
-  'add ready': (draft, found, { vocabulary, now, isPlanned }) => {
-    const { claim, lastUpdate = '' } = found;
+  'add ready': (draft, nodeMarks, { vocabulary, now, isPlanned }) => {
+    const { claim, lastUpdate = '' } = nodeMarks;
     if (claim !== undefined) draft.annotations[marks.readyFor] = claimId(claim);
     // An earlier slot for this target must not pass for the end of the attempt that is ordered now.
     if (isPlanned && claim !== undefined && lastUpdate.startsWith(`${claim.target}@`)) {
@@ -190,19 +190,19 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     if (vocabulary === 'gep') draft.labels[marks.readyForUpdate] = 'true';
     else draft.condition = conditionAt('ReadyForUpdate', now);
   },
-  'close gate': (draft, found, { now }, node) => {
+  'close gate': (draft, nodeMarks, { now }, node) => {
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
     draft.annotations[marks.readyFor] = null;
     draft.annotations[marks.readySince] = null;
     // A request to retry refers to the failure, so it stays until the node starts over.
-    if (hasRetryRequest(node) && found.results.includes('failed')) return;
+    if (hasRetryRequest(node) && nodeMarks.results.includes('failed')) return;
     // Agents obey the condition, so it has to go in either vocabulary.
-    if (found.reason === 'ReadyForUpdate' || hasRetryRequest(node)) {
-      draft.condition = conditionForResult(draft, found, now);
+    if (nodeMarks.reason === 'ReadyForUpdate' || hasRetryRequest(node)) {
+      draft.condition = conditionForResult(draft, nodeMarks, now);
     }
   },
-  'start over': (draft, found, { now, keepsSelection = false }, node) => {
+  'start over': (draft, nodeMarks, { now, keepsSelection = false }, node) => {
     for (const label of [marks.readyForUpdate, marks.readyToUpdate]) draft.labels[label] = null;
     for (const annotation of [marks.readyFor, marks.readySince]) {
       draft.annotations[annotation] = null;
@@ -210,7 +210,10 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     // With both labels and this condition, a machine controller would drain the node. In an
     // automatic pool we do that.
     if (!keepsSelection) draft.labels[marks.selected] = null;
-    if (found.reason !== undefined && (!isWaiting.has(found.reason) || hasRetryRequest(node))) {
+    if (
+      nodeMarks.reason !== undefined &&
+      (!isWaiting.has(nodeMarks.reason) || hasRetryRequest(node))
+    ) {
       draft.condition = conditionAt('CandidateForUpdate', now);
     }
   },
@@ -235,16 +238,16 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
       draft.annotations[marks.updateFailedReason] = message;
     }
   },
-  'clear marks': (draft, found, context, node) => {
+  'clear marks': (draft, nodeMarks, context, node) => {
     draft.labels[marks.candidate] = null;
     draft.annotations[marks.drainRefused] = null;
     draft.annotations[marks.waitingSince] = null;
     for (const effect of ['remove selected', 'drop claim', 'remove result'] as const) {
-      writers[effect](draft, found, context, node);
+      writers[effect](draft, nodeMarks, context, node);
     }
     draft.labels[marks.readyForUpdate] = null;
     draft.labels[marks.readyToUpdate] = null;
-    writers['remove soft taint'](draft, found, context, node);
+    writers['remove soft taint'](draft, nodeMarks, context, node);
   },
   'add soft taint': (draft, _, { owner, pool }, node) => {
     if (!hasSoftTaint(node)) draft.taints = withSoftTaint(node);
@@ -254,13 +257,13 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
       : owner;
     draft.annotations[poolAnnotation] = pool ?? null;
   },
-  'suspend soft taint': (draft, found, { pool }, node) => {
-    if (hasTaintOfRollout(node, found)) draft.taints = withoutSoftTaint(node);
+  'suspend soft taint': (draft, nodeMarks, { pool }, node) => {
+    if (hasTaintOfRollout(node, nodeMarks)) draft.taints = withoutSoftTaint(node);
     draft.annotations[taintOwnerAnnotation] = '';
     draft.annotations[poolAnnotation] = pool ?? null;
   },
-  'remove soft taint': (draft, found, _, node) => {
-    if (hasTaintOfRollout(node, found)) draft.taints = withoutSoftTaint(node);
+  'remove soft taint': (draft, nodeMarks, _, node) => {
+    if (hasTaintOfRollout(node, nodeMarks)) draft.taints = withoutSoftTaint(node);
     draft.annotations[taintOwnerAnnotation] = null;
     draft.annotations[poolAnnotation] = null;
   },
@@ -271,8 +274,10 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
     if (existing.some(({ key }) => key === marks.criticalComponentsTaint)) return;
     draft.taints = [...existing, { key: marks.criticalComponentsTaint, effect: 'NoSchedule' }];
   },
-  'remember update': (draft, found) => {
-    if (found.claim !== undefined) draft.annotations[marks.lastUpdate] = claimId(found.claim);
+  'remember update': (draft, nodeMarks) => {
+    if (nodeMarks.claim !== undefined) {
+      draft.annotations[marks.lastUpdate] = claimId(nodeMarks.claim);
+    }
   },
   'remember refusal': (
     draft,
@@ -289,12 +294,14 @@ const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
  * A conductor that stops leaves its name on a node that machine-controller-manager uncordons. A
  * later cordon is not its own.
  */
-function isCordonOfConductor(node: Node, found: NodeMarks): boolean {
-  if (!found.cordonOwner?.startsWith(conductorPrefix)) return false;
+function isCordonOfConductor(node: Node, nodeMarks: NodeMarks): boolean {
+  if (!nodeMarks.cordonOwner?.startsWith(conductorPrefix)) return false;
   const { since, handedOver } = drainNoteOf(node);
   const isCurrent =
-    handedOver === undefined ? since !== undefined : handedOver.reasonSince === found.reasonSince;
-  return isCurrent || isCordonOfMachineController({ ...found, cordonOwner: undefined });
+    handedOver === undefined
+      ? since !== undefined
+      : handedOver.reasonSince === nodeMarks.reasonSince;
+  return isCurrent || isCordonOfMachineController({ ...nodeMarks, cordonOwner: undefined });
 }
 
 /** With these reasons, machine controllers leave a node alone unless it has the selected label. */

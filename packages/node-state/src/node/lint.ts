@@ -100,7 +100,7 @@ interface Check {
   readonly where?: 'managed' | 'unmanaged';
   /** Replaces the help on the node of an InPlacePool. */
   readonly plainHelp?: string;
-  readonly found: (state: NodeMarks, node: Node) => boolean;
+  readonly isPresent: (state: NodeMarks, node: Node) => boolean;
 }
 
 const cleanUp =
@@ -113,7 +113,7 @@ const checks: readonly Check[] = [
       detail: 'the node is marked both successful and failed',
       help: 'remove the wrong label; until then the node counts as failed',
     },
-    found: ({ results }) => results.length > 1,
+    isPresent: ({ results }) => results.length > 1,
   },
   {
     finding: {
@@ -122,7 +122,7 @@ const checks: readonly Check[] = [
       help: 'remove the label, or machine-controller-manager will take it for the result of the next update',
     },
     plainHelp: 'remove the label',
-    found: ({ results, claim, candidate, selected }) =>
+    isPresent: ({ results, claim, candidate, selected }) =>
       results.length > 0 && claim === undefined && !(candidate && selected),
   },
   {
@@ -131,7 +131,7 @@ const checks: readonly Check[] = [
       detail: 'the node is selected but is not a candidate',
       help: 'remove the label, or the node is drained as soon as the next rollout begins',
     },
-    found: ({ selected, candidate, claim }) => selected && !candidate && claim === undefined,
+    isPresent: ({ selected, candidate, claim }) => selected && !candidate && claim === undefined,
   },
   {
     finding: {
@@ -140,7 +140,7 @@ const checks: readonly Check[] = [
       help: 'no action needed: the controller removes it',
     },
     where: 'unmanaged',
-    found: (state) => state.ready && state.claim !== undefined && !isReadyMarkCurrent(state),
+    isPresent: (state) => state.ready && state.claim !== undefined && !isReadyMarkCurrent(state),
   },
   {
     finding: {
@@ -149,7 +149,7 @@ const checks: readonly Check[] = [
       help: 'no action needed: the update continues without the label',
     },
     where: 'unmanaged',
-    found: ({ claim, candidate }) => claim !== undefined && !candidate,
+    isPresent: ({ claim, candidate }) => claim !== undefined && !candidate,
   },
   {
     finding: {
@@ -158,7 +158,7 @@ const checks: readonly Check[] = [
       help: 'the controller cordons it again',
     },
     where: 'unmanaged',
-    found: ({ claim, cordoned }) => claim !== undefined && !cordoned,
+    isPresent: ({ claim, cordoned }) => claim !== undefined && !cordoned,
   },
   {
     finding: {
@@ -167,7 +167,7 @@ const checks: readonly Check[] = [
       help: 'the controller restores them from the stored state of the rollout',
     },
     where: 'unmanaged',
-    found: ({ claim }, node) => {
+    isPresent: ({ claim }, node) => {
       const annotations = annotationsOf(node);
       return (
         claim === undefined && (marks.target in annotations || marks.selectedSince in annotations)
@@ -180,7 +180,7 @@ const checks: readonly Check[] = [
       detail: 'the attempt annotation is malformed',
       help: 'the agent overwrites it on its next run',
     },
-    found: ({ attempt }, node) =>
+    isPresent: ({ attempt }, node) =>
       attempt === undefined && annotationsOf(node)[marks.attempt] !== undefined,
   },
   {
@@ -189,7 +189,7 @@ const checks: readonly Check[] = [
       detail: 'the selected label has the value false, but any value selects the node',
       help: 'remove the label to deselect the node',
     },
-    found: (_, node) => labelsOf(node)[marks.selected]?.toLowerCase() === 'false',
+    isPresent: (_, node) => labelsOf(node)[marks.selected]?.toLowerCase() === 'false',
   },
   {
     finding: {
@@ -198,7 +198,7 @@ const checks: readonly Check[] = [
       help: 'no action needed: machine-controller-manager and the agent ignore it',
     },
     where: 'managed',
-    found: ({ claim }) => claim !== undefined,
+    isPresent: ({ claim }) => claim !== undefined,
   },
   {
     finding: {
@@ -208,7 +208,7 @@ const checks: readonly Check[] = [
       help: 'if this lasts, check that gardener-inplace-controller is running',
     },
     where: 'unmanaged',
-    found: ({ claim, candidate, reason = '' }) =>
+    isPresent: ({ claim, candidate, reason = '' }) =>
       claim === undefined && candidate && takenUp.includes(reason),
   },
   {
@@ -217,7 +217,7 @@ const checks: readonly Check[] = [
       detail: 'update-result is neither successful nor failed',
       help: 'remove the label; it has no effect',
     },
-    found: ({ results }, node) =>
+    isPresent: ({ results }, node) =>
       labelsOf(node)[marks.updateResult] !== undefined && results.length === 0,
   },
   {
@@ -228,7 +228,7 @@ const checks: readonly Check[] = [
       help: cleanUp,
     },
     // gardenlet cordons a node and marks it ready without any label, and it records no last update.
-    found: (state) =>
+    isPresent: (state) =>
       state.ready &&
       !holdsSlot(phaseOf(state)) &&
       (!state.cordoned || state.lastUpdate !== undefined),
@@ -241,7 +241,7 @@ const checks: readonly Check[] = [
     },
     // A conductor's name may stay on a node after its cordon has gone. The cordon of a way back is
     // a user's.
-    found: (state) =>
+    isPresent: (state) =>
       state.cordoned &&
       state.cordonOwner !== wayBackOwner &&
       state.cordonOwner?.startsWith(conductorPrefix) === false &&
@@ -253,7 +253,7 @@ const checks: readonly Check[] = [
       detail: 'the node is not cordoned, but an update still keeps it out of its load balancers',
       help: `if this lasts, remove the label ${marks.excludeFromLoadBalancers} and the annotation ${marks.excludedByUs}`,
     },
-    found: ({ cordoned }, node) => !cordoned && hasOwnExclusion(node),
+    isPresent: ({ cordoned }, node) => !cordoned && hasOwnExclusion(node),
   },
 ];
 
@@ -272,7 +272,9 @@ export function lint(node: Node, leader?: Leader): readonly Finding[] {
   const underLeader = leader === 'machine-controller-manager' ? 'managed' : 'unmanaged';
   const here = leader === undefined || isPlain ? undefined : underLeader;
   return checks
-    .filter(({ where, finding, found }) => applies(where, here, finding) && found(state, node))
+    .filter(
+      ({ where, finding, isPresent }) => applies(where, here, finding) && isPresent(state, node),
+    )
     .map(({ finding, plainHelp }) =>
       isPlain && plainHelp !== undefined ? { ...finding, help: plainHelp } : finding,
     );

@@ -138,10 +138,10 @@ const parseCount = (text = ''): number => (/^\d{1,9}$/.test(text) ? Number(text)
 
 function readResults(labels: Texts): readonly Result[] {
   const value = own(labels, marks.updateResult)?.toLowerCase();
-  const found: Result[] = [];
-  if (value === 'successful' || has(labels, marks.updateSuccessful)) found.push('successful');
-  if (value === 'failed' || has(labels, marks.updateFailed)) found.push('failed');
-  return found;
+  const results: Result[] = [];
+  if (value === 'successful' || has(labels, marks.updateSuccessful)) results.push('successful');
+  if (value === 'failed' || has(labels, marks.updateFailed)) results.push('failed');
+  return results;
 }
 
 const none: Texts = {};

@@ -64,7 +64,7 @@ const helpWithoutCordon: Readonly<Partial<Record<NodeEvent, string>>> = {
 };
 
 export function transitionNode(node: Node, event: NodeEvent, context: Context): NodeTransition {
-  const { phase: from, marks: found } = decodeNode(node);
+  const { phase: from, marks: nodeMarks } = decodeNode(node);
   const rows = possibleTransitions(from).filter(isOurs);
   const allowed = rows.map(({ on }) => on);
   const refuse = (
@@ -83,14 +83,14 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
       `use one of ${allowed.join(', ')}`,
     );
   }
-  const withoutCordon = found.cordoned ? undefined : helpWithoutCordon[event];
+  const withoutCordon = nodeMarks.cordoned ? undefined : helpWithoutCordon[event];
   if (withoutCordon !== undefined) {
     return refuse('MARKS_IN_THE_WAY', 'is not cordoned, so pods may return to it', withoutCordon);
   }
 
-  const other = event === 'move-seen' ? attemptAtOtherTarget(found) : undefined;
+  const other = event === 'move-seen' ? attemptAtOtherTarget(nodeMarks) : undefined;
   if (other !== undefined) {
-    const detail = `has a success for ${other.target}, not for its target ${found.claim?.target}`;
+    const detail = `has a success for ${other.target}, not for its target ${nodeMarks.claim?.target}`;
     return refuse(
       'MARKS_IN_THE_WAY',
       detail,
@@ -100,8 +100,8 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
 
   const patches =
     row.by === 'agent'
-      ? [agentPatch(node, found, event, context)]
-      : markPatches(node, found, row, context);
+      ? [agentPatch(node, nodeMarks, event, context)]
+      : markPatches(node, nodeMarks, row, context);
   const next = patches.reduce(applied, node);
   const { phase } = decodeNode(next);
   // An agent that never ended its attempt at this target is still updating.
@@ -111,7 +111,7 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
   return refuse(
     'MARKS_IN_THE_WAY',
     `would be ${phase} instead of ${row.to} after ${event}`,
-    helpFor(event, found),
+    helpFor(event, nodeMarks),
   );
 }
 
@@ -119,28 +119,30 @@ export function transitionNode(node: Node, event: NodeEvent, context: Context): 
  * The agent's attempt, if it names another target than the claim and is not that of the last
  * update.
  */
-function attemptAtOtherTarget(found: NodeMarks): Attempt | undefined {
-  const { attempt, claim, lastUpdate = '' } = found;
+function attemptAtOtherTarget(nodeMarks: NodeMarks): Attempt | undefined {
+  const { attempt, claim, lastUpdate = '' } = nodeMarks;
   if (attempt?.target === undefined || claim === undefined || attempt.target === claim.target) {
     return undefined;
   }
   const isOfLastUpdate =
-    attempt.ended !== undefined && !isRunOver(found) && lastUpdate.startsWith(`${attempt.target}@`);
+    attempt.ended !== undefined &&
+    !isRunOver(nodeMarks) &&
+    lastUpdate.startsWith(`${attempt.target}@`);
   return isOfLastUpdate ? undefined : attempt;
 }
 
 /** Whether the event removes the attempt, which would otherwise spoil a later success. */
-function endsAttempt(event: NodeEvent, found: NodeMarks): boolean {
-  const isOpen = found.attempt !== undefined && found.attempt.ended === undefined;
+function endsAttempt(event: NodeEvent, nodeMarks: NodeMarks): boolean {
+  const isOpen = nodeMarks.attempt !== undefined && nodeMarks.attempt.ended === undefined;
   // A success that was only a label has left it open.
   if (event === 'move-seen' || event === 'result-rejected') return isOpen;
-  if (attemptAtOtherTarget(found) === undefined) return false;
+  if (attemptAtOtherTarget(nodeMarks) === undefined) return false;
   return event === 'already-updated' || (event === 'drained' && !isOpen);
 }
 
-function helpFor(event: NodeEvent, found: NodeMarks): string {
+function helpFor(event: NodeEvent, nodeMarks: NodeMarks): string {
   if (event === 'attempt-started') {
-    return `its target is ${found.claim?.target ?? 'not set'}, so start no other`;
+    return `its target is ${nodeMarks.claim?.target ?? 'not set'}, so start no other`;
   }
   return 'remove the labels, annotations and conditions of the earlier update; decodeNode and lint show them';
 }
@@ -157,20 +159,20 @@ const userEffects: Readonly<Partial<Record<NodeEvent, readonly Effect[]>>> = {
  * A claim orders one attempt. After a user has removed its result, the next ready mark needs a
  * claim that is no older than its end.
  */
-function renewedClaim(found: NodeMarks, now: string): Claim | undefined {
-  const { claim, attempt: { ended = now } = {} } = found;
-  if (claim === undefined || !isRunOver(found)) return undefined;
+function renewedClaim(nodeMarks: NodeMarks, now: string): Claim | undefined {
+  const { claim, attempt: { ended = now } = {} } = nodeMarks;
+  if (claim === undefined || !isRunOver(nodeMarks)) return undefined;
   return { target: claim.target, since: Date.parse(ended) > Date.parse(now) ? ended : now };
 }
 
-function effectsOf({ on, then }: Transition, found: NodeMarks): (Effect | TaintEffect)[] {
+function effectsOf({ on, then }: Transition, nodeMarks: NodeMarks): (Effect | TaintEffect)[] {
   // A planner also notes an update that was canceled, to close its own record of it. A caller would
   // mistake that note for a success.
   const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
   return [
     ...effects,
     ...(userEffects[on] ?? []),
-    ...(endsAttempt(on, found) ? (['forget attempt'] as const) : []),
+    ...(endsAttempt(on, nodeMarks) ? (['forget attempt'] as const) : []),
   ];
 }
 
@@ -181,23 +183,23 @@ function markPatches(
   context: Context,
 ): readonly NodePatch[] {
   const renewed = row.on === 'drained' ? renewedClaim(before, context.now) : undefined;
-  const found = renewed === undefined ? before : { ...before, claim: renewed };
+  const nodeMarks = renewed === undefined ? before : { ...before, claim: renewed };
   const effects = effectsOf(row, before);
   if (renewed !== undefined) effects.push('claim');
   const values: EncodeContext = {
     ...context,
-    ...(effects.includes('claim') && { claim: renewed ?? claimOf(found, row.on, context) }),
+    ...(effects.includes('claim') && { claim: renewed ?? claimOf(nodeMarks, row.on, context) }),
     keepsSelection: row.from === 'Selected' || row.on === 'result-removed',
   };
-  const first = encodeEffects(node, found, effects, values);
+  const first = encodeEffects(node, nodeMarks, effects, values);
   if (first?.subresource === undefined) return first === undefined ? [] : [first];
   // A patch replaces all taints, so that one needs the precondition.
-  const dropsTaint = effects.includes('clear marks') && hasTaintOfRollout(node, found);
-  const head = dropsTaint ? encodeEffects(node, found, ['remove soft taint'], values)! : first;
+  const dropsTaint = effects.includes('clear marks') && hasTaintOfRollout(node, nodeMarks);
+  const head = dropsTaint ? encodeEffects(node, nodeMarks, ['remove soft taint'], values)! : first;
   // A later patch cannot know the resourceVersion that an earlier one will cause.
   const afterHead = withoutVersion(applied(node, head));
-  const second = encodeEffects(afterHead, found, effects, values);
-  const third = second && encodeEffects(applied(afterHead, second), found, effects, values);
+  const second = encodeEffects(afterHead, nodeMarks, effects, values);
+  const third = second && encodeEffects(applied(afterHead, second), nodeMarks, effects, values);
   return [head, second, third].filter((patch) => patch !== undefined);
 }
 
@@ -209,9 +211,9 @@ function withoutVersion(node: Node): Node {
 }
 
 function claimOf(
-  found: NodeMarks,
+  nodeMarks: NodeMarks,
   event: NodeEvent,
-  { now, target = found.claim?.target }: Context,
+  { now, target = nodeMarks.claim?.target }: Context,
 ): Claim {
   if (target === undefined) {
     throw new TypeError(
@@ -221,21 +223,26 @@ function claimOf(
   if (event !== 'taken-over') return { target, since: now };
   // Another claim, or a newer one, would cancel the ready mark of the previous orchestrator.
   return (
-    found.claim ?? {
+    nodeMarks.claim ?? {
       target,
-      since: (isOrderOfOthers(found) ? found.reasonSince : undefined) ?? now,
+      since: (isOrderOfOthers(nodeMarks) ? nodeMarks.reasonSince : undefined) ?? now,
     }
   );
 }
 
-function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Context): NodePatch {
+function agentPatch(
+  node: Node,
+  nodeMarks: NodeMarks,
+  event: NodeEvent,
+  context: Context,
+): NodePatch {
   const { now, vocabulary, message = 'The update failed' } = context;
   // A result belongs to the attempt that is running, even if the node has been given another target
   // since.
   const isAnswered =
-    found.attempt?.ended !== undefined && attemptAtOtherTarget(found) === undefined;
-  const running = event === 'attempt-started' || isAnswered ? undefined : found.attempt;
-  const target = context.target ?? running?.target ?? found.claim?.target;
+    nodeMarks.attempt?.ended !== undefined && attemptAtOtherTarget(nodeMarks) === undefined;
+  const running = event === 'attempt-started' || isAnswered ? undefined : nodeMarks.attempt;
+  const target = context.target ?? running?.target ?? nodeMarks.claim?.target;
   const begun = {
     bootID: node.status?.nodeInfo?.bootID || 'unknown',
     started: now,
@@ -246,7 +253,7 @@ function agentPatch(node: Node, found: NodeMarks, event: NodeEvent, context: Con
     return { subresource: undefined, body: attemptPatch(node, begun) };
   }
   const result = event === 'update-failed' ? 'failed' : 'successful';
-  const attempt = { ...begun, ended: endOf(target, found.claim, now) };
+  const attempt = { ...begun, ended: endOf(target, nodeMarks.claim, now) };
   return {
     subresource: undefined,
     body: resultPatch(node, vocabulary, { result, attempt, message }),

@@ -46,17 +46,17 @@ export function poolView(
   readonly keys: readonly string[];
 } {
   const node = hasDates(given) ? toPlain<Node>(given) : (given as Node);
-  const found = annotationsOf(node);
+  const existing = annotationsOf(node);
   const suffixed = suffixedKeys(node);
   const ownKey = (mark: string): string => `${mark}.${suffixOf(pool)}`;
   const keyOf = (isShared ?? suffixed.length > 0) ? ownKey : (mark: string): string => mark;
-  const keys = [...notes.filter((note) => note in found), ...suffixed];
+  const keys = [...notes.filter((note) => note in existing), ...suffixed];
   if (suffixed.length === 0 && isShared !== true) return { node, keyOf, keys };
-  const annotations = { ...found };
+  const annotations = { ...existing };
   for (const note of notes) {
-    const value = found[ownKey(note)];
+    const value = existing[ownKey(note)];
     if (value !== undefined) annotations[note] = value;
-    else if (poolNamedIn(found[note]) !== pool) Reflect.deleteProperty(annotations, note);
+    else if (poolNamedIn(existing[note]) !== pool) Reflect.deleteProperty(annotations, note);
   }
   return { node: { ...node, metadata: { ...node.metadata, annotations } }, keyOf, keys };
 }

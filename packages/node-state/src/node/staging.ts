@@ -71,14 +71,14 @@ const nothing: Staging = {};
 
 /** A stale report is left out, and one that cannot be read counts as a failure. */
 export function stagingOf({ metadata }: Node): Staging {
-  const found = metadata?.annotations;
-  const reported = found?.[marks.staging];
-  const requested = found?.[marks.stagingRequest];
+  const annotations = metadata?.annotations;
+  const reported = annotations?.[marks.staging];
+  const requested = annotations?.[marks.stagingRequest];
   if (reported === undefined && requested === undefined) return nothing;
   const report =
     reported === undefined
       ? undefined
-      : readReport(parseJson(reported), found?.[marks.appliedChecksum]);
+      : readReport(parseJson(reported), annotations?.[marks.appliedChecksum]);
   const request = requested === undefined ? undefined : readRequest(parseJson(requested));
   return { ...(report && { report }), ...(request && { request }) };
 }

@@ -90,31 +90,31 @@ export interface CheckedObject<T> extends Reading<T> {
 /** An object as a client provides it, or one that `readObject` has already checked. */
 export type ObjectInput<T> = Input<T> | CheckedObject<T>;
 
-const checkedKindOf = (found: unknown): string | undefined =>
-  (found as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
+const checkedKindOf = (input: unknown): string | undefined =>
+  (input as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
 
-export function readingOf<T>(kind: Kind, shape: Shape, found: unknown): Reading<T> {
-  if (found === undefined || found === null) {
+export function readingOf<T>(kind: Kind, shape: Shape, input: unknown): Reading<T> {
+  if (input === undefined || input === null) {
     return {
       value: undefined,
       problems: [{ path: '', detail: 'expected an object, found nothing' }],
     };
   }
-  const checked = checkedKindOf(found);
+  const checked = checkedKindOf(input);
   if (checked === undefined) {
-    warnOfKind(found, kind);
-    return readAs(found, shape);
+    warnOfKind(input, kind);
+    return readAs(input, shape);
   }
   if (checked !== kind) {
     throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
   }
-  return found as Reading<T>;
+  return input as Reading<T>;
 }
 
-export const readableMetadata = (found: unknown): ObjectMeta =>
-  readAs<ObjectMeta>((found as { readonly metadata?: unknown } | undefined)?.metadata, metadata)
+export const readableMetadata = (input: unknown): ObjectMeta =>
+  readAs<ObjectMeta>((input as { readonly metadata?: unknown } | undefined)?.metadata, metadata)
     .value ?? {};
 
 /** For exported functions: a node that cannot be read at all counts as an empty one. */
-export const readableNode = (found: ObjectInput<Node>): Node =>
-  readingOf<Node>('Node', nodeShape, found).value ?? { metadata: readableMetadata(found) };
+export const readableNode = (input: ObjectInput<Node>): Node =>
+  readingOf<Node>('Node', nodeShape, input).value ?? { metadata: readableMetadata(input) };

@@ -46,19 +46,19 @@ export function assignmentOf(given: Input<Node>, pools: readonly InPlacePool[]):
   const node: Node = {
     metadata: { labels: metadata?.labels ?? {}, annotations: metadata?.annotations ?? {} },
   };
-  const found = pools.filter((pool) => selectsNode(pool, node));
-  const pool = found.length === 1 ? found[0] : undefined;
+  const selectingPools = pools.filter((pool) => selectsNode(pool, node));
+  const pool = selectingPools.length === 1 ? selectingPools[0] : undefined;
   const revision = pool && revisionOf(pool);
   const claimed = readMarks(node).claim?.target;
   const isClaimed = revision !== undefined && parseTarget(claimed)?.revision === revision;
-  const selectedBy = found.map(nameOf).sort();
+  const selectedBy = selectingPools.map(nameOf).sort();
   const request = requestOn(node, selectedBy);
   return {
     pool,
     revision,
     isClaimed,
     selectedBy,
-    obeyed: withoutConflicts(found),
+    obeyed: withoutConflicts(selectingPools),
     ...(request && { request }),
     ...(isClaimed && isRequestTarget(claimed) && { isClaimedOnRequest: true }),
   };

@@ -84,7 +84,7 @@ export const stagingOf = (node: ObjectInput<Node>): staging.Staging =>
  * returns all its patches.
  */
 export function encodeEffects(
-  found: ObjectInput<Node>,
+  input: ObjectInput<Node>,
   effects: readonly Effect[],
   options: InputOptions<encode.EncodeContext, 'now' | 'claim'>,
 ): NodePatch | undefined {
@@ -93,6 +93,6 @@ export function encodeEffects(
     ...toPlain<encode.EncodeContext>(options),
     now: requireTimestamp(options.now, 'encodeEffects: now'),
   };
-  const node = readableNode(found);
+  const node = readableNode(input);
   return encode.encodeEffects(node, marks.readMarks(node), effects, context);
 }

@@ -275,8 +275,8 @@ export function transitionNode(
   if (problem !== undefined) {
     throw new TypeError(`transitionNode: the first argument must be ${problem}`);
   }
-  const found = readableNode(node);
-  if (!found.metadata?.name) {
+  const checkedNode = readableNode(node);
+  if (!checkedNode.metadata?.name) {
     throw new TypeError('transitionNode: the first argument must be a Node with a name');
   }
   const [mistake] = mistakesIn(event, options);
@@ -288,8 +288,8 @@ export function transitionNode(
     marks.updateSuccessful,
     marks.updateFailed,
   ];
-  return nextOf(found, event, {
-    vocabulary: gepLabels.some((label) => label in labelsOf(found)) ? 'gep' : 'shipped',
+  return nextOf(checkedNode, event, {
+    vocabulary: gepLabels.some((label) => label in labelsOf(checkedNode)) ? 'gep' : 'shipped',
     owner: 'gardener-inplace',
     ...given,
     ...(message !== undefined && { message: message.slice(0, messageLimit) }),

@@ -206,13 +206,13 @@ export async function openPoolJournal({
   logger,
 }: Pick<Ports, 'files' | 'logger'>): Promise<OpenJournal> {
   const bytes = await files.read(paths.journal);
-  const found = parsePoolJournal(bytes);
-  if (found === undefined) {
+  const parsed = parsePoolJournal(bytes);
+  if (parsed === undefined) {
     await files.write(paths.damagedJournal, bytes ?? '', 0o600);
     await writeJournal(files, emptyJournal);
     logger.error({ copy: paths.damagedJournal }, 'replaced a damaged journal');
   }
-  let whole: WholeJournal = found ?? emptyJournal;
+  let whole: WholeJournal = parsed ?? emptyJournal;
   return {
     current: () => whole.pool ?? {},
     save: async (pool) => {

@@ -22,7 +22,7 @@ export interface Shown {
  * @param areAll whether these are all of the node's pools, so that the annotations of others go
  */
 export function reportNotes(node: Node, pools: readonly Shown[], areAll = false): Notes {
-  const found = node.metadata?.annotations ?? {};
+  const existing = node.metadata?.annotations ?? {};
   const { claim, lastUpdate = '' } = readMarks(node);
   const wanted = new Map<string, string | null>(
     areAll ? poolView(node, '').keys.map((key) => [key, null]) : [],
@@ -37,13 +37,15 @@ export function reportNotes(node: Node, pools: readonly Shown[], areAll = false)
     };
     const text =
       full && (isShown(full, hostReportOf(seen)) ? own[marks.hostReport] : JSON.stringify(full));
-    const shown = staging && { ...staging, applied: found[marks.appliedChecksum] };
+    const shown = staging && { ...staging, applied: existing[marks.appliedChecksum] };
     const notes = { ...own, ...changedNotes(seen, { [marks.hostReport]: text }, shown) };
     for (const mark of [marks.hostReport, marks.staging, marks.stagingRequest]) {
       wanted.set(keyOf(mark), notes[mark] ?? null);
     }
   }
-  return Object.fromEntries([...wanted].filter(([key, value]) => (found[key] ?? null) !== value));
+  return Object.fromEntries(
+    [...wanted].filter(([key, value]) => (existing[key] ?? null) !== value),
+  );
 }
 
 /**

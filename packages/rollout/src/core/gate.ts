@@ -42,9 +42,9 @@ export function callerBlocker(
   node: Node,
   facts: GateFacts,
 ): Blocker | undefined {
-  const found: unknown = firstOf(gates, node, facts);
-  if (found === undefined) return undefined;
-  const { code, cause, help, until } = isRecord(found) ? found : {};
+  const returned: unknown = firstOf(gates, node, facts);
+  if (returned === undefined) return undefined;
+  const { code, cause, help, until } = isRecord(returned) ? returned : {};
   if (
     typeof code !== 'string' ||
     typeof cause !== 'string' ||
@@ -67,8 +67,8 @@ export function firstOf<Arguments extends unknown[], Result>(
   ...given: Arguments
 ): Result | undefined {
   for (const gate of gates) {
-    const found = gate(...given);
-    if (found !== undefined) return found;
+    const blocker = gate(...given);
+    if (blocker !== undefined) return blocker;
   }
   return undefined;
 }

@@ -180,11 +180,11 @@ const withoutUnreleasedSlots = (
   progress: RolloutProgress,
 ): readonly Track[] =>
   tracksOf(progress).flatMap((track) => {
-    const found = nodeNamed(track.name);
+    const member = nodeNamed(track.name);
     // No version brings back the vote of a lost control plane node.
-    if (found === undefined && track.isControlPlane === true) return track;
-    const uid = found?.node.metadata?.uid ?? '';
-    return found === undefined
+    if (member === undefined && track.isControlPlane === true) return track;
+    const uid = member?.node.metadata?.uid ?? '';
+    return member === undefined
       ? []
       : [{ ...track, uid, state: 'waiting' as const, since: undefined, hasFailed: false }];
   });
@@ -197,18 +197,18 @@ function withUnreleasedSlots(
   if (unreleasedSlots.size === 0 && (context.setAside?.size ?? 0) === 0) return context;
   const changed = new Map<string, RolloutNode>();
   for (const name of context.setAside?.keys() ?? []) {
-    const found = context.nodeNamed(name);
-    const isOpen = found?.state !== 'done' || (tracks.get(name)?.state ?? 'back') !== 'back';
-    if (found !== undefined && isOpen && isLeftOut(context.setAside, name)) {
-      changed.set(name, nodeInState(found.node, 'waiting', found.selection));
+    const member = context.nodeNamed(name);
+    const isOpen = member?.state !== 'done' || (tracks.get(name)?.state ?? 'back') !== 'back';
+    if (member !== undefined && isOpen && isLeftOut(context.setAside, name)) {
+      changed.set(name, nodeInState(member.node, 'waiting', member.selection));
     }
   }
   for (const [name, { isFailed }] of unreleasedSlots) {
-    const found = context.nodeNamed(name);
-    const node = found?.node ?? { metadata: { name, labels: { [marks.zone]: zone ?? '' } } };
+    const member = context.nodeNamed(name);
+    const node = member?.node ?? { metadata: { name, labels: { [marks.zone]: zone ?? '' } } };
     changed.set(name, {
-      ...nodeInState(node, isFailed ? 'failed' : 'updating', found?.selection),
-      isOnRequest: found?.isOnRequest === true,
+      ...nodeInState(node, isFailed ? 'failed' : 'updating', member?.selection),
+      isOnRequest: member?.isOnRequest === true,
     });
   }
   const nodes = [
@@ -230,14 +230,14 @@ function observeNodes(
         (state === 'updating' ? started.get(nameOf(node)) : undefined) ?? { name: nameOf(node) },
     );
   const finished = progress.running.flatMap(({ name, since, grace = 0 }) => {
-    const found = nodeNamed(name);
-    if (found?.state !== 'done') return [];
-    const ended = Math.min(time, timeOf(found.endedAt) ?? time);
+    const member = nodeNamed(name);
+    if (member?.state !== 'done') return [];
+    const ended = Math.min(time, timeOf(member.endedAt) ?? time);
     // A requested update has nothing to install, or was withdrawn.
     const duration =
-      since === undefined || found.isOnRequest === true
+      since === undefined || member.isOnRequest === true
         ? 0
-        : ended - Date.parse(since) + skippedDelay(found.node, rules.loadBalancerDelay);
+        : ended - Date.parse(since) + skippedDelay(member.node, rules.loadBalancerDelay);
     return [{ name, ended, grace, duration }];
   });
   if (finished.length === 0) return { ...progress, running };

@@ -185,10 +185,10 @@ export function indexBudgets(
       keyOf(namespace),
       ...Object.entries(labels).map((label) => keyOf(namespace, label)),
     ]);
-    const found = [...keys]
+    const covering = [...keys]
       .flatMap((key) => filed.get(key) ?? [])
       .filter(([, budget]) => coverage(budget)(pod));
-    return found.sort(([a], [b]) => a - b).map(([, budget]) => budget);
+    return covering.sort(([a], [b]) => a - b).map(([, budget]) => budget);
   };
 }
 

@@ -93,11 +93,13 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
       .map((pod) => ({ pod, budgets: budgetsOf(pod) })),
   );
   const coveredOn = memoized((name: string) => {
-    const found = new Map<PodDisruptionBudget, Pod[]>();
+    const podsByBudget = new Map<PodDisruptionBudget, Pod[]>();
     for (const { pod, budgets: own } of leaving(name)) {
-      for (const budget of own) found.set(budget, [...(found.get(budget) ?? []), pod]);
+      for (const budget of own) {
+        podsByBudget.set(budget, [...(podsByBudget.get(budget) ?? []), pod]);
+      }
     }
-    return found;
+    return podsByBudget;
   });
   /** Healthy pods that are on none of the nodes show that the caller has left nodes out. */
   const hasUnseenHosts = memoized(

@@ -23,8 +23,8 @@ export const volumeList = list(
 );
 
 /** Checks a caller's volumes. What is malformed is left out. */
-export const readVolumes = (found: unknown): readonly PersistentVolume[] =>
-  readAs<PersistentVolume[]>(found, volumeList).value ?? [];
+export const readVolumes = (volumes: unknown): readonly PersistentVolume[] =>
+  readAs<PersistentVolume[]>(volumes, volumeList).value ?? [];
 
 /** By `namespace/name` of the claim. */
 export const volumesByClaim = (

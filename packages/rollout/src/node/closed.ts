@@ -20,8 +20,8 @@ export function closedBy({ spec }: Node): string | undefined {
 }
 
 export const isClosedBy = (node: Node, owner: string): boolean => {
-  const found = closedBy(node);
-  return found !== undefined && found === valueOf(owner);
+  const taintValue = closedBy(node);
+  return taintValue !== undefined && taintValue === valueOf(owner);
 };
 
 /**

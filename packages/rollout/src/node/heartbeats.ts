@@ -106,17 +106,18 @@ export function hasShownLife(
   node: Node,
   { attempt }: NodeMarks,
 ): boolean {
-  const found = own(heartbeats, nameOf(node));
-  if (found === undefined) return true;
+  const heartbeat = own(heartbeats, nameOf(node));
+  if (heartbeat === undefined) return true;
   const { ended, bootID } = attempt ?? {};
   const hasBooted = (node.status?.nodeInfo?.bootID || bootID) !== bootID;
   const isLater = (time = ''): boolean => Date.parse(time) >= Date.parse(ended ?? '');
   // The host dates the end and the renewal. Our own clock would take the last renewal of a host
   // that is behind for a new one.
   const wasSetBack =
-    Date.parse(ended ?? '') - Date.parse(found.renewTime) > clockStep && isLater(found.aliveAfter);
+    Date.parse(ended ?? '') - Date.parse(heartbeat.renewTime) > clockStep &&
+    isLater(heartbeat.aliveAfter);
   return (
-    !found.isSilent &&
-    (!isMoment(ended ?? '') || hasBooted || isLater(found.renewTime) || wasSetBack)
+    !heartbeat.isSilent &&
+    (!isMoment(ended ?? '') || hasBooted || isLater(heartbeat.renewTime) || wasSetBack)
   );
 }

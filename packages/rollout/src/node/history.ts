@@ -28,20 +28,23 @@ export function updateTimes(
 }
 
 /** The same for the last update of a node that has been released. */
-export const lastUpdateTimes = (found: NodeMarks): UpdateTimes | undefined =>
-  updateTimes(found, found.lastUpdate?.split('@').at(-1));
+export const lastUpdateTimes = (nodeMarks: NodeMarks): UpdateTimes | undefined =>
+  updateTimes(nodeMarks, nodeMarks.lastUpdate?.split('@').at(-1));
 
 /**
  * When the last update of a released node ended. A slot that was given back has no end. Without a
  * claim, only Gardener's condition does.
  */
-export function successTime(found: NodeMarks): number | undefined {
+export function successTime(nodeMarks: NodeMarks): number | undefined {
   // A request that was given back leaves the node with the update that it had.
-  if (isRequestTarget(found.lastUpdate)) return Date.parse(found.attempt?.ended ?? '') || undefined;
-  const { begun = 0, ended = 0 } = lastUpdateTimes(found) ?? {};
+  if (isRequestTarget(nodeMarks.lastUpdate)) {
+    return Date.parse(nodeMarks.attempt?.ended ?? '') || undefined;
+  }
+  const { begun = 0, ended = 0 } = lastUpdateTimes(nodeMarks) ?? {};
   return ended > begun
     ? ended
-    : (found.reason === 'UpdateSuccessful' && Date.parse(found.reasonSince ?? '')) || undefined;
+    : (nodeMarks.reason === 'UpdateSuccessful' && Date.parse(nodeMarks.reasonSince ?? '')) ||
+        undefined;
 }
 
 /** Whether the node's latest update was only due to a request, whatever the node waits for now. */
@@ -54,9 +57,9 @@ export const wasUpdatedOnRequest = ({ attempt }: NodeMarks): boolean =>
  */
 export const isHalfUpdated = ({
   phase,
-  marks: found,
+  marks: nodeMarks,
 }: Pick<NodeState, 'phase' | 'marks'>): boolean =>
-  phase === 'Failed' || ((phase === 'Draining' || phase === 'Ready') && hasOpenAttempt(found));
+  phase === 'Failed' || ((phase === 'Draining' || phase === 'Ready') && hasOpenAttempt(nodeMarks));
 
 /**
  * The start time of a new claim. Usually now, but never before the end of the last attempt or the

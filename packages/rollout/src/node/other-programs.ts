@@ -10,8 +10,8 @@ import {
 } from '@gardener-inplace/node-state/internal';
 
 /** When the node was marked ready for its agent. Undefined if that is unknown. */
-export const readyMarkSince = (found: NodeMarks): string | undefined =>
-  isOrderOfOthers(found) ? found.reasonSince : found.readySince;
+export const readyMarkSince = (nodeMarks: NodeMarks): string | undefined =>
+  isOrderOfOthers(nodeMarks) ? nodeMarks.reasonSince : nodeMarks.readySince;
 
 /**
  * How far gardenlet has come before it marks the node ready: the agent has asked for a drain, or

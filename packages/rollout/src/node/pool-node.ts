@@ -44,33 +44,37 @@ export interface PoolNode {
 }
 
 export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
-  const { phase: labelled, marks: found } = decodeNode(node);
-  const phase = holdsSlot(labelled) ? labelled : (phaseByOthers(node, found) ?? labelled);
-  const unavailableReason = findUnavailableReason(node, phase, found);
-  const updatedAt = phase === 'Idle' ? lastSuccess(found) : undefined;
+  const { phase: labelled, marks: nodeMarks } = decodeNode(node);
+  const phase = holdsSlot(labelled) ? labelled : (phaseByOthers(node, nodeMarks) ?? labelled);
+  const unavailableReason = findUnavailableReason(node, phase, nodeMarks);
+  const updatedAt = phase === 'Idle' ? lastSuccess(nodeMarks) : undefined;
   return {
     name: nameOf(node),
     zone: zoneOf(node),
     node,
     pods,
-    marks: found,
+    marks: nodeMarks,
     phase,
     isReady: isReady(node),
     away: unavailableReason,
     isFailed: phase === 'Failed',
     isFinished: updatedAt !== undefined && unavailableReason === undefined,
     updatedAt,
-    hasStraySelection: phase === 'Idle' && found.selected,
+    hasStraySelection: phase === 'Idle' && nodeMarks.selected,
   };
 }
 
 /** The phase of an update that the labels do not show. */
-function phaseByOthers(node: Node, found: NodeMarks): Phase | undefined {
-  const ofGardenlet = found.candidate ? undefined : phaseUnderGardenlet(node);
+function phaseByOthers(node: Node, nodeMarks: NodeMarks): Phase | undefined {
+  const ofGardenlet = nodeMarks.candidate ? undefined : phaseUnderGardenlet(node);
   const isDrainedAgain =
-    ofGardenlet === 'Draining' && found.reason === 'UpdateFailed' && found.results.length === 0;
+    ofGardenlet === 'Draining' &&
+    nodeMarks.reason === 'UpdateFailed' &&
+    nodeMarks.results.length === 0;
   if (isDrainedAgain) return 'Draining';
-  return phaseByCondition(found) ?? (conductedSince(node) === undefined ? ofGardenlet : 'Draining');
+  return (
+    phaseByCondition(nodeMarks) ?? (conductedSince(node) === undefined ? ofGardenlet : 'Draining')
+  );
 }
 
 /**
@@ -103,10 +107,10 @@ function findUnavailableReason(
 /**
  * The GEP-0031 vocabulary has no condition; there, the annotations of our controller give the time.
  */
-function lastSuccess(found: NodeMarks): string | undefined {
-  if (found.reason !== undefined) {
-    return found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined;
+function lastSuccess(nodeMarks: NodeMarks): string | undefined {
+  if (nodeMarks.reason !== undefined) {
+    return nodeMarks.reason === 'UpdateSuccessful' ? nodeMarks.reasonSince : undefined;
   }
-  const times = lastUpdateTimes(found);
-  return times !== undefined && times.ended > times.begun ? found.attempt?.ended : undefined;
+  const times = lastUpdateTimes(nodeMarks);
+  return times !== undefined && times.ended > times.begun ? nodeMarks.attempt?.ended : undefined;
 }

@@ -33,8 +33,8 @@ export const startingTaint = (node: Node): string | undefined =>
 const timeoutMilliseconds = 60 * 60_000;
 
 /** When that wait ends, in milliseconds. NaN if the time of the update is not known. */
-export const taintWaitEnd = (found: NodeMarks): number =>
-  (updateTimes(found, found.claim?.since)?.ended ?? NaN) + timeoutMilliseconds;
+export const taintWaitEnd = (nodeMarks: NodeMarks): number =>
+  (updateTimes(nodeMarks, nodeMarks.claim?.since)?.ended ?? NaN) + timeoutMilliseconds;
 
 /**
  * A taint that appeared during the node's update and is not among the `wanted`. No pod can run
@@ -42,11 +42,11 @@ export const taintWaitEnd = (found: NodeMarks): number =>
  */
 export function taintOfUpdate(
   node: Node,
-  found: NodeMarks,
+  nodeMarks: NodeMarks,
   wanted: unknown,
   now: string,
 ): string | undefined {
-  if (!(Date.parse(now) < taintWaitEnd(found))) return undefined;
+  if (!(Date.parse(now) < taintWaitEnd(nodeMarks))) return undefined;
   // Earlier releases did not record the taints. Then only startup taints count as new.
   const before = node.metadata?.annotations?.[marks.taintsBefore];
   const known = new Set([

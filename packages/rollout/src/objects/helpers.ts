@@ -37,9 +37,9 @@ export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
 export function countOf<T>(items: readonly T[], isCounted: (item: T) => boolean): number {
-  let found = 0;
-  for (const item of items) if (isCounted(item)) found += 1;
-  return found;
+  let count = 0;
+  for (const item of items) if (isCounted(item)) count += 1;
+  return count;
 }
 
 /** Items whose key is missing or empty are left out. */

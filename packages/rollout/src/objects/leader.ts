@@ -32,7 +32,7 @@ const toleranceMilliseconds = 60_000;
  * // 'machine-controller-manager'
  */
 export function leadersOf(
-  found: readonly Input<LeaseFacts>[],
+  leaseInputs: readonly Input<LeaseFacts>[],
   time: string | Date,
 ): {
   /** Which controller manages the pool. */
@@ -41,7 +41,9 @@ export function leadersOf(
   readonly isMachineControllerRunning?: boolean;
 } {
   const now = requireTimestamp(time, 'leadersOf: now');
-  const leases = found.flatMap((lease) => readAs<LeaseFacts>(lease, shapes.Lease).value ?? []);
+  const leases = leaseInputs.flatMap(
+    (lease) => readAs<LeaseFacts>(lease, shapes.Lease).value ?? [],
+  );
   const isHeld = (name: (typeof leaderLeases)[number]): boolean =>
     leases.some(({ metadata, spec }) => {
       const { holderIdentity, renewTime = '', leaseDurationSeconds = 15 } = spec ?? {};

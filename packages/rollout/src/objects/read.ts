@@ -50,16 +50,16 @@ export interface Kinds {
  */
 export function readObject<Kind extends keyof Kinds>(
   kind: Kind,
-  found: ObjectInput<Kinds[Kind]>,
+  input: ObjectInput<Kinds[Kind]>,
 ): CheckedObject<Kinds[Kind]> {
   if (!Object.hasOwn(shapes, kind)) {
     throw new TypeError(`readObject: kind must be one of ${Object.keys(shapes).join(', ')}`);
   }
-  const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], found);
+  const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], input);
   return {
     value,
     problems,
-    metadata: value?.metadata ?? readableMetadata(found),
+    metadata: value?.metadata ?? readableMetadata(input),
     [checkedAs]: kind,
   };
 }
@@ -68,9 +68,9 @@ export function readObject<Kind extends keyof Kinds>(
  * Warns of a promise, text or a Kubernetes list in place of an array. It would read as "there are
  * none".
  */
-function isList<T>(found: readonly T[] | undefined): found is readonly T[] {
-  if (Array.isArray(found)) return true;
-  warnOfKind(found, 'array');
+function isList<T>(input: readonly T[] | undefined): input is readonly T[] {
+  if (Array.isArray(input)) return true;
+  warnOfKind(input, 'array');
   return false;
 }
 
@@ -80,19 +80,19 @@ function isList<T>(found: readonly T[] | undefined): found is readonly T[] {
  */
 export function readList<Kind extends keyof Kinds>(
   kind: Kind,
-  found: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
+  inputs: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
   name: string = kind,
 ): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
-  if (!isList(found)) {
+  if (!isList(inputs)) {
     return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
   }
   const objects: Kinds[Kind][] = [];
   const unreadable: Unreadable[] = [];
-  for (let index = 0; index < found.length; index += 1) {
-    const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], found[index]);
+  for (let index = 0; index < inputs.length; index += 1) {
+    const { value, problems } = readingOf<Kinds[Kind]>(kind, shapes[kind], inputs[index]);
     if (value !== undefined) objects.push(value);
     if (problems.length === 0) continue;
-    const object = `${kind}/${readableMetadata(found[index]).name ?? index}`;
+    const object = `${kind}/${readableMetadata(inputs[index]).name ?? index}`;
     for (const problem of problems) unreadable.push({ object, ...problem });
   }
   return { objects, unreadable };
@@ -104,10 +104,10 @@ export function readList<Kind extends keyof Kinds>(
  */
 const readableOr =
   <Kind extends keyof Kinds>(kind: Kind, empty: Kinds[Kind]) =>
-  (found: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
-    readingOf<Kinds[Kind]>(kind, shapes[kind], found).value ?? {
+  (input: ObjectInput<Kinds[Kind]>): Kinds[Kind] =>
+    readingOf<Kinds[Kind]>(kind, shapes[kind], input).value ?? {
       ...empty,
-      metadata: readableMetadata(found),
+      metadata: readableMetadata(input),
     };
 
 /**
@@ -126,8 +126,8 @@ export const readableSet = readableOr('MachineSet', { spec: {} });
 export const readableDeployment = readableOr('MachineDeployment', {
   spec: { template: emptyTemplate },
 });
-export const readableTemplate = (found: Input<MachineTemplate>): MachineTemplate =>
-  readAs<MachineTemplate>(found, template).value ?? emptyTemplate;
+export const readableTemplate = (input: Input<MachineTemplate>): MachineTemplate =>
+  readAs<MachineTemplate>(input, template).value ?? emptyTemplate;
 
 /**
  * Objects that are returned to the caller: Dates become strings, and unreadable parts stay so that

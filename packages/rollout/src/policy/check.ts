@@ -86,14 +86,14 @@ function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolic
   const structural = matchesSchema(value)
     ? []
     : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
-  const found = [
+  const allErrors = [
     ...misspelt,
     ...structural,
     ...(isRecord(value) ? errorsOfMeaning(value, isInUse) : []),
   ];
-  const errors = found
+  const errors = allErrors
     .slice(0, maximumErrors)
-    .filter(({ field }, index) => found.findIndex((first) => first.field === field) === index);
+    .filter(({ field }, index) => allErrors.findIndex((first) => first.field === field) === index);
   return errors.length === 0
     ? { ok: true, value: value as CanonicalPolicy }
     : { ok: false, errors };

@@ -54,7 +54,7 @@ const readDays: Reader = (value, field, refuse) => {
   const texts = isList(value) ? value : [value];
   if (!texts.every(isText)) return value;
   const parts = texts.flatMap((text) => text.replace(dash, '-').match(/[^\s,]+/g) ?? [text]);
-  const found = parts.flatMap((part) => {
+  const namedDays = parts.flatMap((part) => {
     const names = /^([^-]+)-([^-]+)$/.exec(part)?.slice(1) ?? [part];
     const wrong = names.find((name) => dayNumber(name) < 0);
     if (wrong !== undefined) {
@@ -63,7 +63,7 @@ const readDays: Reader = (value, field, refuse) => {
     const [first = 0, last = first] = wrong === undefined ? names.map(dayNumber) : [];
     return [...weekdays, ...weekdays].slice(first, last + (last < first ? 8 : 1));
   });
-  return [...new Set(found)];
+  return [...new Set(namedDays)];
 };
 
 const readTime = (value: unknown): unknown =>

@@ -179,18 +179,18 @@ function ofNodes(
   });
   const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
   const policy = withParsedWindow({ ...(options.policy ?? own), ...options.changes });
-  const found = rolloutOfNodes(
+  const context = rolloutOfNodes(
     { ...snapshot, pods, budgets },
     resolvePolicy(policy),
     now,
     asked,
   ).rollout;
-  const rollout = simulate('forecastPool', forecastInput(found), { ...options, now });
+  const rollout = simulate('forecastPool', forecastInput(context), { ...options, now });
   return {
     rollout,
     isConducted: false,
     policy,
-    drainTimeoutMilliseconds: found.policy.drainTimeoutMilliseconds,
+    drainTimeoutMilliseconds: context.policy.drainTimeoutMilliseconds,
     caveats: [],
   };
 }

@@ -144,10 +144,10 @@ function withMachines(
 
 function pastNode({ node, machine, phase }: Member): PastNode | [] {
   if (node === undefined) return [];
-  const found = poolNodeOf(node);
-  return phase === 'Failed' && !found.isFailed
-    ? { ...found, phase, timedOutAt: machine.status?.currentStatus?.lastUpdateTime }
-    : found;
+  const poolNode = poolNodeOf(node);
+  return phase === 'Failed' && !poolNode.isFailed
+    ? { ...poolNode, phase, timedOutAt: machine.status?.currentStatus?.lastUpdateTime }
+    : poolNode;
 }
 
 function fromNodes(pool: NodePool, options: ExplainNodePoolOptions): PoolFacts {

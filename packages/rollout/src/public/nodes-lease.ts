@@ -136,12 +136,12 @@ export function describeNodesLease(
  * time, which is no reason for a write.
  */
 function gistOf(text: string | undefined): string | undefined {
-  const found = parseJson(text ?? '');
-  if (!isDescription(found)) return undefined;
-  const refusals = found.refusals
+  const description = parseJson(text ?? '');
+  if (!isDescription(description)) return undefined;
+  const refusals = description.refusals
     ?.flatMap(({ code, nodes }) => nodes.map((name) => `${name} ${code}`))
     .sort();
-  return JSON.stringify({ ...found, refusals });
+  return JSON.stringify({ ...description, refusals });
 }
 
 const isText = (value: unknown): value is string => typeof value === 'string';
@@ -196,9 +196,9 @@ export function readNodesLease(
   allNodes: readonly Input<Node>[],
 ): Result<Omit<LeasedPool, 'policy'> & { readonly policy: CanonicalPolicy }> {
   const { name = '', annotations = {} } = readableMetadata(lease);
-  const found = parseJson(annotations[marks.nodesPool] ?? '');
-  const target = annotations[targetAnnotation] ?? (isRecord(found) && found['target']);
-  if (!isDescription(found) || !isTarget(target)) {
+  const description = parseJson(annotations[marks.nodesPool] ?? '');
+  const target = annotations[targetAnnotation] ?? (isRecord(description) && description['target']);
+  if (!isDescription(description) || !isTarget(target)) {
     return {
       ok: false,
       error: {
@@ -208,7 +208,7 @@ export function readNodesLease(
       },
     };
   }
-  const { labels, setAside, asked, outdated = [], refusals = [] } = found;
+  const { labels, setAside, asked, outdated = [], refusals = [] } = description;
   const nodes = allNodes.map(readableNode).filter(({ metadata }) => {
     const has = metadata?.labels ?? {};
     return (
@@ -216,8 +216,8 @@ export function readNodesLease(
       Object.entries(labels).every(([key, value]) => has[key] === value)
     );
   });
-  const policy = checkPolicyInUse(found.policy ?? {});
-  const isAnswered = asked === hashOf(nodes) && found.target === target;
+  const policy = checkPolicyInUse(description.policy ?? {});
+  const isAnswered = asked === hashOf(nodes) && description.target === target;
   const refused = new Map(
     refusals.flatMap(({ nodes: names, ...refusal }) =>
       names.map((each) => [each, refusal] as const),
@@ -225,14 +225,15 @@ export function readNodesLease(
   );
   const options: NodesOptions = {
     gates: [(node) => refused.get(nameOf(node))],
-    updateStrategy: found.isManual === true ? 'ManualInPlaceUpdate' : undefined,
+    updateStrategy: description.isManual === true ? 'ManualInPlaceUpdate' : undefined,
     isUpdated: isAnswered
       ? (node) => looksUpdated(node, target) && !outdated.includes(nameOf(node))
       : undefined,
   };
   const doubt = [
-    found.policy === undefined && "the program's policy and answers are too large for its Lease",
-    found.target !== target && 'the program no longer describes the pool in its Lease',
+    description.policy === undefined &&
+      "the program's policy and answers are too large for its Lease",
+    description.target !== target && 'the program no longer describes the pool in its Lease',
     !policy.ok &&
       `the program's policy cannot be read: ${policy.errors[0]?.field} ${policy.errors[0]?.detail.split('; ')[0]}`,
     asked !== undefined &&
@@ -241,7 +242,7 @@ export function readNodesLease(
   ].find((each) => each !== false);
   const stored = {
     record: annotations[recordAnnotation],
-    steering: found.isSteered === true ? annotations : undefined,
+    steering: description.isSteered === true ? annotations : undefined,
   };
   return {
     ok: true,

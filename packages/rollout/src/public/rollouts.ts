@@ -365,8 +365,8 @@ function writeAt(
   if (before?.as === decision?.as && before?.reason === reason) {
     return { ok: true, value: undefined };
   }
-  const found = node && poolNodeOf(node);
-  if (decision?.as === 'accepted' && (found?.phase !== 'Idle' || found.away !== undefined)) {
+  const poolNode = node && poolNodeOf(node);
+  if (decision?.as === 'accepted' && (poolNode?.phase !== 'Idle' || poolNode.away !== undefined)) {
     return refused(
       'NOT_IN_SERVICE',
       name,
@@ -375,9 +375,9 @@ function writeAt(
   }
   const track = progress?.tracked?.find((each) => each.name === name);
   const isAtWork =
-    found !== undefined &&
-    isReady(found.node) &&
-    ['Selected', 'Draining', 'Ready', 'Updating'].includes(found.phase);
+    poolNode !== undefined &&
+    isReady(poolNode.node) &&
+    ['Selected', 'Draining', 'Ready', 'Updating'].includes(poolNode.phase);
   if (
     decision !== undefined &&
     isAtWork &&
@@ -390,7 +390,7 @@ function writeAt(
       'its update is still running, and would no longer count against maxUnavailable',
     );
   }
-  const updatedAt = decision?.as === 'accepted' ? found?.updatedAt : undefined;
+  const updatedAt = decision?.as === 'accepted' ? poolNode?.updatedAt : undefined;
   return writeWith(
     place,
     entries,

@@ -60,12 +60,12 @@ function readArguments(caller: string, given: ObjectInput<Node>, options: Steeri
     ...strategyMistakes(options.updateStrategy),
   ];
   if (mistake !== undefined) throw new TypeError(`${caller}: ${mistake}`);
-  const { node, name, phase, marks: found } = poolNodeOf(readableNode(given));
+  const { node, name, phase, marks: nodeMarks } = poolNodeOf(readableNode(given));
   if (name === '') throw new TypeError(`${caller}: the first argument must be a Node with a name`);
   const isAuto = options.updateStrategy === 'AutoInPlaceUpdate';
   return {
     node,
-    found,
+    nodeMarks,
     isAuto,
     phase: options.phase ?? phase,
     now: requireTimestamp(options.now, `${caller}: now`),
@@ -94,12 +94,12 @@ export function selectWrite(
   given: ObjectInput<Node>,
   options: SelectOptions,
 ): Result<PatchWrite | undefined> {
-  const { node, found, isAuto, phase, now } = readArguments('selectWrite', given, options);
+  const { node, nodeMarks, isAuto, phase, now } = readArguments('selectWrite', given, options);
   const { pool } = options;
   if (isAuto) return refusal(node, 'NOT_MANUAL', 'the pool selects its nodes automatically');
   if (phase === 'Failed') return refusal(node, 'FAILED', 'its update failed');
   const isLeftToGardenlet =
-    (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, found);
+    (phase === 'Candidate' || phase === 'Draining') && isGardenlets(node, nodeMarks);
   if (phase === 'Idle' || isLeftToGardenlet) {
     return refusal(node, 'NO_CANDIDATE', 'the node is not a candidate');
   }
@@ -118,7 +118,7 @@ export function selectWrite(
   if (pool === undefined) {
     return writeOf(
       node,
-      encodeEffects(node, found, ['add selected'], { vocabulary: 'shipped', now, owner: '' }),
+      encodeEffects(node, nodeMarks, ['add selected'], { vocabulary: 'shipped', now, owner: '' }),
     );
   }
   const metadata = {
@@ -141,14 +141,14 @@ export function retryWrite(
   given: ObjectInput<Node>,
   options: RetryOptions,
 ): Result<PatchWrite | undefined> {
-  const { node, found, isAuto, phase, now } = readArguments('retryWrite', given, options);
+  const { node, nodeMarks, isAuto, phase, now } = readArguments('retryWrite', given, options);
   if (options.target === '' || typeof (options.target ?? '') !== 'string') {
     throw new TypeError('retryWrite: "target" must be a non-empty string');
   }
   const target =
     options.leader === 'machine-controller-manager'
       ? undefined
-      : (options.target ?? found.claim?.target);
+      : (options.target ?? nodeMarks.claim?.target);
   const isManaged = target === undefined;
   const row = transitionFor(phase, isManaged ? 'drain-requested' : 'retry-requested', 'user');
   if (row === undefined) {
@@ -158,20 +158,20 @@ export function retryWrite(
   // since the failure.
   const patch = encodeEffects(
     node,
-    found,
-    isManaged && found.candidate ? [...row.then, 'add selected'] : row.then,
+    nodeMarks,
+    isManaged && nodeMarks.candidate ? [...row.then, 'add selected'] : row.then,
     {
       // This vocabulary resets the condition as well as the labels of GEP-0031.
       vocabulary: 'shipped',
       now,
       owner: '',
       ...(target !== undefined && { claim: { target, since: now } }),
-      keepsSelection: isManaged || !isAuto || found.claim === undefined,
+      keepsSelection: isManaged || !isAuto || nodeMarks.claim === undefined,
     },
   );
   return writeOf(
     node,
-    patch && isGardenlets(node, found) ? withDrainRequest(patch, found, now) : patch,
+    patch && isGardenlets(node, nodeMarks) ? withDrainRequest(patch, nodeMarks, now) : patch,
   );
 }
 

@@ -58,7 +58,7 @@ const fewNodes = 5;
  */
 export class PodLists {
   private all: readonly Pod[] | undefined;
-  private readonly found = new Map<string, Pod>();
+  private readonly podsByName = new Map<string, Pod>();
   private readonly asked = new Set<string>();
   private readonly nodes = new Set<string>();
   private podsOnNodes = 0;
@@ -70,7 +70,7 @@ export class PodLists {
   ) {}
 
   get pods(): readonly Pod[] {
-    return this.all ?? [...this.found.values()];
+    return this.all ?? [...this.podsByName.values()];
   }
 
   /** Every pod of the cluster has been read, so nothing more is asked for. */
@@ -134,7 +134,7 @@ export class PodLists {
   /** Returns the length of each list. */
   private async send(queries: readonly PodQuery[]): Promise<readonly number[]> {
     const answers = await Promise.all(queries.map((query) => this.source.list(query)));
-    for (const pod of answers.flat().map(readablePod)) this.found.set(podName(pod), pod);
+    for (const pod of answers.flat().map(readablePod)) this.podsByName.set(podName(pod), pod);
     return answers.map(({ length }) => length);
   }
 }

@@ -112,14 +112,14 @@ export async function readEvicted(
   await lists.read(
     inParts(hashes).map((part) => ({ labelSelector: `${templateHash} in (${part.join()})` })),
   );
-  const found = new Set(
+  const ownersWithPods = new Set(
     lists.pods
       .filter(({ metadata }) => hashes.includes(metadata?.labels?.[templateHash] ?? ''))
       .map(ownerOf),
   );
   await readWorkloads(
     lists,
-    owners.filter((owner) => !found.has(owner)),
+    owners.filter((owner) => !ownersWithPods.has(owner)),
   );
 }
 

@@ -67,10 +67,10 @@ it('the index of disruption budgets finds those that cover a pod, in their order
       spec: { ...(selector && { selector }) },
     })),
   );
-  const found = indexBudgets(budgets)({
+  const matching = indexBudgets(budgets)({
     metadata: { namespace: 'default', labels: { app: 'web', tier: 'front' } },
   });
-  expect(found.map(budgetName)).toEqual([
+  expect(matching.map(budgetName)).toEqual([
     'default/tier',
     'default/all',
     'default/app',

@@ -94,9 +94,9 @@ describe('a disruption budget that allows nothing is no obstacle for a pod', () 
       { unhealthyPodEvictionPolicy: 'AlwaysAllow' },
       [],
     ],
-  ])('%s', (_, found, spec, codes) => {
+  ])('%s', (_, givenPod, spec, codes) => {
     expect(
-      drainBlockers([found], [{ ...budget, spec: { ...budget.spec, ...spec } }]).map(
+      drainBlockers([givenPod], [{ ...budget, spec: { ...budget.spec, ...spec } }]).map(
         ({ code }) => code,
       ),
     ).toEqual(codes);

@@ -155,7 +155,7 @@ describe.each(Object.entries(states))('a pool %s', (_, state) => {
       ? hostile
       : hostile.filter((value) => typeof value === 'object' || typeof value === 'string');
   it('never throws and never gets an invalid size, whatever value one field has', () => {
-    const found = new Set<string>();
+    const problems = new Set<string>();
     for (const [place, path] of formsOf(state)
       .filter(({ length }) => length > 0)
       .entries()) {
@@ -167,14 +167,14 @@ describe.each(Object.entries(states))('a pool %s', (_, state) => {
           const checked = readSnapshot(damaged);
           for (const ask of Object.values(asked)) ask(checked);
           if (sizesIn(checked).some((size) => !Number.isSafeInteger(size) || size < 0)) {
-            found.add(`${path.join('.')} makes a size that is none`);
+            problems.add(`${path.join('.')} makes a size that is none`);
           }
         } catch (error) {
-          found.add(`${path.join('.')}: ${(error as Error).message}`);
+          problems.add(`${path.join('.')}: ${(error as Error).message}`);
         }
       }
     }
-    expect([...found]).toEqual([]);
+    expect([...problems]).toEqual([]);
   });
 });
 

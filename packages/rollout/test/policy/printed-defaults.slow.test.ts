@@ -38,11 +38,11 @@ function descriptionsIn(schema: unknown, path = ''): readonly Description[] {
  * A default that begins with a value invites the reader to copy that value, whatever follows it.
  */
 function defaultsIn(descriptions: readonly Description[]): Readonly<Record<string, unknown>> {
-  const found = descriptions.flatMap(([path, text]) => {
+  const defaults = descriptions.flatMap(([path, text]) => {
     const value = /Default: (`.+?`|\d\w*|true|false)/.exec(text)?.[1]?.replaceAll('`', '');
     return value === undefined ? [] : [[path, parseJson(value) ?? value] as const];
   });
-  return Object.fromEntries(found);
+  return Object.fromEntries(defaults);
 }
 
 const general = rowsOf('policy.md');

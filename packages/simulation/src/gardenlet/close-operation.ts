@@ -107,11 +107,11 @@ const withOperation = (shoot: Shoot, state: State): Shoot => {
 };
 
 const constrained = (shoot: Shoot, now: string): Shoot => {
-  const found = manualConstraint(shoot);
-  if (found === undefined) {
+  const manualUpdateConstraint = manualConstraint(shoot);
+  if (manualUpdateConstraint === undefined) {
     return withConstraint(shoot, 'ManualInPlaceWorkersUpdated', undefined, now);
   }
-  const { pools: _, status, ...constraint } = found;
+  const { pools: _, status, ...constraint } = manualUpdateConstraint;
   // A constraint is a condition upstream, but for the value Progressing.
   return withConstraint(
     shoot,

@@ -191,12 +191,12 @@ function discoveryAnswer(
   if (headers['kubectl-command'] === 'kubectl explain' && hasNoSchemas(context, path)) {
     return noSchemas;
   }
-  const found = discover(context.served, path) ?? openApi(context, path);
-  if (!found && path.startsWith('/apis/') && !isServedVersion(context.served, path)) {
+  const document = discover(context.served, path) ?? openApi(context, path);
+  if (!document && path.startsWith('/apis/') && !isServedVersion(context.served, path)) {
     return pageNotFound;
   }
-  if (!found) throw noSuchPath();
-  return answerObject(200, found);
+  if (!document) throw noSuchPath();
+  return answerObject(200, document);
 }
 
 async function resourceAnswer(

@@ -23,7 +23,9 @@ export function jsonPatch(target: JsonObject, operations: readonly unknown[]): J
       if (isOfNothing(copy, operation)) continue;
       demandPaths(copy, operation);
       if (operation.op === 'copy') {
-        copied += Buffer.byteLength(JSON.stringify(found(copy, operation.from ?? '')?.value));
+        copied += Buffer.byteLength(
+          JSON.stringify(resolvePointer(copy, operation.from ?? '')?.value),
+        );
       }
       if (copied > mostCopiedBytes) {
         throw requestTooLarge(
@@ -31,7 +33,8 @@ export function jsonPatch(target: JsonObject, operations: readonly unknown[]): J
         );
       }
       // A field that replaces nothing is added.
-      const op = operation.op === 'replace' && !found(copy, operation.path) ? 'add' : operation.op;
+      const op =
+        operation.op === 'replace' && !resolvePointer(copy, operation.path) ? 'add' : operation.op;
       failed ??= applyPatch(copy, [{ value: null, ...operation, op } as Operation])[0];
     }
   } catch (error) {
@@ -56,10 +59,10 @@ interface PatchOperation {
 function demandPaths(document: JsonObject, { op, path, from }: PatchOperation): void {
   const parent = parentOf(path);
   const mayBeNew =
-    op === 'add' || (op === 'replace' && isJsonObject(found(document, parent)?.value));
+    op === 'add' || (op === 'replace' && isJsonObject(resolvePointer(document, parent)?.value));
   const destination = mayBeNew ? parent : path;
   const needed = op === 'copy' || op === 'move' ? [from ?? '', parent] : [destination];
-  const missing = needed.find((each) => !found(document, each));
+  const missing = needed.find((each) => !resolvePointer(document, each));
   if (missing !== undefined) throw unprocessable(`there is no ${missing}`);
 }
 
@@ -67,13 +70,16 @@ function demandPaths(document: JsonObject, { op, path, from }: PatchOperation): 
 const isOfNothing = (document: JsonObject, { op, path, value }: PatchOperation): boolean =>
   op === 'test' &&
   value === null &&
-  !found(document, path) &&
-  isJsonObject(found(document, parentOf(path))?.value);
+  !resolvePointer(document, path) &&
+  isJsonObject(resolvePointer(document, parentOf(path))?.value);
 
 const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 
 /** The value at a pointer, of what the objects on the way have themselves. */
-function found(document: unknown, pointer: string): { readonly value: unknown } | undefined {
+function resolvePointer(
+  document: unknown,
+  pointer: string,
+): { readonly value: unknown } | undefined {
   let value = document;
   for (const token of Pointer.fromJSON(pointer).tokens.slice(1)) {
     if (typeof value !== 'object' || value === null || !Object.hasOwn(value, token)) {

@@ -32,10 +32,10 @@ function nodeRoles(node: JsonObject): string {
 }
 
 function nodeAddress(node: JsonObject, wanted: string): string {
-  const found = objectsAt(objectAt(node, 'status'), 'addresses').find(
+  const address = objectsAt(objectAt(node, 'status'), 'addresses').find(
     ({ type }) => type === wanted,
   );
-  return stringAt(found, 'address') ?? none;
+  return stringAt(address, 'address') ?? none;
 }
 
 const nodeInfo = (node: JsonObject, field: string): string =>

@@ -24,8 +24,8 @@ function stateOf(
   container: JsonObject,
   state: 'waiting' | 'running' | 'terminated',
 ): JsonObject | undefined {
-  const found = objectAt(container, 'state')[state];
-  return isJsonObject(found) ? found : undefined;
+  const details = objectAt(container, 'state')[state];
+  return isJsonObject(details) ? details : undefined;
 }
 
 const waitReason = (container: JsonObject): string | undefined =>
@@ -107,14 +107,14 @@ function summary(pod: JsonObject): string {
   const [ofContainers] = containers.flatMap(
     (container) => waitReason(container) ?? exitReason(container) ?? [],
   );
-  const found = ofContainers ?? initReason ?? ofPod;
-  if (found !== 'Completed') return found;
+  const displayedReason = ofContainers ?? initReason ?? ofPod;
+  if (displayedReason !== 'Completed') return displayedReason;
 
   // One container that has completed does not speak for the others.
   const isRunning = containers.some(isServing);
   if (isRunning && holds(pod, 'Ready')) return 'Running';
   const [failure] = containers.filter(hasFailed).map(exitReason);
-  return failure ?? (isRunning ? 'NotReady' : found);
+  return failure ?? (isRunning ? 'NotReady' : displayedReason);
 }
 
 function restarts(pod: JsonObject, now: Date): string {

@@ -85,15 +85,17 @@ export function runnersOf<Context>(
 ): (subject: Subject) => Runner<Context> {
   const run = (rule: Rule<Context>, context: Context): readonly ChoiceReason[] =>
     runRules([rule], context, strict).map(reasonOf);
-  const ofDraft = all.map((block) => block.map((rule) => ({ rule, found: run(rule, draft) })));
+  const ofDraft = all.map((block) =>
+    block.map((rule) => ({ rule, draftReasons: run(rule, draft) })),
+  );
 
-  function planOf(subject: Subject, { rule, found }: (typeof ofDraft)[number][number]) {
+  function planOf(subject: Subject, { rule, draftReasons }: (typeof ofDraft)[number][number]) {
     const isByMinor = subject === 'kubernetes' && dependentRules.minor.includes(rule.id);
     const byMinor = isByMinor ? new Map<number | undefined, readonly ChoiceReason[]>() : undefined;
     return {
       rule,
       byMinor,
-      always: isByMinor || dependentRules[subject].includes(rule.id) ? undefined : found,
+      always: isByMinor || dependentRules[subject].includes(rule.id) ? undefined : draftReasons,
     };
   }
 
@@ -107,12 +109,12 @@ export function runnersOf<Context>(
       for (const block of blocks) {
         for (const { rule, byMinor, always } of block) {
           const known = always ?? byMinor?.get(minor);
-          const found = known ?? run(rule, context);
-          if (!known && byMinor && !found.some(({ params }) => 'version' in params)) {
-            byMinor.set(minor, found);
+          const ruleReasons = known ?? run(rule, context);
+          if (!known && byMinor && !ruleReasons.some(({ params }) => 'version' in params)) {
+            byMinor.set(minor, ruleReasons);
           }
-          for (const reason of found) reasons.push(reason);
-          if (rule.decisive && found.length > 0) break;
+          for (const reason of ruleReasons) reasons.push(reason);
+          if (rule.decisive && ruleReasons.length > 0) break;
         }
       }
       return reasons;

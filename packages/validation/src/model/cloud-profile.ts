@@ -59,13 +59,13 @@ function section(
   name: string,
   read: Reader,
 ): object | undefined {
-  const found = read.members(entry, parent, name);
-  if (found === undefined) return undefined;
+  const fields = read.members(entry, parent, name);
+  if (fields === undefined) return undefined;
   const path = parent.child(name);
   return {
-    supported: read.flag(found, path, 'supported') ?? false,
-    minVersionForUpdate: read.text(found, path, 'minVersionForUpdate'),
-    minVersionForInPlaceUpdate: read.text(found, path, 'minVersionForInPlaceUpdate'),
+    supported: read.flag(fields, path, 'supported') ?? false,
+    minVersionForUpdate: read.text(fields, path, 'minVersionForUpdate'),
+    minVersionForInPlaceUpdate: read.text(fields, path, 'minVersionForInPlaceUpdate'),
   };
 }
 

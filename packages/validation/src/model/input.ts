@@ -126,11 +126,11 @@ const isList = (value: unknown): value is readonly unknown[] => Array.isArray(va
 
 /** A reader with an empty list of defects. */
 export function createReader(): Reader {
-  const found = new Map<string, Defect>();
+  const defectsByPath = new Map<string, Defect>();
 
   const note = (value: unknown, path: FieldPath, expected: string): undefined => {
     const place = path.toString();
-    if (!found.has(place)) found.set(place, { path, value, expected });
+    if (!defectsByPath.has(place)) defectsByPath.set(place, { path, value, expected });
     return undefined;
   };
 
@@ -162,7 +162,7 @@ export function createReader(): Reader {
     object: (value, path) => {
       if (isMembers(value)) return value;
       if (value !== undefined && value !== null) return note(value, path, 'an object');
-      found.set(path.toString(), { path, value: null, expected: 'an object' });
+      defectsByPath.set(path.toString(), { path, value: null, expected: 'an object' });
       return undefined;
     },
     members: (parent, path, ...names) => follow(parent, path, names, 'an object', isMembers),
@@ -170,7 +170,7 @@ export function createReader(): Reader {
     list: (parent, path, ...names) => [...(follow(parent, path, names, 'a list', isList) ?? [])],
     text: (parent, path, ...names) => follow(parent, path, names, 'a string', isText),
     flag: (parent, path, ...names) => follow(parent, path, names, 'true or false', isFlag),
-    defects: () => [...found.values()],
+    defects: () => [...defectsByPath.values()],
   };
 }
 

@@ -86,15 +86,15 @@ export interface MachineTypes {
 export function machineTypesIn(cloudProfile: unknown): MachineTypes {
   const entries = byName(memberAt(cloudProfile, 'spec', 'machineTypes'));
   const capabilities = capabilitiesIn(cloudProfile);
-  const found = new Map<string, MachineType | undefined>();
+  const cache = new Map<string, MachineType | undefined>();
   return {
     areListed: entries.size > 0,
     find: (name) => {
-      if (!found.has(name)) {
+      if (!cache.has(name)) {
         const entry = entries.get(name);
-        found.set(name, entry === undefined ? undefined : readMachineType(entry, capabilities));
+        cache.set(name, entry === undefined ? undefined : readMachineType(entry, capabilities));
       }
-      return found.get(name);
+      return cache.get(name);
     },
   };
 }

@@ -36,13 +36,13 @@ function lower(
   known: Float64Array,
   steps: Float64Array | undefined,
   ahead: number,
-  found: (position: number) => void,
+  onLowered: (position: number) => void,
 ): void {
   for (let from = 0; from < known.length; from++) {
     const cost = (steps?.[from] ?? 0) + ahead;
     if (cost >= (known[from] ?? 0)) continue;
     known[from] = cost;
-    found(from);
+    onLowered(from);
   }
 }
 

@@ -13,12 +13,12 @@ export function collect<T>(
   items: readonly T[],
   check: (item: T, index: number) => Findings,
 ): Findings {
-  const found: Finding[] = [];
+  const findings: Finding[] = [];
   for (let index = 0; index < items.length; index += 1) {
     const more = check(items[index] as T, index);
-    if (more.length > 0) for (const finding of more) found.push(finding);
+    if (more.length > 0) for (const finding of more) findings.push(finding);
   }
-  return found;
+  return findings;
 }
 
 /** Checks one field of every pool that sets it. */
@@ -27,14 +27,14 @@ export function inPools(
   field: string,
   check: (value: unknown, path: FieldPath, pool: Pool) => Findings,
 ): Findings {
-  const found: Finding[] = [];
+  const findings: Finding[] = [];
   for (const pool of pools) {
     const value = pool.worker[field] === undefined ? undefined : memberAt(pool.worker, field);
     if (value !== undefined) {
-      for (const finding of check(value, pool.path.child(field), pool)) found.push(finding);
+      for (const finding of check(value, pool.path.child(field), pool)) findings.push(finding);
     }
   }
-  return found;
+  return findings;
 }
 
 /** Reports the problem `unknown` for a value that is set and is not one of `supported`. */

@@ -143,9 +143,9 @@ function explain({
   }
 }
 
-function toError(kind: string, found: StructureProblem): FieldError {
-  const [type, details, hint] = explain(found);
-  const params = { problem: found.problem, ...details };
+function toError(kind: string, structureProblem: StructureProblem): FieldError {
+  const [type, details, hint] = explain(structureProblem);
+  const params = { problem: structureProblem.problem, ...details };
   const message = describe(
     knownStructure.id,
     params,
@@ -155,8 +155,8 @@ function toError(kind: string, found: StructureProblem): FieldError {
   return {
     rule: knownStructure.id,
     type,
-    field: fieldOf(found) || kind,
-    ...(found.value === undefined ? {} : { value: found.value }),
+    field: fieldOf(structureProblem) || kind,
+    ...(structureProblem.value === undefined ? {} : { value: structureProblem.value }),
     detail: hint === undefined ? message : `${message}: ${hint}`,
     params,
   };
@@ -178,12 +178,12 @@ export const kindError = (field: string, expected: string): FieldError => ({
 function toErrors(
   kind: string,
   object: unknown,
-  found: readonly StructureProblem[],
+  problems: readonly StructureProblem[],
 ): readonly FieldError[] {
-  const isReported = found.some(({ path }) => path.length === 0 || path[0] === 'kind');
+  const isReported = problems.some(({ path }) => path.length === 0 || path[0] === 'kind');
   const problem = isReported ? undefined : kindProblem(object, kind);
   return problem === undefined
-    ? found.map((each) => toError(kind, each))
+    ? problems.map((each) => toError(kind, each))
     : [kindError(kind, problem)];
 }
 

@@ -201,7 +201,7 @@ export function machineDeploymentHealth(
   const generation = countOf(metadata?.generation);
   const problems =
     observed < generation ? [`generation ${generation} isn't observed yet, only ${observed}`] : [];
-  const found = expectations.flatMap(([type, wanted, isOptional]) => {
+  const conditionProblems = expectations.flatMap(([type, wanted, isOptional]) => {
     const condition = listOf(status?.conditions).find((candidate) => candidate.type === type);
     if (condition === undefined) return isOptional ? [] : [`condition ${type} is missing`];
     return condition.status === wanted
@@ -210,5 +210,8 @@ export function machineDeploymentHealth(
           `condition ${type} is ${shown(condition.status)}${condition.message ? `: ${shown(condition.message)}` : ''}`,
         ];
   });
-  return { healthy: problems.length + found.length === 0, problems: [...problems, ...found] };
+  return {
+    healthy: problems.length + conditionProblems.length === 0,
+    problems: [...problems, ...conditionProblems],
+  };
 }

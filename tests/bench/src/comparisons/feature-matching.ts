@@ -49,9 +49,9 @@ export function* featureMatching(
     rounds: 7,
     roundMs: 200,
   });
-  const found = required.reduce((sum, each) => sum + index.feasible(each).size, 0);
-  if (theirs && theirs.feasible !== found) {
-    throw new Error(`the library finds ${theirs.feasible} nodes, the index ${found}`);
+  const feasibleCount = required.reduce((sum, each) => sum + index.feasible(each).size, 0);
+  if (theirs && theirs.feasible !== feasibleCount) {
+    throw new Error(`the library finds ${theirs.feasible} nodes, the index ${feasibleCount}`);
   }
 
   const input = `${count} nodes, ${signatures} different lists, ${required.length} requirements in turn`;

@@ -16,12 +16,12 @@ export async function* fleet(): AsyncGenerator<Row> {
     [pools, nodesPerPool, wavePerPool].map(String),
     { stdio: 'inherit' },
   );
-  const found = await messageFrom<FleetFinding>(child);
-  yield inform('until every node is ready', 's', found.startSeconds);
-  yield inform(`until a wave of ${pools * wavePerPool} nodes is updated`, 's', found.stepSeconds);
-  yield inform('what that wave took in the time of the fleet', 's', found.virtualSeconds);
-  yield inform('memory of the process', 'MB', found.rssBytes / 1_000_000);
-  yield inform('heap of the process', 'MB', found.heapBytes / 1_000_000);
+  const finding = await messageFrom<FleetFinding>(child);
+  yield inform('until every node is ready', 's', finding.startSeconds);
+  yield inform(`until a wave of ${pools * wavePerPool} nodes is updated`, 's', finding.stepSeconds);
+  yield inform('what that wave took in the time of the fleet', 's', finding.virtualSeconds);
+  yield inform('memory of the process', 'MB', finding.rssBytes / 1_000_000);
+  yield inform('heap of the process', 'MB', finding.heapBytes / 1_000_000);
 }
 
 const inform = (name: string, unit: 's' | 'MB', ours: number): Row => ({

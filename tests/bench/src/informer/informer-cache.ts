@@ -34,12 +34,12 @@ export async function* informerCache(isShort: boolean): AsyncGenerator<Row> {
     };
     // The best of some rounds: whatever else the machine does only ever makes one slower.
     const best = async (way: string): Promise<Finding> => {
-      let found = await probe(way);
+      let fastest = await probe(way);
       for (let round = 1; round < (isShort ? 1 : rounds); round += 1) {
         const again = await probe(way);
-        if (again.processorMilliseconds < found.processorMilliseconds) found = again;
+        if (again.processorMilliseconds < fastest.processorMilliseconds) fastest = again;
       }
-      return found;
+      return fastest;
     };
     const parse = await best('parse');
     const array = await best('array');

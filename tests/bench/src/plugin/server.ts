@@ -133,14 +133,14 @@ export async function startServer(
     const url = new URL(request.url ?? '/', 'http://localhost');
     response.setHeader('content-type', 'application/json');
     if (url.searchParams.has('watch')) return keepWatchOpen(response);
-    const found =
+    const reply =
       answers.get(url.href) ??
       answer(url, request.headers['accept-encoding']?.includes('gzip') === true);
-    if (found.isGzip) answers.set(url.href, found);
-    bytes += found.body.length;
+    if (reply.isGzip) answers.set(url.href, reply);
+    bytes += reply.body.length;
     response
-      .writeHead(found.code, found.isGzip ? { 'content-encoding': 'gzip' } : {})
-      .end(found.body);
+      .writeHead(reply.code, reply.isGzip ? { 'content-encoding': 'gzip' } : {})
+      .end(reply.body);
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
 

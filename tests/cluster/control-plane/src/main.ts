@@ -15,21 +15,21 @@ const main = async (): Promise<number> => {
     console.log(usage);
     return argument === '--help' ? 0 : 1;
   }
-  const found = findControlPlane();
-  switch (found.from) {
+  const source = findControlPlane();
+  switch (source.from) {
     case 'nowhere':
-      console.log(`skipped: no control plane: ${found.reason}`);
+      console.log(`skipped: no control plane: ${source.reason}`);
       closing(0, 0, 1);
       return 0;
     case 'kubeconfig':
-      console.log(`the cluster of KUBECONFIG=${found.file} is used`);
+      console.log(`the cluster of KUBECONFIG=${source.file} is used`);
       break;
     case 'binaries':
-      console.log(`KUBEBUILDER_ASSETS=${found.folder}`);
+      console.log(`KUBEBUILDER_ASSETS=${source.folder}`);
       break;
     case 'go':
-      await buildBinaries(found.folder, console.log);
-      console.log(`KUBEBUILDER_ASSETS=${found.folder}`);
+      await buildBinaries(source.folder, console.log);
+      console.log(`KUBEBUILDER_ASSETS=${source.folder}`);
       break;
   }
   closing(1, 0, 0);

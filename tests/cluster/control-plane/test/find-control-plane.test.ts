@@ -42,8 +42,8 @@ it('takes the cluster of KUBECONFIG before it builds', () => {
 });
 
 it('builds into the cache where there is nothing yet and Go is there', () => {
-  const found = findControlPlane({ XDG_CACHE_HOME: folder }, go);
-  expect(found).toEqual({ from: 'go', folder: cacheFolder({ XDG_CACHE_HOME: folder }) });
+  const source = findControlPlane({ XDG_CACHE_HOME: folder }, go);
+  expect(source).toEqual({ from: 'go', folder: cacheFolder({ XDG_CACHE_HOME: folder }) });
   expect(cacheFolder({ XDG_CACHE_HOME: folder })).toContain('kubernetes-v1.37.2-etcd-v3.7.0');
 });
 

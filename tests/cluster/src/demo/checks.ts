@@ -17,10 +17,10 @@ export function check(holds: boolean, where: string, detail: string): asserts ho
 /** No step of the quickstart retries a node, so one that has failed would be waited for in vain. */
 export function checkNoFailure(nodes: readonly Node[]): void {
   for (const node of nodes) {
-    const { phase, marks: found } = decodeNode(node);
+    const { phase, marks: nodeMarks } = decodeNode(node);
     if (phase !== 'Failed') continue;
     const name = node.metadata?.name ?? '';
-    const detail = `the update of ${name} failed: ${found.failureMessage ?? 'it gave no reason'}`;
+    const detail = `the update of ${name} failed: ${nodeMarks.failureMessage ?? 'it gave no reason'}`;
     throw new ClusterProblem('NODE_FAILED', { where: `Node/${name}`, detail, help: keepLogs });
   }
 }

@@ -36,9 +36,9 @@ export async function readObjects(
     },
   );
   const seen = new Set<string>();
-  return objects.map((found) => {
-    const where = found.where();
-    const object = checked(found.value, kinds, where);
+  return objects.map((document) => {
+    const where = document.where();
+    const object = checked(document.value, kinds, where);
     const { namespace = '', name } = object.metadata ?? {};
     const id = `${object.kind}/${namespace}/${name}`;
     if (seen.has(id)) {

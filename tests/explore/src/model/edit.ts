@@ -7,10 +7,10 @@ const editsOf = once((_: Content) => new Map<string, Content>());
 
 /** The version after a merge patch without any precondition, as users and kubelets write. */
 export function edited(version: Version, key: string, patch: object): Version {
-  const found = version.contents.get(key);
-  if (found === undefined) return version;
-  const result = lookUp(editsOf(found), JSON.stringify(patch), () =>
-    intern(merge(found.object, patch, true) as Stored),
+  const stored = version.contents.get(key);
+  if (stored === undefined) return version;
+  const result = lookUp(editsOf(stored), JSON.stringify(patch), () =>
+    intern(merge(stored.object, patch, true) as Stored),
   );
   return withObject(version, key, result);
 }

@@ -43,7 +43,7 @@ const isBehind = ({ staleControl, staleTarget, pastControl, pastTarget }: State)
 /** Every plan that some pair of views leads to and of which something could still be accepted. */
 function possiblePlans(model: Model, state: State): readonly Plan[] {
   const { control, target, staleControl, staleTarget } = state;
-  const found = new Map<string, Plan>();
+  const plans = new Map<string, Plan>();
   for (const seenControl of staleControl === undefined
     ? [control, ...state.pastControl]
     : [staleControl]) {
@@ -56,11 +56,11 @@ function possiblePlans(model: Model, state: State): readonly Plan[] {
         ? eachAlone(all)
         : [all]) {
         const key = orders.map(({ id }) => id).join();
-        if (orders.length > 0 && !found.has(key)) found.set(key, { orders, seen });
+        if (orders.length > 0 && !plans.has(key)) plans.set(key, { orders, seen });
       }
     }
   }
-  return [...found.values()];
+  return [...plans.values()];
 }
 
 const eachAlone = (orders: readonly Order[]): readonly (readonly Order[])[] =>

@@ -89,9 +89,11 @@ const liveOrders = (decisions: Decided['decisions'], now: Stores): readonly Orde
   });
 
 const objects = (version: Version, kind: string): readonly Stored[] => {
-  const found: Stored[] = [];
-  for (const { object } of version.contents.values()) if (object.kind === kind) found.push(object);
-  return found;
+  const matches: Stored[] = [];
+  for (const { object } of version.contents.values()) {
+    if (object.kind === kind) matches.push(object);
+  }
+  return matches;
 };
 
 /**

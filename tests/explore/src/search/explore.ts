@@ -67,7 +67,7 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
       queue.push(state);
       return number;
     };
-    for (const [key, found] of layer) if (!numbers.has(key)) note(key, found);
+    for (const [key, reached] of layer) if (!numbers.has(key)) note(key, reached);
     layer.clear();
     const first = examined;
     // The queue grows while it is walked through; what was walked through is let go.

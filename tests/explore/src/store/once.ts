@@ -1,7 +1,7 @@
 /** What is known under the key, or else the outcome of the work, which is known from then on. */
 export function lookUp<K, V>(known: Map<K, V>, key: K, work: () => V): V {
-  const found = known.get(key);
-  if (found !== undefined) return found;
+  const cached = known.get(key);
+  if (cached !== undefined) return cached;
   const result = work();
   known.set(key, result);
   return result;
@@ -11,8 +11,8 @@ export function lookUp<K, V>(known: Map<K, V>, key: K, work: () => V): V {
 export function once<K extends object, V>(work: (key: K) => V): (key: K) => V {
   const known = new WeakMap<K, V>();
   return (key) => {
-    const found = known.get(key);
-    if (found !== undefined) return found;
+    const cached = known.get(key);
+    if (cached !== undefined) return cached;
     const result = work(key);
     known.set(key, result);
     return result;

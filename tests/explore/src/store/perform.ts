@@ -45,7 +45,7 @@ export const podsOn = (target: Version, node: string): readonly Stored[] =>
 export function perform(stores: Stores, write: Write): Stores | undefined {
   const version = stores[write.store];
   const key = keyOf(write);
-  const found = version.contents.get(key);
+  const stored = version.contents.get(key);
   const store = (content: Content | undefined): Stores => ({
     ...stores,
     [write.store]: withObject(version, key, content),
@@ -54,30 +54,30 @@ export function perform(stores: Stores, write: Write): Stores | undefined {
     case 'check-drained':
       return podsOn(stores.target, write.object.name).some(mustLeave) ? undefined : stores;
     case 'check-gone':
-      return found?.object.metadata.uid === write.uid ? undefined : stores;
+      return stored?.object.metadata.uid === write.uid ? undefined : stores;
     case 'check-unchanged':
-      return isCurrent(write, found) ? stores : undefined;
+      return isCurrent(write, stored) ? stores : undefined;
     case 'create':
-      return found === undefined ? store(created(write.body as Stored)) : undefined;
+      return stored === undefined ? store(created(write.body as Stored)) : undefined;
     case 'patch':
-      return found !== undefined && isCurrent(write, found)
-        ? patched(found, write, store)
+      return stored !== undefined && isCurrent(write, stored)
+        ? patched(stored, write, store)
         : undefined;
     case 'delete':
-      return found?.object.metadata.uid === write.uid && isCurrent(write, found)
-        ? store(leaving(found))
+      return stored?.object.metadata.uid === write.uid && isCurrent(write, stored)
+        ? store(leaving(stored))
         : undefined;
     // A pod that is gone, or was replaced by one of the same name, has left.
     case 'evict':
-      return found?.object.metadata.uid === write.uid ? store(leaving(found)) : stores;
+      return stored?.object.metadata.uid === write.uid ? store(leaving(stored)) : stores;
   }
 }
 
-const isCurrent = (write: Write, found: Content | undefined): boolean => {
+const isCurrent = (write: Write, stored: Content | undefined): boolean => {
   const wanted = preconditionOf(write);
   return (
-    found !== undefined &&
-    (wanted === undefined || wanted === currentVersion || wanted === String(found.id))
+    stored !== undefined &&
+    (wanted === undefined || wanted === currentVersion || wanted === String(stored.id))
   );
 };
 
@@ -100,15 +100,15 @@ const resultOf = once((write: Patch) =>
 );
 
 function patched(
-  found: Content,
+  stored: Content,
   write: Patch,
   store: (content: Content) => Stores,
 ): Stores | undefined {
   const body = write.body as Partial<Stored>;
-  if (body.metadata?.uid !== undefined && body.metadata.uid !== found.object.metadata.uid) {
+  if (body.metadata?.uid !== undefined && body.metadata.uid !== stored.object.metadata.uid) {
     return undefined;
   }
-  return store(resultOf(write)(found));
+  return store(resultOf(write)(stored));
 }
 
 /** The main resource ignores status; the subresource ignores spec. */

@@ -85,7 +85,7 @@ class Performance {
       chronicle.log(`${hosts.updaterOf(node)} updates ${node}`);
     }
     chronicle.observe(mostUrgent(plans));
-    this.hold(noCircle, world.circles.found === undefined, world.circles.found);
+    this.hold(noCircle, world.circles.firstCircle === undefined, world.circles.firstCircle);
     this.hold('no pod is deleted', world.killed.length === 0, world.killed.join(', '));
     const taken = world.names.filter(
       (node) => world.isCordoned(node) && !cordonedBefore.includes(node),

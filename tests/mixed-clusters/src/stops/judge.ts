@@ -44,7 +44,7 @@ export class StopJudge {
 
   /** Right after the pool has acted. */
   watch(status: PoolStatus): void {
-    const circle = this.setting.world.circles.found;
+    const circle = this.setting.world.circles.firstCircle;
     this.hold(noCircle, circle === undefined, circle);
     this.watchWayBack(status);
     if (this.expectedStop?.follow() === false) this.expectedStop = undefined;

@@ -62,7 +62,11 @@ export class Judge {
   watch(told: Told): void {
     this.hasCalled ||= told.call !== undefined;
     this.hold('no pod is deleted', this.world.killed.length === 0, this.world.killed.join(', '));
-    this.hold(noCircle, this.world.circles.found === undefined, this.world.circles.found);
+    this.hold(
+      noCircle,
+      this.world.circles.firstCircle === undefined,
+      this.world.circles.firstCircle,
+    );
     if (this.story.user === undefined) return this.watchGoodVersion(told);
     for (const [name, version] of this.world.versions) {
       if (version === firstTarget) this.hadBadVersion.add(name);

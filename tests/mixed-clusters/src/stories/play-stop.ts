@@ -92,7 +92,7 @@ class Performance {
       this.chronicle.observe(status);
       judge.watch(status);
       judge.hold('no pod is deleted', world.killed.length === 0, world.killed.join(', '));
-      if (world.circles.found !== undefined) return outcomeOf(judge, this.chronicle);
+      if (world.circles.firstCircle !== undefined) return outcomeOf(judge, this.chronicle);
       const isOver =
         status.state === 'done' && !user.hasNodesToReturn && judge.expectedStop === undefined;
       if (isOver || world.minute >= this.deadline) return this.close(status);

@@ -48,7 +48,7 @@ export function play(story: Story): Outcome {
     };
     chronicle.observe(status);
     judge.watch(told);
-    if (world.circles.found !== undefined) return outcomeOf(judge, chronicle);
+    if (world.circles.firstCircle !== undefined) return outcomeOf(judge, chronicle);
     if ((told.isComplete && !user?.hasNodesToReturn) || world.minute === lastMinute) break;
     user?.look(status);
   }

@@ -20,7 +20,7 @@ const withoutTimes = (object: unknown): string =>
 
 export class Circles {
   /** Describes the first circle. */
-  found: string | undefined;
+  firstCircle: string | undefined;
   private minutesPlayed = 0;
   /** By object and state: the minutes in which a write has led to that state. */
   private readonly visits = new Map<string, readonly number[]>();
@@ -48,6 +48,6 @@ export class Circles {
   }
 
   report(description: string): void {
-    this.found ??= description;
+    this.firstCircle ??= description;
   }
 }

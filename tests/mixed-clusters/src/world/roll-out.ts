@@ -31,8 +31,8 @@ export function rollOut(world: World, driver: Driver, limit: number, maxUnavaila
       if (world.minute > changedAt + 1 && world.minute % quietMinutes !== 0) continue;
     }
     const isComplete = act();
-    if (world.circles.found !== undefined) {
-      throw new Error(`minute ${world.minute}: ${world.circles.found}`);
+    if (world.circles.firstCircle !== undefined) {
+      throw new Error(`minute ${world.minute}: ${world.circles.firstCircle}`);
     }
     if (
       isComplete &&

@@ -68,7 +68,7 @@ export function playYear(seed: number, weeks = 52): Year {
   while (world.minute < 0) world.tick();
   let stride = 1;
   let eventAt = 0;
-  while (world.minute < weeks * week && world.circles.found === undefined) {
+  while (world.minute < weeks * week && world.circles.firstCircle === undefined) {
     const next = world.minute + 1;
     const isDue = calendar.has(next) || next % stride === 0;
     if (isDue || next <= eventAt + aftermath) world.tick();

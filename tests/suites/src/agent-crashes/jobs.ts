@@ -24,13 +24,13 @@ export function jobDifferences(
   return [...new Set([...uninterrupted.jobs, ...actual.jobs])].flatMap((job) => {
     const count = (jobs: readonly string[]): number => jobs.filter((other) => other === job).length;
     const wanted = count(uninterrupted.jobs);
-    const found = count(actual.jobs);
+    const runs = count(actual.jobs);
     const afterBoot = ending.startsWith('boot') ? 2 * Math.min(1, wanted + count(setupJobs)) : 0;
     const most = wanted + count(actual.interruptedJobs) + afterBoot + orders * wanted;
     // A fresh /etc leaves no old unit to stop.
     const least = isConfigReplaced || ending === 'boot-new' ? 0 : wanted;
-    return found >= least && found <= most
+    return runs >= least && runs <= most
       ? []
-      : [`job "${job}" ran ${found} times instead of ${least} to ${most}`];
+      : [`job "${job}" ran ${runs} times instead of ${least} to ${most}`];
   });
 }

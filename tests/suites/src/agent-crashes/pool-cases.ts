@@ -144,10 +144,10 @@ const poolCase = (
       },
       { ending, point },
     );
-    const found = rollout?.events.join(' ');
-    return found === expected
+    const actual = rollout?.events.join(' ');
+    return actual === expected
       ? problems
-      : [`expected "${expected}", found "${found}"`, ...problems];
+      : [`expected "${expected}", found "${actual}"`, ...problems];
   },
 });
 

@@ -134,10 +134,10 @@ function factsOf({ image: { files, node, enabled }, running, deletedPods }: Outc
 /** How the end of a run differs from that of the uninterrupted run. */
 export function differences(expected: Outcome, actual: Outcome): readonly string[] {
   const wanted = factsOf(expected);
-  const found = factsOf(actual);
-  return differingKeys(wanted, found).map((key) => {
+  const actualFacts = factsOf(actual);
+  return differingKeys(wanted, actualFacts).map((key) => {
     const a = wanted.get(key);
-    const b = found.get(key);
+    const b = actualFacts.get(key);
     let common = 0;
     while (a?.[common] === b?.[common] && common < (a?.length ?? 0)) common += 1;
     const excerpt = (text?: string): string =>

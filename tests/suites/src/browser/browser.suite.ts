@@ -18,11 +18,11 @@ jest.setTimeout(600_000);
 const undo = createUndo();
 afterAll(() => undo.run());
 
-const found = findChromium({ install: givenOptions<BrowserOptions>().install === true });
+const chromiumSearch = findChromium({ install: givenOptions<BrowserOptions>().install === true });
 
 function chromium(): string {
-  if ('missing' in found) throw new Unavailable(found.missing);
-  return found.executable;
+  if ('missing' in chromiumSearch) throw new Unavailable(chromiumSearch.missing);
+  return chromiumSearch.executable;
 }
 
 for (const { name, lines, ceiling } of entries) {

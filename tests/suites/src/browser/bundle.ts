@@ -34,13 +34,13 @@ export const bundle = async (lines: readonly string[]): Promise<Bundle> => {
     errors: failure.errors ?? [{ text: String(failure) }],
   }));
   const code = outputFiles[0]?.text ?? '';
-  const found = evaluates.exec(code);
+  const match = evaluates.exec(code);
   return {
     code,
     gzipBytes: gzipSync(code, { level: 9 }).length,
     problems: [
       ...errors.map(({ text }) => text),
-      ...(found ? [`evaluates text at run time: ${found[0]}`] : []),
+      ...(match ? [`evaluates text at run time: ${match[0]}`] : []),
     ],
   };
 };

@@ -6,9 +6,9 @@ import { samplePage, samplePolicy } from './sample-rollout.js';
 import { withPage } from './visit.js';
 
 const file = 'docs/images/timeline.png';
-const found = findChromium({ install: process.argv.includes('--install') });
-if ('missing' in found) {
-  console.error(`Cannot take the picture: ${found.missing}`);
+const chromiumSearch = findChromium({ install: process.argv.includes('--install') });
+if ('missing' in chromiumSearch) {
+  console.error(`Cannot take the picture: ${chromiumSearch.missing}`);
   process.exit(1);
 }
 const sample = { count: 12, prefix: 'gpu', hasPods: true };
@@ -19,7 +19,7 @@ const html = await samplePage(
   ],
   sample,
 );
-await withPage(found.executable, async (page) => {
+await withPage(chromiumSearch.executable, async (page) => {
   await page.setViewportSize({ width: 1100, height: 600 });
   await page.setContent(html);
   await page.screenshot({ path: join(import.meta.dirname, '../../../..', file), fullPage: true });

@@ -7,11 +7,11 @@ import type { E2EOptions } from './command.js';
 import { stories } from './stories.js';
 
 const { isRequired } = givenOptions<E2EOptions>();
-const found = findControlPlane();
+const source = findControlPlane();
 
 async function play(name: string, story: Story): Promise<void> {
-  if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-  if (found.from === 'kubeconfig') {
+  if (source.from === 'nowhere') throw new Unavailable(`no control plane: ${source.reason}`);
+  if (source.from === 'kubeconfig') {
     throw new Unavailable('KUBECONFIG is set, and the suites need clusters of their own');
   }
   await tell(name, story);

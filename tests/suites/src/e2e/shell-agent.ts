@@ -85,8 +85,8 @@ async function* rollIn(
         labelSelector: `pool=${vocabulary}`,
       });
       const calls = (await readFile(callsFile, 'utf8')).trim().replaceAll('\n', ', ');
-      const found = `${items.map((node) => decodeNode(node).phase).join(' ')}; ${calls}; ${state}`;
-      return { problems: unless(found.startsWith(wanted), found) };
+      const actual = `${items.map((node) => decodeNode(node).phase).join(' ')}; ${calls}; ${state}`;
+      return { problems: unless(actual.startsWith(wanted), actual) };
     }
     return eventually(`${vocabulary}: ${title}`, look, limitSeconds);
   }

@@ -15,7 +15,7 @@ import type { Server } from './session/server.js';
 import { knownDefinitions, upstreamFolder } from './session/upstream.js';
 
 const minutes = 60_000;
-const found = findControlPlane();
+const source = findControlPlane();
 const undo = createUndo();
 let plane: ControlPlane;
 let both: BothServers;
@@ -27,7 +27,7 @@ async function forget(): Promise<void> {
 }
 
 async function start(): Promise<void> {
-  if (found.from === 'nowhere') return;
+  if (source.from === 'nowhere') return;
   plane = await startControlPlane();
   await undo.add(() => plane.stop());
   // One of our own ends with this process.
@@ -60,7 +60,7 @@ async function start(): Promise<void> {
 const testBody =
   (ask: () => Promise<void>, { isHarmful = false } = {}) =>
   async (): Promise<void> => {
-    if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
+    if (source.from === 'nowhere') throw new Unavailable(`no control plane: ${source.reason}`);
     if (isHarmful && !plane.isOurs) {
       throw new Unavailable('it would harm the cluster of KUBECONFIG');
     }

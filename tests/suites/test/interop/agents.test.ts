@@ -37,11 +37,11 @@ describe('comparing two nodes', () => {
       ['file /a, line 2: nothing, but gardener-node-agent has "y"'],
     ],
   ])('with %s', (_, original, ours, lines) => {
-    const found = differencesOf(
+    const differences = differencesOf(
       new Map(Object.entries<string>(original)),
       new Map(Object.entries<string>(ours)),
     );
-    expect(found.map(describeDifference)).toEqual(lines);
+    expect(differences.map(describeDifference)).toEqual(lines);
   });
 });
 

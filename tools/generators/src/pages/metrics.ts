@@ -42,8 +42,8 @@ async function standardMetrics(): Promise<string[]> {
   const registry = createMetrics({ program: 'generators', version: '0', withProcess: false });
   // The metrics of a webhook are registered on first use.
   registry.webhook.certificateRead(true);
-  const found = (await registry.text()).matchAll(/^# HELP (\w+) (.+)\n# TYPE \w+ (\w+)/gm);
-  const rows = [...found].map(([, name = '', help = '', type = '']) => [
+  const matches = (await registry.text()).matchAll(/^# HELP (\w+) (.+)\n# TYPE \w+ (\w+)/gm);
+  const rows = [...matches].map(([, name = '', help = '', type = '']) => [
     `\`${name}\``,
     type,
     programsOf(name),

@@ -12,13 +12,13 @@ const isDocumented = (node: ts.Node): boolean =>
  * `Shoot.spec`.
  */
 export function undocumentedIn(content: string): readonly string[] {
-  const found: string[] = [];
+  const undocumented: string[] = [];
   const visit = (node: ts.Node, path: string): void => {
     const inner =
       ts.isPropertySignature(node) || ts.isMethodSignature(node)
         ? `${path}.${node.name.getText()}`
         : path;
-    if (inner !== path && !isDocumented(node)) found.push(inner);
+    if (inner !== path && !isDocumented(node)) undocumented.push(inner);
     ts.forEachChild(node, (child) => visit(child, inner));
   };
   for (const node of ts.createSourceFile('types.ts', content, ts.ScriptTarget.ES2022, true)
@@ -29,8 +29,8 @@ export function undocumentedIn(content: string): readonly string[] {
     ) {
       continue;
     }
-    if (!isDocumented(node)) found.push(node.name.text);
+    if (!isDocumented(node)) undocumented.push(node.name.text);
     visit(node, node.name.text);
   }
-  return found;
+  return undocumented;
 }

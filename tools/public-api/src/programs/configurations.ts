@@ -19,7 +19,7 @@ export async function checkConfigurations(
 ): Promise<readonly Difference[]> {
   // Git keeps no empty folder, so a baseline without new configuration keys has none.
   if (!existsSync(directory)) return [];
-  const found: Difference[] = [];
+  const differences: Difference[] = [];
   for (const file of readdirSync(directory)) {
     const name = basename(file, '.yaml');
     const read = readers[name];
@@ -31,11 +31,14 @@ export async function checkConfigurations(
     for (const text of readFileSync(join(directory, file), 'utf8').split(/^---\n/m)) {
       const complaint = await read(text, file);
       if (complaint !== undefined) {
-        found.push({ place: `configuration of ${name}`, what: `is no longer taken: ${complaint}` });
+        differences.push({
+          place: `configuration of ${name}`,
+          what: `is no longer taken: ${complaint}`,
+        });
       }
     }
   }
-  return found;
+  return differences;
 }
 
 type Parser = (content: string, object: string) => Promise<unknown>;

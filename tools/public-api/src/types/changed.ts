@@ -68,9 +68,9 @@ function declaredIn(statement: string): readonly string[] {
 /** `const a: A, b: B`: a comma outside of all brackets is followed by the next name. */
 function furtherConstants(statement: string): readonly string[] {
   let depth = 0;
-  return [...statement.matchAll(/=>|[({[<]|[)}\]>]|, ([\w$]+):/g)].flatMap(([found, name]) => {
-    if ('({[<'.includes(found)) depth += 1;
-    else if (')}]>'.includes(found)) depth -= 1;
+  return [...statement.matchAll(/=>|[({[<]|[)}\]>]|, ([\w$]+):/g)].flatMap(([token, name]) => {
+    if ('({[<'.includes(token)) depth += 1;
+    else if (')}]>'.includes(token)) depth -= 1;
     return name !== undefined && depth === 0 ? [name] : [];
   });
 }

@@ -37,12 +37,12 @@ const specifier = /((?:from|import)\s*\(?\s*)(['"])([^'"]+)\2/g;
  * @throws Error where a package was not compiled.
  */
 export function readDeclarations(checkout: string, prepare = bare): Declarations {
-  const found = new Map<string, string>();
+  const declarations = new Map<string, string>();
   const packages = join(checkout, 'packages');
   const allEntries = readdirSync(packages).flatMap((name) => furtherEntries(packages, name));
   const entries = allEntries.filter(([entry]) => !isUnsupported(entry));
   if (entries.length > 0) {
-    found.set(entriesFile, `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`);
+    declarations.set(entriesFile, `${JSON.stringify(Object.fromEntries(entries), undefined, 1)}\n`);
   }
   const paths = new Map(allEntries);
   const waiting = [
@@ -50,7 +50,7 @@ export function readDeclarations(checkout: string, prepare = bare): Declarations
     ...entries.map(([, path]) => path),
   ];
   for (let path = waiting.pop(); path !== undefined; path = waiting.pop()) {
-    if (found.has(path)) continue;
+    if (declarations.has(path)) continue;
     const [name = '', ...rest] = path.split('/');
     const file = join(packages, name, '.tsbuild/src', ...rest);
     if (!existsSync(file)) throw new Error(`${file} is missing: run \`npm run build\` there first`);
@@ -65,9 +65,9 @@ export function readDeclarations(checkout: string, prepare = bare): Declarations
         return `${before}${quote}${relative.startsWith('.') ? relative : `./${relative}`}${quote}`;
       },
     );
-    found.set(path, text);
+    declarations.set(path, text);
   }
-  return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map([...declarations].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 interface Manifest {

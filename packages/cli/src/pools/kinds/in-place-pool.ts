@@ -187,14 +187,17 @@ function reportOf(
   };
   const shown = new Set(nodes.map(({ node }) => node));
   const hostReportEntries = snapshot.nodes.flatMap((node) => {
-    const found = shown.has(nameOf(node))
+    const hostReport = shown.has(nameOf(node))
       ? hostReportOf(poolView(node, nameOf(pool)).node)
       : undefined;
-    return found
+    return hostReport
       ? [
           [
             nameOf(node),
-            { ...found, isCurrent: found.revision === assignmentOf(node, [pool]).revision },
+            {
+              ...hostReport,
+              isCurrent: hostReport.revision === assignmentOf(node, [pool]).revision,
+            },
           ] as const,
         ]
       : [];
@@ -226,10 +229,10 @@ function reportOf(
         own(byNode, node)?.isCurrent === false ? 'superseded' : (own(byNode, node)?.state ?? ''),
     },
     nodeLine({ node }) {
-      const found = own(byNode, node);
-      if (found === undefined) return 'agent: no report';
-      const about = found.isCurrent ? '' : ', for another target or other commands';
-      return `agent: reported ${found.state} at ${found.at}${about}${found.detail ? `: ${shorten(found.detail)}` : ''}`;
+      const hostReport = own(byNode, node);
+      if (hostReport === undefined) return 'agent: no report';
+      const about = hostReport.isCurrent ? '' : ', for another target or other commands';
+      return `agent: reported ${hostReport.state} at ${hostReport.at}${about}${hostReport.detail ? `: ${shorten(hostReport.detail)}` : ''}`;
     },
   };
 }

@@ -106,10 +106,12 @@ function selectsInAutomaticPool({ leader }: NamedPool['snapshot']): Pool['garden
 function isDrainedByGardener(
   { leader, isMachineControllerRunning }: NamedPool['snapshot'],
   isAuto: boolean,
-  found: NodeMarks,
+  nodeMarks: NodeMarks,
 ) {
-  if (leader === 'machine-controller-manager') return isAuto || isDrainedByMachineController(found);
-  return isMachineControllerRunning && isDrainedByMachineController(found);
+  if (leader === 'machine-controller-manager') {
+    return isAuto || isDrainedByMachineController(nodeMarks);
+  }
+  return isMachineControllerRunning && isDrainedByMachineController(nodeMarks);
 }
 
 function reportOf(

@@ -37,10 +37,11 @@ it.each(cases)(
     const reason =
       explained.split(/\n(?! {4}- )/).find((line) => line.startsWith(`  ${code}: `)) ?? explained;
     expect(reason).toMatch(new RegExp(`^ {2}${code}: `));
-    const found = checked?.split('\n\n').find((block) => block.includes(`${finding}: `)) ?? checked;
-    if (found !== undefined) expect(found).toContain(`${finding}: `);
+    const findingText =
+      checked?.split('\n\n').find((block) => block.includes(`${finding}: `)) ?? checked;
+    if (findingText !== undefined) expect(findingText).toContain(`${finding}: `);
 
-    const texts = [status, reason, ...(found === undefined ? [] : [found])];
+    const texts = [status, reason, ...(findingText === undefined ? [] : [findingText])];
     const mayAddReplicas = ways.flat().includes('addReplicas');
     if (!mayAddReplicas) {
       expect(texts.filter((text) => /(add|at least \d+) replicas/.test(text))).toEqual([]);

@@ -51,10 +51,10 @@ export const accessThroughFiles = async (
   if (fingerprint === undefined) return current;
 
   const renew = async (rejected: boolean): Promise<void> => {
-    const found = await fingerprintOf(paths);
+    const latestFingerprint = await fingerprintOf(paths);
     // File times are coarse, so after a 401 the content decides.
-    if (found === undefined || (found === fingerprint && !rejected)) return;
-    fingerprint = found;
+    if (latestFingerprint === undefined || (latestFingerprint === fingerprint && !rejected)) return;
+    fingerprint = latestFingerprint;
     const config = await loadKubeconfigs(paths);
     const next = config && targetOf(config, context);
     // An unchanged user keeps the credential that its plugin returned.

@@ -192,8 +192,8 @@ export const loadKubeconfigs = async (
   paths: readonly string[],
 ): Promise<Kubeconfig | undefined> => {
   const loaded = await Promise.all(paths.filter((path) => path !== '').map(loadKubeconfig));
-  const found = loaded.filter((config) => config !== undefined);
-  return found.length === 0 ? undefined : mergeKubeconfigs(found);
+  const configs = loaded.filter((config) => config !== undefined);
+  return configs.length === 0 ? undefined : mergeKubeconfigs(configs);
 };
 
 const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => {

@@ -85,20 +85,20 @@ const accessFromSurroundings = async (
   );
 };
 
-const accessToTarget = async (found: KubeconfigTarget, env: Environment): Promise<Access> => {
-  const cluster = { ...found.cluster, server: addressOf(found) };
+const accessToTarget = async (target: KubeconfigTarget, env: Environment): Promise<Access> => {
+  const cluster = { ...target.cluster, server: addressOf(target) };
   const isOpen = isOverheard(cluster.server) && !cluster['insecure-skip-tls-verify'];
   const user = isOpen
-    ? withoutCredentials(found.user)
-    : withoutUnusedPlugin(withLoginOf(cluster.server, found.user));
+    ? withoutCredentials(target.user)
+    : withoutUnusedPlugin(withLoginOf(cluster.server, target.user));
   const plain: Access = {
     ...accessToServer({
-      ...serverOf({ ...found, cluster, user }),
+      ...serverOf({ ...target, cluster, user }),
       ...(isOpen && { insecure: true }),
     }),
     proxyUrl: cluster['proxy-url'],
     disableCompression: cluster['disable-compression'],
-    namespace: found.context.namespace,
+    namespace: target.context.namespace,
   };
   if (user.exec !== undefined) {
     const plugin = createExecCredentialSource(user.exec, () => clusterInfoOf(cluster), env);

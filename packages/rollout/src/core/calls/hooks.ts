@@ -70,19 +70,19 @@ function eventOf(
   node: string,
   told: HookEvent | undefined,
 ): HookEvent | undefined {
-  const found = context.nodeNamed(node);
+  const member = context.nodeNamed(node);
   const unreleasedSlot = unreleasedSlots.get(node);
-  if (found?.state === 'failed') return 'failed';
+  if (member?.state === 'failed') return 'failed';
   // It has not ended: it may recover or fail.
   if (unreleasedSlot !== undefined && unreleasedSlot.isCheck !== true) return told;
   if (
     unreleasedSlot === undefined &&
-    (found?.state === 'updating' || (found?.isPending === true && !found.isWorking))
+    (member?.state === 'updating' || (member?.isPending === true && !member.isWorking))
   ) {
     return 'before';
   }
   if (told === undefined || isFinal(told)) return told;
-  return found?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true
+  return member?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true
     ? 'updated'
     : 'cancelled';
 }

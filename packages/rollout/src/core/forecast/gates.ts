@@ -63,12 +63,12 @@ function firstOpening(
 ): { readonly opensAt?: string; readonly permanent?: Blocker | undefined } {
   let now = from;
   for (let extensions = 0; extensions < mostExtensions; extensions += 1) {
-    const found = ask(now);
-    if (found === undefined) return { opensAt: now };
-    if (found.until === undefined || endOfWait(found, Date.parse(now)) === Infinity) {
-      return { permanent: found };
+    const blocker = ask(now);
+    if (blocker === undefined) return { opensAt: now };
+    if (blocker.until === undefined || endOfWait(blocker, Date.parse(now)) === Infinity) {
+      return { permanent: blocker };
     }
-    now = found.until;
+    now = blocker.until;
   }
   return { permanent: ask(from) };
 }

@@ -131,12 +131,12 @@ const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phas
 
 function forecastFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
   const { policy } = rollout;
-  const { node, marks: found, phase, settings, state } = member;
+  const { node, marks, phase, settings, state } = member;
   const isCordoned =
     node.spec?.unschedulable === true &&
-    found.cordonOwner !== policy.owner &&
-    (!holdsSlot(phase) || found.claim !== undefined) &&
-    !isCordonOfMachineController(found);
+    marks.cordonOwner !== policy.owner &&
+    (!holdsSlot(phase) || marks.claim !== undefined) &&
+    !isCordonOfMachineController(marks);
   const facts = {
     isApplied: phase !== 'Updating' && rollout.driver.appliedConfiguration?.(member) === 'wanted',
     isDown:
@@ -151,7 +151,7 @@ function forecastFacts(rollout: UpdateContext, member: RolloutNode): Partial<For
   return {
     ...facts,
     ...(state === 'failed'
-      ? { obstacle: failureReason(member.name, found.failureMessage) }
+      ? { obstacle: failureReason(member.name, marks.failureMessage) }
       : updateFacts(rollout, member)),
   };
 }
@@ -164,8 +164,8 @@ const isRetried = (member: RolloutNode): boolean =>
   isOutdatedClaim(member);
 
 function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
-  const { marks: found, phase, isUpdated } = member;
-  const since = found.claim?.since ?? found.reasonSince;
+  const { marks, phase, isUpdated } = member;
+  const since = marks.claim?.since ?? marks.reasonSince;
   if (!holdsSlot(phase)) {
     return isUpdated
       ? { stage: 'over' }
@@ -173,7 +173,7 @@ function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<Forec
   }
   // A drain is canceled if the pool has returned to the node's version.
   if (phase === 'Draining') {
-    return isUpdated && found.claim?.target !== member.target
+    return isUpdated && marks.claim?.target !== member.target
       ? { stage: 'over' }
       : { stage: 'draining', since };
   }
@@ -208,9 +208,9 @@ export function permanentObstacle(
  */
 function measuredDurations({ record, nodes, rules }: RolloutContext): readonly number[] {
   if (record?.progress?.expected !== undefined) return record.progress.durations;
-  return nodes.flatMap(({ node, isUpdated, phase, marks: found }) => {
+  return nodes.flatMap(({ node, isUpdated, phase, marks }) => {
     const { begun = 0, ended = 0 } =
-      (isUpdated && phase === 'Idle' ? lastUpdateTimes(found) : undefined) ?? {};
+      (isUpdated && phase === 'Idle' ? lastUpdateTimes(marks) : undefined) ?? {};
     const duration = ended - begun;
     return duration > 0 && duration < day
       ? duration + skippedDelay(node, rules().loadBalancerDelay)

@@ -64,20 +64,20 @@ class Queue {
     areTogether: boolean,
     isOpen: IsOpen,
   ): readonly SimulatedNode[] {
-    const found: SimulatedNode[] = [];
+    const startable: SimulatedNode[] = [];
     for (const member of this.nodes) {
       if (!isOpen(member)) continue;
       const short = reservations.shortage(nameOf(member.node));
       if (short === undefined && areTogether) reservations.reserve(nameOf(member.node));
       if (short === undefined) {
-        found.push(member);
-        if (found.length >= count) break;
+        startable.push(member);
+        if (startable.length >= count) break;
       } else if (this.users.get(short.budget) === this.nodes.size) {
         // If all nodes need the budget that is in use, there is no point in looking further.
         break;
       }
     }
-    return found;
+    return startable;
   }
 
   private countUser({ node }: SimulatedNode, change: number): void {

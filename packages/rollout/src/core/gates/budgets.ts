@@ -106,15 +106,15 @@ function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | u
   if (rollout.policy.onDrainTimeout === 'force' || rollout.disruptions.facts.hasLimit?.(name)) {
     return undefined;
   }
-  const found = rollout.disruptions
+  const refused = rollout.disruptions
     .on(name)
     .find(
       (eviction) =>
         controllerOf(eviction.pod)?.apiVersion === 'apps/v1' && unplacedClause(rollout, eviction),
     );
   return (
-    found &&
-    blocked('BUDGET_IN_USE', `${causeOf(found.blocker!)}${unplacedClause(rollout, found)}`, {
+    refused &&
+    blocked('BUDGET_IN_USE', `${causeOf(refused.blocker!)}${unplacedClause(rollout, refused)}`, {
       help: makeRoomHelp,
     })
   );
@@ -133,9 +133,9 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
       .map(({ name }) => name),
   );
   const finished = nodes
-    .flatMap(({ name, phase, marks: found, startedAt }) => {
+    .flatMap(({ name, phase, marks, startedAt }) => {
       const times =
-        phase === 'Idle' ? (updateTimes(found, startedAt) ?? lastUpdateTimes(found)) : undefined;
+        phase === 'Idle' ? (updateTimes(marks, startedAt) ?? lastUpdateTimes(marks)) : undefined;
       return times === undefined ? [] : [{ name, ...times }];
     })
     .sort((a, b) => b.ended - a.ended);
@@ -165,8 +165,10 @@ export function goesLast(
   for (const eviction of disruptions.on(name)) {
     const isTried =
       eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
-    const found = isTried ? eviction.blocker : eviction.blocker && disruptions.binding(eviction);
-    if (found !== undefined) return blocked('BUDGET_IN_USE', `${causeOf(found)}; ${last}`, found);
+    const blocker = isTried ? eviction.blocker : eviction.blocker && disruptions.binding(eviction);
+    if (blocker !== undefined) {
+      return blocked('BUDGET_IN_USE', `${causeOf(blocker)}; ${last}`, blocker);
+    }
   }
   const { count = 0, reason } = refusalOf(node) ?? {};
   const isLikely =

@@ -31,11 +31,11 @@ export function unplacedClause(
   { unplaced }: RolloutContext,
   eviction: Eviction | undefined,
 ): string {
-  const found =
+  const unplacedPod =
     eviction?.blocker?.code === 'BUDGET_USED_UP'
       ? unplaced().find((pod) => covers(eviction.budgets[0]!, pod))
       : undefined;
-  return found === undefined ? '' : `, and pod ${podName(found)} has no node yet`;
+  return unplacedPod === undefined ? '' : `, and pod ${podName(unplacedPod)} has no node yet`;
 }
 
 /**
@@ -122,11 +122,11 @@ function roomAround(
  * counts.
  */
 function tightBudgetOn({ disruptions }: RolloutContext, node: string, name: string | undefined) {
-  const found = [...disruptions.coveredOn(node)].find(
+  const tight = [...disruptions.coveredOn(node)].find(
     ([budget, pods]) =>
       (name ?? budgetName(budget)) === budgetName(budget) && pods.length > (allowedBy(budget) ?? 0),
   );
-  return found?.[0];
+  return tight?.[0];
 }
 
 /** Whether the drain of a node would end in the same way as the canceled drain did. */
@@ -216,13 +216,13 @@ export function canceledDrainBlocker(
     canceledDrain.obstacle?.room !== undefined ||
     isInBackoff(canceledDrain) ||
     keepsTurn(canceledDrain);
-  const found = rollout
+  const earlier = rollout
     .canceledDrains()
     .find(
       (canceledDrain) => isOpen(canceledDrain) && isBehind(rollout, candidate.name, canceledDrain),
     );
-  if (found === undefined) return undefined;
-  const { name, at, reason, obstacle } = found;
+  if (earlier === undefined) return undefined;
+  const { name, at, reason, obstacle } = earlier;
   const cause =
     name === candidate.name
       ? `${reason}; the drain was canceled at ${shownTime(at)}`
@@ -231,10 +231,10 @@ export function canceledDrainBlocker(
   if (obstacle?.room !== undefined) {
     return blocked('DRAIN_IMPOSSIBLE', cause, { help: `add a node or make room; ${atOnce}` });
   }
-  if (!isInBackoff(found)) {
+  if (!isInBackoff(earlier)) {
     return blocked('BUDGET_IN_USE', cause, { help: `${name} is tried again first` });
   }
-  const until = isoTime(backoffUntil(found));
+  const until = isoTime(backoffUntil(earlier));
   const eviction = rollout.disruptions
     .on(candidate.name)
     .find(({ blocker }) => blocker?.budgets.includes(obstacle?.budget ?? ''));

@@ -97,7 +97,7 @@ export function controlPlaneOf(
   const manual = new Set(members.filter(isSelectedByUser).map(({ node }) => nameOf(node)));
   const goesLast = isOrderOpen && byName.size === 1;
 
-  const found = new Map<string, ControlPlaneNode>(
+  const controlPlane = new Map<string, ControlPlaneNode>(
     [...tracked].map(([name, problem]) => [name, { problem }]),
   );
   for (const [name, node] of byName) {
@@ -119,7 +119,7 @@ export function controlPlaneOf(
       manual.has(name) || node.metadata?.annotations?.[marks.acceptEtcdOutage] === 'true';
     const onlyEtcdPeer =
       pair.includes(name) && !isAgreed ? pair.find((other) => other !== name) : undefined;
-    found.set(name, {
+    controlPlane.set(name, {
       problem,
       isSelected,
       isGranted: taken.has(name) && !holdsSlot(phase),
@@ -128,7 +128,7 @@ export function controlPlaneOf(
       goesLast,
     });
   }
-  return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map([...controlPlane].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 function findNodeProblem(node: Node): ControlPlaneProblem | undefined {
@@ -146,16 +146,16 @@ function findTrackProblems(
   tracks: Tracks,
   exists: (name: string) => boolean,
 ): ReadonlyMap<string, ControlPlaneProblem> {
-  const found = new Map<string, ControlPlaneProblem>();
+  const problems = new Map<string, ControlPlaneProblem>();
   for (const { name, state, isControlPlane } of tracks) {
     if (state === 'back' || state === 'waiting') continue;
     if (!exists(name)) {
-      if (isControlPlane === true) found.set(name, lost);
+      if (isControlPlane === true) problems.set(name, lost);
     } else if (state !== 'unhealthy') {
-      found.set(name, state === 'updating' ? updating : unproven);
+      problems.set(name, state === 'updating' ? updating : unproven);
     }
   }
-  return found;
+  return problems;
 }
 
 /**
@@ -263,12 +263,12 @@ export function agreementBlocker(
       ? conductedSince(member.node) !== undefined
       : member.phase === 'Draining';
   if (!wantsReboot && !isDraining) return undefined;
-  const found = quorumBlocker(
+  const blocker = quorumBlocker(
     { controlPlane: () => controlPlane },
     member,
     wantsReboot || isReady(member.node),
   );
-  return needsAgreement(found) ? found : undefined;
+  return needsAgreement(blocker) ? blocker : undefined;
 }
 
 /** The agreement that a node of the pool waits for, before or after its start. */
@@ -311,10 +311,12 @@ export function rebootBlocker(
     ? members.find(lacksFreshHeartbeat)
     : undefined;
   // Its agent has asked, so its etcd may be voting even if its kubelet is down.
-  const found =
+  const blocker =
     quorumBlocker(rollout, member, true) ??
     (silentPeer === undefined ? undefined : waitingFor(silentPeer, silent));
-  return found && because(found.code, `${member.name} waits to reboot: ${found.cause}`, found);
+  return (
+    blocker && because(blocker.code, `${member.name} waits to reboot: ${blocker.cause}`, blocker)
+  );
 }
 
 /**
@@ -339,8 +341,8 @@ export function oneControlPlaneNode<T>(
   nodeOf: (item: T) => Node,
   admit: (items: readonly T[]) => Iterable<T> = (all) => all,
 ): readonly T[] {
-  const found = items.filter((each) => isControlPlaneNode(nodeOf(each)));
-  if (found.length <= 1) return items;
-  const [first] = admit(found);
-  return items.filter((each) => each === first || !found.includes(each));
+  const controlPlaneItems = items.filter((each) => isControlPlaneNode(nodeOf(each)));
+  if (controlPlaneItems.length <= 1) return items;
+  const [first] = admit(controlPlaneItems);
+  return items.filter((each) => each === first || !controlPlaneItems.includes(each));
 }

@@ -217,9 +217,10 @@ export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Block
   };
   const byCaller = () =>
     neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
-  const found = requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
-  const cause = found === undefined ? firstOf(nodeGates, node, facts) : undefined;
-  return found ?? (cause === undefined ? silenceBlocker(rollout, member) : blockerOf(cause));
+  const blocker =
+    requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
+  const cause = blocker === undefined ? firstOf(nodeGates, node, facts) : undefined;
+  return blocker ?? (cause === undefined ? silenceBlocker(rollout, member) : blockerOf(cause));
 }
 
 /**
@@ -227,12 +228,12 @@ export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Block
  * node is empty.
  */
 export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
-  const found = rollout.silenceOn(member.name);
+  const blocker = rollout.silenceOn(member.name);
   const isRepair = () =>
     isSelectedByUser(member) ||
     isTracked(rollout, member) ||
     own(rollout.record?.progress?.ill, member.name) !== undefined;
-  return found && isRepair() && podsToDrain(rollout.podsOn(member.name)).length === 0
+  return blocker && isRepair() && podsToDrain(rollout.podsOn(member.name)).length === 0
     ? undefined
-    : found;
+    : blocker;
 }

@@ -23,12 +23,12 @@ export function unhealthyNodes({
   findings,
   unreleasedSlots,
 }: Observation): BlockerOfPolicy | undefined {
-  const found = findings.find(isRealProblem);
-  if (found === undefined) return undefined;
-  const unreleasedSlot = unreleasedSlots.get(found.node.name);
-  return unreleasedSlot === undefined || found.pod !== undefined
-    ? unhealthyNodeBlocker(found)
-    : unreleasedSlotBlocker(found.node.name, unreleasedSlot);
+  const finding = findings.find(isRealProblem);
+  if (finding === undefined) return undefined;
+  const unreleasedSlot = unreleasedSlots.get(finding.node.name);
+  return unreleasedSlot === undefined || finding.pod !== undefined
+    ? unhealthyNodeBlocker(finding)
+    : unreleasedSlotBlocker(finding.node.name, unreleasedSlot);
 }
 
 /**
@@ -41,8 +41,8 @@ export function unhealthyCanaries({
 }: Observation): BlockerOfPolicy | undefined {
   const isOnCanary = ({ node }: Finding): boolean =>
     node.state === 'done' && canaries.includes(node.name);
-  const found = findings.find((each) => isRealProblem(each) && isOnCanary(each));
-  return found && unhealthyNodeBlocker(found, true);
+  const finding = findings.find((each) => isRealProblem(each) && isOnCanary(each));
+  return finding && unhealthyNodeBlocker(finding, true);
 }
 
 /**
@@ -50,14 +50,14 @@ export function unhealthyCanaries({
  * incomplete.
  */
 export function confirmedUnhealthyNode({ findings }: Observation): BlockerOfPolicy | undefined {
-  const found = findings.find(({ stage }) => stage === 'failed');
-  return found && unhealthyNodeBlocker(found);
+  const finding = findings.find(({ stage }) => stage === 'failed');
+  return finding && unhealthyNodeBlocker(finding);
 }
 
 /** A workload that was well before has begun to fail, for however short a time. */
 export function failingPods({ findings }: Observation): BlockerOfPolicy | undefined {
-  const found = findings.find((each) => each.wasWell === true && isFailing(each));
-  return found && unhealthyNodeBlocker(found);
+  const finding = findings.find((each) => each.wasWell === true && isFailing(each));
+  return finding && unhealthyNodeBlocker(finding);
 }
 
 /**
@@ -65,9 +65,9 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
  * drain would send more pods.
  */
 export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
-  const found = findTrialProblems(seen.progress, seen).find(({ stage }) => stage === 'failed');
-  if (found !== undefined) {
-    return blocked('NODE_WORSE', `on updated node ${found.node.name}, ${found.cause}`);
+  const finding = findTrialProblems(seen.progress, seen).find(({ stage }) => stage === 'failed');
+  if (finding !== undefined) {
+    return blocked('NODE_WORSE', `on updated node ${finding.node.name}, ${finding.cause}`);
   }
   // A failed trial lasts until its drain is canceled, also if the updated nodes have been set aside
   // or are with another pool by now.
@@ -88,8 +88,8 @@ export function unsettledNodes({
 }: Observation): BlockerOfPolicy | undefined {
   const isAwaited = (finding: Finding): boolean =>
     isRealProblem(finding) || (finding.pod !== undefined && workloadHealth.isMissed(finding.pod));
-  const found = findings.find((each) => !unreleasedSlots.has(each.node.name) && isAwaited(each));
-  return found && unhealthyNodeBlocker(found);
+  const finding = findings.find((each) => !unreleasedSlots.has(each.node.name) && isAwaited(each));
+  return finding && unhealthyNodeBlocker(finding);
 }
 
 /** A pod that a drain has moved has no node yet. */

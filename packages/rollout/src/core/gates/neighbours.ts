@@ -14,7 +14,7 @@ import { minReadyWait } from './limit.js';
  * pick.
  */
 export function findUnavailableNodes(rollout: RolloutContext): UnavailableNodes {
-  const found = rollout.nodes.filter(
+  const unavailable = rollout.nodes.filter(
     (member) =>
       !isLeftOut(rollout.setAside, member.name) &&
       (['updating', 'failed'].includes(member.state) ||
@@ -26,7 +26,7 @@ export function findUnavailableNodes(rollout: RolloutContext): UnavailableNodes 
     (name) => !isLeftOut(rollout.setAside, name),
   );
   return new Map([
-    ...found.map(({ name, node }) => [name, node] as const),
+    ...unavailable.map(({ name, node }) => [name, node] as const),
     ...absent.map((name) => [name, undefined] as const),
   ]);
 }

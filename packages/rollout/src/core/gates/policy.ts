@@ -24,9 +24,9 @@ export const isAboutHealth = (blocker: Blocker | undefined): boolean => hasTrait
 
 /** The first node that keeps its slot, failed ones first. */
 export function firstUnreleasedSlot({ unreleasedSlots }: Observation): BlockerOfPolicy | undefined {
-  const found =
+  const first =
     [...unreleasedSlots].find(([, { isFailed }]) => isFailed) ?? [...unreleasedSlots][0];
-  return found && unreleasedSlotBlocker(...found);
+  return first && unreleasedSlotBlocker(...first);
 }
 
 type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
@@ -77,11 +77,11 @@ export function canaryFailed({
   const name = canaries.find((each) => context.nodeNamed(each)?.state === 'failed');
   if (context.rules.canary === 0 || name === undefined) return undefined;
   const unreleasedSlot = unreleasedSlots.get(name);
-  const found =
+  const blocker =
     unreleasedSlot === undefined
       ? blocked('FAILED', `${name} failed`, retryAdvice(name))
       : unreleasedSlotBlocker(name, unreleasedSlot);
-  return because('CANARY_FAILED', `canary ${found.cause}`, found);
+  return because('CANARY_FAILED', `canary ${blocker.cause}`, blocker);
 }
 
 /** A canary that keeps its slot because it is degraded or lost. */
@@ -92,8 +92,8 @@ export function canaryUnavailable({
 }: Observation): BlockerOfPolicy | undefined {
   const name = canaries.find((each) => unreleasedSlots.has(each));
   if (context.rules.canary === 0 || name === undefined) return undefined;
-  const found = unreleasedSlotBlocker(name, unreleasedSlots.get(name)!);
-  return because('CANARY_UNHEALTHY', `canary ${found.cause}`, found);
+  const blocker = unreleasedSlotBlocker(name, unreleasedSlots.get(name)!);
+  return because('CANARY_UNHEALTHY', `canary ${blocker.cause}`, blocker);
 }
 
 export function waveUpdating({

@@ -122,13 +122,13 @@ function repairs(
   const isAnythingBroken = hasSomethingToFix(seen);
   const needsFix = (member: RolloutNode): boolean =>
     isAnythingBroken ? takesFix(seen, member) : isLeftBehind(seen, member.node);
-  const found = nodes.filter(
+  const repairable = nodes.filter(
     (each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)),
   );
-  if (found.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
+  if (repairable.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
   return {
-    only: found,
-    room: Math.min(free || found.length, roomOfPolicy(seen), roomForFix(seen)),
+    only: repairable,
+    room: Math.min(free || repairable.length, roomOfPolicy(seen), roomForFix(seen)),
   };
 }
 
@@ -138,9 +138,9 @@ function repairs(
  */
 function counted({ nodes, free, room }: Queue, seen: Observation, { isCounted }: StartContext) {
   if (isCounted === undefined || room > 0 || free !== 0) return {};
-  const found = nodes.filter(({ node }) => isCounted(node));
-  if (found.length === 0 || blockerFor('next', seen) !== undefined) return {};
-  return { only: found, room: Math.min(found.length, roomOfPolicy(seen)) };
+  const countedNodes = nodes.filter(({ node }) => isCounted(node));
+  if (countedNodes.length === 0 || blockerFor('next', seen) !== undefined) return {};
+  return { only: countedNodes, room: Math.min(countedNodes.length, roomOfPolicy(seen)) };
 }
 
 function chosen(queue: Queue, seen: Observation) {
@@ -160,8 +160,8 @@ function workloadTrial({ nodes, free, room }: Queue, seen: Observation) {
   const isTrial =
     room <= 0 && free > 0 ? dueWorkloadTrial(seen.context, seen.progress, seen) : undefined;
   if (isTrial === undefined || blockerFor('workloadTrial', seen) !== undefined) return {};
-  const found = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
-  return found.length === 0 ? {} : { only: found, room: 1, isWorkloadTrial: true };
+  const trialNodes = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
+  return trialNodes.length === 0 ? {} : { only: trialNodes, room: 1, isWorkloadTrial: true };
 }
 
 /** A node that an earlier update has left with a problem does not wait for a better canary. */
@@ -231,17 +231,21 @@ function podMarks(queue: Queue, { context, progress }: Observation) {
  */
 function windows(queue: Queue, { context, progress }: Observation) {
   const { room, selectionBlocker, skipped } = queue;
-  const found = windowTurns(context, progress, eligible(queue));
+  const byWindow = windowTurns(context, progress, eligible(queue));
   return {
-    late: found.skipped,
-    first: found.first,
-    turns: yieldTurns(context, queue.turns, { fitting: found.passed, late: found.skipped, room }),
+    late: byWindow.skipped,
+    first: byWindow.first,
+    turns: yieldTurns(context, queue.turns, {
+      fitting: byWindow.passed,
+      late: byWindow.skipped,
+      room,
+    }),
     skipped:
-      found.skipped.size > 0 && (selectionBlocker === undefined || room > 0)
-        ? new Map([...skipped, ...found.skipped])
+      byWindow.skipped.size > 0 && (selectionBlocker === undefined || room > 0)
+        ? new Map([...skipped, ...byWindow.skipped])
         : skipped,
-    blocker: found.blocker,
-    lateSince: (started: number) => found.lateSince(room, started),
+    blocker: byWindow.blocker,
+    lateSince: (started: number) => byWindow.lateSince(room, started),
   };
 }
 
@@ -336,7 +340,7 @@ function staging(queue: Queue, seen: Observation) {
 
 function jobs(queue: Queue, { context }: Observation) {
   const { nodes, picked, room, late, selectionBlocker, skipped } = queue;
-  const found = closeForJobs(context, queue.turns, {
+  const closing = closeForJobs(context, queue.turns, {
     candidates: nodes,
     chosen: picked,
     room,
@@ -344,13 +348,13 @@ function jobs(queue: Queue, { context }: Observation) {
     blocker: selectionBlocker,
   });
   return {
-    picked: found.picked.filter(({ name }) => !late.has(name)),
+    picked: closing.picked.filter(({ name }) => !late.has(name)),
     skipped:
-      found.skipped.size === 0
+      closing.skipped.size === 0
         ? skipped
-        : new Map([...skipped, ...found.skipped, ...queue.staging]),
-    blocker: found.blocker ?? queue.blocker,
-    stored: { ...queue.stored, closed: found.closed },
+        : new Map([...skipped, ...closing.skipped, ...queue.staging]),
+    blocker: closing.blocker ?? queue.blocker,
+    stored: { ...queue.stored, closed: closing.closed },
   };
 }
 

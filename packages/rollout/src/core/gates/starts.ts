@@ -258,10 +258,10 @@ function uncountedSlots(
   { nodeNamed, missingCount = 0 }: StartContext,
   { unreleasedSlots }: Observation,
 ): number {
-  const found = [...unreleasedSlots.keys()].map(nodeNamed);
-  const missing = found.filter((each) => each === undefined).length;
+  const holders = [...unreleasedSlots.keys()].map(nodeNamed);
+  const missing = holders.filter((each) => each === undefined).length;
   return (
-    found.filter((each) => each !== undefined && each.isWorking).length +
+    holders.filter((each) => each !== undefined && each.isWorking).length +
     Math.max(0, missing - missingCount)
   );
 }

@@ -76,11 +76,14 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
   const known = new Map<number, ReturnType<typeof windowBlocker> | 'never'>();
   const fit = (grace: number) => {
     if (!known.has(grace)) {
-      const found =
+      const misfit =
         estimate() + grace + spareMilliseconds > longest()
           ? 'never'
           : windowBlocker(context, estimate() + grace);
-      known.set(grace, found !== 'never' && found?.code === 'WINDOW_TOO_SHORT' ? 'never' : found);
+      known.set(
+        grace,
+        misfit !== 'never' && misfit?.code === 'WINDOW_TOO_SHORT' ? 'never' : misfit,
+      );
     }
     return known.get(grace);
   };
@@ -95,20 +98,20 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
      */
     blockerOf(member: Subject, isDue: (openedAt: number) => boolean): BlockerOfPolicy | undefined {
       const grace = graceOn(context, member);
-      const found = grace && fit(grace.time);
-      if (grace === undefined || found === undefined) return undefined;
+      const misfit = grace && fit(grace.time);
+      if (grace === undefined || misfit === undefined) return undefined;
       const at = opened();
       if (
-        found === 'never' &&
+        misfit === 'never' &&
         at !== undefined &&
         (context.time < at + openingMilliseconds || isDue(at))
       ) {
         return undefined;
       }
-      const until = found === 'never' ? next() : found.until;
+      const until = misfit === 'never' ? next() : misfit.until;
       const needs = `${graceText(grace.pod)}, so node ${nameOf(member.node)} may take ${durationText(estimate() + grace.time)}`;
-      const cause = `${needs}, ${found === 'never' ? 'which fits no window' : 'and no window is open for that long'}`;
-      const when = found === 'never' ? 'it starts when the next one opens,' : 'it can start';
+      const cause = `${needs}, ${misfit === 'never' ? 'which fits no window' : 'and no window is open for that long'}`;
+      const when = misfit === 'never' ? 'it starts when the next one opens,' : 'it can start';
       return blocked('WINDOW_CLOSED', cause, {
         help: until && `${when} at ${windowTime(context, Date.parse(until))}`,
         until,

@@ -107,12 +107,12 @@ const titleOfDaemon = (pod: Pod): string =>
 function deviceCounts(
   devices: ReturnType<typeof draDevices>,
 ): Pick<NonNullable<Baseline['node']>, 'drivers' | 'untainted'> {
-  const found = bounded(
+  const counts = bounded(
     [...(devices ?? [])].map(([driver, { all, untainted }]) => [driver, all, untainted] as const),
   );
   return {
-    drivers: Object.fromEntries(found.map(([driver, all]) => [driver, all])),
-    untainted: Object.fromEntries(found.map(([driver, , untainted]) => [driver, untainted])),
+    drivers: Object.fromEntries(counts.map(([driver, all]) => [driver, all])),
+    untainted: Object.fromEntries(counts.map(([driver, , untainted]) => [driver, untainted])),
   };
 }
 

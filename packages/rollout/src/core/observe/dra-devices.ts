@@ -48,7 +48,7 @@ export function draDevices(
     here &&
     readAs<Slice[]>(here, factShapes.resourceSlices).value?.flatMap(({ spec }) => spec ?? []);
   if (specs === undefined) return undefined;
-  const found = new Map<string, Devices>();
+  const byDriver = new Map<string, Devices>();
   for (const { driver = '', pool: { name, generation = 0 } = {}, devices = [] } of specs) {
     if (
       specs.some(
@@ -63,14 +63,14 @@ export function draDevices(
     const blocking = devices.map(({ taints = [] }) =>
       taints.filter(({ key = '', effect }) => blocksAllocation(effect) && !mayChange(key)),
     );
-    const { all, untainted, taints } = found.get(driver) ?? none;
-    found.set(driver, {
+    const { all, untainted, taints } = byDriver.get(driver) ?? none;
+    byDriver.set(driver, {
       all: all + devices.length,
       untainted: untainted + blocking.filter((each) => each.length === 0).length,
       taints: [...taints, ...blocking.flat().map(({ key = '', effect }) => `${key}:${effect}`)],
     });
   }
-  return new Map([...found].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map([...byDriver].sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
 /** The drivers that offer fewer devices than in the baseline. */

@@ -153,11 +153,11 @@ export function followFailedWorkloads(
     titleOf(namedWorkloadOf(pod)),
   );
   const stored = earlier.filter((each) => !isWarningOver(context, each, facts.harms));
-  const added = [...regressionsByWorkload].flatMap(([title, found]) => {
+  const added = [...regressionsByWorkload].flatMap(([title, regressions]) => {
     // A lapsed stop is about other versions, so a new failure gets an entry of its own.
     const first = stored.some((each) => titleOf(each) === title && !hasLapsed(each))
       ? undefined
-      : found.find(isFailing);
+      : regressions.find(isFailing);
     return first === undefined
       ? []
       : firstSeen(first.pod, first.kind, first.description, context.now);

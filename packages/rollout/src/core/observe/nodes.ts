@@ -22,8 +22,8 @@ export const needsSlot = (pool: Pool, member: RolloutNode): boolean =>
   !hasSlot(pool, member);
 
 /** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
-const isUntouched = ({ phase, marks: found }: NodeState): boolean =>
-  phase === 'Draining' ? !isRunOver(found) : !holdsSlot(phase);
+const isUntouched = ({ phase, marks }: NodeState): boolean =>
+  phase === 'Draining' ? !isRunOver(marks) : !holdsSlot(phase);
 
 /**
  * A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update
@@ -51,8 +51,8 @@ export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts)
   record?.progress?.tracked?.some((track) => track.name === name) === true;
 
 /** When our drain of the node began. */
-export const drainStartOf = ({ selection, node, marks: found }: NodeFacts): string | undefined =>
-  selection === 'handed-over' ? conductedSince(node) : found.claim?.since;
+export const drainStartOf = ({ selection, node, marks }: NodeFacts): string | undefined =>
+  selection === 'handed-over' ? conductedSince(node) : marks.claim?.since;
 
 /**
  * When the first pod may be evicted in a drain that began at `since`, in milliseconds. Its timeouts
@@ -72,7 +72,7 @@ const returnAllowance = 5 * minute;
 
 /** How far a node is that we claim ourselves, by its marks and its slot. */
 function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFacts): UpdateState {
-  const { name, node, marks: found, phase } = facts;
+  const { name, node, marks, phase } = facts;
   if (facts.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
   // A node that has registered again does not inherit the slot of the earlier Node with its name.
@@ -96,12 +96,12 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFacts): 
   if (isRunning && startingTaint(node) !== undefined) {
     return { state: 'updating', isReturning: true };
   }
-  const times = isRunning ? lastUpdateTimes(found) : undefined;
+  const times = isRunning ? lastUpdateTimes(marks) : undefined;
   const isEndKnown =
     times !== undefined && times.ended > times.begun && times.ended < Date.UTC(9999, 0);
   const endedAt = isEndKnown ? timestamp(times.ended + returnAllowance) : undefined;
   const isOfThisRollout =
-    facts.wasOnlyDrained !== true && found.lastUpdate?.startsWith(`${facts.target}@`);
+    facts.wasOnlyDrained !== true && marks.lastUpdate?.startsWith(`${facts.target}@`);
   return { state: 'done', hasSuccess: true, isOfThisRollout, endedAt };
 }
 

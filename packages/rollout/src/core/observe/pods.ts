@@ -168,12 +168,12 @@ export function diagnosePod(
  * as ready between two crashes.
  */
 export function hasProblem(pod: Pod, kind: PodProblem['kind'], time: number): boolean {
-  const found = diagnosePod(pod, time, undefined);
+  const problem = diagnosePod(pod, time, undefined);
   // A standby is never ready, and that is no sign of a version that crashes pods.
   const hasProblemNow =
-    found !== undefined &&
-    found.stage !== 'starting' &&
-    (kind === 'unready' || found.kind === 'fails');
+    problem !== undefined &&
+    problem.stage !== 'starting' &&
+    (kind === 'unready' || problem.kind === 'fails');
   return hasProblemNow || crashedWithin(pod, longestBackoff, time);
 }
 

@@ -40,18 +40,18 @@ interface Update {
  */
 function recentUpdates(context: StartContext): readonly Update[] {
   const { members = [], isRecurring = false } = context;
-  const found = members.flatMap((node) => {
+  const updates = members.flatMap((node) => {
     const endedAt =
       isRecurring || node.isOfThisRollout === true ? successTime(node.marks) : undefined;
     return endedAt !== undefined && isRecent(context, node) ? { node, endedAt } : [];
   });
   const lastByKernel = new Map<string | undefined, number>();
-  for (const { node, endedAt } of found) {
+  for (const { node, endedAt } of updates) {
     if (node.isOfThisRollout === true) {
       lastByKernel.set(kernelOf(node), Math.max(endedAt, lastByKernel.get(kernelOf(node)) ?? 0));
     }
   }
-  return found.map(({ node, endedAt }) => ({
+  return updates.map(({ node, endedAt }) => ({
     node,
     endedAt,
     covers: node.isOfThisRollout && !node.isOnRequest ? lastByKernel.get(kernelOf(node))! : endedAt,
@@ -86,14 +86,16 @@ export function provenWorkloads(
   const earliest = updates.reduce((first, { endedAt }) => Math.min(first, endedAt), Infinity);
   const coverOf = new Map(updates.map(({ endedAt, covers }) => [endedAt, covers]));
   const stillValid = Object.entries(proven).filter(([, covered]) => covered >= earliest);
-  const found = new Map(stillValid.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]));
-  for (const { witness } of activeStops(context, failedWorkloads)) found.delete(witness);
+  const provenUpTo = new Map(
+    stillValid.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]),
+  );
+  for (const { witness } of activeStops(context, failedWorkloads)) provenUpTo.delete(witness);
   // The record does not say where a workload has proved itself. If that was on another node, it is
   // added again below.
   for (const pod of unanswered(harms).flatMap(({ node }) =>
     node === undefined ? [] : podsOn(node),
   )) {
-    found.delete(templateKey(pod));
+    provenUpTo.delete(templateKey(pod));
   }
 
   const failing = new Set(
@@ -118,7 +120,7 @@ export function provenWorkloads(
     for (const pod of podsOn(node.name).filter(shouldBeReady)) {
       const key = templateKey(pod);
       if (
-        (found.get(key) ?? 0) >= covers ||
+        (provenUpTo.get(key) ?? 0) >= covers ||
         failing.has(key) ||
         faultSubjects.includes(namedWorkloadOf(pod).name)
       ) {
@@ -131,10 +133,10 @@ export function provenWorkloads(
         landed !== undefined &&
         healthyUntil - Math.max(landed, endedAt) >= needed
       ) {
-        found.set(key, covers);
+        provenUpTo.set(key, covers);
       }
     }
   }
-  const kept = [...found].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);
+  const kept = [...provenUpTo].sort(([a], [b]) => (a < b ? -1 : 1)).slice(0, maximumProven);
   return kept.length === 0 ? undefined : Object.fromEntries(kept);
 }

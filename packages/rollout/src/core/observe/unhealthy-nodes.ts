@@ -84,11 +84,11 @@ export function observeHealth(
   const joined = hasMovedPods
     ? members.filter((each) => workloadHealth.mayBeNew(each) && !isWatched(each) && counts(each))
     : [];
-  const found = [...onJudged, ...joined.flatMap((each) => movedPodsOn(each, workloadHealth))];
+  const allFindings = [...onJudged, ...joined.flatMap((each) => movedPodsOn(each, workloadHealth))];
 
   const updated = judged.filter(({ state }) => state === 'done');
   const failedWorkloads = followFailedWorkloads(context, progress.failedWorkloads ?? [], {
-    findings: found,
+    findings: allFindings,
     workloadHealth,
     updated,
     isAffected,
@@ -97,7 +97,7 @@ export function observeHealth(
   });
   const stops = activeStops(context, failedWorkloads);
   // A pod that crashes again and again never shows five minutes of failure by itself.
-  const findings = found
+  const findings = allFindings
     .map((finding): Finding =>
       finding.hasError && stops.some((one) => isPodOf(one, finding.pod))
         ? { ...finding, stage: 'failed' }
@@ -214,10 +214,10 @@ export function unhealthyNodeBlocker(
     until: end,
   };
   const shownAs = stage === 'starting' ? 'STARTING' : undefined;
-  const found: Blocker =
+  const blocker: Blocker =
     stage === 'failed'
       ? blocked(code, pod === undefined ? ofNode : onNode, wayOut)
       : blocked(code, onNode, { ...wait, shownAs });
   // The exported types list only the codes that they began with.
-  return found as BlockerOfPolicy;
+  return blocker as BlockerOfPolicy;
 }

@@ -20,11 +20,11 @@ export interface Outcome {
  * Whether the node reported its success so recently that its kubelet, devices and own pods may
  * still be starting.
  */
-export function isJustBack({ marks: found }: Pick<RolloutNode, 'marks'>, time: number): boolean {
-  const reportedAt = found.results.includes('successful')
-    ? timeOf(found.attempt?.ended)
+export function isJustBack({ marks }: Pick<RolloutNode, 'marks'>, time: number): boolean {
+  const reportedAt = marks.results.includes('successful')
+    ? timeOf(marks.attempt?.ended)
     : undefined;
-  return [reportedAt, successTime(found)].some(
+  return [reportedAt, successTime(marks)].some(
     (each) => each !== undefined && Math.abs(time - each) <= startupAllowance,
   );
 }
@@ -94,9 +94,9 @@ export function heldBack(
       ? -Infinity
       : Math.max(earliest, Date.parse(since) + context.rules.recovery);
   const unreleasedSlot = keepSlotUntil(context, 'NODE_WORSE', cause, end);
-  const found = context.nodeNamed(present.name);
+  const member = context.nodeNamed(present.name);
   const isStarting =
-    !unreleasedSlot.isFailed && found !== undefined && isJustBack(found, context.time);
+    !unreleasedSlot.isFailed && member !== undefined && isJustBack(member, context.time);
   return {
     track: { ...present, state: 'worse', since, hasFailed: unreleasedSlot.isFailed },
     unreleasedSlot: isStarting ? { ...unreleasedSlot, isStarting } : unreleasedSlot,

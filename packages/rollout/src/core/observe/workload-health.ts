@@ -161,11 +161,11 @@ export function createWorkloadHealth(
     revisionsOf(workloadOf(pod) ?? '').get(templateName(pod)) ?? [pod];
   const has = (pod: Pod, kind: Kind): boolean => {
     if (kind === 'restarts') return crashedWithin(pod, day, time);
-    const found = diagnose(pod);
+    const problem = diagnose(pod);
     return (
-      found !== undefined &&
-      found.stage !== 'starting' &&
-      (kind === 'unready' || found.kind === 'fails')
+      problem !== undefined &&
+      problem.stage !== 'starting' &&
+      (kind === 'unready' || problem.kind === 'fails')
     );
   };
   const isOnNewNode = (pod: Pod): boolean => {
@@ -350,17 +350,19 @@ export function createWorkloadHealth(
 
   function against(name: string, track?: Track): readonly PodRegression[] {
     const suspects = podsOn(name).flatMap((pod) => {
-      const found = diagnose(pod);
-      return found === undefined || isUnrelated(pod, found.kind, track) ? [] : { ...found, pod };
+      const problem = diagnose(pod);
+      return problem === undefined || isUnrelated(pod, problem.kind, track)
+        ? []
+        : { ...problem, pod };
     });
     if (suspects.length === 0) return [];
     const isDead = nothingStarts(podsOn(name), 1);
     const informative = isDead ? suspects.map(({ pod }) => pod).filter(testsNode) : [];
     const areSeveral = nothingStarts(informative, 2);
     return suspects
-      .flatMap(({ pod, ...found }) => {
+      .flatMap(({ pod, ...problem }) => {
         const isStuck = isDead && !belongsToNode(pod);
-        const compared = comparison(pod, found.kind, track);
+        const compared = comparison(pod, problem.kind, track);
         const isOneOfSeveral = isStuck && areSeveral && informative.includes(pod);
         const why =
           compared ?? (isOneOfSeveral ? 'no other workload starts there either' : undefined);
@@ -368,16 +370,16 @@ export function createWorkloadHealth(
         // it.
         const isSlow =
           (isStuck && !factsOf(peersOf(pod)).hasRun) ||
-          found.hasError ||
-          (found.stage === 'slow' && hasFewerReady(pod));
+          problem.hasError ||
+          (problem.stage === 'slow' && hasFewerReady(pod));
         const stageBeforeTimeout = isSlow ? 'slow' : 'starting';
-        const stage = found.stage === 'failed' ? found.stage : stageBeforeTimeout;
-        const description = `pod ${podName(pod)} ${found.text}`;
+        const stage = problem.stage === 'failed' ? problem.stage : stageBeforeTimeout;
+        const description = `pod ${podName(pod)} ${problem.text}`;
         const wasWell = compared !== undefined;
         return why === undefined
           ? []
           : ({
-              ...found,
+              ...problem,
               pod,
               stage,
               description,

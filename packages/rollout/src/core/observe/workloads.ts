@@ -76,7 +76,7 @@ export function workloadsOf(
       };
       return { counted: [uid, countOf(pods, isServing)] as const, facts };
     });
-  const found = [
+  const workloads = [
     ...earlier.workloads.map((counted, index) => ({
       counted,
       facts: earlier.workloadFacts?.[index] ?? {},
@@ -84,11 +84,11 @@ export function workloadsOf(
     ...added,
   ];
   const facts = bounded(
-    found.map((each) => each.facts),
+    workloads.map((each) => each.facts),
     maximumFactCharacters,
   );
   return {
-    workloads: found.map(({ counted }) => counted),
+    workloads: workloads.map(({ counted }) => counted),
     workloadFacts: facts.length > 0 ? facts : undefined,
   };
 }

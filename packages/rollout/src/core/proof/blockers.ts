@@ -81,10 +81,10 @@ export function trialsSpent({
 export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
   const trial = runningTrial(seen.progress);
   if (trial === undefined) return undefined;
-  const found = findTrialProblems(seen.progress, seen);
+  const findings = findTrialProblems(seen.progress, seen);
   const blocker: Blocker = blockerOf({
-    ...trialBlocker(trial, found),
-    help: outlookOf(seen, found),
+    ...trialBlocker(trial, findings),
+    help: outlookOf(seen, findings),
   });
   return blocker as BlockerOfPolicy;
 }
@@ -92,10 +92,10 @@ export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
 /** What follows from a failure during a trial. Undefined while pods are only slow to start. */
 function outlookOf(
   { context, failedWorkloads, allowsOnlyFixes }: ProofFacts,
-  found: readonly Finding[],
+  findings: readonly Finding[],
 ): string | undefined {
   const { time, rules } = context;
-  const failures = found.filter(isFailing);
+  const failures = findings.filter(isFailing);
   if (failures.length === 0) return undefined;
   if (allowsOnlyFixes) return 'the rollout stays stopped while this lasts';
   // A pod's own time begins again with each restart, but that of its workload adds up.

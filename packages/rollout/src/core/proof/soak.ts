@@ -127,7 +127,7 @@ function followMissedProblems(
   const { canaries, soakingSince = now, traces: before } = progress;
   const isWithin = ({ time: at }: CanaryProblem): boolean =>
     at > Date.parse(soakingSince) && at <= time;
-  const found = canaries.map((name) => {
+  const problemsByCanary = canaries.map((name) => {
     const track = tracks.get(name)!;
     const counts = (pod: Pod): boolean =>
       !workloadHealth.isIgnored(pod, 'fails') &&
@@ -142,7 +142,7 @@ function followMissedProblems(
       ),
     };
   });
-  const [missed] = found
+  const [missed] = problemsByCanary
     .flatMap(({ name, outage, others }, index) => {
       const [readyAt = outage.time, latest = Infinity] = before?.[index] ?? [];
       const unknown = [
@@ -156,7 +156,7 @@ function followMissedProblems(
       return dated.map((each) => ({ time: each.time, cause: `on ${name}, ${each.cause}` }));
     })
     .sort((a, b) => b.time - a.time);
-  const traces = found.map(({ outage, others }, index) => [
+  const traces = problemsByCanary.map(({ outage, others }, index) => [
     outage.time,
     Math.max(before?.[index]?.[1] ?? 0, ...others.map((each) => each.time)),
   ]);
@@ -177,7 +177,7 @@ export function unhealthyCanary(
 ): BlockerOfPolicy | undefined {
   const help = `${hasSoaked(progress, context.rules) ? 'the rollout goes on' : 'the soak starts again'} once that is fixed`;
   for (const name of progress.canaries) {
-    const found = context.nodeNamed(name);
+    const member = context.nodeNamed(name);
     const track = tracks.get(name);
     const unreleasedSlot = unreleasedSlots.get(name);
     if (unreleasedSlot !== undefined) {
@@ -187,12 +187,12 @@ export function unhealthyCanary(
         unreleasedSlot.isStarting === true ? { shownAs: 'STARTING' } : { help },
       );
     }
-    if (found === undefined || !isBack(found) || track === undefined) continue;
+    if (member === undefined || !isBack(member) || track === undefined) continue;
     const failure = findings.find(({ node, stage }) => node.name === name && stage === 'failed');
     if (failure !== undefined) return unhealthyNodeBlocker(failure, true);
     const failed = probesAfter(context, track).find(({ state }) => state === 'failed');
     const problem =
-      found.node.spec?.unschedulable === true
+      member.node.spec?.unschedulable === true
         ? 'the node is cordoned'
         : failed && `it fails ${failureText(failed)}`;
     if (problem !== undefined) {

@@ -121,8 +121,8 @@ export function setAsideNodes(
       return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
     }
     if (node === undefined || node.metadata?.uid !== uid) return false;
-    const found = poolNodeOf(node);
-    return found.phase === 'Idle' && found.updatedAt === updatedAt;
+    const poolNode = poolNodeOf(node);
+    return poolNode.phase === 'Idle' && poolNode.updatedAt === updatedAt;
   };
   return new Map(holders.flatMap(readSetAside).filter(applies));
 }

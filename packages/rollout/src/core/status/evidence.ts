@@ -210,14 +210,14 @@ const renaming = (twin: Twin | undefined): readonly string[] =>
  */
 function cordon(node: Node): readonly string[] {
   if (node.spec?.unschedulable !== true) return [];
-  const { phase, marks: found } = decodeNode(node);
-  if (holdsSlot(phase) || found.cordonOwner?.startsWith(conductorPrefix)) return [];
+  const { phase, marks } = decodeNode(node);
+  if (holdsSlot(phase) || marks.cordonOwner?.startsWith(conductorPrefix)) return [];
   const entries: unknown = node.metadata?.managedFields;
   const entry: unknown = (Array.isArray(entries) ? entries : []).find((each) =>
     fieldAt(each, 'fieldsV1', 'f:spec', 'f:unschedulable'),
   );
   const manager = fieldAt(entry, 'manager');
-  const who = typeof manager === 'string' ? manager : found.cordonOwner;
+  const who = typeof manager === 'string' ? manager : marks.cordonOwner;
   const since = node.spec.taints?.find(
     ({ key }) => key === 'node.kubernetes.io/unschedulable',
   )?.timeAdded;

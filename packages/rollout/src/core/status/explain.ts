@@ -48,9 +48,9 @@ export function selectionStop(
   rollout: RolloutContext,
 ): { readonly code: Blocker['code']; readonly blocker: Blocker } | undefined {
   const stop = rollout.selectionBlocker();
-  const found = stop && { code: stop.code, blocker: stop };
+  const stopWithCode = stop && { code: stop.code, blocker: stop };
   if (stop !== undefined && stop.code !== 'NO_FREE_SLOT' && stop.code !== 'NOTHING_TO_SELECT') {
-    return found;
+    return stopWithCode;
   }
   const { blocker, start, skipped } = rollout.starts();
   // A node that is still coming up counts as unavailable anyway.
@@ -59,7 +59,7 @@ export function selectionStop(
     blocker?.code === 'NODE_WORSE' &&
     blocker.until !== undefined
   ) {
-    return found;
+    return stopWithCode;
   }
   if (stop === undefined && (blocker as Blocker | undefined)?.code === 'PODS_NOT_STARTING') {
     return { code: blocker!.code, blocker: blocker! };
@@ -68,7 +68,7 @@ export function selectionStop(
     return { code: 'POLICY', blocker };
   }
   return (
-    found ??
+    stopWithCode ??
     (start.length === 0 && skipped.size > 0
       ? { code: 'NOTHING_TO_SELECT', blocker: reasons.nothingToSelect }
       : undefined)

@@ -54,12 +54,12 @@ const unreachableAdvice = (node: string) =>
 
 /** What a node waits for from its ready mark until its agent succeeds. */
 export function updateReason(
-  { name, node, phase, marks: found }: Pick<RolloutNode, 'name' | 'node' | 'phase' | 'marks'>,
+  { name, node, phase, marks }: Pick<RolloutNode, 'name' | 'node' | 'phase' | 'marks'>,
   timeoutMilliseconds: number,
   now: string,
   updater = 'the node agent',
 ): Blocker {
-  const { attempt, failureMessage, results, reason } = found;
+  const { attempt, failureMessage, results, reason } = marks;
   const isReported = results.includes('failed') || reason === 'UpdateFailed';
   if (phase === 'Failed') {
     const failure = failureReason(
@@ -76,12 +76,12 @@ export function updateReason(
     phase === 'Updating' && attempt
       ? `${updater} has been updating since ${shownTime(attempt.started)}`
       : `waiting for ${updater}`;
-  const until = deadlineOf(readyMarkSince(found), timeoutMilliseconds, now);
+  const until = deadlineOf(readyMarkSince(marks), timeoutMilliseconds, now);
   // Whatever obeys the ready label records its start within moments.
   const isLate =
     phase === 'Ready' &&
     reason !== 'ReadyForUpdate' &&
-    deadlineOf(found.readySince, startupAllowance, now) === undefined;
+    deadlineOf(marks.readySince, startupAllowance, now) === undefined;
   return blocked('AGENT', cause, {
     until,
     shownAs: until === undefined || isLate ? undefined : 'UPDATING',
@@ -110,11 +110,11 @@ export const updateReasonIn = (rollout: RolloutContext, member: RolloutNode): Bl
  */
 export function untilDrained(
   { policy, now }: RolloutContext,
-  { marks: found, settings }: RolloutNode,
+  { marks, settings }: RolloutNode,
   blocker: Blocker,
 ): Blocker {
   const timeout = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
-  const until = blocker.until ?? deadlineOf(found.claim?.since ?? found.reasonSince, timeout, now);
+  const until = blocker.until ?? deadlineOf(marks.claim?.since ?? marks.reasonSince, timeout, now);
   return until === undefined ? blocker : { ...blocker, until };
 }
 
@@ -262,8 +262,8 @@ const podsAre = (count: number): string => (count === 1 ? '1 pod is' : `${count}
 
 /** A disruption budget that blocks the node's drain however long it waits. */
 export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
-  const found = disruptions.on(name).map(permanentDrainBlocker).find(Boolean);
-  return found && blocked(found.code, causeOf(found), { help: found.help });
+  const blocker = disruptions.on(name).map(permanentDrainBlocker).find(Boolean);
+  return blocker && blocked(blocker.code, causeOf(blocker), { help: blocker.help });
 }
 
 /** A node that is up to date, with whatever would get in the way of its next update. */

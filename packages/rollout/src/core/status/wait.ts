@@ -182,15 +182,15 @@ export function activityOf(
     .map(({ at = '' }) => Date.parse(at))
     .filter((each) => each <= time);
   let progressAt = Math.max(0, ...decisions);
-  for (const { name, state, isUntouched: isDraining, marks: found } of nodes) {
+  for (const { name, state, isUntouched: isDraining, marks } of nodes) {
     // The fewest so far, so that a drain which starts again is no progress.
     const fewest = own(record?.stall?.pods, name) ?? Infinity;
     if (isDraining === true || starting.includes(name)) {
-      pods.push([name, Math.min(fewest, podsToDrain(podsOn(name), found.claim?.since).length)]);
+      pods.push([name, Math.min(fewest, podsToDrain(podsOn(name), marks.claim?.since).length)]);
     } else if (state === 'waiting' && fewest < Infinity) {
       pods.push([name, fewest]);
     } else if (state !== 'waiting') {
-      for (const milestoneAt of milestonesOf(found)) {
+      for (const milestoneAt of milestonesOf(marks)) {
         if (milestoneAt > progressAt && milestoneAt <= time + clockSkew) {
           progressAt = Math.min(milestoneAt, time);
         }
@@ -223,11 +223,11 @@ export function activityOf(
 }
 
 /** When a node's drain ended, and when its agent did. A time that is absent is NaN. */
-const milestonesOf = (found: NodeMarks): readonly number[] =>
+const milestonesOf = (marks: NodeMarks): readonly number[] =>
   [
-    readyMarkSince(found),
-    found.attempt?.ended,
-    found.reason === 'UpdateSuccessful' ? found.reasonSince : undefined,
+    readyMarkSince(marks),
+    marks.attempt?.ended,
+    marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined,
   ].map((each) => Date.parse(each ?? ''));
 
 /**

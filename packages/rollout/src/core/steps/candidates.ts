@@ -17,7 +17,7 @@ import { taintOfCandidate } from './soft-taints.js';
  */
 export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (member) => {
-    const { name, marks: found, phase, target } = member;
+    const { name, marks: nodeMarks, phase, target } = member;
     if (target === undefined) return undefined;
     if (!member.isUpdated) {
       return phase === 'Idle' && !member.isPaused && !member.isLeaving
@@ -36,10 +36,14 @@ export const planCandidates = (rollout: UpdateContext): readonly Decision[] =>
     }
     const hasNotStarted = phase === 'Candidate' || phase === 'Selected' || phase === 'Draining';
     // A drain that a machine controller has begun cannot be canceled.
-    if (!hasNotStarted || found.claim?.target === target || isDrainedElsewhere(rollout, member)) {
+    if (
+      !hasNotStarted ||
+      nodeMarks.claim?.target === target ||
+      isDrainedElsewhere(rollout, member)
+    ) {
       return undefined;
     }
-    if (!isTakenUpElsewhere(found)) return letGo(rollout, member);
+    if (!isTakenUpElsewhere(nodeMarks)) return letGo(rollout, member);
     const why = 'the machine controller would otherwise keep draining the node';
     return decide(
       'repair',

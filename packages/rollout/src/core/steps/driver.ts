@@ -58,10 +58,8 @@ export interface UpdateDriver<N extends RolloutNode = RolloutNode> extends Drive
 export type UpdateContext<N extends RolloutNode = RolloutNode> = RolloutContext<N, UpdateDriver<N>>;
 
 /** Two drains of one node would disrupt its pods twice. */
-export const isDrainedElsewhere = (
-  { driver }: UpdateContext,
-  { marks: found }: RolloutNode,
-): boolean => driver.hasMachineController === true && isDrainedByMachineController(found);
+export const isDrainedElsewhere = ({ driver }: UpdateContext, { marks }: RolloutNode): boolean =>
+  driver.hasMachineController === true && isDrainedByMachineController(marks);
 
 export const mirror = (
   { driver }: UpdateContext,
@@ -74,13 +72,13 @@ type Marked = Pick<RolloutNode, 'node' | 'marks'> & Partial<Pick<RolloutNode, 's
 /** The write that gives a node the effects of a transition. Empty if it has them. */
 export function markNode(
   { policy, now, id: pool }: Pick<RolloutContext, 'policy' | 'now' | 'id'>,
-  { node, marks: found, selection }: Marked,
+  { node, marks, selection }: Marked,
   effects: readonly (Effect | TaintEffect)[],
   facts: { claim?: Claim; message?: string; obstacle?: Obstacle | undefined } = {},
 ): readonly Write[] {
   const { vocabulary, owner } = policy;
   const keepsSelection = selection === 'by-person';
-  const patch = encodeEffects(node, found, effects, {
+  const patch = encodeEffects(node, marks, effects, {
     vocabulary,
     owner,
     now,

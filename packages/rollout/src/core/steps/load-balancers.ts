@@ -53,7 +53,7 @@ export function loadBalancerWait(
  */
 function needsLabel(
   { cluster, disruptions }: RolloutContext,
-  { node, marks: found }: RolloutNode,
+  { node, marks: nodeMarks }: RolloutNode,
   since: string,
 ): boolean {
   const end = endOfDelay(node);
@@ -61,7 +61,7 @@ function needsLabel(
   // A label that somebody removed is not put back, because two programs could undo each other's
   // writes for ever.
   const wasRemoved = end !== undefined && end > Date.parse(since);
-  if (wasRemoved || !found.cordoned) return false;
+  if (wasRemoved || !nodeMarks.cordoned) return false;
   return (
     cluster.nodes.some(takesTraffic) || disruptions.facts.otherNodes?.().some(takesTraffic) === true
   );

@@ -80,14 +80,14 @@ export function giveBack(
   node: Node,
   why: string,
 ): Decision | undefined {
-  const found = readMarks(node);
-  const effects: readonly Effect[] = found.ready
+  const marks = readMarks(node);
+  const effects: readonly Effect[] = marks.ready
     ? ['close gate']
     : ['clear marks', 'uncordon', 'release autoscaler', 'remember update'];
   return decide(
     'release',
     `Node/${nameOf(node)}`,
     why,
-    markNode(rollout, { node, marks: found }, effects),
+    markNode(rollout, { node, marks }, effects),
   );
 }

@@ -28,54 +28,54 @@ export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
 type Repair = readonly [why: string, effects: readonly (Effect | TaintEffect)[]];
 
 function repairOf(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
-  const { marks: found, phase, isUpdated } = member;
-  if (isClaimOver(found)) {
+  const { marks, phase, isUpdated } = member;
+  if (isClaimOver(marks)) {
     return [
       'machine-controller-manager finished the update',
       ['remember update', 'drop claim', 'uncordon'],
     ];
   }
-  if (found.ready && !isReadyMarkCurrent(found)) {
+  if (marks.ready && !isReadyMarkCurrent(marks)) {
     return [
       'the ready-for-update label or condition is left over from an earlier update',
-      [found.results.length > 0 ? 'close gate' : 'start over'],
+      [marks.results.length > 0 ? 'close gate' : 'start over'],
     ];
   }
   if (
-    found.reason === 'ReadyForUpdate' &&
+    marks.reason === 'ReadyForUpdate' &&
     (phase === 'Idle' || phase === 'Candidate' || phase === 'Selected')
   ) {
     return ['the node shows as ready for update, but is not being updated', ['close gate']];
   }
   if (
     (phase === 'Ready' || phase === 'Updating') &&
-    Number.isNaN(Date.parse(readyMarkSince(found) ?? ''))
+    Number.isNaN(Date.parse(readyMarkSince(marks) ?? ''))
   ) {
     return ['the time at which the node became ready for update is missing', ['add ready']];
   }
-  if (!isSelectedByUser(member) && found.selected && mayUnselect(rollout, member)) {
+  if (!isSelectedByUser(member) && marks.selected && mayUnselect(rollout, member)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
   const isNotBeingUpdated =
     (phase === 'Idle' || phase === 'Candidate') &&
-    found.claim === undefined &&
+    marks.claim === undefined &&
     !hasSlot(rollout, member);
-  if (isNotBeingUpdated && found.cordonOwner === rollout.policy.owner) {
+  if (isNotBeingUpdated && marks.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }
-  if ((found.claim === undefined || phase === 'Succeeded') && isExclusionLeftOver(member.node)) {
+  if ((marks.claim === undefined || phase === 'Succeeded') && isExclusionLeftOver(member.node)) {
     return [
       'the node is back in service, but was still excluded from its load balancers',
       ['rejoin load balancers'],
     ];
   }
-  if (phase === 'Ready' && found.claim !== undefined && !found.cordoned) {
+  if (phase === 'Ready' && marks.claim !== undefined && !marks.cordoned) {
     return ['the node was uncordoned, so it must be drained again', ['start over', 'cordon']];
   }
-  if (found.claim !== undefined && phase !== 'Succeeded' && !found.cordoned) {
+  if (marks.claim !== undefined && phase !== 'Succeeded' && !marks.cordoned) {
     return ['the node was uncordoned during its update', ['cordon']];
   }
-  if (found.claim !== undefined && !found.candidate && !isUpdated) {
+  if (marks.claim !== undefined && !marks.candidate && !isUpdated) {
     return ['the candidate label was removed during the update of the node', ['add candidate']];
   }
   if (hasLostExclusion(member.node)) {
@@ -93,12 +93,12 @@ function repairOf(rollout: UpdateContext, member: RolloutNode): Repair | undefin
  */
 function mayUnselect(
   { driver: { hasMachineController = false } }: UpdateContext,
-  { phase, marks: found }: RolloutNode,
+  { phase, marks }: RolloutNode,
 ): boolean {
   if (phase === 'Selected') return hasMachineController;
   return (
     phase === 'Draining' &&
-    found.claim !== undefined &&
-    !(hasMachineController && isTakenUpElsewhere(found))
+    marks.claim !== undefined &&
+    !(hasMachineController && isTakenUpElsewhere(marks))
   );
 }

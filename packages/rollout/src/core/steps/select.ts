@@ -134,9 +134,9 @@ function pendingGrant<N extends RolloutNode>(
   rollout: UpdateContext<N>,
   member: N,
 ): Grant<N> | undefined {
-  const { name, node, marks: found, phase } = member;
+  const { name, node, marks: nodeMarks, phase } = member;
   // A success without a claim no longer needs one.
-  if (phase === 'Idle' || phase === 'Succeeded' || found.claim !== undefined) return undefined;
+  if (phase === 'Idle' || phase === 'Succeeded' || nodeMarks.claim !== undefined) return undefined;
   if (
     member.isUpdated ||
     member.target === undefined ||
@@ -149,12 +149,12 @@ function pendingGrant<N extends RolloutNode>(
   const isRecorded =
     slot !== undefined &&
     slot.uid === node.metadata?.uid &&
-    found.lastUpdate !== slotId(slot) &&
+    nodeMarks.lastUpdate !== slotId(slot) &&
     isUnused(rollout, member, slot);
   // A claim that is younger than the other orchestrator's ready mark would revoke it.
   const ordered =
-    (phase === 'Ready' || phase === 'Updating') && isOrderOfOthers(found)
-      ? found.reasonSince
+    (phase === 'Ready' || phase === 'Updating') && isOrderOfOthers(nodeMarks)
+      ? nodeMarks.reasonSince
       : undefined;
   const isTakenUp = phase === 'Draining' || phase === 'Failed' || ordered !== undefined;
   if (!isTakenUp && (!isRecorded || holdsSlot(phase))) return undefined;
@@ -162,7 +162,7 @@ function pendingGrant<N extends RolloutNode>(
     rollout,
     member,
     ordered ??
-      (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(found, rollout.now)),
+      (slot !== undefined && isMoment(slot.since) ? slot.since : claimTime(nodeMarks, rollout.now)),
   );
 }
 

@@ -99,21 +99,21 @@ export const isOutdatedClaim = ({ marks: { claim }, target }: RolloutNode): bool
   claim !== undefined && target !== undefined && claim.target !== target;
 
 function drain(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const { name, marks: found } = member;
-  const { claim } = found;
+  const { name, marks: nodeMarks } = member;
+  const { claim } = nodeMarks;
   if (claim === undefined) return undefined;
   // If the pool has returned to the node's version, `planCandidates` cancels the drain.
   if (isOutdatedClaim(member)) return member.isUpdated ? undefined : retarget(rollout, member);
-  if (isRunOver(found)) {
+  if (isRunOver(nodeMarks)) {
     return transition(rollout, member, ['select', 'run-over'], {
-      claim: { target: claim.target, since: claimTime(found, rollout.now) },
+      claim: { target: claim.target, since: claimTime(nodeMarks, rollout.now) },
     });
   }
   if (isDrainedElsewhere(rollout, member)) return undefined;
   if (rollout.driver.appliedConfiguration?.(member) === 'wanted') {
     return finishAtOnce(rollout, member);
   }
-  if (!found.cordoned) return undefined;
+  if (!nodeMarks.cordoned) return undefined;
   const { plan, before, after, loadBalancers } = drainOf(rollout, member)!;
   if (loadBalancers !== undefined) {
     return decide(
@@ -172,10 +172,10 @@ const finishAtOnce = (rollout: UpdateContext, member: RolloutNode): Decision | u
 
 function watchDeadline(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
   const { policy, driver, now } = rollout;
-  const { name, marks: found, phase, settings } = member;
+  const { name, marks: nodeMarks, phase, settings } = member;
   const applied = phase === 'Ready' ? driver.appliedConfiguration?.(member) : undefined;
   if (applied === 'wanted') return finishAtOnce(rollout, member);
-  const since = readyMarkSince(found);
+  const since = readyMarkSince(nodeMarks);
   if (since === undefined) return undefined;
   const isOver =
     Date.parse(now) - Date.parse(since) >
@@ -239,10 +239,10 @@ function reject(rollout: UpdateContext, member: RolloutNode): Decision | undefin
 
 /** Claims the node for the wanted target, and drains it again. */
 function retarget(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  const { target, marks: found } = member;
+  const { target, marks: nodeMarks } = member;
   return target === undefined
     ? undefined
     : transition(rollout, member, ['select', 'retargeted'], {
-        claim: { target, since: claimTime(found, rollout.now) },
+        claim: { target, since: claimTime(nodeMarks, rollout.now) },
       });
 }

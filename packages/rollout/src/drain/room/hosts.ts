@@ -111,17 +111,17 @@ function startSearch(
   refusalOf: Search['refusalOf'],
   effort: Effort,
 ): Search {
-  const found: Host[] = [];
+  const suitable: Host[] = [];
   const refusals = new Map<string, number>();
   let next = 0;
   function at(index: number): Host | undefined {
-    for (; found.length <= index && next < hosts.length; next += 1) {
+    for (; suitable.length <= index && next < hosts.length; next += 1) {
       const refusal = refusalOf(hosts[next]!);
-      if (refusal === undefined) found.push(hosts[next]!);
+      if (refusal === undefined) suitable.push(hosts[next]!);
       else refusals.set(refusal, (refusals.get(refusal) ?? 0) + 1);
       effort.steps += 1;
     }
-    return found[index];
+    return suitable[index];
   }
   return { at, refusalOf, refusals };
 }

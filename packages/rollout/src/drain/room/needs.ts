@@ -170,7 +170,7 @@ function requestsOf(spec: Spec): Amounts {
 export const anyAddress = '0.0.0.0';
 
 function portsOf(spec: Spec): readonly HostPort[] {
-  const found: HostPort[] = [];
+  const hostPorts: HostPort[] = [];
   for (const { ports = [] } of [
     ...spec.containers,
     ...(spec.initContainers?.filter(isSidecar) ?? []),
@@ -178,7 +178,7 @@ function portsOf(spec: Spec): readonly HostPort[] {
     for (const port of ports) {
       const hostPort = spec.hostNetwork ? port.containerPort : port.hostPort;
       if (hostPort) {
-        found.push({
+        hostPorts.push({
           hostPort,
           protocol: port.protocol || 'TCP',
           hostIP: port.hostIP || anyAddress,
@@ -186,7 +186,7 @@ function portsOf(spec: Spec): readonly HostPort[] {
       }
     }
   }
-  return found;
+  return hostPorts;
 }
 
 /** Undefined if the pod has lost its containers in a cache, or one of the fields is malformed. */

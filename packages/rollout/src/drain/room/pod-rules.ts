@@ -84,10 +84,10 @@ export function indexByLabel(pods: readonly Pod[], effort: Effort): PodFinder {
   return (namespace, selector) => {
     if (selector === undefined) return [];
     const key = JSON.stringify([namespace, selector]);
-    const found = known.get(key) ?? find(namespace, selector);
-    known.set(key, found);
-    effort.steps += found.length;
-    return found;
+    const selected = known.get(key) ?? find(namespace, selector);
+    known.set(key, selected);
+    effort.steps += selected.length;
+    return selected;
   };
 }
 

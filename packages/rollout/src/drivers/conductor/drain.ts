@@ -65,16 +65,17 @@ export function rejoinWrites(seen: ObservedNode, owner: string): readonly Conduc
  * update is still running.
  */
 export function releaseWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
-  const { node, step, isCandidate, marks: found } = seen;
+  const { node, step, isCandidate, marks: nodeMarks } = seen;
   if (step !== undefined && conductedSince(node) === undefined) return [];
-  if (found.cordonOwner !== owner) return rejoinWrites(seen, owner);
+  if (nodeMarks.cordonOwner !== owner) return rejoinWrites(seen, owner);
   const { since = '', handedOver } = drainNoteOf(node);
   // machine-controller-manager uncordons what it has updated, so a cordon after that is a user's.
   // Our earlier controllers do not.
   const wasUncordoned = handedOver
-    ? handedOver.reasonSince !== found.reasonSince && handedOver.lastUpdate === found.lastUpdate
+    ? handedOver.reasonSince !== nodeMarks.reasonSince &&
+      handedOver.lastUpdate === nodeMarks.lastUpdate
     : Date.parse(seen.succeededAt ?? '') > Date.parse(since);
-  const isOurs = found.cordoned && !wasUncordoned;
+  const isOurs = nodeMarks.cordoned && !wasUncordoned;
   const metadata = rejoining(
     seen,
     isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null },
@@ -95,11 +96,11 @@ export function drainStep(
   rollout: ConductorRollout,
   member: ConductedNode,
 ): readonly DrainingWrite[] {
-  const { name, node, marks: found } = member;
+  const { name, node, marks: nodeMarks } = member;
   const { now, cluster, disruptions } = rollout;
   const since = conductedSince(node);
   if (
-    found.cordonOwner === undefined &&
+    nodeMarks.cordonOwner === undefined &&
     !member.isCandidate &&
     node.metadata?.annotations?.[marks.drainRefused] !== undefined
   ) {
@@ -113,7 +114,7 @@ export function drainStep(
     return [nodeWrite('note', member, { annotations: { [marks.excludedByUs]: null } })];
   }
   const isHandedOver =
-    member.step !== undefined && since === undefined && found.cordonOwner === view.owner;
+    member.step !== undefined && since === undefined && nodeMarks.cordonOwner === view.owner;
   if (isHandedOver && cluster.evictions !== undefined) {
     return having('note', exclusionWrites(rollout, member));
   }
@@ -125,7 +126,7 @@ export function drainStep(
     view.started.get(name)?.isSuperseded === true;
   if (
     isUnwanted ||
-    found.cordonOwner !== view.owner ||
+    nodeMarks.cordonOwner !== view.owner ||
     whyCanceled(rollout, member) !== undefined
   ) {
     return releaseWrites(member, view.owner);
@@ -173,7 +174,7 @@ export function drainStep(
     return [...having('note', before), ...having('drain', writes), ...having('note', after)];
   }
   const note: DrainNote = {
-    handedOver: { reasonSince: found.reasonSince, lastUpdate: found.lastUpdate },
+    handedOver: { reasonSince: nodeMarks.reasonSince, lastUpdate: nodeMarks.lastUpdate },
   };
   const pods = rollout.podsOn(name);
   const { podSelector } = disruptions.facts;

@@ -106,10 +106,10 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     resourceSlices,
   };
   const isPlanned = pool.isRolling || record !== undefined || !stored.ok;
-  const { plan: found, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, {
+  const { plan: conductorPlan, rollout } = decideConductor(snapshot, isPlanned ? policy : {}, now, {
     stages,
   });
-  const plan = isPlanned ? found : undefined;
+  const plan = isPlanned ? conductorPlan : undefined;
   const policyError = options.policy === undefined ? record?.policyError : undefined;
   const isRolling =
     pool.isRolling || policyError !== undefined || (plan !== undefined && plan.state !== 'done');
@@ -128,12 +128,12 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
       .filter(({ name }) => !names.includes(name))
       .map(({ name, blocker }) => absentNodeReport(name, blocker!)),
   ];
-  const counted = (found: readonly string[]): number =>
-    new Set(found.filter((name) => !isLeftOut(setAside, name))).size;
+  const counted = (nodeNames: readonly string[]): number =>
+    new Set(nodeNames.filter((name) => !isLeftOut(setAside, name))).size;
   const failed = nodes
     .filter(({ phase, waitsFor }) => phase === 'Failed' || waitsFor === 'OVERDUE')
     .map(({ node }) => node);
-  const poolStatus = judgeConducted(rollout, found.nodes, blocker).status();
+  const poolStatus = judgeConducted(rollout, conductorPlan.nodes, blocker).status();
   // Without a conductor, Gardener goes on whatever becomes of the pods.
   const canBeStopped = record === undefined ? isRolling : isUnderWay(poolStatus);
   return {
@@ -186,7 +186,7 @@ function versionsIn(
   const outdated = members.filter(isPending);
   const timesOf = (some: readonly PoolNode[]): readonly number[] =>
     some
-      .map(({ marks: found }) => Date.parse(found.reasonSince ?? ''))
+      .map(({ marks: nodeMarks }) => Date.parse(nodeMarks.reasonSince ?? ''))
       .filter((time) => !Number.isNaN(time));
   // An earlier candidate, and the record, may be left from the previous rollout.
   const labelled = timesOf(outdated.filter(({ phase }) => phase === 'Candidate'));

@@ -63,14 +63,14 @@ export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
     judged ??
     (member.isFailed ? undefined : refusedWrites(context.unwritable, member.name));
   if (recorded !== undefined) return recorded;
-  const found = reasonByPhase(member, context);
+  const reason = reasonByPhase(member, context);
   const isOverdue = !member.isFailed && conducted?.state === 'failed';
   return isOverdue
-    ? blocked('OVERDUE', `not back in service in time: ${found.cause}`, {
-        help: found.help,
-        action: found.action,
+    ? blocked('OVERDUE', `not back in service in time: ${reason.cause}`, {
+        help: reason.help,
+        action: reason.action,
       })
-    : found;
+    : reason;
 }
 
 function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
@@ -103,12 +103,12 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
  * pool's.
  */
 export const isTimedOut = (
-  { name, phase, marks: found }: PoolNode,
+  { name, phase, marks: nodeMarks }: PoolNode,
   { conducted, updateTimeoutMilliseconds, now }: ReasonContext,
 ): boolean =>
   (phase === 'Ready' || phase === 'Updating') &&
   (conducted.get(name)?.state === 'failed' ||
-    Date.parse(now) - Date.parse(readyMarkSince(found) ?? now) > updateTimeoutMilliseconds);
+    Date.parse(now) - Date.parse(readyMarkSince(nodeMarks) ?? now) > updateTimeoutMilliseconds);
 
 const timeoutReason = ({ name }: PoolNode, { updateTimeoutMilliseconds }: ReasonContext): Blocker =>
   blocked(
@@ -168,23 +168,23 @@ function candidateReason(
   { name, node }: PoolNode,
   { conducted, blocker, now }: ReasonContext,
 ): Blocker {
-  const found = holdBlocker(node, now) ?? conducted.get(name)?.blocker ?? blocker;
-  return found === undefined
+  const waitsFor = holdBlocker(node, now) ?? conducted.get(name)?.blocker ?? blocker;
+  return waitsFor === undefined
     ? blocked(
         'SELECTION',
         'waiting to be selected',
         advice({ type: 'select', intro: 'in a manual pool,' }),
       )
-    : waitReason(found);
+    : waitReason(waitsFor);
 }
 
 /**
  * Nodes do not show the pool's drain timeout, so the end is known only if the policy states one.
  */
 function drainingReason(member: PoolNode, context: ReasonContext): Blocker {
-  const found = member.marks;
-  if (found.reason === 'DrainSuccessful') return reasons.drained;
-  const since = found.claim?.since ?? found.reasonSince;
+  const nodeMarks = member.marks;
+  if (nodeMarks.reason === 'DrainSuccessful') return reasons.drained;
+  const since = nodeMarks.claim?.since ?? nodeMarks.reasonSince;
   const until = deadlineOf(since, context.facts().drainTimeoutMilliseconds ?? NaN, context.now);
   return { ...leavingReason(member, context, since), ...(until !== undefined && { until }) };
 }

@@ -139,13 +139,13 @@ export function courseOf(
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],
 ) {
-  const found = rollout.selectionBlocker();
+  const poolBlocker = rollout.selectionBlocker();
   // The conductor has always named the limit, and the failures that stop it, in its own words.
   const selectionBlocker = ['NO_FREE_SLOT', 'NOTHING_TO_SELECT', 'FAILURE_BUDGET_SPENT'].includes(
-    found?.code ?? '',
+    poolBlocker?.code ?? '',
   )
     ? undefined
-    : (found as BlockerOfConductor | undefined);
+    : (poolBlocker as BlockerOfConductor | undefined);
   if (selectionBlocker !== undefined && needsManualAction(selectionBlocker)) {
     return { state: 'stopped', blocker: selectionBlocker, isSelectionStopped: true } as const;
   }

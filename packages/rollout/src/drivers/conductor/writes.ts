@@ -74,13 +74,13 @@ export function autoscalerWrite(
     autoscalerScaleDownDisabledByUs: byController,
     autoscalerPrevious,
   } = marks;
-  const found = node.metadata?.annotations ?? {};
-  const replaced = found[protectionAnnotation];
-  if (isSoaking ? found[key] === 'true' : replaced === undefined) return [];
+  const current = node.metadata?.annotations ?? {};
+  const replaced = current[protectionAnnotation];
+  if (isSoaking ? current[key] === 'true' : replaced === undefined) return [];
   const annotations = isSoaking
-    ? { [key]: 'true', [protectionAnnotation]: replaced ?? found[key] ?? '' }
+    ? { [key]: 'true', [protectionAnnotation]: replaced ?? current[key] ?? '' }
     : {
-        [found[byController] === undefined ? key : autoscalerPrevious]: replaced || null,
+        [current[byController] === undefined ? key : autoscalerPrevious]: replaced || null,
         [protectionAnnotation]: null,
       };
   return [nodeWrite('autoscaler', { name, node }, { annotations })];

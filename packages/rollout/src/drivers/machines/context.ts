@@ -47,15 +47,15 @@ export const isDrainForced = ({ metadata }: Machine): boolean =>
  */
 function mustBeUpdatedBack(
   { phase, machinePhase, deployment: { hash } }: Member,
-  found: NodeMarks,
+  nodeMarks: NodeMarks,
 ): boolean {
-  const { claim, attempt } = found;
+  const { claim, attempt } = nodeMarks;
   if (phase !== 'Draining' || claim === undefined || claim.target === hash) return false;
   if (machinePhase.startsWith('InPlaceUpdat')) return true;
   return (
     attempt?.target !== undefined &&
     attempt.target !== hash &&
-    !(Date.parse(attempt.started) < (lastUpdateTimes(found)?.begun ?? 0))
+    !(Date.parse(attempt.started) < (lastUpdateTimes(nodeMarks)?.begun ?? 0))
   );
 }
 

@@ -160,9 +160,9 @@ export function planNodeDrain(
  * const wait = requeueAfter(snapshot, now);
  * if (wait !== undefined) setTimeout(reconcile, wait);
  */
-export function requeueAfter(found: SnapshotInput, time: string | Date): number | undefined {
+export function requeueAfter(pool: SnapshotInput, time: string | Date): number | undefined {
   const now = requireTimestamp(time, 'requeueAfter: now');
-  const { members, deployments, snapshot, record } = viewPool(found);
+  const { members, deployments, snapshot, record } = viewPool(pool);
   const isMoving = members.some(
     ({ phase, machinePhase, node, isReady }) =>
       phase !== 'Idle' ||

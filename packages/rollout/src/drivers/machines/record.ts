@@ -38,9 +38,9 @@ export function readRecords(deployments: readonly MachineDeployment[]) {
     if (text === undefined) continue;
     const whole = wholeRecordOf(parseJson(text));
     if (whole === undefined) damaged ??= deployment;
-    const found = whole ?? readRecord(deployment);
-    if (deployment === holder) own = found;
-    else if (found !== undefined) former.push(found);
+    const readable = whole ?? readRecord(deployment);
+    if (deployment === holder) own = readable;
+    else if (readable !== undefined) former.push(readable);
   }
   const first = own ?? former[0];
   if (first === undefined || former.length === 0) return { record: first, damaged };

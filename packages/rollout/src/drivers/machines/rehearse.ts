@@ -38,14 +38,14 @@ export interface Rehearsal {
  * Creates an in-memory pool from a snapshot, which is not modified. To simulate a whole rollout,
  * use `forecastPool`.
  */
-export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
-  const { snapshot: read, isUnclear } = readSnapshot(found);
+export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
+  const { snapshot: read, isUnclear } = readSnapshot(pool);
   // A rehearsal always runs our planner, whichever controller manages the real pool.
   const { leader: _, ...snapshot } = read;
   // An unreadable deployment is kept as it is, so that it blocks the plan here as it does in the
   // cluster.
   const start = isUnclear
-    ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(found.deployments) }
+    ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(pool.deployments) }
     : snapshot;
   const tables = new Map<string, Map<string, Stored>>([
     ['machinedeployments', table(start.deployments)],
@@ -82,14 +82,14 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
   const perform = (write: Write, now: string): boolean => {
     const { plural } = write.resource;
     const rows = tables.get(plural) ?? new Map<string, Stored>();
-    const found = find(plural, write.object);
+    const existing = find(plural, write.object);
     if (write.verb === 'check-drained') {
       const pods = all<Pod>('pods').filter((pod) => pod.spec?.nodeName === write.object.name);
       return podsToDrain(selectedPods(pods, write.podSelector), write.cordonedSince).length === 0;
     }
-    if (write.verb === 'check-gone') return found?.metadata?.uid !== write.uid;
+    if (write.verb === 'check-gone') return existing?.metadata?.uid !== write.uid;
     if (write.verb === 'create') {
-      if (found !== undefined) return false;
+      if (existing !== undefined) return false;
       const metadata = {
         ...(write.body as Stored).metadata,
         uid: `uid-${write.object.name}`,
@@ -99,31 +99,38 @@ export function rehearse(found: Input<PoolSnapshot>): Rehearsal {
       store(plural, { ...write.body, metadata });
       return true;
     }
-    if (found === undefined) return false;
+    if (existing === undefined) return false;
     if (write.verb === 'check-unchanged') {
-      return found.metadata?.resourceVersion === write.resourceVersion;
+      return existing.metadata?.resourceVersion === write.resourceVersion;
     }
     if (write.verb === 'delete' || write.verb === 'evict') {
-      if (found.metadata?.uid !== write.uid) return false;
-      if (write.verb === 'evict' && drainBlockers([found as Pod], start.budgets ?? []).length > 0) {
+      if (existing.metadata?.uid !== write.uid) return false;
+      if (
+        write.verb === 'evict' &&
+        drainBlockers([existing as Pod], start.budgets ?? []).length > 0
+      ) {
         return false;
       }
-      return rows.delete(keyOf(plural, found.metadata ?? {}));
+      return rows.delete(keyOf(plural, existing.metadata ?? {}));
     }
     const expected = (write.body as Stored).metadata?.resourceVersion;
-    if (expected !== undefined && expected !== found.metadata?.resourceVersion) return false;
+    if (expected !== undefined && expected !== existing.metadata?.resourceVersion) return false;
     const patched = (
-      write.type === 'strategic' ? strategicPatch(found, write.body) : mergePatch(found, write.body)
+      write.type === 'strategic'
+        ? strategicPatch(existing, write.body)
+        : mergePatch(existing, write.body)
     ) as Stored;
     if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) {
-      return rows.delete(keyOf(plural, found.metadata ?? {}));
+      return rows.delete(keyOf(plural, existing.metadata ?? {}));
     }
     store(plural, patched);
     return true;
   };
   const change = (plural: string, name: string, patch: object): void => {
-    const found = find(plural, { name });
-    if (found !== undefined) store(plural, mergePatch(found, toPlain<object>(patch)) as Stored);
+    const existing = find(plural, { name });
+    if (existing !== undefined) {
+      store(plural, mergePatch(existing, toPlain<object>(patch)) as Stored);
+    }
   };
   return { snapshot: current, perform, change };
 }

@@ -195,19 +195,19 @@ export function requireLists(objects: Partial<SnapshotObjects>): void {
  * @example const pool = readSnapshot({ deployments, machineSets, machines, nodes, pods });
  */
 export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
-  const found: Partial<SnapshotObjects> | CheckedSnapshot =
+  const objects: Partial<SnapshotObjects> | CheckedSnapshot =
     typeof input === 'object' && input !== null ? input : {};
-  if (isChecked in found) return found;
-  requireLists(typeof input === 'string' ? input : found);
-  const deployments = readList('MachineDeployment', found.deployments, 'deployments');
-  const machineSets = readList('MachineSet', found.machineSets, 'machineSets');
-  const machines = readList('Machine', found.machines, 'machines');
-  const nodes = readList('Node', found.nodes, 'nodes');
-  const pods = readList('Pod', found.pods, 'pods');
-  const otherPods = readList('Pod', found.otherPods, 'otherPods');
-  const otherNodes = readList('Node', found.otherNodes, 'otherNodes');
-  const budgets = readList('PodDisruptionBudget', found.budgets, 'budgets');
-  const rest = readFacts(found);
+  if (isChecked in objects) return objects;
+  requireLists(typeof input === 'string' ? input : objects);
+  const deployments = readList('MachineDeployment', objects.deployments, 'deployments');
+  const machineSets = readList('MachineSet', objects.machineSets, 'machineSets');
+  const machines = readList('Machine', objects.machines, 'machines');
+  const nodes = readList('Node', objects.nodes, 'nodes');
+  const pods = readList('Pod', objects.pods, 'pods');
+  const otherPods = readList('Pod', objects.otherPods, 'otherPods');
+  const otherNodes = readList('Node', objects.otherNodes, 'otherNodes');
+  const budgets = readList('PodDisruptionBudget', objects.budgets, 'budgets');
+  const rest = readFacts(objects);
   return new CheckedSnapshot(
     {
       deployments: deployments.objects,
@@ -216,7 +216,7 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
       nodes: nodes.objects,
       pods: pods.objects,
       ...(otherPods.objects.length > 0 && { otherPods: otherPods.objects }),
-      ...(found.otherNodes !== undefined && { otherNodes: otherNodes.objects }),
+      ...(objects.otherNodes !== undefined && { otherNodes: otherNodes.objects }),
       budgets: budgets.objects,
       ...rest.values,
     },
@@ -230,15 +230,15 @@ export function readSnapshot(input: SnapshotInput): CheckedSnapshot {
 const byObject = (a: Unreadable, b: Unreadable): number =>
   Number(a.object > b.object) - Number(a.object < b.object);
 
-function readFacts(found: Partial<SnapshotObjects>): {
+function readFacts(objects: Partial<SnapshotObjects>): {
   readonly values: object;
   readonly unreadable: readonly Unreadable[];
 } {
   const values: Record<string, unknown> = {};
   const unreadable: Unreadable[] = [];
   for (const [name, shape] of factEntries) {
-    if (found[name] === undefined) continue;
-    const { value, problems } = readAs(found[name], shape);
+    if (objects[name] === undefined) continue;
+    const { value, problems } = readAs(objects[name], shape);
     if (value !== undefined) values[name] = value;
     for (const problem of problems) unreadable.push({ object: name, ...problem });
   }

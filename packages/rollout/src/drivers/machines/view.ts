@@ -153,8 +153,8 @@ const byAge = (a: MachineSet, b: MachineSet): number => {
  * Joins a pool's deployments, sets, machines and nodes. Machines of unknown sets and malformed
  * fields are ignored. For a report, use `explain`.
  */
-export function viewPool(found: SnapshotInput): PoolView {
-  const { snapshot: read, unreadable, isUnclear } = readSnapshot(found);
+export function viewPool(pool: SnapshotInput): PoolView {
+  const { snapshot: read, unreadable, isUnclear } = readSnapshot(pool);
   const snapshot = sortedSnapshot(read);
   const nodes = new Map<string, Node>();
   for (const node of snapshot.nodes) nodes.set(node.metadata?.name ?? '', node);

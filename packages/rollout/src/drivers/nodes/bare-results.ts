@@ -50,9 +50,9 @@ export const planReplacedTarget = (member: RolloutNode): Decision | undefined =>
     : undefined;
 
 function expectLateResult(member: RolloutNode, claimed: string): Decision | undefined {
-  const { name, node, marks: found } = member;
+  const { name, node, marks: nodeMarks } = member;
   const targets = unansweredTargets(node);
-  if (found.attempt?.target === claimed || targets.includes(claimed)) {
+  if (nodeMarks.attempt?.target === claimed || targets.includes(claimed)) {
     return forgetLastUpdate(member, claimed);
   }
   const write = annotateNode(node, { [unansweredAnnotation]: [...targets, claimed].join(' ') });
@@ -65,10 +65,10 @@ function settleUnanswered(
   member: RolloutNode,
   claimed: string,
 ): Decision | undefined {
-  const { name, node, marks: found } = member;
+  const { name, node, marks: nodeMarks } = member;
   const targets = unansweredTargets(node);
   if (targets.length === 0) return undefined;
-  if (found.ready && targets.some((target) => target !== claimed)) {
+  if (nodeMarks.ready && targets.some((target) => target !== claimed)) {
     return decide(
       'acknowledge',
       `Node/${name}`,
@@ -87,16 +87,16 @@ function settleUnanswered(
  * so the attempt is recorded on the agent's behalf.
  */
 function confirmSuccess(
-  { name, node, target, marks: found }: RolloutNode,
+  { name, node, target, marks: nodeMarks }: RolloutNode,
   now: string,
 ): Decision | undefined {
-  const { claim, attempt, readySince } = found;
+  const { claim, attempt, readySince } = nodeMarks;
   if (claim === undefined) return undefined;
   // The phase goes by the label's presence, but `false` must not pass for a success.
   const saysYes = ['true', ''].includes(node.metadata?.labels?.[marks.updateSuccessful] ?? 'true');
-  const isAnswer = saysYes && claim.target === target && isReadyMarkCurrent(found);
+  const isAnswer = saysYes && claim.target === target && isReadyMarkCurrent(nodeMarks);
   const isForAnotherTarget =
-    (attempt?.target ?? target) !== target && (hasOpenAttempt(found) || isRunOver(found));
+    (attempt?.target ?? target) !== target && (hasOpenAttempt(nodeMarks) || isRunOver(nodeMarks));
   const isNamed = attempt?.ended !== undefined && attempt.target === target;
   if (!isAnswer || isForAnotherTarget || isNamed) return undefined;
   const bootID = node.status?.nodeInfo?.bootID || 'unknown';
@@ -118,14 +118,14 @@ function confirmSuccess(
  * had reached.
  */
 function forgetLastUpdate(
-  { name, node, marks: found }: RolloutNode,
+  { name, node, marks: nodeMarks }: RolloutNode,
   claimed: string,
 ): Decision | undefined {
-  const { attempt } = found;
+  const { attempt } = nodeMarks;
   const reached = annotationsOf(node)[marks.reachedTarget];
   const isAboutLastUpdate =
     attempt === undefined ||
-    (attempt.target === reached && attempt.ended !== undefined && !isRunOver(found));
+    (attempt.target === reached && attempt.ended !== undefined && !isRunOver(nodeMarks));
   if (reached === undefined || reached === claimed || !isAboutLastUpdate) return undefined;
   const write = annotateNode(node, { [marks.reachedTarget]: null, [marks.attempt]: null });
   return decide('configure', `Node/${name}`, `it may no longer run ${reached}`, [write]);

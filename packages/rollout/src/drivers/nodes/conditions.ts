@@ -28,8 +28,10 @@ const wordingOf = (blocker: Blocker, code: string): Wording => [
  * of that.
  */
 export function wasComplete(pool: InPlacePool): boolean {
-  const found = findCondition(pool, 'Complete');
-  return found?.status === 'True' && found.observedGeneration === (pool.metadata?.generation ?? 0);
+  const complete = findCondition(pool, 'Complete');
+  return (
+    complete?.status === 'True' && complete.observedGeneration === (pool.metadata?.generation ?? 0)
+  );
 }
 
 /** @param hasCompleted whether this generation has been complete once */

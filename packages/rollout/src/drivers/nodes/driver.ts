@@ -297,7 +297,7 @@ function rolloutNodeOf(
     node,
     target,
     phase,
-    marks: found,
+    marks: nodeMarks,
   }: NodeState & { readonly node: Node; readonly target: string },
   { slots, podsOn }: Pick<Pool, 'slots' | 'podsOn'>,
   { drainPodSelector }: PoolPolicy,
@@ -308,22 +308,24 @@ function rolloutNodeOf(
   const isAvailable =
     !isBeingDeleted &&
     isReady(node) &&
-    !found.cordoned &&
+    !nodeMarks.cordoned &&
     startingTaint(node) === undefined &&
     !holdsSlot(phase);
   // An attempt at another target may have left the node half updated.
-  const isNoted = reachedTargetOf(node) === target && (found.attempt?.target ?? target) === target;
+  const isNoted =
+    reachedTargetOf(node) === target && (nodeMarks.attempt?.target ?? target) === target;
   // Once a node is claimed for the target, only its agent's success can end the update.
-  const hasToReport = holdsSlot(phase) && found.claim?.target === target && phase !== 'Succeeded';
-  const isInterrupted = phase === 'Draining' && hasOpenAttempt(found);
+  const hasToReport =
+    holdsSlot(phase) && nodeMarks.claim?.target === target && phase !== 'Succeeded';
+  const isInterrupted = phase === 'Draining' && hasOpenAttempt(nodeMarks);
   // An empty node has nothing to lose, and may be the retry of an agent that records no attempt.
   const isEvicting =
     phase === 'Draining' &&
-    podsToDrain(selectedPods(podsOn(name), drainPodSelector), found.claim?.since).length > 0;
+    podsToDrain(selectedPods(podsOn(name), drainPodSelector), nodeMarks.claim?.since).length > 0;
   return {
     name,
     node,
-    marks: found,
+    marks: nodeMarks,
     phase,
     target,
     isUpdated: !hasToReport && !isInterrupted && (callerAnswer(node, options) ?? isNoted),

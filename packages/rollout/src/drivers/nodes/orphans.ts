@@ -59,36 +59,36 @@ export function planOrphanedNodes(
     );
     const isTaken = isOrphaned(marks.target in annotationsOf(node) ? marks.target : poolAnnotation);
     if (!isTaken && left.length === 0) return undefined;
-    const { phase, marks: found } = decodeNode(node);
+    const { phase, marks: nodeMarks } = decodeNode(node);
     if (isTaken && isExclusionLeftOver(node)) {
       return decide(
         'repair',
         `Node/${nameOf(node)}`,
         why,
-        markNode(rollout, { node, marks: found }, ['rejoin load balancers']),
+        markNode(rollout, { node, marks: nodeMarks }, ['rejoin load balancers']),
       );
     }
     // No pool is left to agree to its reboot.
     const isWaitingToReboot =
-      isAtWork({ phase, marks: found }) && rebootRequest({ node }) !== undefined;
-    if (isTaken && isAtWork({ phase, marks: found }) && !isWaitingToReboot) return undefined;
+      isAtWork({ phase, marks: nodeMarks }) && rebootRequest({ node }) !== undefined;
+    if (isTaken && isAtWork({ phase, marks: nodeMarks }) && !isWaitingToReboot) return undefined;
     if (
       isTaken &&
       !releasesFailed &&
-      (isWaitingToReboot || isHalfUpdated({ phase, marks: found }))
+      (isWaitingToReboot || isHalfUpdated({ phase, marks: nodeMarks }))
     ) {
       const message = `POOL_DELETED: the pool was deleted while this node ${isWaitingToReboot ? 'waited to reboot' : 'was half updated'}`;
       const isDue =
         phase !== 'Failed' && !pools.some(({ spec }) => spec && selectsNode({ spec }, node));
       const writes = isDue
-        ? markNode(rollout, { node, marks: found }, ['add failure', 'close gate'], { message })
+        ? markNode(rollout, { node, marks: nodeMarks }, ['add failure', 'close gate'], { message })
         : [];
       return decide('repair', `Node/${nameOf(node)}`, why, writes);
     }
     if (isTaken) return opening(rollout, node) ?? giveBack(rollout, node, why);
     // A canary stays protected for its soak.
     const release =
-      phase === 'Idle' ? markNode(rollout, { node, marks: found }, ['release autoscaler']) : [];
+      phase === 'Idle' ? markNode(rollout, { node, marks: nodeMarks }, ['release autoscaler']) : [];
     const writes =
       release.length > 0
         ? release

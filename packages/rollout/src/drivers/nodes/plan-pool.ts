@@ -73,57 +73,62 @@ export function planInPlacePool(
     'budgets',
     'review',
   ]);
-  const found = rolloutOfInPlacePool(snapshot, now);
-  const { rollout, unknown } = found;
+  const poolRollout = rolloutOfInPlacePool(snapshot, now);
+  const { rollout, unknown } = poolRollout;
   const { pool } = snapshot;
   const generation = pool.metadata?.generation ?? 0;
   // No record names the candidates, so any node could pose as one that has left. The pool waits for
   // one only if the server refuses to give it back, which a node cannot bring about.
-  const awaited = found.left.filter(
+  const awaited = poolRollout.left.filter(
     (departed) =>
-      !found.leftWaiting.includes(departed) ||
+      !poolRollout.leftWaiting.includes(departed) ||
       own(snapshot.unwritable, nameOf(departed.node)) !== undefined,
   );
   const summary = summaryOf(rollout, awaited, {
     whyNotUpdated(member) {
       const { name, phase, target } = member;
-      if (!member.isUpdated && found.sharing?.useOf(name)) {
-        return found.sharing.findBlocker(name, []);
+      if (!member.isUpdated && poolRollout.sharing?.useOf(name)) {
+        return poolRollout.sharing.findBlocker(name, []);
       }
       if (phase === 'Draining' && unacknowledgedSince(member.node) !== undefined) {
         return unknown(name) ?? waitingForAgent;
       }
       if (phase === 'Draining' && target === undefined) {
-        return unknown(name) ?? found.refusalOf(name) ?? found.pauseOf(member);
+        return unknown(name) ?? poolRollout.refusalOf(name) ?? poolRollout.pauseOf(member);
       }
       return holdsSlot(phase) ? undefined : unknown(name);
     },
-    leftAlone: found.leftAlone.map((node) => [node, unknown(nameOf(node))!]),
+    leftAlone: poolRollout.leftAlone.map((node) => [node, unknown(nameOf(node))!]),
     whenEmpty,
-    alert: found.invalid,
-    isPlanned: found.isPlanned,
+    alert: poolRollout.invalid,
+    isPlanned: poolRollout.isPlanned,
     isEdited: pool.status?.observedGeneration !== generation,
   });
   const { selection } = summary;
   const poolStatus =
-    found.invalid === undefined
+    poolRollout.invalid === undefined
       ? summary.status()
-      : { ...summary.status(), blocker: found.invalid, needsPerson: found.invalid };
+      : { ...summary.status(), blocker: poolRollout.invalid, needsPerson: poolRollout.invalid };
   const { state, blocker, counts } = poolStatus;
   const isComplete = state === 'done';
-  const completed = isComplete || wasComplete(pool) ? generation : found.record?.completed;
-  const { record, decisions, requeueAfter, ...plan } = planOf(found, found.stored, summary, {
-    completed,
-    queued: queuedOf(found, selection),
-    onlyRequests: (found.onlyRequests && !isComplete) || undefined,
-  });
+  const completed = isComplete || wasComplete(pool) ? generation : poolRollout.record?.completed;
+  const { record, decisions, requeueAfter, ...plan } = planOf(
+    poolRollout,
+    poolRollout.stored,
+    summary,
+    {
+      completed,
+      queued: queuedOf(poolRollout, selection),
+      onlyRequests: (poolRollout.onlyRequests && !isComplete) || undefined,
+    },
+  );
   const usable =
     rollout.driver.unreadable === undefined
       ? [
-          ...callOffs(found),
-          ...withoutEarlySteps(found, selection, decisions),
-          ...planUnhealthyMarks(found),
-          ...cleanUps(found),
+          ...callOffs(poolRollout),
+          ...withoutEarlySteps(poolRollout, selection, decisions),
+          ...planUnhealthyMarks(poolRollout),
+          ...cleanUps(poolRollout),
         ]
       : decisions;
   const untilNextChange =
@@ -131,7 +136,7 @@ export function planInPlacePool(
   return {
     ...plan,
     ...(plan.calls && {
-      calls: plan.calls.map((call) => withReadableTarget(call, pool, found.revision)),
+      calls: plan.calls.map((call) => withReadableTarget(call, pool, poolRollout.revision)),
     }),
     isComplete,
     blocker,
@@ -145,7 +150,7 @@ export function planInPlacePool(
       updatedNodes: counts.updated,
       updatingNodes: counts.updating,
       failedNodes: counts.failed,
-      ...pendingVersion(pool, found, selection, isComplete),
+      ...pendingVersion(pool, poolRollout, selection, isComplete),
       conditions: conditionsOf(
         pool,
         { ...poolStatus, blocker: summary.behind(blocker) },
@@ -154,7 +159,7 @@ export function planInPlacePool(
       ),
       ...(record !== undefined && { record }),
     },
-    checks: found.record?.progress?.checks,
+    checks: poolRollout.record?.progress?.checks,
     get budget() {
       return budgetWith(rollout.starts().unreleasedSlots, rollout);
     },
@@ -173,7 +178,7 @@ export function planInPlacePool(
     },
     get warnings() {
       const { nodes, warnings } = summary.report();
-      return [...warnings, ...found.requests.warnings(nodes)];
+      return [...warnings, ...poolRollout.requests.warnings(nodes)];
     },
   };
 }
@@ -201,10 +206,10 @@ const callOffs = ({
   requests,
 }: PoolRollout): readonly Decision[] =>
   decideEach(rollout.nodes, (member) => {
-    const { name, node, phase, marks: found } = member;
+    const { name, node, phase, marks: nodeMarks } = member;
     const endOfRequest = requests.whyCanceled(member);
     if (endOfRequest !== undefined) return giveBack(rollout, node, endOfRequest);
-    const isOutdated = parseTarget(found.claim?.target)?.revision !== revision;
+    const isOutdated = parseTarget(nodeMarks.claim?.target)?.revision !== revision;
     const whyUnknown = unknown(name);
     const overlap = whyUnknown?.code === 'POOL_OVERLAP' ? whyUnknown : undefined;
     if (phase === 'Ready' && isOutdated) {
@@ -212,7 +217,7 @@ const callOffs = ({
     }
     if (phase === 'Ready') return overlap && giveBack(rollout, node, overlap.cause);
     // A node that may be half updated waits behind its cordon.
-    if (phase !== 'Draining' || hasOpenAttempt(found)) return undefined;
+    if (phase !== 'Draining' || hasOpenAttempt(nodeMarks)) return undefined;
     const refusal =
       overlap ??
       (unacknowledgedSince(node) === undefined ? undefined : whyUnknown) ??
@@ -290,11 +295,11 @@ function planUnhealthyMarks({ rollout, sharing }: PoolRollout): readonly Decisio
  * was stored before. A drain begins only when the agent has shown that it is alive.
  */
 function withoutEarlySteps(
-  found: PoolRollout,
+  poolRollout: PoolRollout,
   { grants }: Selection,
   decisions: readonly Decision[],
 ): readonly Decision[] {
-  const { record, rollout, sharing, foreign } = found;
+  const { record, rollout, sharing, foreign } = poolRollout;
   const isEarly = ({ node: { name, node, phase }, slot }: Selection['grants'][number]): boolean => {
     const isStored = own(record?.selected, name)?.since === slot.since;
     if (sharing === undefined || holdsSlot(phase)) return isControlPlaneNode(node) && !isStored;

@@ -68,15 +68,15 @@ export function planNodes(
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
-  const found = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
-  const summary = summaryOf(found.rollout, found.left);
+  const nodesRollout = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
+  const summary = summaryOf(nodesRollout.rollout, nodesRollout.left);
   const poolStatus = summary.status();
   return {
     ...summary.report(),
     isComplete: summary.isComplete,
     blocker: poolStatus.blocker,
     poolStatus,
-    ...planOf(found, snapshot, summary),
+    ...planOf(nodesRollout, snapshot, summary),
   };
 }
 
@@ -86,12 +86,12 @@ export function planNodes(
  * @param ofPool for the record of an InPlacePool
  */
 export function planOf(
-  found: NodesRollout,
+  nodesRollout: NodesRollout,
   snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
   summary: Summary,
   ofPool?: Pick<NodesRecord, 'completed' | 'queued' | 'onlyRequests'>,
 ) {
-  const { rollout, record, left } = found;
+  const { rollout, record, left } = nodesRollout;
   const { now } = rollout;
   const { unreadable } = rollout.driver;
   const { selection } = summary;
@@ -124,7 +124,7 @@ export function planOf(
   const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
   const decisions =
     unreadable === undefined
-      ? decisionsOf(found, selection)
+      ? decisionsOf(nodesRollout, selection)
       : compatible(rollout, planCanceled(rollout));
   return {
     record: unreadable === undefined ? next : snapshot.record!,

@@ -269,11 +269,11 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isPaused = pool.spec.paused === true;
   // Other commands are another update, also for a node that holds a slot. But the pools that go
   // first may wait for the repair of a control plane node, or of one that is in their way.
-  function pauseOf({ node, phase, marks: found }: NodeFacts): Blocker | undefined {
+  function pauseOf({ node, phase, marks: nodeMarks }: NodeFacts): Blocker | undefined {
     const isAwaited =
       isControlPlaneNode(node) ||
       sharing?.holdsUp(nameOf(node), poolsBefore(pool, otherPools)) === true;
-    const isRepair = isAwaited && (phase !== 'Draining' || hasOpenAttempt(found));
+    const isRepair = isAwaited && (phase !== 'Draining' || hasOpenAttempt(nodeMarks));
     if (isPaused) return reasons.paused;
     return isRepair ? undefined : awaited;
   }
@@ -342,7 +342,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const stored = { target, record: pool.status?.record };
   const isDamaged = stored.record !== undefined && record === undefined;
   const policyBlocker = policy === undefined ? invalid : undefined;
-  const found = rolloutOfNodes(
+  const nodesRollout = rolloutOfNodes(
     {
       ...facts,
       ...stored,
@@ -391,7 +391,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     },
   );
   return {
-    ...found,
+    ...nodesRollout,
     stored,
     revision,
     policy,

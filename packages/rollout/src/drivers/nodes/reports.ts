@@ -65,13 +65,13 @@ export function overlapOn(
   pool: InPlacePool,
   pools: readonly InPlacePool[],
 ): Blocker<'POOL_OVERLAP'> | undefined {
-  const found = pools.filter((each) => selectsNode(each, node));
+  const selectingPools = pools.filter((each) => selectsNode(each, node));
   const report = hostReportOf(node);
   const name = nameOf(node);
-  const obeyed = withoutConflicts(found);
+  const obeyed = withoutConflicts(selectingPools);
   const names = (some: readonly InPlacePool[]): string => listed(some.map(nameOf).sort());
   if (!obeyed.includes(pool)) {
-    const cause = `the pools ${names(found.filter((each) => !obeyed.includes(each)))} name different Kubernetes versions for ${name}`;
+    const cause = `the pools ${names(selectingPools.filter((each) => !obeyed.includes(each)))} name different Kubernetes versions for ${name}`;
     return blocked('POOL_OVERLAP', `${cause}, so they leave it alone`, {
       help: 'change their versions or selectors, or its labels',
     });
@@ -80,10 +80,10 @@ export function overlapOn(
     report === undefined
       ? agentProblemsOf(node).some(({ code }) => code === 'SEVERAL_POOLS')
       : (report.agentLevel ?? 1) < 3;
-  return isOld && (report !== undefined || obeyed.length === found.length)
+  return isOld && (report !== undefined || obeyed.length === selectingPools.length)
     ? blocked(
         'POOL_OVERLAP',
-        `the pools ${names(found)} all select ${name}, and its agent obeys only one`,
+        `the pools ${names(selectingPools)} all select ${name}, and its agent obeys only one`,
         { help: 'upgrade the agent' },
       )
     : undefined;
@@ -113,10 +113,12 @@ export function askedSince(pool: InPlacePool, now: string): number {
  * given back counts until the agent acknowledges it.
  */
 export function unacknowledgedSince(node: Node): number | undefined {
-  const { phase, marks: found } = decodeNode(node);
+  const { phase, marks: nodeMarks } = decodeNode(node);
   const acknowledged = hostReportOf(node)?.heard;
-  const latest = found.claim === undefined ? (found.lastUpdate ?? '') : claimId(found.claim);
-  const hasBegun = found.claim !== undefined && (phase !== 'Draining' || hasOpenAttempt(found));
+  const latest =
+    nodeMarks.claim === undefined ? (nodeMarks.lastUpdate ?? '') : claimId(nodeMarks.claim);
+  const hasBegun =
+    nodeMarks.claim !== undefined && (phase !== 'Draining' || hasOpenAttempt(nodeMarks));
   return acknowledged === undefined || acknowledged === latest || hasBegun
     ? undefined
     : Date.parse(latest.slice(latest.lastIndexOf('@') + 1)) || undefined;

@@ -68,10 +68,10 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
      * Why a node that was claimed for a request is given back. A version must not get past the
      * canaries under such a claim.
      */
-    whyCanceled({ name, phase, marks: found }: NodeFacts): string | undefined {
-      if (!isRequestTarget(found.claim?.target) || hasOpenAttempt(found)) return undefined;
+    whyCanceled({ name, phase, marks: nodeMarks }: NodeFacts): string | undefined {
+      if (!isRequestTarget(nodeMarks.claim?.target) || hasOpenAttempt(nodeMarks)) return undefined;
       if (phase !== 'Draining' && phase !== 'Ready') return undefined;
-      if (parseTarget(found.claim?.target)?.revision !== facts.revision) {
+      if (parseTarget(nodeMarks.claim?.target)?.revision !== facts.revision) {
         return 'the pool changed before the requested update started';
       }
       if (facts.answers.get(name) === 'outdated') {
@@ -126,10 +126,10 @@ function faultOf({ pool }: Facts, node: Node): Request['fault'] {
 function delayOf(facts: Facts, node: Node): string | undefined {
   const { stored, setAside, answers } = facts;
   const name = nameOf(node);
-  const { phase, marks: found } = decodeNode(node);
+  const { phase, marks: nodeMarks } = decodeNode(node);
   if (answers.get(name) !== 'up-to-date') return undefined;
-  if (found.claim !== undefined) {
-    return isRequestTarget(found.claim.target) ? undefined : 'its current update has ended';
+  if (nodeMarks.claim !== undefined) {
+    return isRequestTarget(nodeMarks.claim.target) ? undefined : 'its current update has ended';
   }
   if (setAside.has(name)) return 'the node is no longer set aside';
   const [stop] = activeStops(facts, stored.failedWorkloads);

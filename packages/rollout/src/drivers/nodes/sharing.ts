@@ -257,10 +257,10 @@ export function sharingOf(
         : poolNamedIn(annotationsOf(byName.get(name)!)[marks.attempt]);
     for (const use of Object.keys(uses) as Use[]) {
       const isSlot = ['failed', 'claimed', 'granted', 'returning'].includes(use);
-      const found = usingPools.find(
+      const holder = usingPools.find(
         (each) => each.used.get(name) === use && (isSlot || each.name === updater),
       );
-      if (found !== undefined) return { pool: found, use };
+      if (holder !== undefined) return { pool: holder, use };
     }
     return undefined;
   }

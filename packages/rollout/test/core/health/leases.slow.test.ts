@@ -57,16 +57,16 @@ describe('observeLeases', () => {
       true,
     ],
   ])('after %s, the kubelet is silent: %j', (_, reads, isSilent) => {
-    let found: Heartbeats | undefined;
+    let heartbeats: Heartbeats | undefined;
     for (const [read, renewed] of reads) {
-      found = observeLeases(
+      heartbeats = observeLeases(
         [{ metadata: { name: 'a' }, spec: { renewTime: at(renewed) } }],
         [node],
-        found,
+        heartbeats,
         at(read),
       );
     }
-    expect(found?.['a']?.isSilent).toBe(isSilent);
+    expect(heartbeats?.['a']?.isSilent).toBe(isSilent);
   });
 
   it.each([

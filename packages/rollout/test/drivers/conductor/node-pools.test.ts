@@ -178,11 +178,11 @@ describe('explainNodePool', () => {
   });
 
   it('names the window that a candidate waits for', () => {
-    const [found] = report(
+    const [nodeReport] = report(
       { nodes: [waiting] },
       { window: { start: '22:00', end: '04:00' } },
     ).nodes;
-    expect(found).toMatchObject({
+    expect(nodeReport).toMatchObject({
       waitsFor: 'WINDOW_CLOSED',
       detail: expect.stringContaining('22:00'),
     });
@@ -212,10 +212,10 @@ describe('explainNodePool', () => {
 
   it.each([[draining], [waiting], [node('idle')]])(
     'names the pod and budget that block a drain (%#)',
-    (found) => {
+    (givenNode) => {
       const { nodes } = report({
-        nodes: [found],
-        pods: [pod(found.metadata!.name!)],
+        nodes: [givenNode],
+        pods: [pod(givenNode.metadata!.name!)],
         budgets: [budget(2, 0)],
       });
       expect(nodes[0]?.detail).toMatch(

@@ -214,9 +214,9 @@ const repeatedNames = (
   repeated(names, (pool) => duplicate(path, pool, { problem: 'repeated', operation, pool }));
 
 const poolProblem = ({ poolsByName }: ShootView, pool: string): string | undefined => {
-  const found = poolsByName.get(pool);
-  if (!found) return 'unknown';
-  return found.isInPlace ? 'in-place' : undefined;
+  const namedPool = poolsByName.get(pool);
+  if (!namedPool) return 'unknown';
+  return namedPool.isInPlace ? 'in-place' : undefined;
 };
 
 const rolloutFindings = (

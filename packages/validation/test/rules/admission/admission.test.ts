@@ -38,19 +38,19 @@ const profile = cloudProfile([
   supported('1.8.0', '1.0.5'),
 ]);
 const now = '2026-01-01T00:00:00Z';
-const found = (errors: ReturnType<typeof admitShoot>) =>
+const summarize = (errors: ReturnType<typeof admitShoot>) =>
   errors.map(({ rule, type, field }) => `${rule} ${type} ${field}`);
 const image = 'spec.provider.workers[0].machine.image';
 
 const create = (given: unknown) =>
-  found(
+  summarize(
     admitShoot(
       { operation: 'create', shoot: shoot({ pools: [given] }), cloudProfile: profile },
       { now },
     ),
   );
 const update = (old: unknown, current: unknown, strict = false) =>
-  found(
+  summarize(
     admitShoot(
       {
         operation: 'update',

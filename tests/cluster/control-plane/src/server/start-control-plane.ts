@@ -18,17 +18,17 @@ import { startComponents } from './start-components.js';
  * await cluster.stop();
  */
 export async function startControlPlane(options: ControlPlaneOptions = {}): Promise<ControlPlane> {
-  const found = findControlPlane();
-  switch (found.from) {
+  const source = findControlPlane();
+  switch (source.from) {
     case 'binaries':
-      return startComponents(found.folder, options);
+      return startComponents(source.folder, options);
     case 'kubeconfig':
-      return clusterOfFile(found.file);
+      return clusterOfFile(source.file);
     case 'go':
       throw missing('the binaries are not built yet', 'run `npm run control-plane`');
     case 'nowhere':
       throw missing(
-        found.reason,
+        source.reason,
         'install Go 1.21 or newer and run `npm run control-plane`, or set KUBEBUILDER_ASSETS',
       );
   }

@@ -30,17 +30,19 @@ const isCountedTwice = (test: CaseInput): boolean =>
   flights(fieldsOf(test)).some(({ updating }) => updating > 0);
 
 function selectedWhenCountedOnce(fields: Fields): number {
-  const found = flights(fields);
+  const setCounts = flights(fields);
   const replicas = fields.deployment?.replicas ?? 0;
-  const inFlight = sum(found.map((each) => each.inFlight));
-  const up = sum(found.map(({ set, down, inFlight: held }) => (set.replicas ?? 0) - down - held));
+  const inFlight = sum(setCounts.map((each) => each.inFlight));
+  const up = sum(
+    setCounts.map(({ set, down, inFlight: held }) => (set.replicas ?? 0) - down - held),
+  );
   const limits = limitsOf(fields);
   // Machines beyond the surge are about to go.
   const surge = Math.min(limits.surge, Math.max(0, up + inFlight - replicas));
   const missing = Math.max(0, replicas - up - inFlight);
   const free = Math.max(0, limits.unavailable + surge - inFlight - missing);
   const candidates = sum(
-    found.map(({ set, inFlight: held, down }) =>
+    setCounts.map(({ set, inFlight: held, down }) =>
       Math.max(
         0,
         Math.min((set.nodesWithCandidateLabel ?? 0) - held, (set.replicas ?? 0) - down - held),
@@ -50,8 +52,9 @@ function selectedWhenCountedOnce(fields: Fields): number {
   const updated = sum(
     (fields.machineSets ?? []).filter(({ role }) => role === 'new').map((set) => set.replicas ?? 0),
   );
-  const isShortOfSurge = sum(found.map(({ set }) => set.replicas ?? 0)) < replicas + limits.surge;
-  const isNewDown = found.some(({ set, down }) => set.role === 'new' && down > 0);
+  const isShortOfSurge =
+    sum(setCounts.map(({ set }) => set.replicas ?? 0)) < replicas + limits.surge;
+  const isNewDown = setCounts.some(({ set, down }) => set.role === 'new' && down > 0);
   // Surge machines come first.
   if (limits.surge > 0 && (isShortOfSurge || isNewDown)) return 0;
   const isAuto = fields.deployment?.strategy?.inPlaceUpdate?.orchestrationType !== 'Manual';
@@ -103,19 +106,19 @@ const isSurplusEarly = (test: CaseInput): boolean => {
  * enough are left.
  */
 function surplusThatGoes(fields: Fields): { readonly gone: number; readonly left: number } {
-  const found = flights(fields).map(({ set, down, inFlight }) => ({
+  const setCounts = flights(fields).map(({ set, down, inFlight }) => ({
     set,
     down,
     inFlight,
     up: (set.replicas ?? 0) - down - inFlight,
   }));
-  const old = found.filter(({ set }) => set.role === 'old');
+  const old = setCounts.filter(({ set }) => set.role === 'old');
   const wanted = fields.deployment?.replicas ?? 0;
   const spare = Math.max(
     0,
-    sum(found.map(({ up }) => up)) - (wanted - limitsOf(fields).unavailable),
+    sum(setCounts.map(({ up }) => up)) - (wanted - limitsOf(fields).unavailable),
   );
-  const surplus = sum(found.map(({ set }) => set.replicas ?? 0)) - wanted;
+  const surplus = sum(setCounts.map(({ set }) => set.replicas ?? 0)) - wanted;
   const down = Math.min(surplus, sum(old.map((each) => each.down)));
   const gone = down + Math.min(surplus - down, sum(old.map(({ up }) => up)), spare);
   return { gone, left: sum(old.map(({ set }) => set.replicas ?? 0)) - gone };

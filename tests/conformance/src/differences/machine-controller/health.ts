@@ -51,12 +51,12 @@ export const healthDifferences: readonly Difference[] = [
   {
     mark: 'a-result-counts-at-once',
     when: (test) => {
-      const found = judged(test);
-      const isKnown = ['successful', 'failed'].includes(resultOf(found?.node) ?? '');
+      const subject = judged(test);
+      const isKnown = ['successful', 'failed'].includes(resultOf(subject?.node) ?? '');
       return (
-        found?.machine.status?.phase === 'InPlaceUpdating' &&
+        subject?.machine.status?.phase === 'InPlaceUpdating' &&
         isKnown &&
-        key(found.machine.status.conditions) !== key(found.node?.status?.conditions)
+        key(subject.machine.status.conditions) !== key(subject.node?.status?.conditions)
       );
     },
     expected: (test) => {
@@ -70,11 +70,11 @@ export const healthDifferences: readonly Difference[] = [
   {
     mark: 'conditions-are-read-from-nodes',
     when: (test) => {
-      const found = judged(test);
+      const subject = judged(test);
       return (
-        ['InPlaceUpdating', 'Running'].includes(found?.machine.status?.phase ?? '') &&
-        !['successful', 'failed'].includes(resultOf(found?.node) ?? '') &&
-        key(found?.machine.status?.conditions) !== key(found?.node?.status?.conditions)
+        ['InPlaceUpdating', 'Running'].includes(subject?.machine.status?.phase ?? '') &&
+        !['successful', 'failed'].includes(resultOf(subject?.node) ?? '') &&
+        key(subject?.machine.status?.conditions) !== key(subject?.node?.status?.conditions)
       );
     },
     expected: (test) => {
@@ -88,11 +88,11 @@ export const healthDifferences: readonly Difference[] = [
   {
     mark: 'success-needs-a-healthy-node',
     when: (test) => {
-      const found = judged(test);
+      const subject = judged(test);
       return (
-        found?.machine.status?.phase === 'InPlaceUpdateSuccessful' &&
-        found.isOver &&
-        !isHealthy(found.node)
+        subject?.machine.status?.phase === 'InPlaceUpdateSuccessful' &&
+        subject.isOver &&
+        !isHealthy(subject.node)
       );
     },
     expected: () => ({ phase: 'Unknown', lastOperation: { type: 'HealthCheck', state: 'Failed' } }),
@@ -100,14 +100,14 @@ export const healthDifferences: readonly Difference[] = [
   {
     mark: 'only-replacements-hold-replacements-up',
     when: (test) => {
-      const found = judged(test);
-      const phase = found?.machine.status?.phase;
+      const subject = judged(test);
+      const phase = subject?.machine.status?.phase;
       const isFailing =
-        phase === 'InPlaceUpdateFailed' || (phase === 'Unknown' && !isHealthy(found?.node));
+        phase === 'InPlaceUpdateFailed' || (phase === 'Unknown' && !isHealthy(subject?.node));
       return (
         isFailing &&
-        found?.isOver === true &&
-        found.others
+        subject?.isOver === true &&
+        subject.others
           .filter(holdsUpUpstream)
           .every(({ status }) => inPlace.includes(status?.phase ?? ''))
       );

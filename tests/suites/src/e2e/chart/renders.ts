@@ -236,10 +236,10 @@ export async function* renderChecks(helm: string, folder: string): AsyncIterable
     object: string,
     text: string,
   ): Promise<readonly string[]> => {
-    const found = JSON.stringify(objectsIn(await render(values)).get(object) ?? 'is missing');
+    const rendered = JSON.stringify(objectsIn(await render(values)).get(object) ?? 'is missing');
     return unless(
-      found.includes(text),
-      `with ${JSON.stringify(values)}, ${object} lacks ${text}: ${found}`,
+      rendered.includes(text),
+      `with ${JSON.stringify(values)}, ${object} lacks ${text}: ${rendered}`,
     );
   };
 

@@ -12,11 +12,11 @@ type Scene = (stage: Stage) => AsyncIterable<Check>;
 const unit = 'gardener-inplace-node-agent';
 const first = controlPlaneNodes[0]!;
 
-const equals = (title: string, found: unknown, wanted: unknown): Check => ({
+const equals = (title: string, actual: unknown, wanted: unknown): Check => ({
   title,
   problems: unless(
-    isDeepStrictEqual(found, wanted),
-    `${JSON.stringify(found)} instead of ${JSON.stringify(wanted)}`,
+    isDeepStrictEqual(actual, wanted),
+    `${JSON.stringify(actual)} instead of ${JSON.stringify(wanted)}`,
   ),
 });
 
@@ -305,7 +305,7 @@ const upgrade: Scene = async function* (stage) {
     boots(stage).at(-1),
     before.at(-1)! + 1,
   );
-  const found = await stage.kubectl(
+  const kubeletVersions = await stage.kubectl(
     'get',
     'nodes',
     '--output=jsonpath={.items[*].status.nodeInfo.kubeletVersion}',
@@ -315,7 +315,7 @@ const upgrade: Scene = async function* (stage) {
   };
   yield equals(
     'the cluster reaches the next minor, although the controller and an agent are killed midway',
-    [serverVersion.gitVersion, ...found.split(' ')],
+    [serverVersion.gitVersion, ...kubeletVersions.split(' ')],
     [first, ...allNodes].map(() => `v${versions.new}`),
   );
   yield equals(

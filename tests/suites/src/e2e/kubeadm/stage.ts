@@ -93,9 +93,9 @@ export function createStage(cluster: Cluster) {
       const stopping = new AbortController();
       const looking = (async () => {
         for (; !stopping.signal.aborted; await sleep(1000)) {
-          const found = await items('nodes,pods').catch(() => undefined);
-          if (found === undefined) continue;
-          const cordoned = found
+          const objects = await items('nodes,pods').catch(() => undefined);
+          if (objects === undefined) continue;
+          const cordoned = objects
             .filter(({ spec }) => spec.unschedulable)
             .map(({ metadata }) => metadata.name);
           seen.order = [...new Set([...seen.order, ...cordoned])];
@@ -103,7 +103,7 @@ export function createStage(cluster: Cluster) {
             seen.mostOfControlPlane,
             cordoned.filter((name) => controlPlaneNodes.includes(name)).length,
           );
-          seen.fewestPods = Math.min(seen.fewestPods, found.filter(isServing).length);
+          seen.fewestPods = Math.min(seen.fewestPods, objects.filter(isServing).length);
         }
       })();
       return {

@@ -317,11 +317,11 @@ async function rolloutCheck(
   const list = async (): Promise<readonly Node[]> =>
     (await client.list<Node>(resources.nodes)).items;
   const namesOf = (
-    found: readonly Node[],
+    among: readonly Node[],
     map: 'labels' | 'annotations',
     key: string,
   ): readonly string[] =>
-    found.flatMap(({ metadata }) =>
+    among.flatMap(({ metadata }) =>
       metadata?.[map]?.[key] === undefined ? [] : (metadata.name ?? []),
     );
   const canaries = new Set<string>();
@@ -331,12 +331,14 @@ async function rolloutCheck(
   const isOpen = ({ spec }: Node): boolean => spec?.unschedulable !== true;
   let hasJob = true;
   while ((await Promise.race([rolling, sleep(100)])) === undefined) {
-    const found = await list();
-    for (const name of namesOf(found, 'annotations', protection)) canaries.add(name);
-    for (const name of namesOf(found.filter(isOpen), 'labels', marks.selected)) undrained.add(name);
+    const currentNodes = await list();
+    for (const name of namesOf(currentNodes, 'annotations', protection)) canaries.add(name);
+    for (const name of namesOf(currentNodes.filter(isOpen), 'labels', marks.selected)) {
+      undrained.add(name);
+    }
     if (
       hasJob &&
-      found.some((node) => node.metadata?.name === job.spec.nodeName && isClosed(node))
+      currentNodes.some((node) => node.metadata?.name === job.spec.nodeName && isClosed(node))
     ) {
       await client.delete(
         resources.pods,
@@ -345,23 +347,25 @@ async function rolloutCheck(
       );
       hasJob = false;
     }
-    for (const name of namesOf(found, 'labels', marks.selected)) await finishUpdate(client, name);
+    for (const name of namesOf(currentNodes, 'labels', marks.selected)) {
+      await finishUpdate(client, name);
+    }
   }
-  const found = await list();
+  const finalNodes = await list();
   const problems = [
     ...(await rolling).flatMap((result) =>
       result.status === 'rejected' ? String(result.reason).split('\n') : [],
     ),
-    ...namesOf(found, 'labels', marks.candidate).map((name) => `${name} was not updated`),
-    ...namesOf(found, 'annotations', marks.autoscalerScaleDownDisabled).map(
+    ...namesOf(finalNodes, 'labels', marks.candidate).map((name) => `${name} was not updated`),
+    ...namesOf(finalNodes, 'annotations', marks.autoscalerScaleDownDisabled).map(
       (name) => `${name} is still protected`,
     ),
     ...[...undrained].map((name) => `${name} was selected without a cordon`),
     ...[marks.cordonOwner, marks.drain].flatMap((mark) =>
-      namesOf(found, 'annotations', mark).map((name) => `${name} still has ${mark}`),
+      namesOf(finalNodes, 'annotations', mark).map((name) => `${name} still has ${mark}`),
     ),
-    ...unless(found.every(isOpen), 'a node is still cordoned'),
-    ...unless(!found.some(isClosed), 'a node is still closed'),
+    ...unless(finalNodes.every(isOpen), 'a node is still cordoned'),
+    ...unless(!finalNodes.some(isClosed), 'a node is still closed'),
     ...unless(canaries.size === pools.length, `protected canaries: ${[...canaries].join(', ')}`),
   ];
   return {

@@ -134,7 +134,7 @@ export async function rollWith(
     const isBack = ({ metadata, spec }: Node): boolean =>
       metadata?.annotations?.[marks.reachedTarget] === roller.target && !spec?.unschedulable;
     const status = await roller.status(client, output);
-    const found = [
+    const allProblems = [
       ...problems,
       ...unless(
         status === complete,
@@ -147,7 +147,7 @@ export async function rollWith(
     ];
     return {
       title: `${roller.name} rolls a pool within its disruption budget, despite a kill -9`,
-      problems: found,
+      problems: allProblems,
     };
   } finally {
     if (program !== undefined) await kill(program);

@@ -249,10 +249,10 @@ export const monitoring: Story = async function* (context) {
   const ofPools = async () =>
     (await prometheus.alerts()).filter(({ labels }) => labels['pool'] !== undefined);
   const named = async (): Promise<{ problems: readonly string[] }> => {
-    const found = (await ofPools())
+    const actual = (await ofPools())
       .map(({ labels: { pool, node, reason } }) => `${pool} ${node} ${reason}`)
       .sort();
-    return { problems: unless(found.join() === failed.join(), JSON.stringify(found)) };
+    return { problems: unless(actual.join() === failed.join(), JSON.stringify(actual)) };
   };
   yield await eventually(
     'each kind of pool raises one alert, which names its node',

@@ -60,11 +60,11 @@ export function createStage(landscape: Landscape, report: (check: Check) => void
 async function figuresOnceFine(title: string, look: Look): Promise<string> {
   const begin = performance.now();
   const lookCalmly = async (): Promise<Finding> => {
-    const found = await look().catch((error: unknown) => {
+    const outcome = await look().catch((error: unknown) => {
       if (error instanceof CheckFailed) throw error;
       return [String(error)];
     });
-    return 'problems' in found ? found : { problems: found };
+    return 'problems' in outcome ? outcome : { problems: outcome };
   };
   const { problems, figures } = await eventually(title, lookCalmly, limitSeconds, 500);
   if (problems.length > 0) throw new CheckFailed(title, problems);
@@ -84,8 +84,8 @@ export const hasFailed = ({ metadata }: Node): boolean =>
 const reasonOf = ({ metadata }: Node): string =>
   metadata?.annotations?.[marks.updateFailedReason] ?? 'no reason';
 
-export const same = (what: string, found: unknown, wanted: unknown): readonly string[] =>
-  unless(found === wanted, `${what}: ${String(found)}, expected ${String(wanted)}`);
+export const same = (what: string, actual: unknown, wanted: unknown): readonly string[] =>
+  unless(actual === wanted, `${what}: ${String(actual)}, expected ${String(wanted)}`);
 
 export const unitProperty = async (
   machine: Machine,

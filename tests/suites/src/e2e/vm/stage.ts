@@ -109,11 +109,11 @@ export async function createStage(
 
     /** How the Node differs from one that is Ready on this kernel. */
     async differences(kernel: string, isCordoned = false): Promise<readonly string[]> {
-      const found = await node();
+      const currentNode = await node();
       return [
-        ...same('kernel', found.status?.nodeInfo?.kernelVersion, kernel),
-        ...same('Ready', findCondition(found, 'Ready')?.status, 'True'),
-        ...same('cordoned', found.spec?.unschedulable === true, isCordoned),
+        ...same('kernel', currentNode.status?.nodeInfo?.kernelVersion, kernel),
+        ...same('Ready', findCondition(currentNode, 'Ready')?.status, 'True'),
+        ...same('cordoned', currentNode.spec?.unschedulable === true, isCordoned),
       ];
     },
 

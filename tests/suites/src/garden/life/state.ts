@@ -26,7 +26,7 @@ export function reportProblems(shoot: Shoot | undefined, wanted: Report): readon
   const { autoInPlaceUpdate = [], manualInPlaceUpdate = [] } =
     status?.inPlaceUpdates?.pendingWorkerUpdates ?? {};
   const operation = metadata?.annotations?.['gardener.cloud/operation'];
-  const found = {
+  const actual = {
     state: status?.lastOperation?.state,
     isHibernated: status?.hibernated === true,
     pending: [...autoInPlaceUpdate, ...manualInPlaceUpdate].toSorted(),
@@ -36,8 +36,8 @@ export function reportProblems(shoot: Shoot | undefined, wanted: Report): readon
   // A conflict between Gardener's own controllers is an error too, until the next attempt.
   const hasCause = wanted.state !== 'Error' || errors.includes('machine(s) failed');
   return unless(
-    isDeepStrictEqual(found, wanted) && hasCause,
-    `Gardener reports ${JSON.stringify(found)} with the errors ${errors}`,
+    isDeepStrictEqual(actual, wanted) && hasCause,
+    `Gardener reports ${JSON.stringify(actual)} with the errors ${errors}`,
   );
 }
 
@@ -65,12 +65,12 @@ const wantedNodes = ({ pools }: Wishes): readonly string[] =>
 
 const differences = (
   subject: string,
-  found: readonly string[],
+  actual: readonly string[],
   wanted: readonly string[],
 ): readonly string[] =>
   unless(
-    isDeepStrictEqual(found.toSorted(), wanted.toSorted()),
-    `${subject}: [${found.join(', ')}] instead of [${wanted.join(', ')}]`,
+    isDeepStrictEqual(actual.toSorted(), wanted.toSorted()),
+    `${subject}: [${actual.join(', ')}] instead of [${wanted.join(', ')}]`,
   );
 
 /** The data centre and the seed must have exactly these machines. */

@@ -154,12 +154,12 @@ export async function maintenanceCheck(garden: Garden, random: Random): Promise<
     const name = manifest.metadata?.name ?? '';
     const shoot = (await storedShoot(garden, name)) ?? manifest;
     const foreseen = await forecast(garden, shoot);
-    const found = versionsOf(await maintain(garden, name));
-    if (!isDeepStrictEqual(found, versionsOf(shoot))) moved += 1;
+    const actual = versionsOf(await maintain(garden, name));
+    if (!isDeepStrictEqual(actual, versionsOf(shoot))) moved += 1;
     problems.push(
       ...unless(
-        isDeepStrictEqual(found, foreseen),
-        `${name} went from ${versionsOf(shoot).join()} to ${found.join()}, not to ${foreseen.join()}`,
+        isDeepStrictEqual(actual, foreseen),
+        `${name} went from ${versionsOf(shoot).join()} to ${actual.join()}, not to ${foreseen.join()}`,
       ),
     );
   }

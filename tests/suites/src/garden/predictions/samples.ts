@@ -15,10 +15,10 @@ async function filesIn(folder: string): Promise<readonly string[]> {
   const entries = (await readdir(folder, { withFileTypes: true })).filter(
     ({ name }) => !notOurs.test(name),
   );
-  const found = entries.map(async (entry) =>
+  const filesByEntry = entries.map(async (entry) =>
     entry.isDirectory() ? filesIn(join(folder, entry.name)) : [join(folder, entry.name)],
   );
-  return (await Promise.all(found)).flat();
+  return (await Promise.all(filesByEntry)).flat();
 }
 
 interface Sample {

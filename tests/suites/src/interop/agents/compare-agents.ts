@@ -48,7 +48,7 @@ function createComparison(participants: readonly Participant[]): (title: string)
         participants.map(({ node }, index) => stateOf(node, earlierJobs[index] ?? 0)),
       );
       const [reference = new Map<string, string>()] = states;
-      const found = states.flatMap((state, index) =>
+      const differences = states.flatMap((state, index) =>
         differencesOf(reference, state).map((difference) => ({
           name: nameOf(difference, title, haveSameUnits(earlier[index] ?? new Map(), state)),
           text: `${participants[index]?.name}: ${describeDifference(difference)}`,
@@ -57,9 +57,9 @@ function createComparison(participants: readonly Participant[]): (title: string)
       return {
         figures: [
           `${reference.size} values`,
-          ...new Set(found.flatMap(({ name }) => name ?? [])),
+          ...new Set(differences.flatMap(({ name }) => name ?? [])),
         ].join(', '),
-        problems: found
+        problems: differences
           .filter(({ name, text }) => name === undefined && !reported.has(text))
           .map(({ text }) => text),
       };

@@ -83,16 +83,16 @@ export const differencesOf = (original: NodeState, ours: NodeState): readonly Di
 
 /** The name under which a difference is documented, if it is intended. */
 export const nameOf = (
-  found: Difference,
+  difference: Difference,
   checkpoint: string,
   hasSameUnits = false,
 ): string | undefined =>
   intended.find(
     ({ key, at, values, needsSameUnits = false }) =>
-      key.test(found.key) &&
+      key.test(difference.key) &&
       at?.test(checkpoint) !== false &&
       (hasSameUnits || !needsSameUnits) &&
-      isDeepStrictEqual(found, { ...found, ...values }),
+      isDeepStrictEqual(difference, { ...difference, ...values }),
   )?.name;
 
 /** Whether systemd would read the same files in both states of a node. */

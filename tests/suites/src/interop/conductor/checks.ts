@@ -102,10 +102,10 @@ async function* acts(
   async function* staysClosed(title: string, started: number): AsyncIterable<Check> {
     const enough = storage.refusals + 6;
     yield await soon('the check keeps failing', () => storage.refusals >= enough);
-    const found = `${cordons.length} nodes were cordoned and ${selections.length} selected`;
+    const summary = `${cordons.length} nodes were cordoned and ${selections.length} selected`;
     yield {
       title,
-      problems: unless(cordons.length === started && selections.length === started, found),
+      problems: unless(cordons.length === started && selections.length === started, summary),
     };
   }
   const timeOf = (node: string, event: string): number =>

@@ -69,14 +69,14 @@ function problemsAtSelection(
   changes: readonly StoredChange[],
 ): ReadonlyMap<string, readonly string[]> {
   const places = new Map(initial.map((pod) => [pod.metadata?.name ?? '', pod.spec?.nodeName]));
-  const found = new Map<string, readonly string[]>();
+  const problemsByNode = new Map<string, readonly string[]>();
   for (const { plural, type, object } of changes) {
     const node = object as Node;
     const name = object.metadata?.name ?? '';
     if (plural === 'pods') {
       places.set(name, type === 'DELETED' ? undefined : (object as Pod).spec?.nodeName);
-    } else if (isSelected(node) && !found.has(name)) {
-      found.set(name, [
+    } else if (isSelected(node) && !problemsByNode.has(name)) {
+      problemsByNode.set(name, [
         ...unless(node.spec?.unschedulable === true, `${name} was selected without a cordon`),
         ...[...places].flatMap(([pod, place]) =>
           unless(place !== name || isConductorPod(pod), `${name} was selected with pod ${pod}`),
@@ -84,5 +84,5 @@ function problemsAtSelection(
       ]);
     }
   }
-  return found;
+  return problemsByNode;
 }

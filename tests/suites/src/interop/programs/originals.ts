@@ -12,12 +12,12 @@ import { Unavailable } from '../../checks/check.js';
 export type Originals = (name: GardenerProgram) => string;
 
 function requireControlPlane(): void {
-  const found = findControlPlane();
-  if (found.from === 'nowhere') throw new Unavailable(`no control plane: ${found.reason}`);
-  if (found.from === 'go') {
+  const source = findControlPlane();
+  if (source.from === 'nowhere') throw new Unavailable(`no control plane: ${source.reason}`);
+  if (source.from === 'go') {
     throw new Unavailable('the control plane is not built: npm run control-plane');
   }
-  if (found.from === 'kubeconfig') {
+  if (source.from === 'kubeconfig') {
     throw new Unavailable('KUBECONFIG is set, and scenes need clusters of their own');
   }
 }

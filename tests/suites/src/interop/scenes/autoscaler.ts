@@ -73,8 +73,8 @@ async function allowShrinking(stage: Stage): Promise<Check> {
   return eventually('the pool may shrink', async () => {
     const [worker] = (await stage.landscape.clusters.control.client.list<Worker>(resources.workers))
       .items;
-    const found = worker?.spec.pools.find(({ name }) => name === automatic)?.minimum;
-    return { problems: unless(found === 1, `its minimum is ${found}`) };
+    const minimum = worker?.spec.pools.find(({ name }) => name === automatic)?.minimum;
+    return { problems: unless(minimum === 1, `its minimum is ${minimum}`) };
   });
 }
 
@@ -127,7 +127,7 @@ const goneCheck = (clusters: Clusters, chosen: string): Promise<Check> =>
 
 async function deploymentOf({ control }: Clusters): Promise<MachineDeployment> {
   const { items } = await control.client.list<MachineDeployment>(resources.machineDeployments);
-  const found = items.find(({ metadata }) => metadata?.name?.includes(`-${automatic}-`));
-  if (found === undefined) throw new Error(`pool ${automatic} has no MachineDeployment`);
-  return found;
+  const deployment = items.find(({ metadata }) => metadata?.name?.includes(`-${automatic}-`));
+  if (deployment === undefined) throw new Error(`pool ${automatic} has no MachineDeployment`);
+  return deployment;
 }

@@ -28,12 +28,12 @@ export async function* failAndRetry(stage: Stage, change: Change): AsyncIterable
   yield await eventually(
     'an update fails',
     async () => {
-      const found = (await look(clusters))
+      const failedNode = (await look(clusters))
         .nodes(automatic)
         .find(({ metadata }) => metadata?.labels?.[marks.updateResult] === 'failed');
-      failed = found?.metadata?.name ?? '';
+      failed = failedNode?.metadata?.name ?? '';
       return {
-        figures: found?.metadata?.annotations?.[marks.updateFailedReason] ?? '',
+        figures: failedNode?.metadata?.annotations?.[marks.updateFailedReason] ?? '',
         problems: unless(failed !== '', 'none failed'),
       };
     },

@@ -106,10 +106,10 @@ export async function* playStep(
     await orderUpdate(node);
   }
   yield await checkpoint(node, `${name} is applied`, async () => {
-    const found = (await node.get()) ?? {};
+    const storedNode = (await node.get()) ?? {};
     return (
-      isApplied(found, [secret]) &&
-      (!needsDrain || found.metadata?.labels?.[marks.updateResult] === 'successful')
+      isApplied(storedNode, [secret]) &&
+      (!needsDrain || storedNode.metadata?.labels?.[marks.updateResult] === 'successful')
     );
   });
   if (needsDrain) await release(node);

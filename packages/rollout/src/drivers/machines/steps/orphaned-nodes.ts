@@ -27,10 +27,10 @@ export function planOrphanedNodes(context: StepContext): readonly Decision[] {
 }
 
 function wasOurs({ record, deployments }: PoolView, node: Node): boolean {
-  const { marks: found } = decodeNode(node);
-  const { claim } = found;
+  const { marks: nodeMarks } = decodeNode(node);
+  const { claim } = nodeMarks;
   // gardenlet marks nodes without a machine as ready.
-  if (isOrderOfOthers(found) && !found.candidate) return false;
+  if (isOrderOfOthers(nodeMarks) && !nodeMarks.candidate) return false;
   const slot = own(record?.selected, nameOf(node));
   const isRecorded = slot !== undefined && slot.uid === node.metadata?.uid;
   const pool = node.metadata?.labels?.[marks.pool];

@@ -303,10 +303,10 @@ function mergeConditions(
   now: string,
   hasProgressed: boolean,
 ): readonly Condition[] | undefined {
-  const found = deployment.object.status?.conditions ?? [];
+  const stored = deployment.object.status?.conditions ?? [];
   // machine-controller-manager sets this if it cannot create or delete a machine. Gardener treats
   // the pool as unhealthy until it is removed.
-  const present = found.filter(
+  const present = stored.filter(
     ({ type }) => type !== 'ReplicaFailure' || numberLiving(deployment) !== deployment.replicas,
   );
   const existing = (type: string): Condition | undefined =>
@@ -319,7 +319,7 @@ function mergeConditions(
       !(hasProgressed && condition.type === 'Progressing')
     );
   };
-  if (wanted.every(stays) && present.length === found.length) return undefined;
+  if (wanted.every(stays) && present.length === stored.length) return undefined;
   const others = present.filter(({ type }) => !wanted.some((condition) => condition.type === type));
   return [
     ...others,

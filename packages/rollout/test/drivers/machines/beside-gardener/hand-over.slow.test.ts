@@ -27,10 +27,10 @@ function playFrom(first: Leader, play: Play, writes: number): readonly string[] 
   const second = first === 'ours' ? 'theirs' : 'ours';
   const at = log.at(-1);
   rest(stage, second, play, log);
-  const found = complaints(stage, log, 'metal-v2').map(
+  const problems = complaints(stage, log, 'metal-v2').map(
     (line) => `${line} (handed over after "${at}")`,
   );
-  if (found.length > 0) return found;
+  if (problems.length > 0) return problems;
   stage.checksum = 'checksum-3';
   stage.patch('machinedeployments', 'pool-z1', {
     spec: { template: { spec: { class: { name: 'metal-v3' } } } },
@@ -58,9 +58,9 @@ it.each<readonly [Leader, Play]>(
   (first, play) => {
     const wrong: string[] = [];
     for (let writes = 1; ; writes += 1) {
-      const found = playFrom(first, play, writes);
-      if (found === undefined) break;
-      wrong.push(...found);
+      const problems = playFrom(first, play, writes);
+      if (problems === undefined) break;
+      wrong.push(...problems);
     }
     expect(wrong).toEqual([]);
   },

@@ -224,9 +224,9 @@ describe('what an update does to pods is noted before', () => {
       ],
     ],
     ['it just moves', named('web', 0, owned), []],
-  ])('%s', (_, found, notes) => {
+  ])('%s', (_, givenPod, notes) => {
     expect(
-      explain({ ...poolBeforeUpdate({ nodes: 1 }), pods: [found] }, {}, at(0)).nodes[0]?.notes,
+      explain({ ...poolBeforeUpdate({ nodes: 1 }), pods: [givenPod] }, {}, at(0)).nodes[0]?.notes,
     ).toEqual(notes);
   });
 });

@@ -33,11 +33,13 @@ export function decided(
   const world = rehearse(before);
   const writes: Write[] = [];
   for (let round = 0; round < rounds; round += 1) {
-    const found = planPool(world.snapshot(), policy, now).filter(
+    const decisions = planPool(world.snapshot(), policy, now).filter(
       ({ kind, subject }) => (kinds?.includes(kind) ?? true) && (about ?? subject) === subject,
     );
-    if (found.length === 0) break;
-    for (const decision of found) decision.writes.every((write) => perform(world, write, writes));
+    if (decisions.length === 0) break;
+    for (const decision of decisions) {
+      decision.writes.every((write) => perform(world, write, writes));
+    }
   }
   return { before, after: world.snapshot(), writes };
 }

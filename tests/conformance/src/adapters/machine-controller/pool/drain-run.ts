@@ -61,10 +61,12 @@ const podOf = ({
 const withoutNamespace = (text: string): string => text.slice(text.indexOf('/') + 1);
 
 export function volumes({ pods }: { readonly pods: readonly PodForm[] }): object {
-  const found = [...exclusiveClaims(pods.map(podOf))].filter(([, claims]) => claims.length > 0);
+  const podsWithClaims = [...exclusiveClaims(pods.map(podOf))].filter(
+    ([, claims]) => claims.length > 0,
+  );
   return {
     waitFor: Object.fromEntries(
-      found.map(([pod, claims]) => [withoutNamespace(pod), claims.map(withoutNamespace)]),
+      podsWithClaims.map(([pod, claims]) => [withoutNamespace(pod), claims.map(withoutNamespace)]),
     ),
   };
 }

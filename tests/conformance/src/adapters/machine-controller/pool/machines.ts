@@ -64,12 +64,12 @@ export function labelNodes({
     labels: exchanged(node.labels ?? {}, name, marks.candidate),
   }));
   const result = decided(sceneOf({ machines, nodes: told }), { kinds: ['candidate'] });
-  const labelled = Object.entries(nodesIn(result.after)).map(([node, found]) => [
+  const labelled = Object.entries(nodesIn(result.after)).map(([node, description]) => [
     node,
     {
-      ...found,
+      ...description,
       labels: {
-        ...exchanged((found as { readonly labels: Labels }).labels, name, marks.candidate),
+        ...exchanged((description as { readonly labels: Labels }).labels, name, marks.candidate),
         ...worded(label, result.after, node),
       },
     },

@@ -39,7 +39,7 @@ export async function findKubelet(
   if (version === undefined) throw new Error(`${folder}go.mod does not require k8s.io/kubernetes`);
   const flags = linkerFlagsOf(`v${version}`);
   const hash = createHash('sha256').update(flags).update(sums).digest('hex').slice(0, 8);
-  const found = await cached(`kubelet-${version}-${process.arch}-${hash}`, async (draft) => {
+  const cachedFolder = await cached(`kubelet-${version}-${process.arch}-${hash}`, async (draft) => {
     const begin = performance.now();
     const tell = (how: string): void =>
       report(`${how} kubelet ${version} in ${Math.round((performance.now() - begin) / 1_000)} s`);
@@ -52,7 +52,7 @@ export async function findKubelet(
     );
     tell('built');
   });
-  return { version, file: join(found, 'kubelet') };
+  return { version, file: join(cachedFolder, 'kubelet') };
 }
 
 /** conda-forge has some versions built, which saves the minutes where micromamba is installed. */

@@ -23,12 +23,12 @@ type Problem = Readonly<Record<'code' | 'place' | 'detail' | 'help', string>>;
 export const nodeReports = (stage: Stage, code: string, subject: string): Promise<void> =>
   stage.eventually(`the Node reports ${code}`, async () => {
     const annotation = (await getNode(stage)).metadata?.annotations?.[marks.agentProblems] ?? '[]';
-    const found = (JSON.parse(annotation) as Problem[]).find(
+    const problem = (JSON.parse(annotation) as Problem[]).find(
       (each) => each.code === code && `${each.place} ${each.detail}`.includes(subject),
     );
     return {
-      figures: `${found?.place}: ${found?.detail}`.slice(0, 160),
-      problems: unless(Boolean(found?.help), `it has ${annotation}`),
+      figures: `${problem?.place}: ${problem?.detail}`.slice(0, 160),
+      problems: unless(Boolean(problem?.help), `it has ${annotation}`),
     };
   });
 
