@@ -88,12 +88,12 @@ async function lose(fault: Fault): Promise<void> {
  */
 function withoutRelists(): void {
   const direct = client;
-  const seen = new Set<string>();
+  const listed = new Set<string>();
   const list: ClosableKubeClient['list'] = async (resource, options) => {
-    if (options?.signal === stopping.signal && seen.has(resource.plural)) {
+    if (options?.signal === stopping.signal && listed.has(resource.plural)) {
       await until(() => stopping.signal.aborted);
     }
-    seen.add(resource.plural);
+    listed.add(resource.plural);
     return direct.list(resource, options);
   };
   client = { ...direct, list };

@@ -58,7 +58,10 @@ afterAll(async () => {
 });
 
 /** Nodes that are seen with these flags; files of the folder are written as `@name`. */
-const seen = async (words: readonly string[], environment?: string): Promise<readonly string[]> => {
+const listNodes = async (
+  words: readonly string[],
+  environment?: string,
+): Promise<readonly string[]> => {
   const at = (text: string): string => text.replaceAll('@', `${folder}/`);
   const env = environment === undefined ? {} : { KUBECONFIG: at(environment) };
   const { stdout } = await runCommand(['status', '-o', 'name', ...words.map(at)], { env });
@@ -110,7 +113,7 @@ describe("kubectl's flags", () => {
     ],
     ['a value behind an equals sign', ['--kubeconfig=@both', '-n=elsewhere'], undefined, []],
   ])('%s', async (_, words, environment, nodes) => {
-    expect(await seen(words, environment)).toEqual(nodes);
+    expect(await listNodes(words, environment)).toEqual(nodes);
   });
 
   it.each(['50ms', '0.05s'])(
@@ -136,7 +139,7 @@ describe("kubectl's flags", () => {
   it.each(['30', '0', '0s'])(
     '--request-timeout=%s is in seconds, and 0 is no limit',
     async (limit) => {
-      expect(await seen(['--kubeconfig', '@here', '--request-timeout', limit])).toEqual([
+      expect(await listNodes(['--kubeconfig', '@here', '--request-timeout', limit])).toEqual([
         'node/here-1',
       ]);
     },

@@ -5,20 +5,20 @@ import { describe, expect, it } from '@jest/globals';
 /**
  * Modules that a module loads at once, and packages among them; `import()` and types load nothing.
  */
-async function loadedBy(file: string, seen = new Set<string>()): Promise<ReadonlySet<string>> {
-  if (seen.has(file)) return seen;
-  seen.add(file);
+async function loadedBy(file: string, visited = new Set<string>()): Promise<ReadonlySet<string>> {
+  if (visited.has(file)) return visited;
+  visited.add(file);
   const source = await readFile(file, 'utf8');
   for (const [, specifier = ''] of source.matchAll(
     /^(?:import|export)(?! type)[^;]*? from '([^']+)';/gms,
   )) {
     if (specifier.startsWith('.')) {
-      await loadedBy(join(file, '..', specifier.replace(/\.js$/, '.ts')), seen);
+      await loadedBy(join(file, '..', specifier.replace(/\.js$/, '.ts')), visited);
     } else {
-      seen.add(specifier);
+      visited.add(specifier);
     }
   }
-  return seen;
+  return visited;
 }
 
 describe('starting', () => {

@@ -26,13 +26,13 @@ const guard = (app: string, minAvailable: number, node?: string) =>
 
 /** Requests about pods that were carried out from now on, as `verb` or `verb/subresource`. */
 function follow(): string[] {
-  const seen: string[] = [];
+  const requests: string[] = [];
   fleet.cluster.onWrite(({ verb, subresource, name }) => {
     if (name.startsWith('osd-')) {
-      seen.push(subresource === undefined ? verb : `${verb}/${subresource}`);
+      requests.push(subresource === undefined ? verb : `${verb}/${subresource}`);
     }
   });
-  return seen;
+  return requests;
 }
 
 describe('pods of nodes that are updated', () => {
@@ -71,13 +71,13 @@ describe('pods of nodes that are updated', () => {
     await start({ nodes: 2 });
     await fleet.pin(['node-0'], 'osd');
     await guard('osd', 1);
-    const seen = follow();
+    const requests = follow();
     const refusal = (): string | undefined =>
       fleet.node('node-0').metadata?.annotations?.[marks.drainRefused];
     await fleet.update(() => refusal() !== undefined, 180);
     expect(refusal()).toContain('default/osd');
     await fleet.run(() => fleet.node('node-0').spec?.unschedulable !== true, 1);
-    expect([fleet.node('node-0').spec?.unschedulable ?? false, seen]).toEqual([false, []]);
+    expect([fleet.node('node-0').spec?.unschedulable ?? false, requests]).toEqual([false, []]);
 
     await fleet.run(() => false, 7);
     expect(fleet.node('node-0').spec?.unschedulable).not.toBe(true);
@@ -87,19 +87,19 @@ describe('pods of nodes that are updated', () => {
       { namespace: 'default', name: 'osd' },
       { type: 'merge', body },
     );
-    await fleet.run(() => seen.includes('create/eviction'), 0.1);
-    expect(seen).toContain('create/eviction');
+    await fleet.run(() => requests.includes('create/eviction'), 0.1);
+    expect(requests).toContain('create/eviction');
   });
 
   it('are evicted once where they tolerate the cordon and come back', async () => {
     await start({ nodes: 1 });
     await fleet.pin(['node-0'], 'osd', { tolerations: [{ operator: 'Exists' }] });
     await fleet.run(() => false, 1);
-    const seen = follow();
+    const requests = follow();
     await fleet.update(() => fleet.numberUpdated() === 1, 60);
     expect([
       fleet.numberUpdated(),
-      seen.filter((request) => request === 'create/eviction').length,
+      requests.filter((request) => request === 'create/eviction').length,
     ]).toEqual([1, 1]);
   });
 
@@ -112,13 +112,13 @@ describe('pods of nodes that are updated', () => {
       type: 'merge',
       body: { metadata: { finalizers: ['example.com/backup'] } },
     });
-    const seen = follow();
+    const requests = follow();
     await fleet.update(() => false, 60);
     const kept = fleet.pods().find((pod) => pod.metadata?.name === at.name);
     expect(kept?.status?.conditions?.find(({ type }) => type === 'DisruptionTarget')?.status).toBe(
       'True',
     );
-    expect(seen.filter((request) => request === 'delete').length).toBeLessThan(4);
+    expect(requests.filter((request) => request === 'delete').length).toBeLessThan(4);
     expect(fleet.numberUpdated()).toBe(0);
   });
 

@@ -118,7 +118,7 @@ async function start(name: string, replica: Replica = {}) {
   const connection = await createKubeClient({ server: { url: cluster.url }, userAgent: name });
   const clock: Clock = { ...time.clock, now: () => time.clock.now() + minutesAhead * minute };
   const stopping = new AbortController();
-  const seen = {
+  const observed = {
     plan: undefined as NodesPlan | undefined,
     warnings: [] as string[],
     events: [] as Occurrence[],
@@ -144,21 +144,21 @@ async function start(name: string, replica: Replica = {}) {
     update,
     recorder: {
       record: (event) => {
-        seen.events.push(event);
+        observed.events.push(event);
       },
       flush: async () => undefined,
       stop: async () => undefined,
     },
     onApplied: (plan) => {
-      seen.plan = plan;
+      observed.plan = plan;
     },
     onWarning: (text) => {
-      seen.warnings.push(text);
+      observed.warnings.push(text);
     },
     ...more,
   };
   const running = runNodeRollout(options, stopping.signal).catch((error: unknown) => {
-    seen.error = error;
+    observed.error = error;
   });
   let stopped: Promise<unknown> | undefined;
   const stop = () => {
@@ -172,7 +172,7 @@ async function start(name: string, replica: Replica = {}) {
     cutOff(name);
     void stop();
   };
-  return Object.assign(seen, { stop, kill });
+  return Object.assign(observed, { stop, kill });
 }
 
 const flashing = (): Promise<void> => until(() => flashes.length > 0);

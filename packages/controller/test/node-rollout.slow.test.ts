@@ -74,7 +74,7 @@ afterEach(async () => {
 
 function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = client) {
   const stopping = new AbortController();
-  const seen = {
+  const observed = {
     events: [] as Occurrence[],
     warnings: [] as string[],
     plan: undefined as NodesPlan | undefined,
@@ -88,29 +88,29 @@ function start(more: Partial<NodeRolloutOptions> = {}, through: KubeClient = cli
     isFinal: ({ isComplete }) => isComplete,
     recorder: {
       record: (event) => {
-        seen.events.push(event);
+        observed.events.push(event);
       },
       flush: async () => undefined,
       stop: async () => undefined,
     },
     onApplied: (plan) => {
       lastPlan = plan;
-      seen.plan = plan;
+      observed.plan = plan;
     },
     onWarning: (text) => {
-      seen.warnings.push(text);
+      observed.warnings.push(text);
     },
     ...more,
   };
   const running = runNodeRollout(options, stopping.signal).then(
     (plan) => {
-      seen.end = plan?.isComplete;
+      observed.end = plan?.isComplete;
     },
     (error: unknown) => {
-      seen.end = error;
+      observed.end = error;
     },
   );
-  const replica = Object.assign(seen, {
+  const replica = Object.assign(observed, {
     stop: () => {
       stopping.abort();
       return running;

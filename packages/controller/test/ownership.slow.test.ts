@@ -126,9 +126,9 @@ it('names a RollingUpdate pool once in its log, in an Event and in a metric, and
     },
   );
   const reconciledAfter = async (change: () => Promise<unknown>): Promise<string> => {
-    const seen = reconciles;
+    const reconcilesBefore = reconciles;
     await change();
-    await world.until(() => reconciles > seen);
+    await world.until(() => reconciles > reconcilesBefore);
     return metrics.text();
   };
   await world.until(() => world.cluster.store.list(resources.events).length > 0);

@@ -10,12 +10,12 @@ import type { AnyPool } from './any-program.js';
 type Seen = Pick<planners.NodesSnapshot, 'heartbeats' | 'resourceSlices'> &
   Partial<Record<'pods' | 'otherPods', readonly Pod[]>>;
 
-const seen: Seen[] = [];
+const snapshots: Seen[] = [];
 const noting =
   (plan: (...given: never[]) => unknown) =>
   (...given: never[]): unknown => {
     const snapshot = given[0] as unknown as Seen & { readonly snapshot?: Seen };
-    seen.push(snapshot.snapshot ?? snapshot);
+    snapshots.push(snapshot.snapshot ?? snapshot);
     return plan(...given);
   };
 jest.unstable_mockModule('@gardener-inplace/rollout', () => ({
@@ -59,7 +59,7 @@ async function prepare(
       counts[resource] += 1;
     }
   });
-  seen.length = 0;
+  snapshots.length = 0;
 }
 
 const putOutsider = (name: string) =>
@@ -89,9 +89,9 @@ async function hang(): Promise<void> {
 }
 
 async function plansInAMinute(): Promise<readonly Seen[]> {
-  seen.length = 0;
+  snapshots.length = 0;
   await pool.wait(1);
-  return seen;
+  return snapshots;
 }
 
 describe.each(programs)('%s', (program) => {
@@ -105,7 +105,7 @@ describe.each(programs)('%s', (program) => {
     expect([hasStarted(), pool.updated]).toEqual([false, []]);
     mend();
     await pool.until(hasStarted);
-    expect(Object.keys(seen.at(-1)?.heartbeats ?? {})).toEqual(['a', 'b', 'c']);
+    expect(Object.keys(snapshots.at(-1)?.heartbeats ?? {})).toEqual(['a', 'b', 'c']);
     await pool.until(isComplete);
     await pool.wait(1);
     lists.leases = 0;
@@ -118,13 +118,13 @@ describe.each(programs)('%s', (program) => {
     await prepare(program);
     const grant = refuse('leases', 403);
     await hang();
-    expect([hasStarted(), seen.some(({ heartbeats }) => heartbeats)]).toEqual([true, false]);
+    expect([hasStarted(), snapshots.some(({ heartbeats }) => heartbeats)]).toEqual([true, false]);
     expect(lists.leases).toBeLessThan(4);
     expect(pool.warnings).toEqual([expect.stringContaining('Leases in kube-node-lease')]);
     grant();
     await pool.wait(1);
     await pool.annotate('c', { [marks.reboot]: 'asked' });
-    await pool.until(() => seen.at(-1)?.heartbeats !== undefined);
+    await pool.until(() => snapshots.at(-1)?.heartbeats !== undefined);
   });
 
   it('plans again and again while a kubelet is silent, and keeps the Leases through a stray 403', async () => {
@@ -170,7 +170,7 @@ describe.each(programs)('%s', (program) => {
         status,
       });
     const isPassed = (): boolean =>
-      [seen.at(-1)?.pods ?? [], seen.at(-1)?.otherPods ?? []]
+      [snapshots.at(-1)?.pods ?? [], snapshots.at(-1)?.otherPods ?? []]
         .flat()
         .map(nameOf)
         .includes('logs-outsider');
@@ -190,10 +190,10 @@ describe.each(programs)('%s', (program) => {
     await hang();
     // Between two of the plans that a timer causes.
     await pool.wait(0.025);
-    expect(seen.at(-1)?.resourceSlices).toEqual([]);
+    expect(snapshots.at(-1)?.resourceSlices).toEqual([]);
     const taints = [{ key: 'xid', effect: 'NoSchedule' }];
     const spec = { driver: 'gpu.example', pool: { name: 'gpus', generation: 1 } };
-    seen.length = 0;
+    snapshots.length = 0;
     for (const nodeName of ['outsider', 'b']) {
       pool.cluster.store.put(resources.resourceSlices, {
         metadata: { name: nodeName },
@@ -201,7 +201,7 @@ describe.each(programs)('%s', (program) => {
       });
     }
     await pool.wait(0.015);
-    expect(seen.at(-1)?.resourceSlices).toEqual([
+    expect(snapshots.at(-1)?.resourceSlices).toEqual([
       expect.objectContaining({ spec: { ...spec, nodeName: 'b', devices: [{}, { taints }] } }),
     ]);
   });
@@ -241,9 +241,9 @@ it.each([
   refuse('resourceslices', code);
   pool.refusedWatches = 1;
   await pool.start();
-  while (seen.length === 0) await Promise.all([setTimeout(20), pool.wait(0.01)]);
+  while (snapshots.length === 0) await Promise.all([setTimeout(20), pool.wait(0.01)]);
   await pool.until(isComplete);
-  expect([seen.filter(({ resourceSlices }) => resourceSlices), pool.warnings]).toEqual([
+  expect([snapshots.filter(({ resourceSlices }) => resourceSlices), pool.warnings]).toEqual([
     [],
     warnings,
   ]);
@@ -289,6 +289,6 @@ it('passes the pods of a node that only the record of an InPlacePool still names
     status: { record: JSON.stringify(record) },
   });
   await pool.start();
-  await pool.until(() => seen.length > 0);
-  expect(seen[0]?.pods?.map(nameOf)).toEqual(['web']);
+  await pool.until(() => snapshots.length > 0);
+  expect(snapshots[0]?.pods?.map(nameOf)).toEqual(['web']);
 });

@@ -96,20 +96,20 @@ describe('an update that begins with a fresh /etc', () => {
   });
 
   it('has credentials rotated before it', async () => {
-    const seen: string[] = [];
+    const credentialStates: string[] = [];
     const memory = await nodeWith(async (_, node) => {
       for (const path of [
         paths.kubeletKubeconfig,
         '/var/lib/gardener-node-agent/credentials/kubeconfig',
       ]) {
-        seen.push(node.files.get(path)?.content === kubeconfig ? 'old' : 'new');
+        credentialStates.push(node.files.get(path)?.content === kubeconfig ? 'old' : 'new');
       }
       await bootAnew(node, '2.0.0', 'boot-2');
       return { exitCode: 0, output: '' };
     });
     await order(memory, { os: '2.0.0', caRotation: '2026-01-01T00:00:00Z' });
     expect(labelsOf(memory)[marks.updateResult]).toBe('successful');
-    expect(seen).toEqual(['new', 'new']);
+    expect(credentialStates).toEqual(['new', 'new']);
   });
 });
 

@@ -92,12 +92,12 @@ describe('a machine that goes silent', () => {
 
   it('and is back within 50 s is never told to be lost', async () => {
     await start();
-    const seen = new Set<string | undefined>();
-    const end = world.cluster.onWrite(() => seen.add(readiness()));
+    const readyStatuses = new Set<string | undefined>();
+    const end = world.cluster.onWrite(() => readyStatuses.add(readiness()));
     const rebooted = host.reboot({ milliseconds: 30_000, clock: world.time.clock });
     await world.time.runUntil(() => node()?.status?.nodeInfo?.bootID === 'boot-2');
     await rebooted;
     end();
-    expect([...seen]).toEqual(['True']);
+    expect([...readyStatuses]).toEqual(['True']);
   });
 });

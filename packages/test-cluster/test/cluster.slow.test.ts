@@ -194,7 +194,7 @@ it('carries 5,000 nodes and 100 watches', async () => {
   for (let index = 0; index < 50; index++) {
     server.store.put(resource, { metadata: { name: `n${index}`, labels: { x: 'y' } } });
   }
-  const seen = await Promise.all(streams.map((stream) => stream.take(50)));
-  expect(new Set(seen.flat()).size).toBe(50);
+  const eventsByStream = await Promise.all(streams.map((stream) => stream.take(50)));
+  expect(new Set(eventsByStream.flat()).size).toBe(50);
   streams.forEach((stream) => stream.close());
 });

@@ -24,8 +24,10 @@ export async function readEmptyNamespaces(
   known: readonly Pod[],
 ): Promise<readonly string[]> {
   if (entries.length === 0) return [];
-  const seen = namespacesOf(known);
-  const open = [...new Set(entries)].filter((entry) => unmatchedAmong([entry], seen).length > 0);
+  const namespacesWithPods = namespacesOf(known);
+  const open = [...new Set(entries)].filter(
+    (entry) => unmatchedAmong([entry], namespacesWithPods).length > 0,
+  );
   const all = open.some(isPrefix)
     ? await ifVisible(list<KubeObject>(target, resources.namespaces))
     : undefined;

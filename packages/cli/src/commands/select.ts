@@ -68,14 +68,14 @@ const usage = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace select', detail, help });
 
 function contestedNodes(loaded: LoadedPools): ReadonlySet<string> {
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   const waiting = membersOf(loaded).filter(
     ({ isAuto, phase }) => isAuto === false && (phase === 'Candidate' || phase === 'Selected'),
   );
   const contested = new Set<string>();
   for (const { name } of waiting) {
-    if (seen.has(name)) contested.add(name);
-    else seen.add(name);
+    if (visited.has(name)) contested.add(name);
+    else visited.add(name);
   }
   return contested;
 }

@@ -231,9 +231,9 @@ async function setLostNodesAside({ planner, pool, judge, replaced }: Run): Promi
       if (planner === 'conductor') return nodePools(objects);
       return plain;
     };
-    const [seen = empty] = readSnapshots();
+    const [snapshot = empty] = readSnapshots();
     const write = setAsideWrite(
-      seen,
+      snapshot,
       node,
       { as, reason: 'lost' },
       { now: new Date(pool.time.clock.now()), lease },

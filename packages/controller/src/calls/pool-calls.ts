@@ -10,7 +10,7 @@ import { type Answers, type CallRunner, createCallRunner, type RunnerOptions } f
  */
 export interface PoolCalls {
   answers(pool: string): Answers;
-  follow(pool: string, calls: readonly Call[], seen: Answers): void;
+  follow(pool: string, calls: readonly Call[], plannedWith: Answers): void;
   stop(): Promise<void>;
 }
 
@@ -89,11 +89,11 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
 
   return {
     answers: (pool) => runners.get(pool)?.answers() ?? {},
-    follow(pool, calls, seen) {
+    follow(pool, calls, plannedWith) {
       if (!isStopped && calls.length > 0 && !runners.has(pool)) {
         runners.set(pool, createRunner(pool));
       }
-      runners.get(pool)?.follow(calls, seen);
+      runners.get(pool)?.follow(calls, plannedWith);
     },
     async stop() {
       isStopped = true;

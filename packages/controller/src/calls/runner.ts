@@ -17,7 +17,7 @@ export interface CallRunner {
    * Call it once a plan's record is stored, with the plan's calls and the results that the plan was
    * made with.
    */
-  follow(calls: readonly Call[], seen: Answers): void;
+  follow(calls: readonly Call[], plannedWith: Answers): void;
   /** Aborts all calls for good. Resolves when they have ended. */
   stop(): Promise<void>;
 }
@@ -132,7 +132,7 @@ export function createCallRunner({
       : { call, dueAt: -Infinity, failures: 0 };
   }
 
-  function follow(calls: readonly Call[], seen: Answers): void {
+  function follow(calls: readonly Call[], plannedWith: Answers): void {
     if (isStopped) return;
     entries = new Map(calls.map((call) => [call.id, entryOf(call)]));
     // A hook acts, so it is left to finish.
@@ -146,7 +146,7 @@ export function createCallRunner({
       }
       // A repeat would replace a result that is not in the record yet, and a failure might go
       // unnoticed.
-      else if (last !== undefined && seen[call.id] !== last) {
+      else if (last !== undefined && plannedWith[call.id] !== last) {
         continue;
       } else if (call.kind === 'check') {
         entry.dueAt = Infinity;

@@ -57,7 +57,7 @@ export function createCompetingControllerGuard(
   namespace: string,
   clock: Clock = systemClock,
 ): CompetingControllerGuard {
-  const seen = new Map<string, Seen>();
+  const observations = new Map<string, Seen>();
   const specOf = async (name: string, signal: AbortSignal): Promise<Lease['spec']> => {
     try {
       return (await control.get<Lease>(resources.leases, { namespace, name }, { signal })).spec;
@@ -73,13 +73,13 @@ export function createCompetingControllerGuard(
       renewTime,
       leaseDurationSeconds = defaultDurationSeconds,
     } = (await specOf(name, signal)) ?? {};
-    const before = seen.get(name);
+    const before = observations.get(name);
     if (!holderIdentity || renewTime === undefined) {
-      seen.delete(name);
+      observations.delete(name);
       return false;
     }
     if (before?.renewal !== renewTime) {
-      seen.set(name, {
+      observations.set(name, {
         renewal: renewTime,
         changed: clock.monotonic(),
         durationMilliseconds: leaseDurationSeconds * 1000,
@@ -94,9 +94,9 @@ export function createCompetingControllerGuard(
       await lookAt(machineControllerLease, signal);
       return alive;
     },
-    hasSeenAny: () => rivalLeases.some((name) => seen.has(name)),
+    hasSeenAny: () => rivalLeases.some((name) => observations.has(name)),
     isMachineControllerRunning: () => {
-      const lease = seen.get(machineControllerLease);
+      const lease = observations.get(machineControllerLease);
       return lease !== undefined && clock.monotonic() - lease.changed <= lease.durationMilliseconds;
     },
   };

@@ -23,10 +23,10 @@ export function createControlPlaneTurns(): (pool: string) => Turn {
     };
     // The pool's last reconcile may have thrown.
     end();
-    const seen = writer === undefined ? taken : undefined;
+    const takenAtStart = writer === undefined ? taken : undefined;
     return {
       take() {
-        if (seen !== taken) return false;
+        if (takenAtStart !== taken) return false;
         writer = pool;
         taken += 1;
         return true;

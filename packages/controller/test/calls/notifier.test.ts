@@ -18,7 +18,7 @@ const unsent = 'was not sent before the program ended';
 function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = false) {
   const clock = createManualClock();
   const interrupt = new AbortController();
-  const seen = {
+  const observed = {
     requests: [] as string[],
     delivered: [] as string[],
     lost: [] as string[],
@@ -27,7 +27,7 @@ function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = fal
   const ending = {
     interrupted: interrupt.signal,
     onWarning: (text: string) => {
-      seen.warnings.push(text);
+      observed.warnings.push(text);
     },
   };
   const notifier = createNotifier(clock, endsWithRollout ? ending : undefined, clock);
@@ -35,22 +35,22 @@ function start(answers: readonly (CallResult | 'hangs')[], endsWithRollout = fal
 
   function send(text: string, chat = 'chat'): void {
     async function make(signal: AbortSignal): Promise<CallResult> {
-      const answer = answers[seen.requests.length] ?? answers.at(-1)!;
-      seen.requests.push(`${text} at ${seconds()}`);
+      const answer = answers[observed.requests.length] ?? answers.at(-1)!;
+      observed.requests.push(`${text} at ${seconds()}`);
       if (answer !== 'hangs') return answer;
       await sleep(clock, 1_800_000, signal);
       return { isOk: false, detail: 'was cancelled' };
     }
     notifier.send(chat, make, ({ isOk, detail }) => {
-      if (isOk) seen.delivered.push(text);
-      else seen.lost.push(`${text} ${detail}`);
+      if (isOk) observed.delivered.push(text);
+      else observed.lost.push(`${text} ${detail}`);
     });
   }
 
   return {
     clock,
     interrupt,
-    seen,
+    observed,
     send,
     sendMany: (count: number) => Array.from({ length: count }, (_, index) => send(String(index))),
     /** Resolves to the second at which the notifier has stopped. */
@@ -77,22 +77,22 @@ it.each<[string, readonly CallResult[], readonly string[]]>([
   ],
   ['its messages in order after a failure', [broken, ok], ['a at 0', 'a at 5', 'b at 6']],
 ])('a chat gets %s', async (_, answers, requests) => {
-  const { clock, seen, send } = start(answers);
+  const { clock, observed, send } = start(answers);
   send('a');
   send('b');
   await clock.advance(3_600_000);
-  expect(seen).toMatchObject({ requests, delivered: ['a', 'b'], lost: [] });
+  expect(observed).toMatchObject({ requests, delivered: ['a', 'b'], lost: [] });
 });
 
 it('keeps the rate when the queue has just run empty', async () => {
-  const { clock, seen, send } = start([ok]);
+  const { clock, observed, send } = start([ok]);
   send('a');
   await clock.advance(400);
   send('b');
   await clock.advance(5000);
   send('c');
   await clock.advance(0);
-  expect(seen.requests).toEqual(['a at 0', 'b at 1', 'c at 5.4']);
+  expect(observed.requests).toEqual(['a at 0', 'b at 1', 'c at 5.4']);
 });
 
 it.each([
@@ -101,11 +101,11 @@ it.each([
 ])(
   'drops a message after %j for %i times, and goes on with the next',
   async (answer, tries, next) => {
-    const { clock, seen, send } = start([...Array.from({ length: tries }, () => answer), ok]);
+    const { clock, observed, send } = start([...Array.from({ length: tries }, () => answer), ok]);
     send('a');
     send('b');
     await clock.advance(3_600_000);
-    expect([seen.lost, seen.delivered, seen.requests.at(-1)]).toEqual([
+    expect([observed.lost, observed.delivered, observed.requests.at(-1)]).toEqual([
       [`a ${answer.detail}`],
       ['b'],
       next,
@@ -114,19 +114,19 @@ it.each([
 );
 
 it('lets no chat wait for another', async () => {
-  const { clock, seen, send } = start(['hangs', ok]);
+  const { clock, observed, send } = start(['hangs', ok]);
   send('a');
   send('b', 'another chat');
   await clock.advance(0);
-  expect(seen.delivered).toEqual(['b']);
+  expect(observed.delivered).toEqual(['b']);
 });
 
 it('lets 10,000 messages wait, and reports the oldest when another one comes', () => {
-  const { seen, send, sendMany } = start(['hangs']);
+  const { observed, send, sendMany } = start(['hangs']);
   sendMany(10_001);
-  expect(seen.lost).toEqual([]);
+  expect(observed.lost).toEqual([]);
   send('one more');
-  expect(seen.lost).toEqual([
+  expect(observed.lost).toEqual([
     '1 was not sent, because 10000 newer messages wait for the same chat',
   ]);
 });
@@ -163,17 +163,17 @@ it('counts the hooks of all pools with the same Secret as one chat', async () =>
 
 describe('a program that ends', () => {
   it('does not wait if nothing is left', async () => {
-    const { clock, seen, send, stop } = start([ok], true);
+    const { clock, observed, send, stop } = start([ok], true);
     send('a');
     await clock.advance(0);
-    expect([await stop(), seen.warnings]).toEqual([0, []]);
+    expect([await stop(), observed.warnings]).toEqual([0, []]);
   });
 
   it('tries a failed message once more, without the pause', async () => {
-    const { clock, seen, send, stop } = start([broken]);
+    const { clock, observed, send, stop } = start([broken]);
     send('a');
     await clock.advance(2000);
-    expect([await stop(), seen.requests, seen.lost]).toEqual([
+    expect([await stop(), observed.requests, observed.lost]).toEqual([
       2,
       ['a at 0', 'a at 2'],
       ['a answered 500'],
@@ -181,15 +181,15 @@ describe('a program that ends', () => {
   });
 
   it('sends all messages at once at a shutdown, to a receiver without a limit', async () => {
-    const { seen, sendMany, stop } = start([ok]);
+    const { observed, sendMany, stop } = start([ok]);
     sendMany(40);
-    expect([await stop(), seen.delivered.length]).toEqual([0, 40]);
+    expect([await stop(), observed.delivered.length]).toEqual([0, 40]);
   });
 
   it('sends for ten seconds at a shutdown to a chat with a limit, and reports each other message', async () => {
-    const { seen, sendMany, stop } = start([throttled(1), ok]);
+    const { observed, sendMany, stop } = start([throttled(1), ok]);
     sendMany(11);
-    expect([await stop(), seen.delivered.length, seen.lost]).toEqual([
+    expect([await stop(), observed.delivered.length, observed.lost]).toEqual([
       10,
       9,
       [`9 ${unsent}`, `10 ${unsent}`],
@@ -216,10 +216,10 @@ describe('a program that ends', () => {
       [waiting(40), gaveUp(40)],
     ],
   ])('with its rollout %s', async (_, answers, count, second, lost, warnings) => {
-    const { seen, sendMany, stop } = start(answers, true);
+    const { observed, sendMany, stop } = start(answers, true);
     sendMany(count);
     expect(await stop()).toBe(second);
-    expect([seen.delivered.length, seen.lost.length, seen.warnings]).toEqual([
+    expect([observed.delivered.length, observed.lost.length, observed.warnings]).toEqual([
       count - lost,
       lost,
       warnings,

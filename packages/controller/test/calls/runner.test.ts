@@ -16,15 +16,15 @@ function start() {
     readonly signal: AbortSignal;
     readonly end: (isOk: boolean, detail?: string) => Promise<void>;
   }[] = [];
-  const seen = { plansAsked: 0, news: [] as string[] };
+  const observed = { plansAsked: 0, news: [] as string[] };
   const runner = createCallRunner({
     notify: () => undefined,
     clock,
     enqueue: () => {
-      seen.plansAsked += 1;
+      observed.plansAsked += 1;
     },
     onAnswer: ({ id }, { detail }, { isNews }) => {
-      if (isNews) seen.news.push(`${id} ${detail}`);
+      if (isNews) observed.news.push(`${id} ${detail}`);
     },
     make: ({ id }, signal) =>
       new Promise((resolve) => {
@@ -40,11 +40,11 @@ function start() {
       }),
   });
   const plan = (...calls: readonly Call[]): void => runner.follow(calls, runner.answers());
-  return { clock, runner, made, seen, plan, ids: () => made.map(({ id }) => id) };
+  return { clock, runner, made, observed, plan, ids: () => made.map(({ id }) => id) };
 }
 
 it('repeats a check 10 seconds after its answer, which stays until the next one', async () => {
-  const { clock, runner, made, seen, plan, ids } = start();
+  const { clock, runner, made, observed, plan, ids } = start();
   plan(check('a'));
   plan(check('a'));
   await clock.advance(3000);
@@ -52,10 +52,10 @@ it('repeats a check 10 seconds after its answer, which stays until the next one'
   const first = { a: { isOk: true, detail: 'true', at: new Date(clock.now()).toISOString() } };
   await clock.advance(9999);
   plan(check('a'));
-  expect([ids(), seen.plansAsked]).toEqual([['a'], 1]);
+  expect([ids(), observed.plansAsked]).toEqual([['a'], 1]);
   await clock.advance(1);
   plan(check('a'));
-  expect([ids(), seen.plansAsked, runner.answers()]).toEqual([['a', 'a'], 2, first]);
+  expect([ids(), observed.plansAsked, runner.answers()]).toEqual([['a', 'a'], 2, first]);
 });
 
 it.each([check('a'), hook('a')])(
@@ -90,12 +90,12 @@ it('repeats a failed hook after 10 seconds to 5 minutes, and never one that succ
 });
 
 it('aborts and forgets checks that are no longer listed, or have changed', async () => {
-  const { clock, runner, made, seen, plan, ids } = start();
+  const { clock, runner, made, observed, plan, ids } = start();
   plan(check('a'), check('b'), check('c'));
   await Promise.all([made[0]!.end(true), made[2]!.end(true)]);
   plan(check('c', 'https://other.invalid'));
   await clock.advance(0);
-  expect([runner.answers(), made[1]!.signal.aborted, ids(), seen.news]).toEqual([
+  expect([runner.answers(), made[1]!.signal.aborted, ids(), observed.news]).toEqual([
     {},
     true,
     ['a', 'b', 'c', 'c'],
@@ -104,13 +104,13 @@ it('aborts and forgets checks that are no longer listed, or have changed', async
 });
 
 it('lets a hook finish that is no longer listed, and starts no other meanwhile', async () => {
-  const { runner, made, seen, plan, ids } = start();
+  const { runner, made, observed, plan, ids } = start();
   plan(hook('before'));
   plan(hook('after'), check('a'));
   expect([ids(), made[0]!.signal.aborted]).toEqual([['before', 'a'], false]);
   await made[0]!.end(true);
   plan(hook('after'));
-  expect([ids(), runner.answers(), seen]).toEqual([
+  expect([ids(), runner.answers(), observed]).toEqual([
     ['before', 'a', 'after'],
     {},
     { plansAsked: 1, news: ['before true'] },
@@ -149,21 +149,21 @@ it('makes 16 checks at once, which hold up no hook', async () => {
 });
 
 it('reports only changes of a result', async () => {
-  const { clock, made, seen, plan } = start();
+  const { clock, made, observed, plan } = start();
   for (const detail of ['200', '200', '503', '503', '500', '200', '204']) {
     plan(check('a'));
     await made.at(-1)!.end(detail.startsWith('2'), detail);
     await clock.advance(10_000);
   }
-  expect(seen.news).toEqual(['a 503', 'a 500', 'a 200']);
+  expect(observed.news).toEqual(['a 503', 'a 500', 'a 200']);
 });
 
 it('aborts all calls when it is stopped, and takes none of that for an answer', async () => {
-  const { runner, made, seen, plan } = start();
+  const { runner, made, observed, plan } = start();
   plan(check('a'), hook('b'));
   await runner.stop();
   plan(check('a'), hook('b'), check('c'));
-  expect([made.map(({ signal }) => signal.aborted), runner.answers(), seen]).toEqual([
+  expect([made.map(({ signal }) => signal.aborted), runner.answers(), observed]).toEqual([
     [true, true],
     {},
     { plansAsked: 0, news: [] },

@@ -60,9 +60,12 @@ export async function goOnFrom(state: StoredState) {
   const client = time.observe(connection);
   const nodes = () => cluster.store.list(resources.nodes) as readonly Node[];
   const pool = () => cluster.store.list(resources.inPlacePools)[0] as unknown as InPlacePool;
-  const seen = { started: [] as string[], mostUnavailable: 0 };
+  const observed = { started: [] as string[], mostUnavailable: 0 };
   cluster.onWrite(() => {
-    seen.mostUnavailable = Math.max(seen.mostUnavailable, nodes().filter(isCordoned).length);
+    observed.mostUnavailable = Math.max(
+      observed.mostUnavailable,
+      nodes().filter(isCordoned).length,
+    );
   });
 
   const patch = (node: Node, body: object): void => {
@@ -107,7 +110,7 @@ export async function goOnFrom(state: StoredState) {
     ) {
       note(node, marks.staging, { state: 'staged', checksum: revision });
     } else if (phaseOf(node) === 'Ready' && (await send(node, 'attempt-started'))) {
-      seen.started.push(nameOf(node));
+      observed.started.push(nameOf(node));
     } else if (phaseOf(node) === 'Updating' && answer === 'outdated') {
       patch(node, updated);
     } else if (phaseOf(node) === 'Updating') {
@@ -162,7 +165,7 @@ export async function goOnFrom(state: StoredState) {
   async function finish(): Promise<void> {
     await pass(45 * minute);
     expect(pool().status).toMatchObject({ nodes: 3, updatedNodes: 3, failedNodes: 0 });
-    expect([isComplete(), seen.mostUnavailable]).toEqual([true, 1]);
+    expect([isComplete(), observed.mostUnavailable]).toEqual([true, 1]);
     expect(
       nodes().map((node) => [node.metadata?.labels, node.spec?.taints ?? [], isCordoned(node)]),
     ).toEqual(nodes().map(() => [{ pool: 'metal' }, [], false]));
@@ -193,7 +196,7 @@ export async function goOnFrom(state: StoredState) {
     cluster.store.put(resources.pods, pod);
   }
 
-  return { seen, nodes, pool, now, send, accept, setTarget, releaseHold, putPod, pass, finish };
+  return { observed, nodes, pool, now, send, accept, setTarget, releaseHold, putPod, pass, finish };
 }
 
 /**

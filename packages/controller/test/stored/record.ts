@@ -70,15 +70,15 @@ async function record(
   await fleet.runUntil(() => isComplete(fleet) && fleet.nodes().length === fleet.machines().length);
 
   const lines: string[] = [];
-  const seen = new Set<string>();
+  const signatures = new Set<string>();
   let last: Objects = {};
   const note = ({ resource }: WriteRecord): void => {
     if (leftOut.has(resource.kind)) return;
     isToFail &&= !fleet.nodes().some(hasFailed);
     const objects = objectsOf(fleet.cluster);
     const signature = signatureOf(objects);
-    if (seen.has(signature)) return;
-    seen.add(signature);
+    if (signatures.has(signature)) return;
+    signatures.add(signature);
     lines.push(JSON.stringify({ now: fleet.now(), changes: mergePatchOf(last, objects) }));
     last = objects;
   };

@@ -47,23 +47,23 @@ describe.each(releases)('an InPlacePool that %s left half way', (release) => {
       const waiting = nodesOf(state).filter(
         (node) => node.status?.nodeInfo?.osImage === 'v1' && phaseOf(node) !== 'Updating',
       );
-      const { seen, finish } = await goOnFrom(state);
+      const { observed, finish } = await goOnFrom(state);
       await finish();
-      expect(seen.started.toSorted()).toEqual(waiting.map(nameOf));
+      expect(observed.started.toSorted()).toEqual(waiting.map(nameOf));
     },
   );
 
   it('lets its canary soak to the end, and takes no second one', async () => {
     const state = statesOf(release, 'soaking').at(-1)!;
-    const { seen, nodes, pass, finish } = await goOnFrom(later(state, 50));
+    const { observed, nodes, pass, finish } = await goOnFrom(later(state, 50));
     await pass(9 * minute);
     expect(nodes().map(phaseOf)).toEqual(['Idle', 'Candidate', 'Candidate']);
     await finish();
-    expect(seen.started).toEqual(['node-2', 'node-3']);
+    expect(observed.started).toEqual(['node-2', 'node-3']);
   });
 
   it('stays stopped by its failed node until that is retried', async () => {
-    const { seen, nodes, pool, send, pass, finish } = await goOnFrom(
+    const { observed, nodes, pool, send, pass, finish } = await goOnFrom(
       statesOf(release, 'failed').at(-1)!,
     );
     await pass(10 * minute);
@@ -71,7 +71,7 @@ describe.each(releases)('an InPlacePool that %s left half way', (release) => {
     expect(findCondition(pool(), 'Blocked')?.status).toBe('True');
     await send(nodes()[0]!, 'retry-requested');
     await finish();
-    expect(seen.started).toEqual(['node-1', 'node-2', 'node-3']);
+    expect(observed.started).toEqual(['node-1', 'node-2', 'node-3']);
   });
 });
 
@@ -98,18 +98,18 @@ describe.each(['0d44562', '91cee8a', 'f2acea1'])(
   'an InPlacePool that %s left with an active stop',
   (release) => {
     it('stays stopped although the failing pod is gone, until the failure is accepted', async () => {
-      const { seen, pool, accept, pass, finish } = await goOnFrom(
+      const { observed, pool, accept, pass, finish } = await goOnFrom(
         statesOf(release, 'verdict').at(-1)!,
       );
       await pass(60 * minute);
-      expect(seen.started).toEqual([]);
+      expect(observed.started).toEqual([]);
       expect(findCondition(pool(), 'Blocked')).toMatchObject({
         status: 'True',
         message: expect.stringContaining('default/web'),
       });
       await accept('default/web');
       await finish();
-      expect(seen.started.toSorted()).toEqual(['node-2', 'node-3']);
+      expect(observed.started.toSorted()).toEqual(['node-2', 'node-3']);
     });
   },
 );
@@ -132,11 +132,11 @@ describe.each(['91cee8a', 'f2acea1'])(
     });
 
     it('finishes v3 after the soak, and the stop stays lapsed', async () => {
-      const { seen, nodes, pool, now, pass, finish } = await goOnFrom(later(soaking, 57));
+      const { observed, nodes, pool, now, pass, finish } = await goOnFrom(later(soaking, 57));
       await pass(2 * minute);
-      expect(seen.started).toEqual([]);
+      expect(observed.started).toEqual([]);
       await finish();
-      expect(seen.started).toEqual(['node-2', 'node-3']);
+      expect(observed.started).toEqual(['node-2', 'node-3']);
       expect(pool().status?.record).toContain(lapsedAt);
       expect(planInPlacePool(snapshotOf(pool(), nodes()), now()).warnings).toMatchObject([warning]);
     });
@@ -145,14 +145,14 @@ describe.each(['91cee8a', 'f2acea1'])(
       { target: 'v2', verdict: 'is active again', stands: true },
       { target: 'v4', verdict: 'stays lapsed', stands: false },
     ])('when the target becomes $target, the stop $verdict', async ({ target, stands }) => {
-      const { seen, pool, setTarget, pass } = await goOnFrom(soaking);
+      const { observed, pool, setTarget, pass } = await goOnFrom(soaking);
       setTarget(target);
       await pass(10 * minute);
       expect({
         isLapsed: pool().status?.record?.includes(lapsedAt),
         isBlamed: findCondition(pool(), 'Complete')?.message?.includes('default/web'),
       }).toEqual({ isLapsed: !stands, isBlamed: stands });
-      expect(seen.started).toEqual(['node-1']);
+      expect(observed.started).toEqual(['node-1']);
     });
   },
 );
@@ -177,9 +177,9 @@ describe.each(['91cee8a'])('an InPlacePool that %s left with requests for two no
     const waiting = nodesOf(state).filter(
       (node) => isRequested(node) && phaseOf(node) !== 'Updating',
     );
-    const { seen, nodes, finish } = await goOnFrom(state);
+    const { observed, nodes, finish } = await goOnFrom(state);
     await finish();
-    expect(seen.started).toEqual(waiting.map(nameOf));
+    expect(observed.started).toEqual(waiting.map(nameOf));
     expect(nodes().filter(isRequested)).toEqual([]);
   });
 });
@@ -201,13 +201,13 @@ describe.each(['f2acea1'])('an InPlacePool that %s left with a canceled drain', 
   it.each(moments)(
     'goes on from state $index, $phases, and updates the held node only after its release',
     async ({ state }) => {
-      const { seen, nodes, releaseHold, pass, finish } = await goOnFrom(state);
+      const { observed, nodes, releaseHold, pass, finish } = await goOnFrom(state);
       await pass(20 * minute);
-      expect(seen.started).toEqual(['node-2', 'node-3']);
+      expect(observed.started).toEqual(['node-2', 'node-3']);
       expect(nodes().filter(isCordoned)).toEqual([]);
       releaseHold('node-1');
       await finish();
-      expect(seen.started).toEqual(['node-2', 'node-3', 'node-1']);
+      expect(observed.started).toEqual(['node-2', 'node-3', 'node-1']);
     },
   );
 });
@@ -233,9 +233,9 @@ describe.each(['f2acea1'])(
     });
 
     it('stays stopped although the other pod is ready, and finishes with a fixed version', async () => {
-      const { seen, pool, now, setTarget, putPod, pass, finish } = await goOnFrom(stopped);
+      const { observed, pool, now, setTarget, putPod, pass, finish } = await goOnFrom(stopped);
       await pass(60 * minute);
-      expect(seen.started).toEqual([]);
+      expect(observed.started).toEqual([]);
       expect(findCondition(pool(), 'Blocked')).toMatchObject({
         status: 'True',
         message: expect.stringContaining('default/web'),
@@ -243,7 +243,7 @@ describe.each(['f2acea1'])(
 
       setTarget('v3');
       await pass(3 * minute);
-      expect(seen.started).toEqual(['node-1']);
+      expect(observed.started).toEqual(['node-1']);
       const metadata = {
         ...unaffectedPod.metadata,
         name: 'web-new',
@@ -252,14 +252,14 @@ describe.each(['f2acea1'])(
       };
       putPod({ ...unaffectedPod, metadata });
       await finish();
-      expect(seen.started).toEqual(['node-1', 'node-2', 'node-3']);
+      expect(observed.started).toEqual(['node-1', 'node-2', 'node-3']);
     });
 
     it('finishes once the pod that failed has recovered', async () => {
-      const { seen, putPod, finish } = await goOnFrom(stillFailing);
+      const { observed, putPod, finish } = await goOnFrom(stillFailing);
       putPod({ ...podNamed(stillFailing, 'web-node-1'), status: unaffectedPod.status! });
       await finish();
-      expect(seen.started).toEqual(['node-2', 'node-3']);
+      expect(observed.started).toEqual(['node-2', 'node-3']);
     });
   },
 );
@@ -279,10 +279,10 @@ describe.each(['f2acea1'])(
 
     it('finishes although that workload fails on the canary too', async () => {
       const failingPod = podsOf(soaking).find((pod) => nameOf(pod) === 'cache-node-2')!;
-      const { seen, putPod, finish } = await goOnFrom(later(soaking, 50));
+      const { observed, putPod, finish } = await goOnFrom(later(soaking, 50));
       putPod({ ...failingPod, spec: { nodeName: 'node-1' } });
       await finish();
-      expect(seen.started).toEqual(['node-2', 'node-3']);
+      expect(observed.started).toEqual(['node-2', 'node-3']);
     });
   },
 );

@@ -93,7 +93,7 @@ describe('a rollout that an earlier release left half way', () => {
  * state would take minutes.
  */
 function landmarks(release: string) {
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   const ofRelease = scenarios.filter((scenario) => scenario.release === release);
   return ofRelease.flatMap((scenario) =>
     readStates(scenario).flatMap((state) => {
@@ -103,8 +103,8 @@ function landmarks(release: string) {
       return nodes.flatMap((node) => {
         const { phase } = decodeNode(node);
         const landmark = `${scenario.policy.vocabulary} ${phase}`;
-        if (seen.has(landmark)) return [];
-        seen.add(landmark);
+        if (visited.has(landmark)) return [];
+        visited.add(landmark);
         return [{ name: `${scenario.release}, ${scenario.name}`, phase, scenario, state }];
       });
     }),

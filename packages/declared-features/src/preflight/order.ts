@@ -105,7 +105,7 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
 
   ledger.takeAll(free);
   let best = { moves: [...ledger.moves], total: ledger.total };
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   const frames = [{ length: ledger.moves.length, choices: choicesOf(exchanges, ledger) }];
   while (frames.length > 0 && !isComplete() && ledger.looks < maximumLooks) {
     const frame = frames.at(-1)!;
@@ -118,8 +118,8 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
     ledger.take(choice.value.kind, choice.value.count);
     ledger.takeAll(free);
     const state = ledger.state();
-    if (seen.has(state)) continue;
-    seen.add(state);
+    if (visited.has(state)) continue;
+    visited.add(state);
     if (ledger.total > best.total) best = { moves: [...ledger.moves], total: ledger.total };
     frames.push({ length: ledger.moves.length, choices: choicesOf(exchanges, ledger) });
   }

@@ -97,16 +97,18 @@ describe('an index of nodes by what they declare', () => {
     const current = createNodeFeatureIndex(
       Array.from({ length: 64 }, (_, position) => node(`n${position}`, ['A'])),
     );
-    const seen: unknown[] = [];
+    const visited: unknown[] = [];
     for (const { metadata } of current.feasible(['A'])) {
-      seen.push(metadata?.name);
-      if (seen.length > 1) continue;
+      visited.push(metadata?.name);
+      if (visited.length > 1) continue;
       for (let position = 1; position < 60; position += 1) current.remove(`n${position}`);
       current.add(node('late', ['A']));
     }
-    const stayed = seen.filter((name) => ['n0', 'n60', 'n61', 'n62', 'n63'].includes(String(name)));
+    const stayed = visited.filter((name) =>
+      ['n0', 'n60', 'n61', 'n62', 'n63'].includes(String(name)),
+    );
     expect(stayed).toEqual(['n0', 'n60', 'n61', 'n62', 'n63']);
-    expect(new Set(seen).size).toBe(seen.length);
+    expect(new Set(visited).size).toBe(visited.length);
   });
 });
 
@@ -115,13 +117,13 @@ describe('someone changes nodes behind or during an answer', () => {
     '%s comes to an end though every node gets a list of its own meanwhile',
     (way) => {
       const current = createNodeFeatureIndex([node('n1'), node('n2'), node('n3')]);
-      const seen: unknown[] = [];
+      const visited: unknown[] = [];
       for (const { metadata } of way === 'values' ? current.values() : current.feasible([])) {
-        seen.push(metadata?.name);
-        if (seen.length > 10) break;
-        current.update(node(String(metadata?.name), [`F${seen.length}`]));
+        visited.push(metadata?.name);
+        if (visited.length > 10) break;
+        current.update(node(String(metadata?.name), [`F${visited.length}`]));
       }
-      expect(seen).toEqual(['n1', 'n2', 'n3']);
+      expect(visited).toEqual(['n1', 'n2', 'n3']);
       expect(current.signatures).toBe(3);
     },
   );

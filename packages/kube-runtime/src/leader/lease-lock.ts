@@ -33,7 +33,7 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
     options;
   const reference = { namespace, name };
   /** What the next write builds on; undefined asks for a read. */
-  let seen: Lease | undefined;
+  let lastLease: Lease | undefined;
   let holder: string | undefined;
   let seenRecord = '';
   let unchangedSince = -Infinity;
@@ -55,7 +55,7 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
     const record = JSON.stringify(lease.spec ?? {});
     if (record !== seenRecord) unchangedSince = clock.monotonic();
     seenRecord = record;
-    seen = lease;
+    lastLease = lease;
     holder = lease.spec?.holderIdentity || undefined;
   };
 
@@ -102,19 +102,19 @@ export const createLeaseLock = (options: LeaseLockOptions): LeaseLock => {
   return {
     attempt: async (signal) => {
       // Renewing needs no read: the write carries the version of our own last write.
-      const current = seen?.spec?.holderIdentity === identity ? seen : await read(signal);
+      const current = lastLease?.spec?.holderIdentity === identity ? lastLease : await read(signal);
       if (current?.spec !== undefined && isHeldByAnother(current.spec)) return undefined;
       try {
         return await write(current, signal);
       } catch (error) {
         // Whether this write arrived is unknown, or somebody wrote in between: read before the next
         // one.
-        seen = undefined;
+        lastLease = undefined;
         throw error;
       }
     },
     release: async () => {
-      const held = seen ?? (await read());
+      const held = lastLease ?? (await read());
       if (held?.spec?.holderIdentity !== identity) return;
       const lease: Lease = { ...held, spec: released(held.spec, clock.now()) };
       observe(await limited(undefined, (call) => client.replace<Lease>(leases, lease, call)));

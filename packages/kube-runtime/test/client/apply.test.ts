@@ -27,7 +27,7 @@ describe('server-side apply', () => {
       { fieldManager: 'other', dryRun: true },
     );
     expect(
-      server.seen.map(({ method, url, headers }) => [method, url, headers['content-type']]),
+      server.requests.map(({ method, url, headers }) => [method, url, headers['content-type']]),
     ).toEqual([
       [
         'PATCH',
@@ -40,7 +40,7 @@ describe('server-side apply', () => {
         'application/apply-patch+yaml',
       ],
     ]);
-    expect(JSON.parse(server.seen[0]?.body ?? '')).toEqual({
+    expect(JSON.parse(server.requests[0]?.body ?? '')).toEqual({
       apiVersion: 'v1',
       kind: 'ConfigMap',
       ...body,
@@ -53,7 +53,7 @@ describe('server-side apply', () => {
     );
     const empty = { ...body, apiVersion: undefined, kind: null };
     await client.patch(configMaps, settings, { type: 'apply', body: empty });
-    expect(JSON.parse(server.seen[0]?.body ?? '')).toEqual({
+    expect(JSON.parse(server.requests[0]?.body ?? '')).toEqual({
       apiVersion: 'v1',
       kind: 'ConfigMap',
       ...body,

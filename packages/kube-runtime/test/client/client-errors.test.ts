@@ -142,7 +142,7 @@ describe('errors', () => {
       code: 0,
       reason: 'ClientResponse',
     });
-    expect(server.seen).toHaveLength(3);
+    expect(server.requests).toHaveLength(3);
   });
 
   it('a list of null is empty', async () => {
@@ -181,7 +181,7 @@ describe('errors', () => {
       expect(failures.map((failure) => [failure.reason, failure.message])).toEqual(
         calls.map(() => ['ClientRequest', message]),
       );
-      expect(server.seen).toEqual([]);
+      expect(server.requests).toEqual([]);
     },
   );
 
@@ -193,7 +193,7 @@ describe('errors', () => {
       ['ClientRequest', 'the Node to write must be an object'],
       ['ClientRequest', 'the Node to write must be an object'],
     ]);
-    expect(server.seen).toEqual([]);
+    expect(server.requests).toEqual([]);
   });
 
   it.each([
@@ -215,7 +215,7 @@ describe('errors', () => {
     const { client, server } = await start((_, response) => json(response, 200, node('a')));
     const failure = await failureOf(client.patch(nodes, { name: 'a' }, patch as never));
     expect([failure.reason, failure.message]).toEqual(['ClientRequest', message]);
-    expect(server.seen).toEqual([]);
+    expect(server.requests).toEqual([]);
   });
 
   it('a body that is no JSON is not sent', async () => {
@@ -225,7 +225,7 @@ describe('errors', () => {
     ).toMatchObject({
       reason: 'ClientRequest',
     });
-    expect(server.seen).toEqual([]);
+    expect(server.requests).toEqual([]);
   });
 
   it('an answer larger than the bound is refused', async () => {
@@ -271,13 +271,13 @@ describe('errors', () => {
       const { client, server } = await start(() => undefined);
       const controller = new AbortController();
       const failure = failureOf(call(client, { signal: controller.signal }));
-      await until(() => server.seen.length === 1);
+      await until(() => server.requests.length === 1);
       controller.abort();
       expect(await failure).toMatchObject({ reason: 'ClientAborted' });
       expect(await failureOf(call(client, { signal: controller.signal }))).toMatchObject({
         reason: 'ClientAborted',
       });
-      expect(server.seen).toHaveLength(1);
+      expect(server.requests).toHaveLength(1);
     },
   );
 

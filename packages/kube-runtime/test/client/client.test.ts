@@ -11,7 +11,7 @@ describe('connections', () => {
   it('50 reads use 1 connection', async () => {
     const { server, client } = await start((_, response) => json(response, 200, node('worker-1')));
     for (let read = 0; read < 50; read++) await client.get(nodes, { name: 'worker-1' });
-    expect(server.seen).toHaveLength(50);
+    expect(server.requests).toHaveLength(50);
     expect(server.connections()).toEqual({ accepted: 1, open: 1 });
   });
 
@@ -23,7 +23,7 @@ describe('connections', () => {
       },
     );
     await Promise.all(Array.from({ length: 20 }, () => client.get(nodes, { name: 'worker-1' })));
-    expect(server.seen).toHaveLength(20);
+    expect(server.requests).toHaveLength(20);
     expect(server.connections().accepted).toBeLessThanOrEqual(3);
   });
 
@@ -40,7 +40,7 @@ describe('connections', () => {
     });
     await client.get(nodes, { name: 'worker-1' });
     const reading = client.get(nodes, { name: 'worker-1' });
-    await until(() => server.seen.length === 2);
+    await until(() => server.requests.length === 2);
     await client.close();
     await expect(reading).rejects.toMatchObject({ code: 0, reason: 'ClientClosed' });
     await until(() => server.connections().open === 0);
@@ -63,7 +63,7 @@ describe('connections', () => {
   it('close ends calls that wait for their turn', async () => {
     const { server, client } = await start(() => undefined, { maximumRequestsInFlight: 1 });
     const reading = [1, 2, 3].map(() => client.get(nodes, { name: 'worker-1' }));
-    await until(() => server.seen.length === 1);
+    await until(() => server.requests.length === 1);
     await client.close();
     expect(await Promise.all(reading.map(failureOf))).toMatchObject(
       [1, 2, 3].map(() => ({ reason: 'ClientClosed' })),
@@ -71,9 +71,9 @@ describe('connections', () => {
     await until(() => server.connections().open === 0);
     // Somebody else's request comes after any connection that the closed client still opened.
     const other = get(server.url).on('error', () => undefined);
-    await until(() => server.seen.length > 1);
+    await until(() => server.requests.length > 1);
     other.destroy();
-    expect(server.seen.map(({ url }) => url)).toEqual(['/api/v1/nodes/worker-1', '/']);
+    expect(server.requests.map(({ url }) => url)).toEqual(['/api/v1/nodes/worker-1', '/']);
     expect(server.connections().accepted).toBe(2);
   });
 
@@ -129,7 +129,7 @@ describe('a write whose fate is unknown', () => {
     await client.get(nodes, { name: 'worker-1' });
     const patch = client.patch(nodes, { name: 'worker-1' }, { type: 'merge', body: {} });
     await expect(patch).rejects.toMatchObject({ code: 0, reason: 'ClientNetwork' });
-    expect(server.seen.map(({ method }) => method)).toEqual(['GET', 'PATCH']);
+    expect(server.requests.map(({ method }) => method)).toEqual(['GET', 'PATCH']);
   });
 });
 
@@ -139,7 +139,7 @@ describe('requests', () => {
       json(response, 200, { items: [], metadata: { resourceVersion: '7' } }),
     );
     await send(client);
-    const { method, url, headers, body } = server.seen[0]!;
+    const { method, url, headers, body } = server.requests[0]!;
     return {
       line: `${method} ${url}`,
       type: headers['content-type'],
@@ -321,7 +321,7 @@ describe('requests', () => {
       code: 0,
       reason: 'ClientRequest',
     });
-    expect(server.seen).toHaveLength(0);
+    expect(server.requests).toHaveLength(0);
   });
 
   it('escapes what would leave its place in the path', async () => {

@@ -32,7 +32,7 @@ describe.each([
       send(response, packed({ items: [node] })),
     );
     expect((await client.list(nodes)).items).toEqual([node]);
-    expect(server.seen[0]?.headers['accept-encoding']).toContain('gzip');
+    expect(server.requests[0]?.headers['accept-encoding']).toContain('gzip');
   });
 
   it('is undone in a refusal', async () => {

@@ -125,17 +125,17 @@ describe('a kubeconfig that kubectl takes', () => {
       .replace('user: a', 'user: gone')
       .replace('SERVER', server.url);
     await readNode(await open({ kubeconfig: text }));
-    expect(server.seen.map(({ headers }) => headers['accept-encoding'])).toEqual([undefined]);
+    expect(server.requests.map(({ headers }) => headers['accept-encoding'])).toEqual([undefined]);
   });
 
   it('with names beyond ASCII, which are sent as UTF-8', async () => {
-    const { tlsUrl, seen } = await startServer();
+    const { tlsUrl, requests } = await startServer();
     const client = await open({
       kubeconfig: kubeconfig(tlsUrl, { as: '山田', 'as-user-extra': { 'a/(b)': ['ä'] } }),
     });
     await readNode(client);
     await client.create(nodes, { metadata: { name: 'ü' } });
-    const sent = seen.map(
+    const sent = requests.map(
       ({ headers }) =>
         `${String(headers['impersonate-user'])} ${String(headers['impersonate-extra-a%2f%28b%29'])}`,
     );

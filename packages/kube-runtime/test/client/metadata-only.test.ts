@@ -13,5 +13,8 @@ it.each([
     response.end('{"items":[]}');
   });
   await listAll(client, nodes, { metadataOnly });
-  expect([asked, server.seen[0]?.headers['accept']]).toEqual([['/api/v1/nodes?limit=500'], accept]);
+  expect([asked, server.requests[0]?.headers['accept']]).toEqual([
+    ['/api/v1/nodes?limit=500'],
+    accept,
+  ]);
 });

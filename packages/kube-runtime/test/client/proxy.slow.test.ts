@@ -167,7 +167,9 @@ describe.each(['http', 'https', 'socks5'] as const)('a proxy that speaks %s', (s
         env: { HTTPS_PROXY: `${scheme}://jane:${password}@${proxy.host}` },
       });
     await readNode(await as('p%40ss%2Fword'));
-    expect(server.seen.map(({ headers }) => headers['proxy-authorization'])).toEqual([undefined]);
+    expect(server.requests.map(({ headers }) => headers['proxy-authorization'])).toEqual([
+      undefined,
+    ]);
     const failure = await failureOf(readNode(await as('hunter2')));
     expect(failure).toMatchObject({
       code: 0,
@@ -241,7 +243,7 @@ describe('plain HTTP', () => {
         scheme === 'socks5' ? host : `http://${host}/api/v1/nodes/worker-1`,
       ]);
       expect(
-        server.seen.map(({ headers }) => [headers.authorization, headers['impersonate-user']]),
+        server.requests.map(({ headers }) => [headers.authorization, headers['impersonate-user']]),
       ).toEqual([[undefined, 'jane']]);
     },
   );

@@ -97,7 +97,7 @@ describe('a request is repeated', () => {
     const { client, server, waits } = await start(fault, 2);
     await calls[verb](client);
     expect(waits).toEqual([wait, wait]);
-    expect(server.seen).toEqual([server.seen[0], server.seen[0], server.seen[0]]);
+    expect(server.requests).toEqual([server.requests[0], server.requests[0], server.requests[0]]);
   });
 
   it('ten times at most, and each attempt is reported', async () => {
@@ -131,7 +131,7 @@ describe('a request is repeated', () => {
     cancelling.abort();
     expect((await cancelled).reason).toBe('ClientAborted');
     await client.close();
-    expect([(await cutOff).reason, server.seen.length]).toEqual(['ClientClosed', 2]);
+    expect([(await cutOff).reason, server.requests.length]).toEqual(['ClientClosed', 2]);
   });
 });
 
@@ -154,7 +154,7 @@ describe('a request is not repeated', () => {
   ])('%s after %s', async (verb, _, fault) => {
     const { client, server } = await start(fault, 1);
     await failureOf(calls[verb](client));
-    expect(server.seen).toHaveLength(1);
+    expect(server.requests).toHaveLength(1);
   });
 });
 
@@ -162,6 +162,8 @@ it.each(['-1', '1.5', 'soon 5'])(
   'a Retry-After of %j is no date in the past, and repeats nothing',
   async (header) => {
     const { client, server } = await start(answer(503, header), 1);
-    expect([(await failureOf(calls.create(client))).code, server.seen.length]).toEqual([503, 1]);
+    expect([(await failureOf(calls.create(client))).code, server.requests.length]).toEqual([
+      503, 1,
+    ]);
   },
 );

@@ -77,7 +77,7 @@ describe('the watch request', () => {
       timeoutSeconds: 300,
       fieldSelector: 'metadata.name=a',
     });
-    const { pathname, searchParams } = new URL(server.seen[0]!.url, server.url);
+    const { pathname, searchParams } = new URL(server.requests[0]!.url, server.url);
     expect(pathname).toBe('/api/v1/nodes');
     expect(Object.fromEntries(searchParams)).toEqual({
       fieldSelector: 'metadata.name=a',
@@ -91,7 +91,7 @@ describe('the watch request', () => {
   it('always names an end', async () => {
     const { client, server } = await start((response) => response.end());
     await read(client);
-    expect(server.seen[0]?.url).toContain('timeoutSeconds=600');
+    expect(server.requests[0]?.url).toContain('timeoutSeconds=600');
   });
 });
 
@@ -209,7 +209,7 @@ describe('a reused connection', () => {
     });
     await until(() => server.connections().open === 0);
     for (let turn = 0; turn < 50; turn++) await new Promise((resolve) => setImmediate(resolve));
-    expect([server.seen.length, server.connections()]).toEqual([2, { accepted: 1, open: 0 }]);
+    expect([server.requests.length, server.connections()]).toEqual([2, { accepted: 1, open: 0 }]);
   });
 });
 
@@ -280,7 +280,7 @@ describe('limits of a watch', () => {
       () => undefined,
     );
     const watching = read(client, { timeoutSeconds: 300 });
-    await until(() => server.seen.length === 1);
+    await until(() => server.requests.length === 1);
     await clock.advance(30_000);
     expect(await watching).toMatchObject({ error: { code: 0, reason: 'ClientTimeout' } });
   });
@@ -289,7 +289,7 @@ describe('limits of a watch', () => {
     const { client, clock, server } = await start(() => undefined);
     const controller = new AbortController();
     const watching = read(client, { signal: controller.signal });
-    await until(() => server.seen.length === 1);
+    await until(() => server.requests.length === 1);
     controller.abort();
     expect(await watching).toMatchObject({ error: { reason: 'ClientAborted' } });
     expect(clock.pendingTimers).toBe(0);
@@ -313,7 +313,7 @@ describe('limits of a watch', () => {
       response.end(line('ADDED', node('a'))),
     );
     for (let watch = 0; watch < 1000; watch++) await read(client);
-    expect(server.seen).toHaveLength(1000);
+    expect(server.requests).toHaveLength(1000);
     expect(server.connections().accepted).toBeLessThanOrEqual(2);
     expect(clock.pendingTimers).toBe(0);
   });
@@ -329,7 +329,7 @@ describe('limits of a watch', () => {
     );
     const controller = new AbortController();
     const watching = Array.from({ length: 20 }, () => read(client, { signal: controller.signal }));
-    await until(() => server.seen.length === 20);
+    await until(() => server.requests.length === 20);
     expect(await client.get(nodes, { name: 'a' })).toEqual(node('a'));
     controller.abort();
     await Promise.all(watching);

@@ -135,7 +135,7 @@ describe('soak: whatever events were lost or came twice', () => {
             if (node === undefined) return;
             const labels = {
               ...node.metadata?.labels,
-              seen: String(node.spec?.unschedulable ?? false),
+              requests: String(node.spec?.unschedulable ?? false),
             };
             const written = await patchIfChanged(
               client,
@@ -204,7 +204,8 @@ describe('soak: whatever events were lost or came twice', () => {
         nodeCache
           .list()
           .every(
-            (node) => node.metadata?.labels?.['seen'] === String(node.spec?.unschedulable ?? false),
+            (node) =>
+              node.metadata?.labels?.['requests'] === String(node.spec?.unschedulable ?? false),
           );
       while (!isSettled()) await new Promise((resolve) => setTimeout(resolve, 10));
 
@@ -215,7 +216,8 @@ describe('soak: whatever events were lost or came twice', () => {
         nodeCache
           .list()
           .filter(
-            (node) => node.metadata?.labels?.['seen'] !== String(node.spec?.unschedulable ?? false),
+            (node) =>
+              node.metadata?.labels?.['requests'] !== String(node.spec?.unschedulable ?? false),
           ),
       ).toEqual([]);
       for (const name of names) {
@@ -250,19 +252,19 @@ describe('soak: whatever events were lost or came twice', () => {
 
 /** What a handler that hears every change believes to be there. */
 const mirrorOf = (informer: Informer<Pod>) => {
-  const seen = new Map<string, Pod>();
+  const mirrored = new Map<string, Pod>();
   informer.onChange({
     added: (pod) => {
-      expect(seen.has(keyOf(pod))).toBe(false);
-      seen.set(keyOf(pod), pod);
+      expect(mirrored.has(keyOf(pod))).toBe(false);
+      mirrored.set(keyOf(pod), pod);
     },
     updated: (pod, previous) => {
-      expect(seen.get(keyOf(pod))).toBe(previous);
-      seen.set(keyOf(pod), pod);
+      expect(mirrored.get(keyOf(pod))).toBe(previous);
+      mirrored.set(keyOf(pod), pod);
     },
     deleted: (pod) => {
-      seen.delete(keyOf(pod));
+      mirrored.delete(keyOf(pod));
     },
   });
-  return () => byKey([...seen.values()]);
+  return () => byKey([...mirrored.values()]);
 };

@@ -15,16 +15,16 @@ describe('first list', () => {
   });
 
   it('hasSynced is still false while the handlers of the first list run', async () => {
-    const seen: boolean[] = [];
+    const syncStates: boolean[] = [];
     const clock = createManualClock();
     const informer = createInformer<Node>(createFakeSource([page('10', node('a'))]), nodes, {
       clock,
     });
-    informer.onChange({ added: () => seen.push(informer.hasSynced()) });
+    informer.onChange({ added: () => syncStates.push(informer.hasSynced()) });
     const controller = new AbortController();
     const stopped = informer.start(controller.signal);
     await informer.synced;
-    expect(seen).toEqual([false]);
+    expect(syncStates).toEqual([false]);
     controller.abort();
     await stopped;
   });

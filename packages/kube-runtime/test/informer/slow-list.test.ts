@@ -113,7 +113,7 @@ describe('a list that outlasts its continue token', () => {
       ['n1', 'n3'],
       '10',
     ]);
-    expect(server.seen.at(-1)?.url).toBe('/api/v1/nodes?limit=1&continue=newer');
+    expect(server.requests.at(-1)?.url).toBe('/api/v1/nodes?limit=1&continue=newer');
   });
 });
 

@@ -17,7 +17,7 @@ interface SeenRequest {
 export interface StubServer {
   readonly url: string;
   readonly port: number;
-  readonly seen: readonly SeenRequest[];
+  readonly requests: readonly SeenRequest[];
   /** Connections accepted so far, and those still open. */
   connections(): { readonly accepted: number; readonly open: number };
   /** Cuts every open connection. */
@@ -32,7 +32,7 @@ export const startStubServer = async (
   answer: Answerer,
   create: (listener: RequestListener) => ReturnType<typeof createServer> = createServer,
 ): Promise<StubServer> => {
-  const seen: SeenRequest[] = [];
+  const requests: SeenRequest[] = [];
   const sockets = new Set<Socket>();
   let accepted = 0;
   const server = create((request, response) => {
@@ -45,8 +45,8 @@ export const startStubServer = async (
         headers: request.headers,
         body: Buffer.concat(chunks).toString(),
       };
-      seen.push(entry);
-      answer(entry, response, seen.length);
+      requests.push(entry);
+      answer(entry, response, requests.length);
     });
   });
   server.on('connection', (socket: Socket) => {
@@ -59,7 +59,7 @@ export const startStubServer = async (
   return {
     url: `http://127.0.0.1:${port}`,
     port,
-    seen,
+    requests,
     connections: () => ({ accepted, open: sockets.size }),
     cut: () => sockets.forEach((socket) => socket.destroy()),
     stop: () =>

@@ -41,13 +41,13 @@ const mostLines = 2000;
  * keeps an unfinished line back.
  */
 export function createRelay(onLine: (line: string) => void) {
-  let seen = { attempt: '', offset: 0 };
+  let position = { attempt: '', offset: 0 };
   let last = Promise.resolve();
   async function relay(path: string, attempt: string, isOver: boolean): Promise<void> {
-    const offset = seen.attempt === attempt ? seen.offset : 0;
+    const offset = position.attempt === attempt ? position.offset : 0;
     const { bytes, end } = await endOfOutput(path, offset);
     const length = isOver ? bytes.length : bytes.lastIndexOf('\n') + 1;
-    seen = { attempt, offset: end - bytes.length + length };
+    position = { attempt, offset: end - bytes.length + length };
     const lines = bytes.toString('utf8', 0, length).split(/[\r\n]+/);
     if (end - bytes.length > offset || lines.length > mostLines) {
       onLine('[some output is left out]');

@@ -162,10 +162,10 @@ export function createRunnerWith(
           await output.truncate();
           end = await runBehind(await unsupervised(traceFile, attempt));
         }
-        const seen = end.problem?.startsWith('stopped')
+        const tracedResult = end.problem?.startsWith('stopped')
           ? undefined
           : (await readTrace(traceFile, attempt))?.result;
-        return { ...(seen ?? end), output: await outputOf(attempt) };
+        return { ...(tracedResult ?? end), output: await outputOf(attempt) };
       } finally {
         for (const timer of timers) clearInterval(timer);
         await output.close();

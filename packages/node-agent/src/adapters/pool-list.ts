@@ -15,7 +15,7 @@ export function createPoolList(
   client: Pick<KubeClient, 'list'>,
   signal: AbortSignal,
 ): PoolPorts['listPools'] {
-  let seen = '0';
+  let lastResourceVersion = '0';
   let last: { readonly pools: PoolList; readonly generations: string } | undefined;
 
   async function list(
@@ -24,14 +24,14 @@ export function createPoolList(
   ): Promise<readonly KubeObject[]> {
     const version =
       from === 'cache'
-        ? ({ resourceVersion: seen, resourceVersionMatch: 'NotOlderThan' } as const)
+        ? ({ resourceVersion: lastResourceVersion, resourceVersionMatch: 'NotOlderThan' } as const)
         : {};
     const { items, resourceVersion } = await client.list(resources.inPlacePools, {
       ...version,
       metadataOnly,
       signal,
     });
-    seen = resourceVersion || '0';
+    lastResourceVersion = resourceVersion || '0';
     return items;
   }
 
@@ -52,7 +52,7 @@ export function createPoolList(
     } catch (error) {
       // After a restore of etcd the version may never be reached again, and a generation may come
       // again with another spec.
-      seen = '0';
+      lastResourceVersion = '0';
       last = undefined;
       // Without the definition there are no pools.
       if (isKubeError(error) && error.code === 404) return readPools([]);

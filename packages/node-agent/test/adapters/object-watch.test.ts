@@ -50,38 +50,38 @@ function startWatch(
 ) {
   const { clock, advance } = manualClock();
   const server = { answer: first, read };
-  const seen = {
+  const observed = {
     changes: 0,
     reports: [] as string[],
     openedAt: [] as (string | undefined)[],
     object: undefined as unknown,
   };
   const note = (report: string): void => {
-    if ((seen.reports.at(-1) ?? 'working') !== report) seen.reports.push(report);
+    if ((observed.reports.at(-1) ?? 'working') !== report) observed.reports.push(report);
   };
   const open = ({ resourceVersion, signal }: WatchOptions) => {
-    seen.openedAt.push(resourceVersion);
+    observed.openedAt.push(resourceVersion);
     return server.answer((seconds) => clock.sleep(seconds * 1000, signal!));
   };
   const watch = {
     open,
     read: () => server.read(),
     seen: (now: unknown) => {
-      seen.object = now;
+      observed.object = now;
     },
     changed: () => {
-      seen.changes += 1;
+      observed.changes += 1;
     },
     failing: () => note('failing'),
     working: () => note('working'),
   };
   void keepWatching(watch, clock, new AbortController().signal);
   const wakesWithin = async (seconds: number): Promise<boolean> => {
-    seen.changes = 0;
+    observed.changes = 0;
     await advance(seconds);
-    return seen.changes > 0;
+    return observed.changes > 0;
   };
-  return { server, seen, advance, wakesWithin };
+  return { server, seen: observed, advance, wakesWithin };
 }
 
 describe('a watch that', () => {
@@ -96,12 +96,12 @@ describe('a watch that', () => {
     ['ends after the object', answer(true, 0)],
     ['never answers', answer(false, 600)],
   ])('%s is replaced by reads and reported once, until it works', async (_, broken) => {
-    const { server, seen, advance, wakesWithin } = startWatch(broken);
+    const { server, seen: observed, advance, wakesWithin } = startWatch(broken);
     for (let round = 0; round < 10; round += 1) expect(await wakesWithin(30)).toBe(true);
-    expect(seen.reports).toEqual(['failing']);
+    expect(observed.reports).toEqual(['failing']);
     server.answer = healthy;
     await advance(70);
-    expect([seen.reports, seen.object, await wakesWithin(200)]).toEqual([
+    expect([observed.reports, observed.object, await wakesWithin(200)]).toEqual([
       ['failing', 'working'],
       object,
       false,
@@ -112,9 +112,9 @@ describe('a watch that', () => {
     ['times out is resumed', answer(true, 60), '5'],
     ['has expired starts again', answer(true, 60, 410), undefined],
   ])('%s, without a report', async (_, first, version) => {
-    const { seen, advance } = startWatch(first);
+    const { seen: observed, advance } = startWatch(first);
     await advance(100);
-    expect([seen.openedAt, seen.reports]).toEqual([[undefined, version], []]);
+    expect([observed.openedAt, observed.reports]).toEqual([[undefined, version], []]);
   });
 
   it.each([
@@ -122,14 +122,14 @@ describe('a watch that', () => {
     ['is answered 403', answer(false, 0, 403)],
     ['ends after the object', answer(true, 0)],
   ])('%s wakes the agent only every 20 seconds', async (_, broken) => {
-    const { seen, advance, wakesWithin } = startWatch(broken);
+    const { seen: observed, advance, wakesWithin } = startWatch(broken);
     await advance(30);
     await wakesWithin(200);
-    expect(seen.changes).toBe(10);
+    expect(observed.changes).toBe(10);
   });
 
   it('is answered with Retry-After is not opened again sooner', async () => {
-    const { seen, advance } = startWatch(async function* () {
+    const { seen: observed, advance } = startWatch(async function* () {
       yield* [];
       throw new KubeError({
         code: 429,
@@ -139,7 +139,7 @@ describe('a watch that', () => {
       });
     });
     await advance(150);
-    expect(seen.openedAt).toHaveLength(3);
+    expect(observed.openedAt).toHaveLength(3);
   });
 
   it('is not authenticated wakes the agent at once', async () => {
@@ -149,21 +149,27 @@ describe('a watch that', () => {
   });
 
   it('fails while the API server restarts is not reported', async () => {
-    const { server, seen, advance } = startWatch(answer(false, 0, 0), () =>
-      Promise.reject(error(0)),
-    );
+    const {
+      server,
+      seen: observed,
+      advance,
+    } = startWatch(answer(false, 0, 0), () => Promise.reject(error(0)));
     await advance(120);
     Object.assign(server, { answer: answer(false, 0, 429), read: async () => object });
     await advance(8);
     server.answer = healthy;
     await advance(60);
-    expect([seen.reports, seen.object]).toEqual([[], object]);
+    expect([observed.reports, observed.object]).toEqual([[], object]);
   });
 
   it('is silent because its object is absent counts as working', async () => {
-    const { server, seen, advance } = startWatch(answer(false, 0, 403), async () => undefined);
+    const {
+      server,
+      seen: observed,
+      advance,
+    } = startWatch(answer(false, 0, 403), async () => undefined);
     server.answer = answer(false, 300);
     await advance(200);
-    expect([seen.reports, seen.openedAt.length]).toEqual([['failing', 'working'], 2]);
+    expect([observed.reports, observed.openedAt.length]).toEqual([['failing', 'working'], 2]);
   });
 });

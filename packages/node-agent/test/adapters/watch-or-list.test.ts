@@ -68,7 +68,7 @@ describe('if the API server cannot begin a watch with the existing objects', () 
     ['Secret', resources.secrets, secret],
   ])('the agent lists its %s once, and sees later changes', async (kind, resource, metadata) => {
     const api = createNodeApi(failingWith(500), { nodeName: 'node-1', clock: systemClock });
-    const seen = await new Promise((resolve) => {
+    const watched = await new Promise((resolve) => {
       const changed = (): void => {
         const object = kind === 'Node' ? api.watchedNode?.() : api.watchedSecret?.('config');
         if (object === undefined || object.metadata?.labels !== undefined) return resolve(object);
@@ -77,7 +77,7 @@ describe('if the API server cannot begin a watch with the existing objects', () 
       if (kind === 'Node') api.watchNode(changed, stop.signal);
       else api.watchSecret('config', changed, stop.signal);
     });
-    expect(seen).toMatchObject({ metadata: { ...metadata, labels: { changed: 'true' } } });
+    expect(watched).toMatchObject({ metadata: { ...metadata, labels: { changed: 'true' } } });
     expect(requests).toEqual([`list ${resource.plural}`, `watch ${resource.plural}`]);
   });
 

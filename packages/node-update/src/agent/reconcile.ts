@@ -50,16 +50,16 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
   const last = await takeOver(await openJournal(agent), ports);
   if (mustFinish(last) && last.run !== undefined) return continueRun(last, agent);
   const journal = await restoreAfterBoot(last, ports, settings);
-  const seen = await observe(journal, ports, settings);
-  const next = decideNext(seen);
-  const { secretName } = seen;
-  const delay = remainingDelay(seen, agent);
+  const observation = await observe(journal, ports, settings);
+  const next = decideNext(observation);
+  const { secretName } = observation;
+  const delay = remainingDelay(observation, agent);
   switch (next.do) {
     case 'continue':
       return { ...(await continueRun(journal, agent)), secretName };
     case 'abandon':
       // Without a Node there are no pods, and no drain would come.
-      if (seen.node !== undefined) await keepFirstConfig(next.run, agent);
+      if (observation.node !== undefined) await keepFirstConfig(next.run, agent);
       await abandon(journal, next.run, ports);
       return { then: 'again', secretName };
     case 'start':
@@ -67,42 +67,55 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       if (
         delay > 0 &&
         journal.leftovers === undefined &&
-        !(seen.node && readiness(seen.node).ready)
+        !(observation.node && readiness(observation.node).ready)
       ) {
         return { then: 'wait', waitsFor: 'reconciliation delay', requeueAfter: delay, secretName };
       }
-      if (journal.run?.failure !== undefined && journal.run.checksum !== seen.checksum) {
+      if (journal.run?.failure !== undefined && journal.run.checksum !== observation.checksum) {
         await abandon(journal, journal.run, ports);
       } else {
-        await start(journal, seen, next.plan, next.order, agent);
+        await start(journal, observation, next.plan, next.order, agent);
       }
       return { then: 'again', secretName };
     case 'report-applied': {
       // The config's kubelet updates the Node as soon as it runs, which wakes the agent.
-      const [kubelet] = otherKubeletOf(seen);
+      const [kubelet] = otherKubeletOf(observation);
       if (kubelet !== undefined) return { then: 'wait', waitsFor: `node: ${kubelet}`, secretName };
-      return { then: (await reportApplied(seen, ports)) ? 'again' : 'again-soon', secretName };
+      return {
+        then: (await reportApplied(observation, ports)) ? 'again' : 'again-soon',
+        secretName,
+      };
     }
     case 'wait':
       // If the node runs another OS version, applying the config again would be an update.
-      if (await checkContainerd(journal, next.for === 'change' && seen.isOtherOs !== true, agent)) {
+      if (
+        await checkContainerd(
+          journal,
+          next.for === 'change' && observation.isOtherOs !== true,
+          agent,
+        )
+      ) {
         return { then: 'again', secretName };
       }
       if (next.for === 'change') await forgetUnstarted(journal, ports.files);
       await forgetAnsweredOrder(
-        { ...seen, journal: await keepShared(journal, ports.files) },
+        { ...observation, journal: await keepShared(journal, ports.files) },
         ports,
       );
-      return { ...(await wait(next, seen, agent)), secretName };
+      return { ...(await wait(next, observation, agent)), secretName };
   }
 }
 
 /** Shows what is held back, and stages it one download at a time. */
-async function wait(next: Waiting, seen: Observation, agent: Agent): Promise<Reconciliation> {
-  const { report, work, ...timer } = await nextStaging(next, seen, agent);
+async function wait(
+  next: Waiting,
+  observation: Observation,
+  agent: Agent,
+): Promise<Reconciliation> {
+  const { report, work, ...timer } = await nextStaging(next, observation, agent);
   const isShown =
     next.for === 'retry' ||
-    (await showHeldBack(reasonOf(next, seen.osHint), seen, agent.ports, report));
+    (await showHeldBack(reasonOf(next, observation.osHint), observation, agent.ports, report));
   if (work === undefined) {
     return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), ...timer };
   }
@@ -140,13 +153,13 @@ function remainingDelay({ checksum, node }: Observation, { ports, memory = {} }:
 
 async function start(
   { jobs, ...journal }: Journal,
-  seen: Observation,
+  observation: Observation,
   plan: Plan,
   order: Readiness | undefined,
   { ports, settings }: Agent,
 ): Promise<void> {
-  const { checksum, node } = seen;
-  const text = await textToApply(seen, ports);
+  const { checksum, node } = observation;
+  const text = await textToApply(observation, ports);
   if (text === undefined || checksum === undefined) return;
   const started = ports.clock.now();
   const ordered = order &&
@@ -155,7 +168,7 @@ async function start(
     };
   // Clear the reason that held back an earlier config. An ordered run clears it when it records its
   // attempt.
-  if (order === undefined) await showHeldBack(undefined, seen, ports);
+  if (order === undefined) await showHeldBack(undefined, observation, ports);
   ports.logger.info(
     { checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined },
     'applying a config',

@@ -24,10 +24,11 @@ export async function restoreAfterBoot(
   if (journal.applied === undefined) return journal;
   const bootID = await ports.host.bootID();
   if (journal.seenBoot === bootID) return journal;
-  const seen = { ...journal, seenBoot: bootID };
+  const bootedJournal = { ...journal, seenBoot: bootID };
   const next =
-    (await withLostConfig(withoutJobs(seen), journal.applied, bootID, ports, settings)) ?? seen;
-  if (next !== seen) {
+    (await withLostConfig(withoutJobs(bootedJournal), journal.applied, bootID, ports, settings)) ??
+    bootedJournal;
+  if (next !== bootedJournal) {
     ports.logger.info(
       { boot: bootID },
       'units of the applied config are missing; applying it again',

@@ -99,14 +99,14 @@ export function unitCheck(
     const states = await services.states?.(
       [...expected.keys()].filter((unit) => !ignored.includes(unit)).toSorted(),
     );
-    const seen = (states ?? []).flatMap(
+    const currentFindings = (states ?? []).flatMap(
       (each) => judgeUnit(each, expected.get(each.unit) === true, monotonic(clock)) ?? [],
     );
     // After a boot, and while a config is applied, units are briefly missing or down. So it takes
     // two checks in a row.
-    const findings = seen.filter(({ unit }) => suspects.has(unit));
-    suspects = new Set(seen.map(({ unit }) => unit));
-    if (seen.length > 0 && findings.length === 0) return 'skipped';
+    const findings = currentFindings.filter(({ unit }) => suspects.has(unit));
+    suspects = new Set(currentFindings.map(({ unit }) => unit));
+    if (currentFindings.length > 0 && findings.length === 0) return 'skipped';
     const isSlow = (unit: string): boolean =>
       states?.some((each) => each.unit === unit && isBusy(each)) === true;
     const errors: unknown[] = findings

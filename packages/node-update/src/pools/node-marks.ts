@@ -28,17 +28,17 @@ export function reportNotes(node: Node, pools: readonly Shown[], areAll = false)
     areAll ? poolView(node, '').keys.map((key) => [key, null]) : [],
   );
   for (const { pool, report, staging } of pools) {
-    const { node: seen, keyOf } = poolView(node, pool, areAll ? pools.length > 1 : undefined);
-    const own = seen.metadata?.annotations ?? {};
+    const { node: view, keyOf } = poolView(node, pool, areAll ? pools.length > 1 : undefined);
+    const own = view.metadata?.annotations ?? {};
     const full = report && {
       ...report,
       agentLevel,
       heard: claim === undefined ? lastUpdate : claimId(claim),
     };
     const text =
-      full && (isShown(full, hostReportOf(seen)) ? own[marks.hostReport] : JSON.stringify(full));
+      full && (isShown(full, hostReportOf(view)) ? own[marks.hostReport] : JSON.stringify(full));
     const shown = staging && { ...staging, applied: existing[marks.appliedChecksum] };
-    const notes = { ...own, ...changedNotes(seen, { [marks.hostReport]: text }, shown) };
+    const notes = { ...own, ...changedNotes(view, { [marks.hostReport]: text }, shown) };
     for (const mark of [marks.hostReport, marks.staging, marks.stagingRequest]) {
       wanted.set(keyOf(mark), notes[mark] ?? null);
     }

@@ -39,12 +39,12 @@ type Waiting = Extract<Next, { readonly do: 'wait' }>;
  */
 export async function nextStaging(
   next: Waiting,
-  seen: Observation,
+  observation: Observation,
   agent: Agent,
 ): Promise<StagingStep> {
   const { ports, settings, memory = {} } = agent;
-  const { node, checksum } = seen;
-  const desired = usable(seen.config);
+  const { node, checksum } = observation;
+  const desired = usable(observation.config);
   const hostName = await ports.host.hostname();
   const applied = next.for === 'change' ? desired : usable(await readApplied(ports.files));
   // What was staged for the last update is in use now.
@@ -56,7 +56,7 @@ export async function nextStaging(
     ports.problems?.clear('staging');
   }
   if (!isHeldBack || checksum === undefined) {
-    if (isOver(next, seen)) await discardAll(ports, images);
+    if (isOver(next, observation)) await discardAll(ports, images);
     return {};
   }
   const needs = needsOf(next.plan, applied, desired, hostName);

@@ -17,8 +17,8 @@ export const report: Step = {
   carryOut: async (context) => {
     const { ports, run, config } = context;
     if (run().failure === undefined) {
-      const seen = await lastLook(context);
-      if (seen.is === 'failed') await recordFailure(seen.failure, context);
+      const outcome = await lastLook(context);
+      if (outcome.is === 'failed') await recordFailure(outcome.failure, context);
     }
     const node = await ports.api.getNode();
     const { order, failure, checksum } = run();

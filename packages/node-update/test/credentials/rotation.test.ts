@@ -47,15 +47,15 @@ function atRestarts(
   memory: MemoryNode,
   path: string,
 ): { readonly seen: (string | undefined)[]; readonly services: Ports['services'] } {
-  const seen: (string | undefined)[] = [];
+  const contents: (string | undefined)[] = [];
   const services = {
     ...memory.ports.services,
     restart: async (unit: string) => {
-      seen.push(memory.files.get(path)?.content);
+      contents.push(memory.files.get(path)?.content);
       await memory.ports.services.restart(unit);
     },
   };
-  return { seen, services };
+  return { seen: contents, services };
 }
 
 describe('after a rotation of certificate authorities', () => {
@@ -75,10 +75,10 @@ describe('after a rotation of certificate authorities', () => {
 
   it('the kubelet has a new certificate, asked for with its old one, and nothing is left of that', async () => {
     const memory = await nodeWith(files);
-    const { seen, services } = atRestarts(memory, kubelet.bootstrap);
+    const { seen: contents, services } = atRestarts(memory, kubelet.bootstrap);
     await rotate(memory, { services });
     expect(resultOf(memory)).toBe('successful');
-    expect(JSON.parse(seen[0] ?? '')).toEqual({
+    expect(JSON.parse(contents[0] ?? '')).toEqual({
       apiVersion: 'v1',
       kind: 'Config',
       clusters: [
@@ -108,9 +108,9 @@ describe('after a rotation of certificate authorities', () => {
   it('a bootstrap kubeconfig that is there is used where the kubelet has no certificate', async () => {
     const memory = await nodeWith(withoutCertificate);
     await memory.ports.files.write(kubelet.bootstrap, 'good', 0o600);
-    const { seen, services } = atRestarts(memory, kubelet.bootstrap);
+    const { seen: contents, services } = atRestarts(memory, kubelet.bootstrap);
     await rotate(memory, { services });
-    expect([seen, resultOf(memory)]).toEqual([['good'], 'successful']);
+    expect([contents, resultOf(memory)]).toEqual([['good'], 'successful']);
   });
 });
 

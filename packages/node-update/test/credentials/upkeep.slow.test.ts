@@ -299,12 +299,12 @@ describe('bootstrap credentials', () => {
       files,
       signsKubelet: false,
     });
-    let seen: object | undefined;
+    let kubeconfigAtRestart: object | undefined;
     const restart = async () => {
-      seen = readKubeconfig(memory, kubelet.bootstrap);
+      kubeconfigAtRestart = readKubeconfig(memory, kubelet.bootstrap);
     };
     await restarted(memory, { services: { ...memory.ports.services, restart } });
-    expect(seen).toEqual({
+    expect(kubeconfigAtRestart).toEqual({
       server: 'https://api',
       'certificate-authority-data': 'authority',
       token: 'token',

@@ -22,11 +22,11 @@ import {
 async function recover(
   memory: MemoryNode,
 ): Promise<{ readonly seen: readonly unknown[]; readonly left: readonly unknown[] }> {
-  const seen = new Set<unknown>();
+  const reported = new Set<unknown>();
   const left = new Map<string, unknown>();
   const report = (source: string, error: unknown): void => {
     left.set(source, problemOf(error, source)?.code);
-    seen.add(left.get(source));
+    reported.add(left.get(source));
   };
   await settle(
     withPorts(memory, {
@@ -40,7 +40,7 @@ async function recover(
     {},
     40,
   );
-  return { seen: [...seen], left: [...left.values()] };
+  return { seen: [...reported], left: [...left.values()] };
 }
 
 async function killedDuring(parts: Parameters<typeof config>[0]): Promise<MemoryNode> {

@@ -152,11 +152,11 @@ describe('under a controller that does not know the request', () => {
         labels: { ...node.metadata?.labels, [marks.updateFailed]: 'true' },
       },
     }));
-  const seen = write('seen 2026-01-01T00:01:00Z');
+  const acknowledge = write('seen 2026-01-01T00:01:00Z');
 
   it.each<[string, Parameters<typeof play>[1], string, readonly string[]]>([
     ['the agent says what it waits for', {}, 'apply', ['REBOOT_UNANSWERED']],
-    ['it says nothing once a controller has seen the request', { 10: seen }, 'apply', []],
+    ['it says nothing once a controller has seen the request', { 10: acknowledge }, 'apply', []],
     ['it reboots once a newer controller agrees', { 10: agree }, 'apply reboot', []],
   ])('%s', async (_, script, done, codes) => {
     const host = orderedHost();
@@ -176,7 +176,7 @@ describe('under a controller that does not know the request', () => {
 
   it('an overdue update whose request was seen still waits for the agreement', async () => {
     const host = orderedHost();
-    await play(host, { 1: seen, 20: overdue, 40: write('agreed') });
+    await play(host, { 1: acknowledge, 20: overdue, 40: write('agreed') });
     expect([host.done, host.result()]).toEqual([['apply', 'reboot'], 'successful']);
   });
 

@@ -7,10 +7,11 @@ import { type Behaviour, createHost, type Host } from './host.js';
 const boot = pool({ prepare: ['prepare'] }, 'boot');
 const os = pool({ prepare: ['prepare'] }, 'os');
 const askedPool = ({ memory }: Host): string => memory.commands.at(-1)!.environment!['POOL']!;
-const seen = (host: Host, name: string) => poolView(host.node(), name).node;
-const states = (host: Host) => ['boot', 'os'].map((name) => hostReportOf(seen(host, name))?.state);
+const nodeForPool = (host: Host, name: string) => poolView(host.node(), name).node;
+const states = (host: Host) =>
+  ['boot', 'os'].map((name) => hostReportOf(nodeForPool(host, name))?.state);
 const staging = (host: Host) =>
-  ['boot', 'os'].map((name) => stagingOf(seen(host, name)).report?.state);
+  ['boot', 'os'].map((name) => stagingOf(nodeForPool(host, name)).report?.state);
 
 function request(host: Host, one: InPlacePool): void {
   const text = JSON.stringify({

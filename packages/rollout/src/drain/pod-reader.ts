@@ -35,18 +35,18 @@ const maximumSharedCharacters = 1_000_000;
  * replicas share one copy.
  */
 function createInterner(): <T>(value: T) => T {
-  const seen = new Map<string, unknown>();
+  const interned = new Map<string, unknown>();
   let characters = 0;
   return <T>(value: T): T => {
     if (value === undefined) return value;
     const key = JSON.stringify(value);
-    const known = seen.get(key);
+    const known = interned.get(key);
     if (known !== undefined) return known as T;
-    if (seen.size >= maximumShared || characters >= maximumSharedCharacters) {
-      seen.clear();
+    if (interned.size >= maximumShared || characters >= maximumSharedCharacters) {
+      interned.clear();
       characters = 0;
     }
-    seen.set(key, value);
+    interned.set(key, value);
     characters += key.length;
     return value;
   };

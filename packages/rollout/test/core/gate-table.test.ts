@@ -207,11 +207,11 @@ test.each(cases)('exactly the listed purposes are blocked when $when', (given) =
     freeSlots: 1,
     now,
   };
-  const seen = observe(startContext(input));
+  const observation = observe(startContext(input));
 
   const blocked: Record<string, Purpose[]> = {};
   for (const purpose of purposes) {
-    const blocker = blockerFor(purpose, seen);
+    const blocker = blockerFor(purpose, observation);
     if (blocker === undefined) continue;
     blocked[blocker.code] = [...(blocked[blocker.code] ?? []), purpose];
   }

@@ -114,9 +114,9 @@ describe('a pool of 3 racks with 4 nodes each', () => {
   const snapshot = { nodes, pods: [], budgets: [], target: 'v2', record: undefined };
 
   it('a gate is asked again after each grant, and learns which nodes start', () => {
-    const seen: string[] = [];
+    const gateCalls: string[] = [];
     const gate: Gate = (node, { away = [] }) => {
-      if (away.length > 0) seen.push(`${nameOf(node)}: ${away.map(nameOf).join()}`);
+      if (away.length > 0) gateCalls.push(`${nameOf(node)}: ${away.map(nameOf).join()}`);
       return away.some(
         (other) => other.metadata?.labels?.['rack'] === node.metadata?.labels?.['rack'],
       )
@@ -127,7 +127,7 @@ describe('a pool of 3 racks with 4 nodes each', () => {
     expect(decisions.filter(({ kind }) => kind === 'select').map(({ subject }) => subject)).toEqual(
       ['Node/a1', 'Node/b1'],
     );
-    expect(seen).toEqual(['a2: a1', 'a3: a1', 'a4: a1', 'b1: a1']);
+    expect(gateCalls).toEqual(['a2: a1', 'a3: a1', 'a4: a1', 'b1: a1']);
   });
 
   it.each([

@@ -7,7 +7,7 @@ import { poolBeforeUpdate } from '../support/pool-builder.js';
 const start = Date.UTC(2026, 0, 1);
 const time = (minute: number): number => start + minute * 60_000;
 
-type Plan = readonly [minute: number, seen?: Partial<Activity>];
+type Plan = readonly [minute: number, overrides?: Partial<Activity>];
 
 /**
  * The minutes waited at the last plan, and those at which the clock was written for its own sake.
@@ -16,14 +16,14 @@ function follow(plans: readonly Plan[]): readonly [waited: number, writes: reado
   let stored: Stall | undefined;
   let waited = 0;
   const writes: number[] = [];
-  for (const [minute, seen] of plans) {
+  for (const [minute, overrides] of plans) {
     const activity = {
       wait: 'unplanned',
       progressAt: 0,
       isNewRollout: false,
       isEdited: false,
       isBeginning: false,
-      ...seen,
+      ...overrides,
     } as const;
     const { stall, isDue } = followStall(stored, activity, new Date(time(minute)).toISOString());
     if (isDue) writes.push(minute);

@@ -135,7 +135,7 @@ function courseOf(pool: Rollout, happens?: (pool: Rollout) => unknown) {
   return [0, 1, 1, 10, 10, 10, 30, 60, 60].map((minutes) => {
     pool.after(minutes);
     const { nodes, warnings } = pool.report();
-    const seen = {
+    const observed = {
       nodes: pool.nodes.map(({ metadata, spec, status }) => [
         metadata?.labels,
         metadata?.annotations,
@@ -148,7 +148,7 @@ function courseOf(pool: Rollout, happens?: (pool: Rollout) => unknown) {
       warnings: warnings.filter(({ code }) => code !== 'KEY_IGNORED'),
     };
     for (const name of pool.drained()) if (!pool.silent.has(name)) pool.succeed(name);
-    return seen;
+    return observed;
   });
 }
 

@@ -40,7 +40,7 @@ export function startNodeLifecycle(
    * When a kubelet was last seen to write, by our own clock: those of other machines are not to be
    * trusted.
    */
-  const seen = new Map<
+  const lastHeartbeats = new Map<
     string,
     {
       readonly renewTime: string | undefined;
@@ -57,12 +57,12 @@ export function startNodeLifecycle(
     const lease = leases.get(`${leaseNamespace}/${name}`);
     if (lease === undefined) return undefined;
     const { renewTime } = lease.spec ?? {};
-    const known = seen.get(name);
+    const known = lastHeartbeats.get(name);
     const readySince = readyTimeOf(nodes.get(name)) ?? known?.readySince;
     if (known !== undefined && known.renewTime === renewTime && known.readySince === readySince) {
       return clock.monotonic() - known.at;
     }
-    seen.set(name, { renewTime, readySince, at: clock.monotonic() });
+    lastHeartbeats.set(name, { renewTime, readySince, at: clock.monotonic() });
     return 0;
   };
 
@@ -79,7 +79,7 @@ export function startNodeLifecycle(
   };
 
   const collectPods = async (name: string, abort: AbortSignal): Promise<ReconcileResult> => {
-    seen.delete(name);
+    lastHeartbeats.delete(name);
     const since = deletedAt.get(name);
     if (since === undefined) return;
     const rest = since + quarantineMilliseconds - clock.monotonic();

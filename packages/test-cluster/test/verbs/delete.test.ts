@@ -191,8 +191,8 @@ describe('delete', () => {
       body.metadata.deletionGracePeriodSeconds,
       typeof body.metadata.deletionTimestamp,
     ]).toEqual([2, 0, 'string']);
-    const seen = await watch(server, pods, `resourceVersion=${created.metadata.resourceVersion}`);
-    expect(await seen.take(2)).toEqual(['MODIFIED a', 'DELETED a']);
+    const stream = await watch(server, pods, `resourceVersion=${created.metadata.resourceVersion}`);
+    expect(await stream.take(2)).toEqual(['MODIFIED a', 'DELETED a']);
     expect(body.metadata.resourceVersion).toBe(server.store.resourceVersion);
   });
 });

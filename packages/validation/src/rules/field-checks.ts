@@ -48,9 +48,9 @@ export function repeated(
   keys: readonly string[],
   report: (key: string, index: number) => Finding,
 ): Findings {
-  const seen = new Set<string>();
+  const earlierKeys = new Set<string>();
   return collect(keys, (key, index) =>
-    seen.size === seen.add(key).size ? [report(key, index)] : [],
+    earlierKeys.size === earlierKeys.add(key).size ? [report(key, index)] : [],
   );
 }
 

@@ -147,9 +147,9 @@ describe('the choices of a form', () => {
 
   it('show your own rules the same update as judgeShoot does', () => {
     const property = fc.property(storedCases, (given) => {
-      const seen: ShootUpdate[] = [];
+      const checkedUpdates: ShootUpdate[] = [];
       const check = (update: ShootUpdate) => {
-        seen.push(update);
+        checkedUpdates.push(update);
         return [];
       };
       const rules = [
@@ -165,10 +165,10 @@ describe('the choices of a form', () => {
         ([{ version, current }, , edit]) =>
           JSON.stringify(current ? given.shoot : edit(given.shoot, version)),
       );
-      expect(new Set(seen.map(({ shoot }) => JSON.stringify(shoot.object)))).toEqual(
+      expect(new Set(checkedUpdates.map(({ shoot }) => JSON.stringify(shoot.object)))).toEqual(
         new Set(edited),
       );
-      for (const update of seen) {
+      for (const update of checkedUpdates) {
         deepStrictEqual(update, shootUpdate(update.old.object, update.shoot.object, given.options));
       }
     });

@@ -46,7 +46,7 @@ describe('against a search by brute force with judgeShoot', () => {
   const sample = fc.sample(gardens, { numRuns: 60, seed: 1 });
 
   it('planUpdatePath finds a path wherever there is one, and judgeShoot accepts exactly the steps that it allows', () => {
-    const seen = new Set<string>();
+    const covered = new Set<string>();
     for (const garden of sample) {
       const reached = reachable(garden);
       const targets: readonly Partial<PoolVersions>[] = [
@@ -65,11 +65,11 @@ describe('against a search by brute force with judgeShoot', () => {
         expect(steps.map(({ rulesBroken }) => rulesBroken.length === 0)).toEqual(
           steps.map((to, index) => accepts(garden, stops[index]!, to)),
         );
-        for (const { rule } of reasons) seen.add(rule);
-        if (possible) seen.add(`${steps.length} steps`);
+        for (const { rule } of reasons) covered.add(rule);
+        if (possible) covered.add(`${steps.length} steps`);
       }
     }
-    expect([...seen]).toEqual(
+    expect([...covered]).toEqual(
       expect.arrayContaining([
         '3 steps',
         'V-ADM-03',

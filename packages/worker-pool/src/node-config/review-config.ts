@@ -80,12 +80,12 @@ function ignoredParts(config: OperatingSystemConfig): readonly NodeConfigProblem
   if ((config.spec.criConfig?.name ?? 'containerd') !== 'containerd') {
     problems.push(invalid('spec.criConfig.name', 'must be containerd'));
   }
-  const seen = new Map<string, string>();
+  const firstFieldByFile = new Map<string, string>();
   for (const [field, { path, hostName }] of filesOf(config)) {
     // An OS extension may replace a file of the spec.
     const key = JSON.stringify([field.startsWith('spec'), path, hostName]);
-    const first = seen.get(key);
-    if (first === undefined) seen.set(key, field);
+    const first = firstFieldByFile.get(key);
+    if (first === undefined) firstFieldByFile.set(key, field);
     else problems.push(invalid(`${field}.path`, `${first} has the same path`, 'keep only one'));
   }
   return problems;

@@ -19,7 +19,7 @@ interface Change {
 export function recordPhases(cluster: TestCluster): {
   timeline(pool: string, limit?: number): Timeline;
 } {
-  const seen = new Map<
+  const historyByNode = new Map<
     string,
     { readonly labels: Readonly<Record<string, string>>; readonly changes: readonly Change[] }
   >();
@@ -27,15 +27,15 @@ export function recordPhases(cluster: TestCluster): {
     if (resource.kind !== resources.nodes.kind || after === undefined) return;
     const { name = '', labels = {} } = (after as Node).metadata ?? {};
     const { phase } = decodeNode(after as Node);
-    const changes = seen.get(name)?.changes ?? [];
-    seen.set(name, {
+    const changes = historyByNode.get(name)?.changes ?? [];
+    historyByNode.set(name, {
       labels,
       changes: changes.at(-1)?.phase === phase ? changes : [...changes, { phase, from }],
     });
   });
   return {
     timeline(pool, limit) {
-      const nodes = [...seen]
+      const nodes = [...historyByNode]
         .filter(([, { labels }]) => labels[marks.pool] === pool)
         .map(([name, { labels, changes }]) => ({
           name,

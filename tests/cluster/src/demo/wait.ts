@@ -42,12 +42,12 @@ export async function waitUntil(
     new Promise<void>((resolve) => {
       wake = resolve;
     }).then(() => nextTurn());
-  const seen = new Set<string>();
+  const visited = new Set<string>();
   let holds = false;
   const hasAdvanced = (): boolean => {
     const state = showProgress();
-    const isNew = !seen.has(state);
-    seen.add(state);
+    const isNew = !visited.has(state);
+    visited.add(state);
     holds = condition();
     return holds || isNew;
   };

@@ -35,20 +35,20 @@ export async function readObjects(
         : error;
     },
   );
-  const seen = new Set<string>();
+  const ids = new Set<string>();
   return objects.map((document) => {
     const where = document.where();
     const object = checked(document.value, kinds, where);
     const { namespace = '', name } = object.metadata ?? {};
     const id = `${object.kind}/${namespace}/${name}`;
-    if (seen.has(id)) {
+    if (ids.has(id)) {
       throw new ClusterProblem('MANIFEST_INVALID', {
         where: `${where} ${object.kind}/${name}`,
         detail: `another ${object.kind} before it has this name`,
         help: 'give each its own name',
       });
     }
-    seen.add(id);
+    ids.add(id);
     return object;
   });
 }

@@ -38,15 +38,15 @@ const typedGate = (givenNode: V1Node) =>
 const olderGate: Gate = () => undefined;
 
 it('planNodes gives a V1Node back to gates and isUpdated, and it is still our Node', () => {
-  const seen = new Set<string | undefined>();
+  const readValues = new Set<string | undefined>();
   const note = (givenNode: Node & V1Node): undefined => {
-    seen.add(addressOf(givenNode)).add(createdAt(givenNode));
+    readValues.add(addressOf(givenNode)).add(createdAt(givenNode));
   };
   planNodes({ ...rest, nodes: [node] }, {}, now, {
     gates: [typedGate, olderGate, (givenNode) => note(givenNode)],
     isUpdated: (givenNode) => Boolean(note(givenNode)),
   });
-  expect([...seen]).toEqual(['10.0.0.1', expect.stringMatching(/^2026-12-01T08:00:00/)]);
+  expect([...readValues]).toEqual(['10.0.0.1', expect.stringMatching(/^2026-12-01T08:00:00/)]);
 });
 
 it('planNodes gives our Node to a caller that has no type of its own', () => {

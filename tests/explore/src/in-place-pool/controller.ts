@@ -11,10 +11,10 @@ const maximumPlans = 30;
 const review = { errors: [], refusals: {} };
 
 /**
- * @param seen what the plan was made from. A write with a precondition fails if its node has
+ * @param view what the plan was made from. A write with a precondition fails if its node has
  *   changed since.
  */
-function carryOut(model: Model, seen: World, start: World, { writes }: Decision): World {
+function carryOut(model: Model, view: World, start: World, { writes }: Decision): World {
   let world = start;
   for (const write of writes.filter((each) => !isCheck(each))) {
     const { name } = write.object;
@@ -27,7 +27,7 @@ function carryOut(model: Model, seen: World, start: World, { writes }: Decision)
     }
     if (
       preconditionOf(write) !== undefined &&
-      hostNamed(world, name).node !== hostNamed(seen, name).node
+      hostNamed(world, name).node !== hostNamed(view, name).node
     ) {
       break;
     }

@@ -12,8 +12,8 @@ import { type Invariant, isOurs } from './invariant.js';
  * Judged where a plan is begun.
  */
 export const availability: Invariant = (before, step) => {
-  const { seen } = step;
-  if (seen === undefined) return [];
+  const { seen: view } = step;
+  if (view === undefined) return [];
   const writes = begunPlan(before, step).flatMap((decision) => decision.writes);
   const deleted = writes
     .filter(({ verb, resource }) => verb === 'delete' && resource.kind === 'Machine')
@@ -21,14 +21,14 @@ export const availability: Invariant = (before, step) => {
   // In a manual pool the user decides how many nodes are unavailable.
   if (
     deleted.length === 0 ||
-    [...seen.control.contents.values()].some(({ object }) => isManual(object))
+    [...view.control.contents.values()].some(({ object }) => isManual(object))
   ) {
     return [];
   }
-  const slots = new Set([...slotsOf(seen), ...writes.flatMap(grantedBy)]);
-  const working = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots));
+  const slots = new Set([...slotsOf(view), ...writes.flatMap(grantedBy)]);
+  const working = machinesOf(view).filter((machine) => isAvailable(view, machine, slots));
   const left = working.filter(({ metadata }) => !deleted.includes(metadata.name ?? '')).length;
-  const { replicas, maxUnavailable } = poolFacts(seen);
+  const { replicas, maxUnavailable } = poolFacts(view);
   return left === working.length || left >= replicas - maxUnavailable
     ? []
     : [
@@ -38,8 +38,8 @@ export const availability: Invariant = (before, step) => {
 
 /** The plan that the leader begins with this step; empty for any other step. */
 export function begunPlan(before: State, step: Step): readonly Pick<Decision, 'kind' | 'writes'>[] {
-  const { next, seen, write, kind } = step;
-  if (!isOurs(step) || seen === undefined || before.pending.length > 0) return [];
+  const { next, seen: view, write, kind } = step;
+  if (!isOurs(step) || view === undefined || before.pending.length > 0) return [];
   return [
     ...(write === undefined || kind === undefined ? [] : [{ kind, writes: [write] }]),
     ...next.pending,

@@ -41,13 +41,13 @@ export const order: Invariant = (before, { actor, begins, next }) => {
  * hand, the state is the same as if the target had changed just after the decision.
  */
 export const wantedTarget: Invariant = (before, step, { classOf }) => {
-  const { seen } = step;
-  if (seen === undefined) return [];
+  const { seen: view } = step;
+  if (view === undefined) return [];
   return begunPlan(before, step)
     .flatMap(({ writes }) => writes.filter(setsReadyMark))
     .flatMap(({ object: { name } }) => {
-      const claimed = classOf(nodeNamed(seen, name)?.target);
-      const wanted = wantedClass(seen, name);
+      const claimed = classOf(nodeNamed(view, name)?.target);
+      const wanted = wantedClass(view, name);
       return claimed === wanted
         ? []
         : `4 target: ${name} is marked ready for ${claimed} although ${wanted} is wanted`;
@@ -61,7 +61,7 @@ const setsReadyMark = (write: Write): boolean =>
  * 2. In an automatic pool, only ready nodes have the label that a user sets in a manual one: a
  *    provider's machine controller drains every other candidate that has it.
  */
-export const labels: Invariant = (before, { actor, next, seen }) => {
+export const labels: Invariant = (before, { actor, next, seen: view }) => {
   if (actor !== 'orchestrator' || before.target === next.target) return [];
   const isDrained = (node: NodeFacts | undefined): boolean =>
     node?.isCandidate === true &&
@@ -73,7 +73,7 @@ export const labels: Invariant = (before, { actor, next, seen }) => {
       (node) =>
         isDrained(node) &&
         !isDrained(nodeNamed(before, node.name)) &&
-        !isManual(deploymentOfNode(seen ?? next, node.name)),
+        !isManual(deploymentOfNode(view ?? next, node.name)),
     )
     .map(({ name }) => `2 order: a machine controller would drain ${name} as well`);
 };

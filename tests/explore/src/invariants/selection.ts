@@ -22,7 +22,7 @@ const granted = (before: Stores, after: Stores): readonly string[] => {
  * 10. A node that was deleted during its update counts as selected.
  */
 export const budget: Invariant = (before, step) => {
-  const { next, seen } = step;
+  const { next, seen: view } = step;
   // A record that is rebuilt from what was seen on nodes grants nothing.
   if (!isOurs(step) || step.write === undefined || step.kind === 'record') return [];
   const pool = poolFacts(next);
@@ -37,7 +37,7 @@ export const budget: Invariant = (before, step) => {
           ...[
             before.control,
             ...before.pastControl,
-            ...(seen === undefined ? [] : [seen.control]),
+            ...(view === undefined ? [] : [view.control]),
           ].map((control) => machinesOf({ control }).filter(isLiving).length - pool.replicas),
         );
   const selected = slotsOf(next).size;
@@ -55,9 +55,9 @@ export const budget: Invariant = (before, step) => {
       `10 lost: ${grants.join(', ')} got the slot that ${next.lost.join(', ')} must keep`,
     );
   }
-  if (seen === undefined) return problems;
-  const slots = new Set([...slotsOf(seen), ...grants]);
-  const left = machinesOf(seen).filter((machine) => isAvailable(seen, machine, slots)).length;
+  if (view === undefined) return problems;
+  const slots = new Set([...slotsOf(view), ...grants]);
+  const left = machinesOf(view).filter((machine) => isAvailable(view, machine, slots)).length;
   if (left < pool.replicas - pool.maxUnavailable) {
     problems.push(
       `1 budget: the orchestrator saw ${left} nodes left, of ${pool.replicas} only ${pool.maxUnavailable} may be away`,
@@ -104,7 +104,7 @@ export const consent: Invariant = (before, step) => {
  *    failure budget stops selections.
  */
 export const halt: Invariant = (before, step, { configuration: { failureBudget } }) => {
-  const { next, seen } = step;
+  const { next, seen: view } = step;
   if (!isOurs(step) || step.write === undefined) return [];
   const freed = nodesOf(before).filter(({ name, result, claim }) => {
     const now = nodeNamed(next, name);
@@ -113,13 +113,13 @@ export const halt: Invariant = (before, step, { configuration: { failureBudget }
     );
   });
   const problems = freed.map(({ name }) => `6 halt: ${name} failed and was given back`);
-  if (failureBudget === undefined || seen === undefined || !poolFacts(next).isAuto) return problems;
+  if (failureBudget === undefined || view === undefined || !poolFacts(next).isAuto) return problems;
   // A stale view may show the claim of a node that is gone. To record that claim again selects
   // nothing.
   const isRecordedAgain = (name: string): boolean =>
-    step.kind === 'record' && nodeNamed(seen, name)?.claim !== undefined;
+    step.kind === 'record' && nodeNamed(view, name)?.claim !== undefined;
   if (granted(before, next).every(isRecordedAgain)) return problems;
-  const failed = nodesOf(seen).filter(
+  const failed = nodesOf(view).filter(
     ({ result, claim }) => result === 'failed' && claim !== undefined,
   ).length;
   return failed > failureBudget

@@ -61,11 +61,11 @@ export function isAccountedFor(_: Model, state: State, name: string): boolean {
   // A machine that is deleted while no update shows on its node is removed on purpose. A view that
   // lags may show it that way.
   return [state.target, ...state.pastTarget, state.staleTarget ?? state.target].some((target) => {
-    const seen = nodeNamed({ target }, name);
+    const node = nodeNamed({ target }, name);
     return (
-      seen !== undefined &&
-      !seen.isReadyMarked &&
-      (seen.result === undefined || isReregistered) &&
+      node !== undefined &&
+      !node.isReadyMarked &&
+      (node.result === undefined || isReregistered) &&
       isTrackedIn(target)
     );
   });

@@ -29,7 +29,7 @@ export interface Decided {
  */
 export interface World {
   readonly start: (model: Model) => State;
-  readonly decide: (model: Model, seen: Stores, refusals: Refusals, clock: number) => Decided;
+  readonly decide: (model: Model, view: Stores, refusals: Refusals, clock: number) => Decided;
   readonly deeds: (model: Model, state: State, faultsLeft: number) => readonly Deed[];
   /** What a user does about a pool that has come to rest. */
   readonly remedies: (model: Model, state: State) => readonly Deed[];

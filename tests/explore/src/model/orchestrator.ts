@@ -50,13 +50,13 @@ function possiblePlans(model: Model, state: State): readonly Plan[] {
     for (const seenTarget of staleTarget === undefined
       ? [target, ...state.pastTarget]
       : [staleTarget]) {
-      const seen = withLiveNodes(model, state, { control: seenControl, target: seenTarget });
-      const all = ordersFor(model, state, seen);
+      const view = withLiveNodes(model, state, { control: seenControl, target: seenTarget });
+      const all = ordersFor(model, state, view);
       for (const orders of model.configuration.decisions === 'in any order'
         ? eachAlone(all)
         : [all]) {
         const key = orders.map(({ id }) => id).join();
-        if (orders.length > 0 && !plans.has(key)) plans.set(key, { orders, seen });
+        if (orders.length > 0 && !plans.has(key)) plans.set(key, { orders, seen: view });
       }
     }
   }
@@ -85,7 +85,7 @@ function carryOn(
   state: State,
   orders: readonly Order[],
   actor: 'orchestrator' | 'former orchestrator',
-  seen: Stores | undefined,
+  view: Stores | undefined,
 ): readonly Deed[] {
   const index = nextOrder(state, orders);
   const order = orders[index];
@@ -97,7 +97,7 @@ function carryOn(
   const left = [...(tail === undefined ? [] : [tail]), ...orders.slice(index + 1)];
   const inHand: Change =
     actor === 'orchestrator'
-      ? { pending: left, seen, staleControl: undefined, staleTarget: undefined }
+      ? { pending: left, seen: view, staleControl: undefined, staleTarget: undefined }
       : { ghost: left };
   return answersTo(model, state, write).map(({ stores, words, change }) => ({
     actor,
@@ -109,7 +109,7 @@ function carryOn(
     },
     ...(isCheck(write) ? {} : { write }),
     kind: order.kind,
-    seen,
+    seen: view,
   }));
 }
 

@@ -18,17 +18,17 @@ const later = '2026-12-31T00:00:00.000Z';
 /** Counts and conditions are left out, as no decision reads them. */
 export function decide(
   { subject, configuration }: Model,
-  seen: Stores,
+  view: Stores,
   refusals: Refusals,
   clock: number,
 ): Decided {
   function isStored(record: string, name: string): boolean {
-    const stored = seen.control.contents.get(`MachineDeployment/${name}`)?.object.metadata
+    const stored = view.control.contents.get(`MachineDeployment/${name}`)?.object.metadata
       .annotations?.[marks.poolRecord];
     return stored === undefined ? record.endsWith('"selected":{}}') : record === stored;
   }
   const decisions = subject
-    .planPool(snapshotOf(seen, refusals), policyOf(configuration), timeOf(clock))
+    .planPool(snapshotOf(view, refusals), policyOf(configuration), timeOf(clock))
     .map((decision) => ({
       ...decision,
       writes: writesWithoutStall(decision.writes, marks.poolRecord, isStored),
@@ -47,8 +47,8 @@ const plansOf = once((_: Model): Plans => ({ recent: new Map(), earlier: new Map
 const rememberedPlans = 100_000;
 
 /** What is decided on the views given, as far as it could still be accepted now. */
-export const ordersFor = (model: Model, state: State, seen: Stores): readonly Order[] =>
-  liveOrders(planFor(model, seen, state.refusals, state.clock).decisions, state);
+export const ordersFor = (model: Model, state: State, view: Stores): readonly Order[] =>
+  liveOrders(planFor(model, view, state.refusals, state.clock).decisions, state);
 
 /**
  * The views with the nodes that a plan on them relies on, and their pods, read from the server: the
@@ -67,12 +67,12 @@ export function withLiveNodes(model: Model, state: State, cached: Stores): Store
   };
 }
 
-export function planFor(model: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
+export function planFor(model: Model, view: Stores, refusals: Refusals, clock: number): Decided {
   const cache = plansOf(model);
-  const key = `${seen.control.id},${seen.target.id},${clock},${refusals.id}`;
+  const key = `${view.control.id},${view.target.id},${clock},${refusals.id}`;
   const known = cache.recent.get(key) ?? cache.earlier.get(key);
   if (known !== undefined) return known;
-  const { decisions, ...rest } = model.world.decide(model, seen, refusals, clock);
+  const { decisions, ...rest } = model.world.decide(model, view, refusals, clock);
   const plan = { ...rest, decisions: decisions.map(({ kind, writes }) => ({ kind, writes })) };
   if (cache.recent.size >= rememberedPlans) {
     cache.earlier = cache.recent;

@@ -47,13 +47,13 @@ const backup: Gate = ({ metadata }) =>
 
 export function planOf(
   { subject, configuration }: Model,
-  seen: Stores,
+  view: Stores,
   refusals: Refusals,
   clock: number,
 ): NodesPlan {
-  const { nodes, pods = [], evictions } = snapshotOf(seen, refusals);
+  const { nodes, pods = [], evictions } = snapshotOf(view, refusals);
   const isMember = ({ metadata }: Node): boolean => metadata?.labels?.[leftLabel] === undefined;
-  const target = targetOf(seen);
+  const target = targetOf(view);
   const snapshot: NodesSnapshot = {
     nodes: (nodes as readonly Node[]).filter(isMember),
     otherNodes: (nodes as readonly Node[]).filter((node) => !isMember(node)),
@@ -61,8 +61,8 @@ export function planOf(
     budgets: [],
     evictions,
     target,
-    record: recordOf(seen).metadata.annotations?.[recordAnnotation],
-    setAside: setAsideOf(seen),
+    record: recordOf(view).metadata.annotations?.[recordAnnotation],
+    setAside: setAsideOf(view),
   };
   const options: NodesOptions = {
     gates: [backup],
@@ -79,10 +79,10 @@ export function planOf(
 }
 
 /** What the caller has to do: store the record if it has changed, and then send the writes. */
-export function decide(model: Model, seen: Stores, refusals: Refusals, clock: number): Decided {
-  const { record: whole, decisions, reliesOn, isComplete } = planOf(model, seen, refusals, clock);
+export function decide(model: Model, view: Stores, refusals: Refusals, clock: number): Decided {
+  const { record: whole, decisions, reliesOn, isComplete } = planOf(model, view, refusals, clock);
   const record = withoutStall(whole);
-  const { name = '', resourceVersion, annotations } = recordOf(seen).metadata;
+  const { name = '', resourceVersion, annotations } = recordOf(view).metadata;
   const store: Write = {
     store: 'control',
     resource: resources.configMaps,

@@ -33,7 +33,7 @@ const newlyClaimed = (before: Stores, after: Stores): readonly string[] =>
  * any moment.
  */
 export const limit: Invariant = (before, step, { configuration: { maxUnavailable } }) => {
-  const { next, seen } = step;
+  const { next, seen: view } = step;
   if (!isOurs(step)) return [];
   const counts = (name: string): boolean => next.hosts.byNode[name]?.isIgnored !== true;
   if (newlyClaimed(before, next).some(counts)) {
@@ -45,11 +45,11 @@ export const limit: Invariant = (before, step, { configuration: { maxUnavailable
       return [`10 lost: another node got the slot that ${next.lost.join()} must keep`];
     }
   }
-  if (seen === undefined) return [];
+  if (view === undefined) return [];
   const granted = poolFacts(next).recorded.filter(
-    (name) => !poolFacts(before).recorded.includes(name) && !claimed(seen).includes(name),
+    (name) => !poolFacts(before).recorded.includes(name) && !claimed(view).includes(name),
   );
-  const unavailable = membersOf(seen).filter(
+  const unavailable = membersOf(view).filter(
     ({ name, claim, isCordoned }) => claim !== undefined || isCordoned || granted.includes(name),
   );
   return granted.length > 0 && unavailable.length > maxUnavailable
@@ -79,15 +79,15 @@ export const tieToTarget: Invariant = (before, step) =>
  *    slots.
  */
 export const halt: Invariant = (before, step, { configuration: { failureBudget = Infinity } }) => {
-  const { next, seen } = step;
+  const { next, seen: view } = step;
   if (!isOurs(step)) return [];
   const failedIn = (stores: Stores) =>
     membersOf(stores).filter(({ result, claim }) => result === 'failed' && claim !== undefined);
   const freed = failedIn(before).filter(({ name }) => nodeNamed(next, name)?.claim === undefined);
   if (freed.length > 0) return freed.map(({ name }) => `6 halt: ${name} failed and was given back`);
-  if (seen === undefined || failedIn(seen).length <= failureBudget) return [];
+  if (view === undefined || failedIn(view).length <= failureBudget) return [];
   const isGranted = poolFacts(next).recorded.some(
-    (name) => !poolFacts(before).recorded.includes(name) && !claimed(seen).includes(name),
+    (name) => !poolFacts(before).recorded.includes(name) && !claimed(view).includes(name),
   );
   return isGranted ? ['6 halt: a node got a slot although too many had failed'] : [];
 };

@@ -65,8 +65,10 @@ export class OnCall {
     const { isWatching, reaction, undoesAfter = Infinity, thinksFor, tidiesAfter } = this.user;
     const { reactedAt, endedAt } = this.deeds;
     const offer = blocker?.action?.type === 'accept' ? blocker : undefined;
-    const seen = needsPerson ?? (isWatching ? offer : undefined);
-    if (reactedAt === undefined && seen !== undefined) this.react(reaction, seen, wayBack);
+    const noticedBlocker = needsPerson ?? (isWatching ? offer : undefined);
+    if (reactedAt === undefined && noticedBlocker !== undefined) {
+      this.react(reaction, noticedBlocker, wayBack);
+    }
     if (this.draining !== undefined) {
       for (const pod of world.podsToDrain(this.draining)) world.evict(pod);
     }

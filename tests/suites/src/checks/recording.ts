@@ -35,13 +35,13 @@ export async function startRecording(
   kinds: readonly Resource[],
   signal: AbortSignal,
 ): Promise<Recording> {
-  const seen: StoredChange[] = [];
+  const recorded: StoredChange[] = [];
   const follow = async (resource: Resource, resourceVersion: string): Promise<void> => {
     try {
       for await (const event of client.watch<KubeObject>(resource, { resourceVersion, signal })) {
         if (event.type === 'BOOKMARK') continue;
         const { type, object } = event;
-        seen.push({
+        recorded.push({
           plural: resource.plural,
           type,
           object,
@@ -65,7 +65,7 @@ export async function startRecording(
   );
   ended.catch(() => undefined);
   const changes = (): readonly StoredChange[] =>
-    seen.toSorted((one, other) => one.revision - other.revision);
+    recorded.toSorted((one, other) => one.revision - other.revision);
   const settled = async (): Promise<readonly StoredChange[] | undefined> => {
     const recorded = changes();
     const stored = await Promise.all(

@@ -14,8 +14,8 @@ describe('what two servers say can be compared', () => {
         managedFields: [],
       },
     });
-    const seen = [normalise(object('41')), normalise(object('41')), normalise(object('57'))];
-    expect(seen).toEqual(
+    const normalised = [normalise(object('41')), normalise(object('41')), normalise(object('57'))];
+    expect(normalised).toEqual(
       ['version 1', 'version 1', 'version 2'].map((resourceVersion) => ({
         kind: 'Node',
         metadata: { name: 'a', uid: 'uid 1', resourceVersion, creationTimestamp: 'time' },

@@ -37,7 +37,7 @@ const keyOf = ({ escapedName }: Symbol): string =>
 export function createComparison(trees: Trees): Comparison {
   const { checker, packageOf, isSame } = trees;
   const differences: Difference[] = [];
-  const seen = new Set<string>();
+  const compared = new Set<string>();
   const met = new Set<number>();
   let depth = 0;
 
@@ -50,8 +50,8 @@ export function createComparison(trees: Trees): Comparison {
 
   const compare: Comparison['compare'] = (before, after, role, place) => {
     const key = `${before.id} ${after.id} ${role}`;
-    if (before.id === after.id || seen.has(key) || depth > deepest) return;
-    seen.add(key);
+    if (before.id === after.id || compared.has(key) || depth > deepest) return;
+    compared.add(key);
     const name = nameOf(before);
     if (name !== undefined) {
       met.add(name.id);

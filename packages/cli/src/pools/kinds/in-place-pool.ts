@@ -140,12 +140,15 @@ function errorsInStatus(
 }
 
 function doubtAbout({ metadata, status }: InPlacePool): Doubt | undefined {
-  const seen = status?.observedGeneration;
+  const observedGeneration = status?.observedGeneration;
   // Only a manifest that has not been applied has no generation.
-  if (metadata?.generation === undefined || (seen !== undefined && seen >= metadata.generation)) {
+  if (
+    metadata?.generation === undefined ||
+    (observedGeneration !== undefined && observedGeneration >= metadata.generation)
+  ) {
     return undefined;
   }
-  const detail = `no controller has seen ${seen === undefined ? '' : 'the last change of '}this pool`;
+  const detail = `no controller has seen ${observedGeneration === undefined ? '' : 'the last change of '}this pool`;
   return {
     detail,
     help: 'check that gardener-inplace-controller is running with inPlacePools: true',

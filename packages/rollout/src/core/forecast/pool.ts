@@ -303,13 +303,13 @@ export class SimulatedPool {
     const closed = (this.context.progress?.closed ?? []).flatMap(
       ({ name }) => this.nodes.get(name) ?? [],
     );
-    const seen = new Map(
+    const offered = new Map(
       [...surplus, ...behind, ...heads, ...capacity.away, ...closed]
         .filter(isAutomatic)
         .map((each) => [each.node, each]),
     );
     const isCounted = (node: Node): boolean => {
-      const member = seen.get(node);
+      const member = offered.get(node);
       return (
         member?.isDown === true && rooms.get(member.group)!.coversUnavailable && isOpen(member)
       );
@@ -318,7 +318,7 @@ export class SimulatedPool {
       const reserved = budgets.reservedBy(updating);
       const left = new Map(rooms);
       for (const node of ordered) {
-        const member = seen.get(node)!;
+        const member = offered.get(node)!;
         const room = left.get(member.group)!;
         const cost = isCounted(node) || (!member.isWorking && behind.includes(member)) ? 0 : 1;
         if (
@@ -336,10 +336,10 @@ export class SimulatedPool {
     }
     const isSurplus = (node: Node): boolean =>
       surplus.some((each) => each.node === node && each.obstacle === undefined);
-    const isBlocked = (node: Node): boolean => seen.has(node) && !isOpen(seen.get(node)!);
+    const isBlocked = (node: Node): boolean => offered.has(node) && !isOpen(offered.get(node)!);
     return decideStarts({
       ...this.context,
-      nodes: [...seen.values(), ...this.lost],
+      nodes: [...offered.values(), ...this.lost],
       freeSlots,
       isBlocked,
       isCounted,

@@ -130,25 +130,27 @@ function startingPoint(input: ForecastInput, now: string) {
     freeSlots: 0,
     now,
   });
-  const seen = observe(actual);
+  const observation = observe(actual);
   const passing = { ...input.rules.policy, checks: [], hooks: [] };
   const again =
-    seen.unreleasedSlots.size === 0
+    observation.unreleasedSlots.size === 0
       ? []
       : decideStarts(
           startContext({
             ...actual,
             rules: rulesOf(passing),
-            freeSlots: seen.unreleasedSlots.size,
+            freeSlots: observation.unreleasedSlots.size,
           }),
         ).start;
   const restarts = new Map(
     again.flatMap((name) => {
-      const opensAt = seen.unreleasedSlots.has(name) ? openingFor(input.ask, name, now) : undefined;
+      const opensAt = observation.unreleasedSlots.has(name)
+        ? openingFor(input.ask, name, now)
+        : undefined;
       return opensAt === undefined ? [] : [[name, Date.parse(opensAt)] as const];
     }),
   );
-  const permanentSlots = [...seen.unreleasedSlots].filter(
+  const permanentSlots = [...observation.unreleasedSlots].filter(
     ([name, { isFailed }]) =>
       (isFailed || actual.nodeNamed(name) === undefined) && !restarts.has(name),
   );
@@ -158,26 +160,29 @@ function startingPoint(input: ForecastInput, now: string) {
       unreleasedSlotBlocker(name, unreleasedSlot),
     ]),
   );
-  const nodes = seen.context.nodes.map((member): RolloutNode =>
-    seen.unreleasedSlots.has(nameOf(member.node))
+  const nodes = observation.context.nodes.map((member): RolloutNode =>
+    observation.unreleasedSlots.has(nameOf(member.node))
       ? { ...member, state: unreleasedSlots.has(nameOf(member.node)) ? 'failed' : 'updating' }
       : member,
   );
-  const { tracked, canaries } = seen.progress;
+  const { tracked, canaries } = observation.progress;
   const followed = tracked?.flatMap((track) => {
     if (track.state === 'waiting') return { ...track, baseline: undefined };
     return canaries.includes(track.name) ? track : [];
   });
-  const proof = proofInForecast(seen.progress, input.isNewRollout ? undefined : input.progress);
+  const proof = proofInForecast(
+    observation.progress,
+    input.isNewRollout ? undefined : input.progress,
+  );
   // A stop outlasts the pods that failed, so only a fix is assumed to end it.
   const mayBeFixed = (name: string): boolean =>
     (actual.nodeNamed(name)?.state ?? 'done') !== 'done';
-  const failedWorkloads = seen.stops.filter(
+  const failedWorkloads = observation.stops.filter(
     (each) => !each.hasNewTarget && !each.wellSince && !each.nodes.some(mayBeFixed),
   );
   const recovered = { workloads: [], ill: undefined, failedWorkloads };
   const progress = {
-    ...seen.progress,
+    ...observation.progress,
     ...proof,
     ...recovered,
     hooks: undefined,

@@ -28,20 +28,20 @@ export interface CallGate {
 /** @param next the nodes that every other gate lets start */
 export function decideCalls(
   given: StartContext,
-  seen: Observation,
+  observation: Observation,
   next: readonly string[],
 ): CallGate {
   if (!given.rules.hasCalls) {
     return { start: next, calls: [], stored: { checks: undefined, hooks: undefined } };
   }
-  const { context, unreleasedSlots, tracks, progress } = seen;
+  const { context, unreleasedSlots, tracks, progress } = observation;
   const facts = { given, context, unreleasedSlots };
   const announced = next.filter((name) => isAnnounced(given, name));
   const overdue = nextHooked(
     followHooks(facts, announced).filter(({ node }) => !announced.includes(node)),
   );
 
-  const ofCanaries = canaryProbes(context, progress, seen);
+  const ofCanaries = canaryProbes(context, progress, observation);
   const ofReturned = [...unreleasedSlots].flatMap(([name, { isCheck }]) =>
     isCheck ? probesAfter(context, tracks.get(name)!) : [],
   );

@@ -6,21 +6,22 @@ import { workloadTrialNode, runningTrial } from '../proof/state.js';
 import { blockerFor } from './table.js';
 import { takesFix } from './fixes.js';
 
-export function drainOrdersOf(seen: Observation): DrainOrders {
-  const { context, progress } = seen;
-  const cancelReason = blockerFor('drain', seen)?.cause;
-  const suspectedFailure = blockerFor('update', seen);
-  const isAtRisk = (cancelReason ?? suspectedFailure ?? seen.ill) !== undefined;
+export function drainOrdersOf(observation: Observation): DrainOrders {
+  const { context, progress } = observation;
+  const cancelReason = blockerFor('drain', observation)?.cause;
+  const suspectedFailure = blockerFor('update', observation);
+  const isAtRisk = (cancelReason ?? suspectedFailure ?? observation.ill) !== undefined;
   const fixes = isAtRisk
-    ? context.nodes.filter((each) => each.state === 'updating' && takesFix(seen, each))
+    ? context.nodes.filter((each) => each.state === 'updating' && takesFix(observation, each))
     : [];
   const goesOn =
-    runningTrial(progress) !== undefined && blockerFor('workloadTrialDrain', seen) === undefined;
+    runningTrial(progress) !== undefined &&
+    blockerFor('workloadTrialDrain', observation) === undefined;
   const workloadTrial = goesOn ? workloadTrialNode(progress) : undefined;
   return {
     cancelReason,
     suspectedFailure,
-    trial: trialRunning(seen),
+    trial: trialRunning(observation),
     fixes: fixes.map(({ name }) => name),
     workloadTrial,
   };

@@ -14,17 +14,17 @@ import { isLeftOut } from '../record/set-aside.js';
  * it counts. If none is left, one canary tries the pool's new target, or the next reboot of a host
  * that has the version, or else of another host.
  */
-export function takesFix(seen: Observation, member: RolloutNode): boolean {
-  const { context, progress, ill, stops } = seen;
+export function takesFix(observation: Observation, member: RolloutNode): boolean {
+  const { context, progress, ill, stops } = observation;
   if (member.isOnRequest === true) return false;
-  if (mayBringLaterVersion(seen, member)) return true;
+  if (mayBringLaterVersion(observation, member)) return true;
   if (ill !== undefined || stops.length === 0) return own(ill, member.name) !== undefined;
   const isNextReboot =
     context.isRecurring === true && createAffectedNodeTest(progress)(member.name);
   const isDue =
     isNextReboot ||
     stops.every(({ hasNewTarget }) => hasNewTarget) ||
-    context.time >= otherHostAt(seen);
+    context.time >= otherHostAt(observation);
   const isCanary = ({ name, state, isOfThisRollout }: RolloutNode): boolean =>
     name !== member.name &&
     (state === 'updating' ||
@@ -81,9 +81,12 @@ function awaitsLaterVersion({ context, stops, findings }: Observation): boolean 
  * The unhealthy node may be held, or never ask for an update again. So any host that has the
  * version already may then go, one at a time.
  */
-function mayBringLaterVersion(seen: Observation, member: RolloutNode): boolean {
-  const { context, progress, stops } = seen;
-  if (!awaitsLaterVersion(seen) || !stops.every((stop) => mayHaveFailedKernel(stop, member))) {
+function mayBringLaterVersion(observation: Observation, member: RolloutNode): boolean {
+  const { context, progress, stops } = observation;
+  if (
+    !awaitsLaterVersion(observation) ||
+    !stops.every((stop) => mayHaveFailedKernel(stop, member))
+  ) {
     return false;
   }
   return (
@@ -93,8 +96,9 @@ function mayBringLaterVersion(seen: Observation, member: RolloutNode): boolean {
 }
 
 /** Only unhealthy nodes may take a fix at the same time. */
-export function roomForFix(seen: Observation): number {
-  return (seen.stops.length > 0 && seen.ill === undefined) || awaitsLaterVersion(seen)
+export function roomForFix(observation: Observation): number {
+  return (observation.stops.length > 0 && observation.ill === undefined) ||
+    awaitsLaterVersion(observation)
     ? 1
     : Infinity;
 }

@@ -64,14 +64,16 @@ export function failingPods({ findings }: Observation): BlockerOfPolicy | undefi
  * Pods have moved to an updated node and failed there, or the node has failed during a trial. A
  * drain would send more pods.
  */
-export function failedUnderLoad(seen: Observation): BlockerOfPolicy | undefined {
-  const finding = findTrialProblems(seen.progress, seen).find(({ stage }) => stage === 'failed');
+export function failedUnderLoad(observation: Observation): BlockerOfPolicy | undefined {
+  const finding = findTrialProblems(observation.progress, observation).find(
+    ({ stage }) => stage === 'failed',
+  );
   if (finding !== undefined) {
     return blocked('NODE_WORSE', `on updated node ${finding.node.name}, ${finding.cause}`);
   }
   // A failed trial lasts until its drain is canceled, also if the updated nodes have been set aside
   // or are with another pool by now.
-  const hasTrialFailed = runningTrial(seen.progress)?.hasFailed === true;
+  const hasTrialFailed = runningTrial(observation.progress)?.hasFailed === true;
   return hasTrialFailed
     ? blocked('NODE_WORSE', 'pods were scheduled on an updated node, and none was seen to start')
     : undefined;

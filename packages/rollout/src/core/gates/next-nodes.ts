@@ -14,21 +14,21 @@ import { type Stage, stages, stagesForUserSelection } from './stages.js';
  */
 export function nextNodes(
   given: StartContext,
-  seen: Observation,
+  observation: Observation,
   selectionBlocker: BlockerOfPolicy | undefined,
   free: number,
 ): Queue {
-  const waiting = seen.context.nodes.filter(({ state }) => state === 'waiting');
+  const waiting = observation.context.nodes.filter(({ state }) => state === 'waiting');
   const ours = run(
     stages,
     { nodes: automatic(waiting), selectionBlocker, free, ahead: [] },
-    seen,
+    observation,
     given,
   );
   if (given.freeForUsers === undefined) return ours;
   // A node that is degraded or lost keeps its slot here too.
   const judged = countOf(
-    [...seen.unreleasedSlots.keys()],
+    [...observation.unreleasedSlots.keys()],
     (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),
   );
   const queue = {
@@ -37,7 +37,7 @@ export function nextNodes(
     free: given.freeForUsers - judged,
     ahead: ours.picked,
   };
-  const theirs = run(stagesForUserSelection, queue, seen, given);
+  const theirs = run(stagesForUserSelection, queue, observation, given);
   return {
     ...ours,
     again: [...ours.again, ...theirs.again],
@@ -55,7 +55,7 @@ function run(
     free,
     ahead,
   }: Pick<Queue, 'nodes' | 'selectionBlocker' | 'free' | 'ahead'>,
-  seen: Observation,
+  observation: Observation,
   given: StartContext,
 ) {
   const queue: Queue = {
@@ -79,6 +79,6 @@ function run(
     stored: {},
     lateSince: () => undefined,
   };
-  for (const stage of list) Object.assign(queue, stage(queue, seen, given));
+  for (const stage of list) Object.assign(queue, stage(queue, observation, given));
   return queue;
 }

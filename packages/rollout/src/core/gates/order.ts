@@ -111,12 +111,12 @@ const goesLast = ({ controlPlane }: StartContext, name: string): boolean =>
  * @param turns the nodes that are closed to new pods
  */
 export function workersFirst(
-  seen: Observation,
+  observation: Observation,
   node: Node,
   canStart: () => boolean,
   turns: ReadonlyMap<string, unknown>,
 ) {
-  const { context, progress, tracks } = seen;
+  const { context, progress, tracks } = observation;
   const name = nameOf(node);
   if (!goesLast(context, name) || isAnnounced(context, name) || turns.has(name)) return undefined;
   if (tracks.has(name) || own(progress.ill, name) !== undefined) return undefined;
@@ -129,9 +129,10 @@ export function workersFirst(
   if (workers.some(({ state }) => state === 'updating') || canStart()) {
     return wait('it starts when no worker can');
   }
-  const hasWorkerPassed = [...seen.updated.map((each) => each.name), ...progress.lastWave].some(
-    (each) => each !== name,
-  );
+  const hasWorkerPassed = [
+    ...observation.updated.map((each) => each.name),
+    ...progress.lastWave,
+  ].some((each) => each !== name);
   if (hasWorkerPassed) return undefined;
   if (workers.some(({ state }) => state === 'failed')) {
     return wait('retry the worker that has failed, or set it aside');
@@ -175,7 +176,7 @@ function withoutLast(
  * is the fix.
  */
 export function inTurn(
-  seen: Observation,
+  observation: Observation,
   nodes: readonly Node[],
   {
     turns,
@@ -187,9 +188,9 @@ export function inTurn(
     readonly loaded?: ReadonlySet<Node>;
   },
 ): readonly Node[] {
-  const { context, tracks } = seen;
+  const { context, tracks } = observation;
   const ordered = orderCandidates(nodes, context);
-  const picksCanary = isCanaryNext(seen);
+  const picksCanary = isCanaryNext(observation);
   const rankOf = (node: Node): number => {
     // A node that was announced or closed keeps its turn.
     if (isAnnounced(context, nameOf(node))) return 0;

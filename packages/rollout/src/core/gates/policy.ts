@@ -152,11 +152,11 @@ export function pauseBetweenWaves({
 }
 
 /** How many nodes the policy lets start at once. */
-export function roomOfPolicy(seen: Observation): number {
-  const { context, progress } = seen;
+export function roomOfPolicy(observation: Observation): number {
+  const { context, progress } = observation;
   return Math.min(
     missingCanaries(context, progress) ?? Infinity,
-    needsNextCanary(seen) ? 1 : Infinity,
+    needsNextCanary(observation) ? 1 : Infinity,
     context.policy.waitForPods === true
       ? Math.max(1, rememberedNodes - progress.running.length)
       : Infinity,

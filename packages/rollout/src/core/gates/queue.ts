@@ -78,17 +78,17 @@ export function tracksIn({ ahead }: Queue, { tracks }: Observation): Iterable<Tr
   return new Map([...tracks, ...ahead.map((track) => [track.name, track] as const)]).values();
 }
 
-export const quorumOf = (queue: Queue, seen: Observation, given: StartContext): NodeGate =>
-  controlPlaneGate(given, tracksIn(queue, seen), [...queue.turns.keys()]);
+export const quorumOf = (queue: Queue, observation: Observation, given: StartContext): NodeGate =>
+  controlPlaneGate(given, tracksIn(queue, observation), [...queue.turns.keys()]);
 
 /** Of the nodes that users have selected, only one that the hooks know of goes ahead. */
 export const inOrderOf =
-  (queue: Queue, seen: Observation) =>
+  (queue: Queue, observation: Observation) =>
   (nodes: readonly Node[]): readonly Node[] => {
-    const rankOf = (node: Node): number => (isAnnounced(seen.context, nameOf(node)) ? 0 : 1);
+    const rankOf = (node: Node): number => (isAnnounced(observation.context, nameOf(node)) ? 0 : 1);
     return queue.isSelectedByUser
       ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b))
-      : inTurn(seen, nodes, queue);
+      : inTurn(observation, nodes, queue);
   };
 
 /** The nodes that are unavailable, whether their marks show that or not. */

@@ -35,7 +35,7 @@ import { blockerFor, hasSomethingToFix } from './table.js';
 import { missesWindow, windowTurns } from './window.js';
 
 /** @param given the pool as the driver sees it, without unreleased slots */
-export type Stage = (queue: Queue, seen: Observation, given: StartContext) => Partial<Queue>;
+export type Stage = (queue: Queue, observation: Observation, given: StartContext) => Partial<Queue>;
 
 export const stages: readonly Stage[] = [
   requests,
@@ -77,9 +77,9 @@ function requests(queue: Queue, { context }: Observation) {
  * Like a node that is held, one that waits for a user's agreement keeps no zone's turn and no
  * canary's place.
  */
-function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
+function etcdMembers(queue: Queue, observation: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
-  const quorum = quorumOf(queue, seen, given);
+  const quorum = quorumOf(queue, observation, given);
   return sift(queue, (node) =>
     needsAgreement(quorum(node)) && !given.isBlocked?.(node) ? quorum(node) : undefined,
   );
@@ -88,8 +88,8 @@ function etcdMembers(queue: Queue, seen: Observation, given: StartContext) {
 /**
  * The caller's gates have already been asked about the nodes whose marks show them as unavailable.
  */
-function neighbours(queue: Queue, seen: Observation, given: StartContext) {
-  const unavailable = collectUnavailable(queue, seen, given);
+function neighbours(queue: Queue, observation: Observation, given: StartContext) {
+  const unavailable = collectUnavailable(queue, observation, given);
   const asked = {
     ...given,
     gates: unavailable.size > (given.away?.size ?? 0) || queue.isSelectedByUser ? given.gates : [],
@@ -112,23 +112,23 @@ function neighbours(queue: Queue, seen: Observation, given: StartContext) {
  */
 function repairs(
   { nodes, free, selectionBlocker }: Queue,
-  seen: Observation,
+  observation: Observation,
   { isCounted }: StartContext,
 ) {
-  const room = selectionBlocker === undefined ? Math.min(free, roomOfPolicy(seen)) : 0;
+  const room = selectionBlocker === undefined ? Math.min(free, roomOfPolicy(observation)) : 0;
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
     !isWorking && isReady(node) && node.spec?.unschedulable !== true;
-  const isAnythingBroken = hasSomethingToFix(seen);
+  const isAnythingBroken = hasSomethingToFix(observation);
   const needsFix = (member: RolloutNode): boolean =>
-    isAnythingBroken ? takesFix(seen, member) : isLeftBehind(seen, member.node);
+    isAnythingBroken ? takesFix(observation, member) : isLeftBehind(observation, member.node);
   const repairable = nodes.filter(
     (each) => needsFix(each) && (free > 0 || hasSlot(each) || isCounted?.(each.node)),
   );
-  if (repairable.length === 0 || blockerFor('fix', seen) !== undefined) return { room };
+  if (repairable.length === 0 || blockerFor('fix', observation) !== undefined) return { room };
   return {
     only: repairable,
-    room: Math.min(free || repairable.length, roomOfPolicy(seen), roomForFix(seen)),
+    room: Math.min(free || repairable.length, roomOfPolicy(observation), roomForFix(observation)),
   };
 }
 
@@ -136,57 +136,68 @@ function repairs(
  * A node is not counted twice. If the limit is used up, those that use it without being updated may
  * start.
  */
-function counted({ nodes, free, room }: Queue, seen: Observation, { isCounted }: StartContext) {
+function counted(
+  { nodes, free, room }: Queue,
+  observation: Observation,
+  { isCounted }: StartContext,
+) {
   if (isCounted === undefined || room > 0 || free !== 0) return {};
   const countedNodes = nodes.filter(({ node }) => isCounted(node));
-  if (countedNodes.length === 0 || blockerFor('next', seen) !== undefined) return {};
-  return { only: countedNodes, room: Math.min(countedNodes.length, roomOfPolicy(seen)) };
+  if (countedNodes.length === 0 || blockerFor('next', observation) !== undefined) return {};
+  return { only: countedNodes, room: Math.min(countedNodes.length, roomOfPolicy(observation)) };
 }
 
-function chosen(queue: Queue, seen: Observation) {
-  const forFix = blockerFor('chosenFix', seen);
-  const forOthers = blockerFor('chosen', seen);
+function chosen(queue: Queue, observation: Observation) {
+  const forFix = blockerFor('chosenFix', observation);
+  const forOthers = blockerFor('chosen', observation);
   const gate: NodeGate = (node) =>
-    takesFix(seen, seen.context.nodeNamed(nameOf(node))!) ? forFix : forOthers;
-  const roomAfterFault = needsNextCanary(seen) ? 1 - queue.ahead.length : Infinity;
-  return { ...sift(queue, gate), room: Math.min(queue.room, roomForFix(seen), roomAfterFault) };
+    takesFix(observation, observation.context.nodeNamed(nameOf(node))!) ? forFix : forOthers;
+  const roomAfterFault = needsNextCanary(observation) ? 1 - queue.ahead.length : Infinity;
+  return {
+    ...sift(queue, gate),
+    room: Math.min(queue.room, roomForFix(observation), roomAfterFault),
+  };
 }
 
 /**
  * A node is drained alone to try a workload. It is not updated, so it waits neither for the end of
  * a stop nor for a soak.
  */
-function workloadTrial({ nodes, free, room }: Queue, seen: Observation) {
+function workloadTrial({ nodes, free, room }: Queue, observation: Observation) {
   const isTrial =
-    room <= 0 && free > 0 ? dueWorkloadTrial(seen.context, seen.progress, seen) : undefined;
-  if (isTrial === undefined || blockerFor('workloadTrial', seen) !== undefined) return {};
-  const trialNodes = nodes.filter((each) => isTrial(each.name) && !takesFix(seen, each));
+    room <= 0 && free > 0
+      ? dueWorkloadTrial(observation.context, observation.progress, observation)
+      : undefined;
+  if (isTrial === undefined || blockerFor('workloadTrial', observation) !== undefined) return {};
+  const trialNodes = nodes.filter((each) => isTrial(each.name) && !takesFix(observation, each));
   return trialNodes.length === 0 ? {} : { only: trialNodes, room: 1, isWorkloadTrial: true };
 }
 
 /** A node that an earlier update has left with a problem does not wait for a better canary. */
-function canary(queue: Queue, seen: Observation, { notYetCanary, nodeNamed }: StartContext) {
+function canary(queue: Queue, observation: Observation, { notYetCanary, nodeNamed }: StartContext) {
   if (
     notYetCanary === undefined ||
     queue.room <= 0 ||
     queue.only.length > 0 ||
-    !isCanaryNext(seen)
+    !isCanaryNext(observation)
   ) {
     return {};
   }
   const gate = (name: string) =>
-    seen.tracks.has(name) ? undefined : notYetCanary(nodeNamed(name)!);
+    observation.tracks.has(name) ? undefined : notYetCanary(nodeNamed(name)!);
   return sift(queue, (node) => gate(nameOf(node)) as BlockerOfPolicy | undefined);
 }
 
 /** A node whose pods can try the canary goes first, and alone. */
-function trial(queue: Queue, seen: Observation) {
-  const isTrial = queue.room > 0 ? dueTrial(seen.context, seen.progress, seen) : undefined;
+function trial(queue: Queue, observation: Observation) {
+  const isTrial =
+    queue.room > 0 ? dueTrial(observation.context, observation.progress, observation) : undefined;
   const trialNodes =
     isTrial === undefined ? [] : eligible(queue).filter(({ name }) => isTrial(name));
   const best = trialNodes.filter(
     ({ name, node }) =>
-      movesPodsThatFailed(seen.context, seen, name) && !seen.context.isBlocked?.(node),
+      movesPodsThatFailed(observation.context, observation, name) &&
+      !observation.context.isBlocked?.(node),
   );
   const loaded = new Set((best.length > 0 ? best : trialNodes).map(({ node }) => node));
   return loaded.size === 0 ? {} : { room: 1, loaded };
@@ -249,8 +260,8 @@ function windows(queue: Queue, { context, progress }: Observation) {
   };
 }
 
-function soleControlPlane(queue: Queue, seen: Observation) {
-  const { controlPlane, isBlocked, admit = (all) => all } = seen.context;
+function soleControlPlane(queue: Queue, observation: Observation) {
+  const { controlPlane, isBlocked, admit = (all) => all } = observation.context;
   if (controlPlane?.size !== 1) return {};
   const workers = eligible(queue).filter(
     ({ name, node }) => !controlPlane.has(name) && !isBlocked?.(node) && !queue.late.has(name),
@@ -259,16 +270,16 @@ function soleControlPlane(queue: Queue, seen: Observation) {
     const [first] = admit(workers.map(({ node }) => node));
     return first !== undefined;
   };
-  return sift(queue, (node) => workersFirst(seen, node, canStart, queue.turns));
+  return sift(queue, (node) => workersFirst(observation, node, canStart, queue.turns));
 }
 
 /**
  * Lost nodes that have registered again and need the update. They use the slot that they have kept.
  */
-function restarts(queue: Queue, seen: Observation, given: StartContext) {
-  const { unreleasedSlots, progress } = seen;
+function restarts(queue: Queue, observation: Observation, given: StartContext) {
+  const { unreleasedSlots, progress } = observation;
   if (queue.free < 0 || unreleasedSlots.size === 0) return {};
-  const quorum = quorumOf(queue, seen, given);
+  const quorum = quorumOf(queue, observation, given);
   const nodes = [...unreleasedSlots.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(
@@ -277,7 +288,10 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
         isSelectedByUser(member) === queue.isSelectedByUser &&
         !given.isBlocked?.(member.node),
     )
-    .filter((each) => blockerFor(takesFix(seen, each) ? 'fixAgain' : 'again', seen) === undefined)
+    .filter(
+      (each) =>
+        blockerFor(takesFix(observation, each) ? 'fixAgain' : 'again', observation) === undefined,
+    )
     .filter(
       (member) =>
         holdBlocker(member.node, given.now) === undefined &&
@@ -289,23 +303,23 @@ function restarts(queue: Queue, seen: Observation, given: StartContext) {
   return { again: [...(given.admit?.(nodes) ?? nodes)].map(nameOf) };
 }
 
-function pick(queue: Queue, seen: Observation, given: StartContext) {
-  const { context, tracks } = seen;
+function pick(queue: Queue, observation: Observation, given: StartContext) {
+  const { context, tracks } = observation;
   if (queue.room <= 0 || queue.again.length > 0) return {};
-  const quorum = quorumOf(queue, seen, given);
+  const quorum = quorumOf(queue, observation, given);
   const isDue = ({ name, node }: RolloutNode): boolean =>
     !context.isBlocked?.(node) &&
     (!queue.late.has(name) || waitsForJobs(context, queue.turns, node)) &&
     quorum(node) === undefined;
   const due = eligible(queue).filter(isDue);
-  const ordered = inOrderOf(queue, seen)(due.map(({ node }) => node));
+  const ordered = inOrderOf(queue, observation)(due.map(({ node }) => node));
   const ranked =
     context.controlPlane === undefined
       ? ordered
       : oneControlPlaneNode(ordered, (node) => node, context.admit);
-  const hasRoom = createRoomCheck(tracksIn(queue, seen));
+  const hasRoom = createRoomCheck(tracksIn(queue, observation));
   const picked: Track[] = [];
-  const unavailable = collectUnavailable(queue, seen, given);
+  const unavailable = collectUnavailable(queue, observation, given);
   const mayGo = (node: Node): boolean =>
     picked.length === 0 || neighbourBlocker(given, node, unavailable) === undefined;
   for (const node of context.admit?.(ranked, mayGo) ?? ranked) {
@@ -323,14 +337,14 @@ function pick(queue: Queue, seen: Observation, given: StartContext) {
   return { picked };
 }
 
-function staging(queue: Queue, seen: Observation) {
+function staging(queue: Queue, observation: Observation) {
   if (queue.isWorkloadTrial === true) return {};
-  const { picked, waits, ask } = stageFirst(seen.context, {
+  const { picked, waits, ask } = stageFirst(observation.context, {
     picked: queue.picked,
     candidates: queue.again.length > 0 ? [] : eligible(queue),
-    inOrder: inOrderOf(queue, seen),
+    inOrder: inOrderOf(queue, observation),
     places: queue.places,
-    freeSlots: queue.isSelectedByUser ? queue.free : seen.context.freeSlots,
+    freeSlots: queue.isSelectedByUser ? queue.free : observation.context.freeSlots,
     blocker: queue.selectionBlocker,
   });
   const blocker = queue.blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined);
@@ -362,9 +376,9 @@ function jobs(queue: Queue, { context }: Observation) {
  * The control plane nodes that wait for another one, which may be the one that is picked or closed
  * now.
  */
-function controlPlanePeers(queue: Queue, seen: Observation, given: StartContext) {
+function controlPlanePeers(queue: Queue, observation: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
-  const quorum = quorumOf(queue, seen, given);
+  const quorum = quorumOf(queue, observation, given);
   const peers = queue.nodes.filter(
     ({ node }) => !given.isBlocked?.(node) && isControlPlaneNode(node),
   );

@@ -69,19 +69,19 @@ const firstTime = (times: readonly number[]): string | undefined =>
   times.length === 0 ? undefined : timestamp(Math.min(...times));
 
 /** A recurring pool keeps judging the nodes of its last rounds. */
-function betweenRollouts(seen: Observation): Starts {
-  const { alert, calls, failedWorkloads } = planAlert(seen);
-  const blocker = blockerFor('idle', seen);
-  const memory = persistentMemory(seen, failedWorkloads);
+function betweenRollouts(observation: Observation): Starts {
+  const { alert, calls, failedWorkloads } = planAlert(observation);
+  const blocker = blockerFor('idle', observation);
+  const memory = persistentMemory(observation, failedWorkloads);
   return {
     ...nothing,
     blocker,
     alert,
-    wayBack: wayBackSteps(seen),
+    wayBack: wayBackSteps(observation),
     calls,
     memory,
-    warnings: lapsedStops(seen),
-    requeueAt: firstTime(stopChangeTimes(seen)),
+    warnings: lapsedStops(observation),
+    requeueAt: firstTime(stopChangeTimes(observation)),
   };
 }
 
@@ -94,17 +94,18 @@ export function decideStarts(given: StartContext): Starts {
   if (given.progress === undefined && given.nodes.every(isDone)) {
     return given.isRecurring ? betweenRollouts(observe(given)) : nothing;
   }
-  const seen = observe(given);
-  const { context, progress: observed, unreleasedSlots } = seen;
-  const reliesOn = judgedNodes(given, seen);
+  const observation = observe(given);
+  const { context, progress: observed, unreleasedSlots } = observation;
+  const reliesOn = judgedNodes(given, observation);
   const waiting = context.nodes.filter(({ state }) => state === 'waiting');
-  const free = given.freeSlots - uncountedSlots(given, seen);
+  const free = given.freeSlots - uncountedSlots(given, observation);
   const byPolicy =
-    (waiting.length > 0 ? blockerFor('next', seen) : undefined) ?? lastWaveBlocker(seen);
+    (waiting.length > 0 ? blockerFor('next', observation) : undefined) ??
+    lastWaveBlocker(observation);
   const blocker =
-    byPolicy ?? (waiting.length === 0 || free <= 0 ? firstUnreleasedSlot(seen) : undefined);
+    byPolicy ?? (waiting.length === 0 || free <= 0 ? firstUnreleasedSlot(observation) : undefined);
 
-  const next = nextNodes(given, seen, blocker, free);
+  const next = nextNodes(given, observation, blocker, free);
   const { again, picked, skipped } = next;
   const {
     start,
@@ -112,15 +113,19 @@ export function decideStarts(given: StartContext): Starts {
     stored,
     unfinished,
     blocker: byCheck,
-  } = decideCalls(given, seen, [...again, ...picked.map(({ name }) => name)]);
+  } = decideCalls(given, observation, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)) {
-    return { ...nothing, reliesOn, memory: persistentMemory(seen, observed.failedWorkloads) };
+    return {
+      ...nothing,
+      reliesOn,
+      memory: persistentMemory(observation, observed.failedWorkloads),
+    };
   }
 
-  const { alert, calls: notifications, failedWorkloads } = planAlert(seen);
+  const { alert, calls: notifications, failedWorkloads } = planAlert(observation);
   const started = picked.filter(({ name }) => start.includes(name));
   const progress = recordStarts(
-    seen,
+    observation,
     {
       ...observed,
       ...stored,
@@ -137,10 +142,10 @@ export function decideStarts(given: StartContext): Starts {
   const ends = [blocker, ...skipped.values(), ...unreleasedSlots.values()].flatMap(
     (each) => each?.until ?? [],
   );
-  const times = [...closingTimes(progress, context.time), ...stopChangeTimes(seen)];
+  const times = [...closingTimes(progress, context.time), ...stopChangeTimes(observation)];
   const changes = [...ends, ...times.map(timestamp)].sort((a, b) => Date.parse(a) - Date.parse(b));
   const requeueAt = changes[0];
-  const isTrial = dueTrial(context, progress, seen);
+  const isTrial = dueTrial(context, progress, observation);
   const isTrialDue =
     isTrial !== undefined &&
     (runningTrial(progress) !== undefined || waiting.some(({ name }) => isTrial(name)));
@@ -151,8 +156,8 @@ export function decideStarts(given: StartContext): Starts {
     unreleasedSlots,
     calls: [...calls, ...notifications],
     alert,
-    recovery: alert && findRecovery(seen),
-    wayBack: wayBackSteps(seen),
+    recovery: alert && findRecovery(observation),
+    wayBack: wayBackSteps(observation),
     soaking,
     isTrialDue,
     requeueAt,
@@ -163,27 +168,35 @@ export function decideStarts(given: StartContext): Starts {
       (given.freeForUsers === undefined ? (blocker ?? byCheck) : (byCheck ?? blocker)) ??
       next.blocker,
     toStage: next.toStage,
-    warnings: [...windowWarnings(context, observed), ...idleCanary(observed), ...lapsedStops(seen)],
+    warnings: [
+      ...windowWarnings(context, observed),
+      ...idleCanary(observed),
+      ...lapsedStops(observation),
+    ],
     memory:
       given.isRecurring && given.progress === undefined
-        ? persistentMemory(seen, failedWorkloads)
+        ? persistentMemory(observation, failedWorkloads)
         : undefined,
-    drains: drainOrdersOf(seen),
+    drains: drainOrdersOf(observation),
   };
 }
 
 /** A pool without nodes may only have a mistake in its selector. */
 function persistentMemory(
-  seen: Observation,
+  observation: Observation,
   failedWorkloads: PoolMemory['failedWorkloads'],
 ): PoolMemory | undefined {
-  const { members = [] } = seen.context;
-  const memory = { ...memoryOf(seen.context, seen.progress), failedWorkloads };
+  const { members = [] } = observation.context;
+  const memory = { ...memoryOf(observation.context, observation.progress), failedWorkloads };
   const isOpen =
     members.length === 0 ||
-    members.some((each) => isOfLastDay(seen.context, seen.context.memory, successTime(each.marks)));
+    members.some((each) =>
+      isOfLastDay(observation.context, observation.context.memory, successTime(each.marks)),
+    );
   const isKept =
-    isOpen || seen.stops.length > 0 || (memory.ill ?? pauseBetweenWaves(seen)) !== undefined;
+    isOpen ||
+    observation.stops.length > 0 ||
+    (memory.ill ?? pauseBetweenWaves(observation)) !== undefined;
   if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
   // The other hosts may ask for the same version days later.
   const openFaults = unanswered(memory.harms);
@@ -246,11 +259,13 @@ function withControlPlane(
  * The last wave has to pass what a further wave would wait for. While updates run there is nothing
  * to prove yet.
  */
-function lastWaveBlocker(seen: Observation): BlockerOfPolicy | undefined {
-  const { nodes, setAside } = seen.context;
+function lastWaveBlocker(observation: Observation): BlockerOfPolicy | undefined {
+  const { nodes, setAside } = observation.context;
   const isOver = (member: RolloutNode): boolean =>
-    isDone(member) || seen.unreleasedSlots.has(member.name) || isLeftOut(setAside, member.name);
-  return nodes.every(isOver) ? blockerFor('end', seen) : undefined;
+    isDone(member) ||
+    observation.unreleasedSlots.has(member.name) ||
+    isLeftOut(setAside, member.name);
+  return nodes.every(isOver) ? blockerFor('end', observation) : undefined;
 }
 
 /** The unreleased slots, apart from those that the caller has counted. */
@@ -267,12 +282,12 @@ function uncountedSlots(
 }
 
 function recordStarts(
-  seen: Observation,
+  observation: Observation,
   progress: RolloutProgress,
   picked: readonly Track[],
   { arePodsMissed, isWorkloadTrial }: Record<'arePodsMissed' | 'isWorkloadTrial', boolean>,
 ): RolloutProgress {
-  const { context, tracks } = seen;
+  const { context, tracks } = observation;
   const { rules, policy, podsOn, pods = [], now } = context;
   const start = picked.map(({ name }) => name);
   const begun = start.map((name) => ({
@@ -287,9 +302,9 @@ function recordStarts(
     ({ name }) => !known.has(name) && context.nodeNamed(name)?.isUntouched,
   );
   const disturbed = [...picked, ...adopted].map(({ name }) => name);
-  const remembered = disturbed.length === 0 ? {} : seen.workloadHealth.remember(disturbed);
+  const remembered = disturbed.length === 0 ? {} : observation.workloadHealth.remember(disturbed);
   if (start.length === 0) return { ...progress, ...remembered, running };
-  const next = withRoles(seen, progress, start, isWorkloadTrial);
+  const next = withRoles(observation, progress, start, isWorkloadTrial);
   const { canaries } = next;
   const kept = [...tracks.values()].filter(
     ({ name, state }) => !start.includes(name) && (state !== 'back' || canaries.includes(name)),

@@ -50,7 +50,7 @@ type Cells<Columns extends readonly Purpose[]> = { readonly [Index in keyof Colu
 
 /** A row that lacks a cell does not compile. */
 type Row = readonly [
-  gate: (seen: Observation) => BlockerOfPolicy | undefined,
+  gate: (observation: Observation) => BlockerOfPolicy | undefined,
   ...holds: Cells<typeof purposes>,
 ];
 
@@ -91,16 +91,20 @@ const rows: readonly Row[] = [
 ];
 
 /** The first blocker in a column. */
-export function blockerFor(purpose: Purpose, seen: Observation): BlockerOfPolicy | undefined {
+export function blockerFor(
+  purpose: Purpose,
+  observation: Observation,
+): BlockerOfPolicy | undefined {
   const cell = 1 + purposes.indexOf(purpose);
   for (const row of rows) {
     const [gate] = row;
-    const blocker = row[cell] === X ? gate(seen) : undefined;
+    const blocker = row[cell] === X ? gate(observation) : undefined;
     if (blocker !== undefined) return blocker;
   }
   return undefined;
 }
 
 /** Whether there is anything that a fix could end. */
-export const hasSomethingToFix = (seen: Observation): boolean =>
-  (versionStop(seen) ?? unhealthyNodes(seen) ?? calmingWorkload(seen)) !== undefined;
+export const hasSomethingToFix = (observation: Observation): boolean =>
+  (versionStop(observation) ?? unhealthyNodes(observation) ?? calmingWorkload(observation)) !==
+  undefined;

@@ -29,23 +29,26 @@ const mostNames = 5;
 const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
 
 /** The gate. */
-export const versionStop = (seen: Observation): BlockerOfPolicy | undefined =>
-  clearestBlocker(seen, seen.stops);
+export const versionStop = (observation: Observation): BlockerOfPolicy | undefined =>
+  clearestBlocker(observation, observation.stops);
 
 /** A workload whose pods still fail says the most. */
 function clearestBlocker(
-  seen: Observation,
+  observation: Observation,
   workloads: readonly FailedWorkload[],
 ): BlockerOfPolicy | undefined {
   const workload =
-    workloads.find((each) => seen.findings.some(({ pod }) => isPodOf(each, pod))) ?? workloads[0];
-  return workload && describeStop(seen, workload);
+    workloads.find((each) => observation.findings.some(({ pod }) => isPodOf(each, pod))) ??
+    workloads[0];
+  return workload && describeStop(observation, workload);
 }
 
 /** Says what was seen, and not who is at fault. */
-function describeStop(seen: Observation, workload: FailedWorkload): BlockerOfPolicy {
+function describeStop(observation: Observation, workload: FailedWorkload): BlockerOfPolicy {
   const { name, nodes, seenAt, wellSince } = workload;
-  const failing = seen.findings.filter((each) => isPodOf(workload, each.pod) && isFailing(each));
+  const failing = observation.findings.filter(
+    (each) => isPodOf(workload, each.pod) && isFailing(each),
+  );
   const node = failing[0]?.node.name ?? nodes[0];
   const since =
     wellSince === undefined
@@ -55,8 +58,8 @@ function describeStop(seen: Observation, workload: FailedWorkload): BlockerOfPol
     failing[0]?.cause ??
     `${titleOf(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
   const pods = failing.flatMap(({ pod }) => pod ?? []);
-  const intro = remediesFor(seen, workload, pods).join('; ');
-  const isCanary = seen.progress.canaries.includes(node ?? '');
+  const intro = remediesFor(observation, workload, pods).join('; ');
+  const isCanary = observation.progress.canaries.includes(node ?? '');
   const place =
     node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
   const wayOut = advice({
@@ -75,11 +78,11 @@ function describeStop(seen: Observation, workload: FailedWorkload): BlockerOfPol
  * accepting the failure.
  */
 function remediesFor(
-  seen: Observation,
+  observation: Observation,
   workload: FailedWorkload,
   failing: readonly Pod[],
 ): readonly string[] {
-  if (cannotNoticeFix(seen, workload)) {
+  if (cannotNoticeFix(observation, workload)) {
     return [
       'roll learns of a fixed version only from a node that it has updated, and none is left',
       `first repair the application if ${workload.name} is at fault, or else give the Shoot a fixed version and wait until it is reconciled`,
@@ -88,10 +91,10 @@ function remediesFor(
     ];
   }
   return [
-    ...whyFixWaits(seen),
-    ...nextSteps(seen, workload, failing),
+    ...whyFixWaits(observation),
+    ...nextSteps(observation, workload, failing),
     ...comingLapse(workload),
-    ...comingHost(seen),
+    ...comingHost(observation),
     'to accept the version anyway,',
   ];
 }
@@ -100,13 +103,15 @@ function remediesFor(
  * The reason of a node that is to take a fix is the stop itself, and would hide the window or the
  * limit.
  */
-function whyFixWaits(seen: Observation): readonly string[] {
-  const { nodes, setAside, freeSlots } = seen.context;
+function whyFixWaits(observation: Observation): readonly string[] {
+  const { nodes, setAside, freeSlots } = observation.context;
   const isDue = (member: RolloutNode): boolean =>
-    member.state === 'waiting' && !isLeftOut(setAside, member.name) && takesFix(seen, member);
+    member.state === 'waiting' &&
+    !isLeftOut(setAside, member.name) &&
+    takesFix(observation, member);
   const due = automatic(nodes).find(isDue);
   if (due === undefined || nodes.some(({ state }) => state === 'updating')) return [];
-  const window = windowClosed(seen);
+  const window = windowClosed(observation);
   if (window !== undefined) return [`the fix waits, because ${window.cause}`];
   return freeSlots === 0 && due.isWorking
     ? ['the fix waits until the unavailable nodes that use up maxUnavailable are back in service']
@@ -120,8 +125,8 @@ const comingLapse = (workload: FailedWorkload): readonly string[] =>
         `unless the workload runs again, it stops blocking later versions at ${shownTime(lapsesAt(workload))}`,
       ];
 
-function comingHost(seen: Observation): readonly string[] {
-  const time = otherHostAt(seen);
+function comingHost(observation: Observation): readonly string[] {
+  const time = otherHostAt(observation);
   return time === Infinity
     ? []
     : [
@@ -137,11 +142,11 @@ function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nod
 
 /** The version is only one of two suspects, so the application's repair comes first. */
 function nextSteps(
-  seen: Observation,
+  observation: Observation,
   workload: FailedWorkload,
   failing: readonly Pod[],
 ): readonly string[] {
-  const { context, findings, updated } = seen;
+  const { context, findings, updated } = observation;
   const { name, hasNewTarget, unattendedSince, wellSince } = workload;
   const startsCordoned = ({ node }: RolloutNode): boolean =>
     context.isCounted?.(node) === true && context.isBlocked?.(node) !== true;
@@ -149,7 +154,7 @@ function nextSteps(
     (member) =>
       member.state === 'waiting' &&
       member.marks.cordoned &&
-      takesFix(seen, member) &&
+      takesFix(observation, member) &&
       !startsCordoned(member),
   );
   if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)} (${seeExplain})`];
@@ -166,7 +171,7 @@ function nextSteps(
     context.statesTarget === true ? '; setting target back also helps, if apply can downgrade' : '';
   const fix = `repair the application if ${name} is at fault, or else give the pool a fixed version${downgrade}`;
   const repair = hasNewTarget === true ? wait : fix;
-  if (failing.length > 0) return [repair, ...wayBackAdvice(seen, workload)];
+  if (failing.length > 0) return [repair, ...wayBackAdvice(observation, workload)];
   // During an outage, a pod may fail on an updated node without being held against it.
   const isDown = (pod: Pod): boolean => isActive(pod) && !isReady(pod) && isPodOf(workload, pod);
   if (updated.length === 0 || updated.some((each) => context.podsOn(each.name).some(isDown))) {
@@ -175,7 +180,7 @@ function nextSteps(
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
   const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
   const recoveredNodes = updated.filter((each) =>
-    hasRecoveredThere(seen.harms ?? [], workload, each),
+    hasRecoveredThere(observation.harms ?? [], workload, each),
   );
   const recovered = namesOf(recoveredNodes, 'those on which it has recovered before');
   const except =
@@ -212,11 +217,11 @@ export const lapsedStops = ({ failedWorkloads, stops }: Observation): readonly W
   failedWorkloads
     .filter((each) => hasLapsed(each) && stops.length === 0)
     .map((workload) => {
-      const { seen, seenAt, goneSince, nodes } = workload;
+      const { seen: description, seenAt, goneSince, nodes } = workload;
       const warning = {
         code: 'WORKLOAD_GONE',
         detail:
-          `${titleOf(workload)} failed on an earlier version at ${shownTime(seenAt)} (${seen}), ` +
+          `${titleOf(workload)} failed on an earlier version at ${shownTime(seenAt)} (${description}), ` +
           `and had no pod, or failed on old nodes too, for seven days from ${shownTime(goneSince!)}`,
         help: 'later versions go on, and begin with a canary; if you deploy or repair it, check that it runs',
         nodes,
@@ -229,13 +234,13 @@ const dueAt = ({ unattendedSince }: FailedWorkload): number =>
   (timeOf(unattendedSince) ?? Infinity) + alertMilliseconds;
 
 /** When a stop begins, ends or raises an alert even if no object changes, in milliseconds. */
-export function stopChangeTimes(seen: Observation): readonly number[] {
-  const { findings, failedWorkloads, stops, context } = seen;
+export function stopChangeTimes(observation: Observation): readonly number[] {
+  const { findings, failedWorkloads, stops, context } = observation;
   return [
     ...findings.flatMap(({ until }) => until ?? []),
     ...stops.map(dueAt),
     ...stops.filter((each) => hasLaterVersion(context, each)).map(lapsesAt),
-    otherHostAt(seen),
+    otherHostAt(observation),
     // The time of a failure that is under way is added up at each plan.
     ...failedWorkloads
       .filter((each) => each.failingSince ?? each.wellSince)
@@ -253,14 +258,14 @@ export const overdueStops = ({ context, stops }: Observation): readonly FailedWo
  * The alert, the notifications that are still to be sent for it, and the workloads to
  * store.
  */
-export function planAlert(seen: Observation) {
-  const { context, progress } = seen;
-  const overdue = overdueStops(seen);
+export function planAlert(observation: Observation) {
+  const { context, progress } = observation;
+  const overdue = overdueStops(observation);
   const [first] = overdue;
   if (first === undefined) {
     return { alert: undefined, calls: [], failedWorkloads: progress.failedWorkloads };
   }
-  const alert = clearestBlocker(seen, overdue)!;
+  const alert = clearestBlocker(observation, overdue)!;
   const node = alert.action?.node ?? '';
   const told = new Set(overdue.flatMap(({ notified = [] }) => notified));
   const unsent = actionsAt(context.policy.hooks, 'after').filter(

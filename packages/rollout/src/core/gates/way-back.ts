@@ -35,22 +35,22 @@ const namesOf = (nodes: readonly RolloutNode[]): readonly string[] =>
 const membersOf = ({ context }: Observation): readonly RolloutNode[] => context.members ?? [];
 
 /** The nodes that have the version, may have it, or will have it when they next take pods. */
-function suspectNodes(seen: Observation): readonly RolloutNode[] {
-  const isAffected = createAffectedNodeTest(seen.progress);
-  return membersOf(seen).filter((member) => {
-    if (isAffected(member.name) || own(seen.ill, member.name) !== undefined) return true;
+function suspectNodes(observation: Observation): readonly RolloutNode[] {
+  const isAffected = createAffectedNodeTest(observation.progress);
+  return membersOf(observation).filter((member) => {
+    if (isAffected(member.name) || own(observation.ill, member.name) !== undefined) return true;
     if (member.state === 'updating') return member.isUntouched !== true || !mayBeCanceled(member);
-    return member.state !== 'waiting' && !seen.workloadHealth.isOld(member.name);
+    return member.state !== 'waiting' && !observation.workloadHealth.isOld(member.name);
   });
 }
 
 /** Returns a function that says why deleting a pod would not bring it to an old node. */
 function obstaclesIn(
-  seen: Observation,
+  observation: Observation,
   suspects: readonly RolloutNode[],
 ): (pod: Pod) => string | undefined {
   const suspected = new Set(suspects);
-  const old = membersOf(seen).filter((each) => !suspected.has(each));
+  const old = membersOf(observation).filter((each) => !suspected.has(each));
   const hostsOf = indexHosts(() =>
     old.filter((each) => each.isReady && !each.marks.cordoned).map(({ node }) => node),
   );
@@ -68,8 +68,12 @@ function obstaclesIn(
 }
 
 /** A pod that works stays: it may hold a quorum, or have its volume on that node. */
-function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly RolloutNode[]) {
-  const { podsOn, time } = seen.context;
+function moveOf(
+  observation: Observation,
+  workload: FailedWorkload,
+  suspects: readonly RolloutNode[],
+) {
+  const { podsOn, time } = observation.context;
   const hasToGo = (pod: Pod): boolean =>
     isActive(pod) && isPodOf(workload, pod) && hasProblem(pod, workload.trouble, time);
   const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
@@ -77,12 +81,15 @@ function moveOf(seen: Observation, workload: FailedWorkload, suspects: readonly 
   const fails = (pod: Pod): boolean =>
     crashedWithin(pod, longestBackoff, time) || isFailing(diagnosePod(pod, time, undefined)!);
   if (!pods.some(fails)) return undefined;
-  return { workload, pods, obstacle: pods.map(obstaclesIn(seen, suspects)).find(Boolean) };
+  return { workload, pods, obstacle: pods.map(obstaclesIn(observation, suspects)).find(Boolean) };
 }
 
 /** What a message says about the way back of one workload. */
-export function wayBackAdvice(seen: Observation, workload: FailedWorkload): readonly string[] {
-  const move = moveOf(seen, workload, suspectNodes(seen));
+export function wayBackAdvice(
+  observation: Observation,
+  workload: FailedWorkload,
+): readonly string[] {
+  const move = moveOf(observation, workload, suspectNodes(observation));
   if (move === undefined) return [];
   if (move.obstacle !== undefined) {
     return [`it cannot go back to old nodes, because ${move.obstacle}`];
@@ -114,11 +121,13 @@ const noteOn = (text: string, names: readonly string[]): readonly string[] =>
  * What is left to do for all workloads that stand against the version. A cordon would hold up a fix
  * that is under way.
  */
-export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
-  const unattended = seen.stops.filter(({ unattendedSince }) => unattendedSince !== undefined);
+export function wayBackSteps(observation: Observation): WayBackSteps | undefined {
+  const unattended = observation.stops.filter(
+    ({ unattendedSince }) => unattendedSince !== undefined,
+  );
   if (unattended.length === 0) return undefined;
-  const suspects = suspectNodes(seen);
-  const moves = unattended.flatMap((workload) => moveOf(seen, workload, suspects) ?? []);
+  const suspects = suspectNodes(observation);
+  const moves = unattended.flatMap((workload) => moveOf(observation, workload, suspects) ?? []);
   const pods = moves.flatMap((move) => (move.obstacle === undefined ? move.pods : []));
   // Nodes may join or return after the pods have left.
   const isInUse =
@@ -144,7 +153,7 @@ export function wayBackSteps(seen: Observation): WayBackSteps | undefined {
       ),
       ...noteOn(
         'someone else has cordoned these nodes, and has to uncordon them',
-        namesOf(membersOf(seen).filter(isForeignCordon)),
+        namesOf(membersOf(observation).filter(isForeignCordon)),
       ),
     ],
   };

@@ -108,7 +108,7 @@ export function storedWorkloads(
 const firstSeen = (
   pod: Pod,
   problemKind: FailedWorkload['trouble'],
-  seen: string,
+  description: string,
   now: string,
 ): FailedWorkload => ({
   ...namedWorkloadOf(pod),
@@ -116,7 +116,7 @@ const firstSeen = (
   witness: templateKey(pod),
   trouble: problemKind,
   nodes: [],
-  seen: seen.slice(0, maximumDescriptionLength),
+  seen: description.slice(0, maximumDescriptionLength),
   seenAt: now,
 });
 

@@ -17,16 +17,16 @@ import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from './soak.
 import { hasSoaked, type ProofFacts, runningTrial } from './state.js';
 import { mostTrials, findTrialProblems, trialBlocker } from './trial.js';
 
-export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined {
-  const { context, progress } = seen;
+export function canariesUnproven(facts: ProofFacts): BlockerOfPolicy | undefined {
+  const { context, progress } = facts;
   const { rules } = context;
   const { canaries, soakingSince, restartedBy, traces = [] } = progress;
   if (rules.canary === 0) return undefined;
   const isOver = hasSoaked(progress, rules);
-  const problem = unhealthyCanary(context, progress, seen);
+  const problem = unhealthyCanary(context, progress, facts);
   if (problem !== undefined) return problem;
   const end = soakingSince === undefined ? Infinity : Date.parse(soakingSince) + rules.soak;
-  const starting = startingPods(seen, end).find(
+  const starting = startingPods(facts, end).find(
     ({ node, pod }) =>
       canaries.includes(node.name) && (belongsToNode(pod!) || (!isOver && context.time >= end)),
   );
@@ -39,10 +39,10 @@ export function canariesUnproven(seen: ProofFacts): BlockerOfPolicy | undefined 
   const unanswered =
     context.time < Date.parse(until)
       ? undefined
-      : firstUnpassed(canaryProbes(context, progress, seen));
+      : firstUnpassed(canaryProbes(context, progress, facts));
   if (unanswered !== undefined) return checkBlocker(unanswered);
   const nodesWithFaults = new Set(
-    seen.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])),
+    facts.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])),
   );
   const afterFault =
     nodesWithFaults.size === 0 ? '' : ` (after trouble on ${listed([...nodesWithFaults], 3)})`;
@@ -78,13 +78,13 @@ export function trialsSpent({
   );
 }
 
-export function trialRunning(seen: ProofFacts): BlockerOfPolicy | undefined {
-  const trial = runningTrial(seen.progress);
+export function trialRunning(facts: ProofFacts): BlockerOfPolicy | undefined {
+  const trial = runningTrial(facts.progress);
   if (trial === undefined) return undefined;
-  const findings = findTrialProblems(seen.progress, seen);
+  const findings = findTrialProblems(facts.progress, facts);
   const blocker: Blocker = blockerOf({
     ...trialBlocker(trial, findings),
-    help: outlookOf(seen, findings),
+    help: outlookOf(facts, findings),
   });
   return blocker as BlockerOfPolicy;
 }
@@ -108,12 +108,12 @@ function outlookOf(
 }
 
 /** After a fault, one node is updated alone. */
-export function nextCanaryAlone(seen: ProofFacts): BlockerOfPolicy | undefined {
-  const running = needsNextCanary(seen)
-    ? seen.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name)
+export function nextCanaryAlone(facts: ProofFacts): BlockerOfPolicy | undefined {
+  const running = needsNextCanary(facts)
+    ? facts.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name)
     : [];
   if (running.length === 0) return undefined;
-  const [{ node = 'an updated node' } = {}] = unanswered(seen.harms);
+  const [{ node = 'an updated node' } = {}] = unanswered(facts.harms);
   return blocked(
     'WAVE_UPDATING',
     `${node} was unhealthy after its update, so only one node is updated at first: waiting for ${listed(running.sort(), 3)}`,

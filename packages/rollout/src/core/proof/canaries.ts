@@ -26,18 +26,18 @@ export function followProof(
   given: StartContext,
   context: StartContext,
   before: RolloutProgress,
-  seen: Tracking & Health,
+  facts: Tracking & Health,
 ): RolloutProgress {
   const { rules, nodeNamed, setAside, isTargetKnown } = context;
   const tried = followNextCanary(
     context,
-    { ...before, ...observeTrials(given, before, seen) },
-    seen,
+    { ...before, ...observeTrials(given, before, facts) },
+    facts,
   );
   // A canary that was removed or given back has proved nothing. A node that someone else started
   // serves as well as one of ours.
   const serves = (name: string): boolean =>
-    seen.tracks.has(name) &&
+    facts.tracks.has(name) &&
     !setAside?.has(name) &&
     workloadTrialNode(tried) !== name &&
     nodeNamed(name)?.state !== 'waiting' &&
@@ -46,7 +46,7 @@ export function followProof(
   const kept = tried.canaries.filter(serves);
   const gone = tried.canaries.filter((name) => !kept.includes(name));
   const isVoid = gone.some(
-    (name) => wasUnhealthy(context, name) || wasNeededForTrial(context, seen, name),
+    (name) => wasUnhealthy(context, name) || wasNeededForTrial(context, facts, name),
   );
   const progress = isVoid ? beginAgain(tried, kept, tried.restartedBy) : tried;
   if (hasSoaked(progress, rules) && (isTargetKnown === true || kept.length > 0)) {
@@ -65,7 +65,7 @@ export function followProof(
     context,
     progress,
     [...new Set([...kept, ...running])].slice(0, rules.canary),
-    seen,
+    facts,
   );
 }
 
@@ -151,9 +151,9 @@ export function missingCanaries(
     : undefined;
 }
 
-export const isCanaryNext = (seen: ProofFacts): boolean =>
-  seen.context.rules.canary > 0 &&
-  (needsNextCanary(seen) || (missingCanaries(seen.context, seen.progress) ?? 0) > 0);
+export const isCanaryNext = (facts: ProofFacts): boolean =>
+  facts.context.rules.canary > 0 &&
+  (needsNextCanary(facts) || (missingCanaries(facts.context, facts.progress) ?? 0) > 0);
 
 function withCanaries(
   context: StartContext,
@@ -173,21 +173,21 @@ function withCanaries(
  * its drain does not try one. A requested update proves nothing.
  */
 export function withRoles(
-  seen: ProofFacts,
+  facts: ProofFacts,
   progress: RolloutProgress,
   started: readonly string[],
   isWorkloadTrial: boolean,
 ): RolloutProgress {
-  const { context } = seen;
+  const { context } = facts;
   const ours = started.filter((name) => !isSelectedByUser(context.nodeNamed(name)!));
-  if (isWorkloadTrial && ours[0] !== undefined) return withWorkloadTrial(seen, progress, ours[0]);
-  const isTrial = dueTrial(context, progress, seen);
+  if (isWorkloadTrial && ours[0] !== undefined) return withWorkloadTrial(facts, progress, ours[0]);
+  const isTrial = dueTrial(context, progress, facts);
   const tried = isTrial && ours.find(isTrial);
   const getsVersion = (name: string): boolean => context.nodeNamed(name)!.isOnRequest !== true;
   return {
     ...withCanaries(context, progress, ours.filter(getsVersion)),
     ...(tried !== undefined && { trial: { node: tried } }),
-    ...(needsNextCanary(seen) && { successor: started.find(getsVersion) }),
+    ...(needsNextCanary(facts) && { successor: started.find(getsVersion) }),
   };
 }
 

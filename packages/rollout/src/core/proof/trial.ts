@@ -159,14 +159,14 @@ const arePodsToStay = ({ members = [] }: StartContext, { updated }: Health): boo
 export function dueWorkloadTrial(
   context: StartContext,
   progress: RolloutProgress,
-  seen: Tracking & Health,
+  facts: Tracking & Health,
 ) {
-  const { stops, updated } = seen;
+  const { stops, updated } = facts;
   const isFree =
     context.canGiveBack === true && !context.nodes.some(({ state }) => state === 'updating');
-  if (!isFree || updated.length === 0 || arePodsToStay(context, seen)) return undefined;
+  if (!isFree || updated.length === 0 || arePodsToStay(context, facts)) return undefined;
   const wanted =
-    stops.length > 0 ? absentWorkloads(context, seen) : crashingReleases(context, progress, seen);
+    stops.length > 0 ? absentWorkloads(context, facts) : crashingReleases(context, progress, facts);
   if (wanted.length === 0) return undefined;
   const isSpared = lastReadyPods(context, stops);
   return (name: string): boolean =>

@@ -56,7 +56,9 @@ export function closingWrites(
   const isAboutToDrain = ({ name, step, node }: ObservedNode): boolean =>
     start.includes(name) ||
     ((step === 'selected' || step === 'draining') && node.spec?.unschedulable !== true);
-  const others = view.nodes.filter((seen) => !isAboutToDrain(seen)).map(({ node }) => node);
+  const others = view.nodes
+    .filter((observedNode) => !isAboutToDrain(observedNode))
+    .map(({ node }) => node);
   const isWanted = (node: Node): boolean => names.includes(nameOf(node));
   return {
     open: taintWrites('open', pool, [
@@ -85,14 +87,14 @@ export function withdrawalWrites(
   const { nodes } = readNodeObjects('withdrawalWrites', { nodes: snapshot.nodes });
   const owner = conductorLease(pool).name;
   const writes = nodes.flatMap((node): ConductorWrite | [] => {
-    const seen = observeNode(node);
+    const observedNode = observeNode(node);
     const unasked =
       stagingOf(node).request?.owner === owner
-        ? [nodeWrite('stage', seen, { annotations: { [marks.stagingRequest]: null } })]
+        ? [nodeWrite('stage', observedNode, { annotations: { [marks.stagingRequest]: null } })]
         : [];
     const all = [
-      ...releaseWrites(seen, owner),
-      ...rejoinWrites(seen, owner),
+      ...releaseWrites(observedNode, owner),
+      ...rejoinWrites(observedNode, owner),
       ...taintWrites('open', pool, [node]),
       ...unasked,
     ];

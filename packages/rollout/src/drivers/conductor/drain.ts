@@ -29,10 +29,14 @@ import type { ConductorWrite, DrainingWrite } from './types.js';
 import type { ConductorView } from './view.js';
 import { nodeWrite } from './writes.js';
 
-export const cordonWrite = (seen: ObservedNode, owner: string, since: string): ConductorWrite =>
+export const cordonWrite = (
+  observedNode: ObservedNode,
+  owner: string,
+  since: string,
+): ConductorWrite =>
   nodeWrite(
     'cordon',
-    seen,
+    observedNode,
     { annotations: { [marks.cordonOwner]: owner, [marks.drain]: JSON.stringify({ since }) } },
     { unschedulable: true },
   );
@@ -52,38 +56,41 @@ function rejoining(
  * machine-controller-manager does not know the exclusion. So a conductor that stops ends it, or the
  * node would come back without traffic.
  */
-export function rejoinWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
+export function rejoinWrites(observedNode: ObservedNode, owner: string): readonly ConductorWrite[] {
   const isDue =
-    seen.marks.cordonOwner === owner
-      ? hasExclusionMarks(seen.node)
-      : isExclusionLeftOver(seen.node);
-  return isDue ? [nodeWrite('note', seen, rejoining(seen))] : [];
+    observedNode.marks.cordonOwner === owner
+      ? hasExclusionMarks(observedNode.node)
+      : isExclusionLeftOver(observedNode.node);
+  return isDue ? [nodeWrite('note', observedNode, rejoining(observedNode))] : [];
 }
 
 /**
  * Takes back the conductor's cordon and its marks, unless the node has been handed over and its
  * update is still running.
  */
-export function releaseWrites(seen: ObservedNode, owner: string): readonly ConductorWrite[] {
-  const { node, step, isCandidate, marks: nodeMarks } = seen;
+export function releaseWrites(
+  observedNode: ObservedNode,
+  owner: string,
+): readonly ConductorWrite[] {
+  const { node, step, isCandidate, marks: nodeMarks } = observedNode;
   if (step !== undefined && conductedSince(node) === undefined) return [];
-  if (nodeMarks.cordonOwner !== owner) return rejoinWrites(seen, owner);
+  if (nodeMarks.cordonOwner !== owner) return rejoinWrites(observedNode, owner);
   const { since = '', handedOver } = drainNoteOf(node);
   // machine-controller-manager uncordons what it has updated, so a cordon after that is a user's.
   // Our earlier controllers do not.
   const wasUncordoned = handedOver
     ? handedOver.reasonSince !== nodeMarks.reasonSince &&
       handedOver.lastUpdate === nodeMarks.lastUpdate
-    : Date.parse(seen.succeededAt ?? '') > Date.parse(since);
+    : Date.parse(observedNode.succeededAt ?? '') > Date.parse(since);
   const isOurs = nodeMarks.cordoned && !wasUncordoned;
   const metadata = rejoining(
-    seen,
+    observedNode,
     isCandidate ? unmarked : { ...unmarked, [marks.drainRefused]: null },
   );
   return [
     isOurs
-      ? nodeWrite('give-back', seen, metadata, { unschedulable: null })
-      : nodeWrite('note', seen, metadata),
+      ? nodeWrite('give-back', observedNode, metadata, { unschedulable: null })
+      : nodeWrite('note', observedNode, metadata),
   ];
 }
 

@@ -145,8 +145,8 @@ export function rolloutOfConductor(
     staging: stages ? {} : undefined,
     restartsOpenNodes: snapshot.isAfterGap === true,
     removalOf(name, uid) {
-      const seen = byName.get(name);
-      const hasLeft = seen === undefined || seen.node.metadata?.uid !== uid;
+      const observedNode = byName.get(name);
+      const hasLeft = observedNode === undefined || observedNode.node.metadata?.uid !== uid;
       // If the node's update had not begun, its removal says nothing about that update.
       if (
         hasLeft &&
@@ -154,8 +154,8 @@ export function rolloutOfConductor(
       ) {
         return 'intended';
       }
-      if (seen === undefined) return absence;
-      return isRemovedOnPurpose(seen, uid) ? 'intended' : undefined;
+      if (observedNode === undefined) return absence;
+      return isRemovedOnPurpose(observedNode, uid) ? 'intended' : undefined;
     },
     deadlineOf: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
   };
@@ -204,32 +204,35 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
       { startedAt: update.startedAt, endedAt: endOf(update) },
     ]),
   );
-  function updateStateOf(seen: ObservedNode): UpdateState {
-    const { node, name, step } = seen;
+  function updateStateOf(observedNode: ObservedNode): UpdateState {
+    const { node, name, step } = observedNode;
     const slot = view.started.get(name);
     const isReturning =
       slot !== undefined &&
       step === undefined &&
-      hasSucceeded(slot, seen) &&
+      hasSucceeded(slot, observedNode) &&
       node.spec?.unschedulable !== true;
-    if (failureOf(slot, seen) !== undefined) return { state: 'failed', isReturning };
+    if (failureOf(slot, observedNode) !== undefined) return { state: 'failed', isReturning };
     // It may end on the previous version, so it must not pass for a canary.
     if (slot?.isSuperseded === true) return { state: 'waiting', isPending: true };
     if (step !== undefined || view.stalled.has(name)) {
       return { state: 'updating', isUntouched: step !== 'updating' };
     }
     if (slot !== undefined) return { state: 'updating', isReturning };
-    if (seen.isCandidate) return { state: 'waiting', isPending: view.pending.has(name) };
-    const isOfThisRollout = ends.has(name) && !seen.isBeingRemoved;
+    if (observedNode.isCandidate) return { state: 'waiting', isPending: view.pending.has(name) };
+    const isOfThisRollout = ends.has(name) && !observedNode.isBeingRemoved;
     return {
       state: 'done',
       ...ends.get(name),
-      hasSuccess: seen.success !== undefined,
+      hasSuccess: observedNode.success !== undefined,
       isOfThisRollout,
     };
   }
-  return view.nodes.map((seen) =>
-    Object.assign({ ...seen, isWorking: !takesSlot(view, seen) }, updateStateOf(seen)),
+  return view.nodes.map((observedNode) =>
+    Object.assign(
+      { ...observedNode, isWorking: !takesSlot(view, observedNode) },
+      updateStateOf(observedNode),
+    ),
   );
 }
 

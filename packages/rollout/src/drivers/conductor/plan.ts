@@ -104,8 +104,8 @@ export function planConductor(
   return { ...plan, ...warned, nodes: withEvidence(view, plan.nodes) };
 }
 
-const isUnselected = (seen: ObservedNode): boolean =>
-  isWaiting(seen) || conductedSince(seen.node) !== undefined;
+const isUnselected = (observed: ObservedNode): boolean =>
+  isWaiting(observed) || conductedSince(observed.node) !== undefined;
 
 const selectsOnly = {
   code: 'SELECTS_ONLY',
@@ -144,7 +144,7 @@ export function decideConductor(
     ? []
     : [
         ...rollout.nodes.flatMap((each) => drainStep(view, rollout, each)),
-        ...departedNodes.flatMap((seen) => releaseWrites(seen, view.owner)),
+        ...departedNodes.flatMap((observed) => releaseWrites(observed, view.owner)),
       ];
   const drained = draining
     .filter(({ purpose }) => purpose === 'select')
@@ -159,8 +159,8 @@ export function decideConductor(
   const { open, close } = closingWrites(view, snapshot.pool, gate, now);
   const rest = [
     ...view.nodes
-      .filter((seen) => seen.hasStraySelection)
-      .map((seen) => labelWrite('remove-stray-selection', seen)),
+      .filter((observed) => observed.hasStraySelection)
+      .map((observed) => labelWrite('remove-stray-selection', observed)),
     ...(isChanged
       ? [
           recordWrite(
@@ -170,12 +170,14 @@ export function decideConductor(
           ),
         ]
       : []),
-    ...starting.map((seen) =>
-      drains ? cordonWrite(seen, view.owner, now) : labelWrite('select', seen),
+    ...starting.map((observed) =>
+      drains ? cordonWrite(observed, view.owner, now) : labelWrite('select', observed),
     ),
     // A write to a waiting node would make its selection fail.
-    ...view.nodes.flatMap((seen) =>
-      stored.ok && !isWaiting(seen) ? autoscalerWrite(seen, soaking.includes(seen.name)) : [],
+    ...view.nodes.flatMap((observed) =>
+      stored.ok && !isWaiting(observed)
+        ? autoscalerWrite(observed, soaking.includes(observed.name))
+        : [],
     ),
     ...draining,
   ];
@@ -285,8 +287,8 @@ function nextRecord(
 ): ConductorRecord | undefined {
   const { record, stored, maxUnavailable } = view;
   if (record === undefined || !stored.ok) return undefined;
-  const added = starting.map((seen) => ({
-    ...newSlot(seen, now),
+  const added = starting.map((observed) => ({
+    ...newSlot(observed, now),
     ...(drains && { isDraining: true }),
   }));
   const kept = record.slots

@@ -38,19 +38,19 @@ export function syncRecord(
   const slots: ConductorSlot[] = [];
   const ended: ConductedUpdate[] = [];
   for (const slot of record.slots) {
-    const seen = nodes.get(slot.node);
+    const observed = nodes.get(slot.node);
     // The policy's progress keeps the slot of a node that has disappeared.
     if (
-      seen === undefined ||
-      seen.node.metadata?.uid !== slot.uid ||
+      observed === undefined ||
+      observed.node.metadata?.uid !== slot.uid ||
       isLeftOut(settings.setAside, slot.node)
     ) {
       continue;
     }
-    if (isPending(slot, seen)) slots.push(slot);
-    else if (isWaiting(seen)) continue;
-    else if (isUnavailable(seen)) slots.push(withFailure(slot, seen, settings));
-    else if (hasSucceeded(slot, seen)) ended.push(finishedUpdate(slot, seen, settings.now));
+    if (isPending(slot, observed)) slots.push(slot);
+    else if (isWaiting(observed)) continue;
+    else if (isUnavailable(observed)) slots.push(withFailure(slot, observed, settings));
+    else if (hasSucceeded(slot, observed)) ended.push(finishedUpdate(slot, observed, settings.now));
   }
   const synced = {
     ...record,
@@ -100,10 +100,10 @@ function currentRollout(
  * It applies to one version of the node, so the slot stays taken until the node changes. No timeout
  * is involved, and so no clock has to be right.
  */
-export const isPending = (slot: ConductorSlot, seen: ObservedNode | undefined): boolean =>
-  seen !== undefined &&
-  isWaiting(seen) &&
-  seen.node.metadata?.resourceVersion === slot.resourceVersion;
+export const isPending = (slot: ConductorSlot, observed: ObservedNode | undefined): boolean =>
+  observed !== undefined &&
+  isWaiting(observed) &&
+  observed.node.metadata?.resourceVersion === slot.resourceVersion;
 
 /** Notes that a drain is over. The record is stored before the label that hands the node over. */
 export const handingOver = (slot: ConductorSlot, now: string): ConductorSlot => ({
@@ -136,24 +136,24 @@ const storedDeadline = ({ deadline }: ConductorSlot): number =>
 /** Why the update counts as failed at the moment. A retry or a late success ends that. */
 export const failureOf = (
   slot: ConductorSlot | undefined,
-  seen: ObservedNode,
-): string | undefined => seen.failure ?? (slot?.failure === overdue ? overdue : undefined);
+  observed: ObservedNode,
+): string | undefined => observed.failure ?? (slot?.failure === overdue ? overdue : undefined);
 
 function withFailure(
   given: ConductorSlot,
-  seen: ObservedNode,
+  observed: ObservedNode,
   { now, deadlineMilliseconds }: Settings,
 ): ConductorSlot {
-  if (conductedSince(seen.node) !== undefined) {
+  if (conductedSince(observed.node) !== undefined) {
     return { ...given, isDraining: true, foreignRound: undefined };
   }
   const slot =
     given.isDraining === true ? { ...given, isDraining: undefined, drainedAt: now } : given;
-  if (seen.failure !== undefined) {
+  if (observed.failure !== undefined) {
     return {
       ...slot,
       failedAt: slot.failedAt ?? now,
-      failure: seen.failure.slice(0, maxFailureLength),
+      failure: observed.failure.slice(0, maxFailureLength),
       retriedAt: undefined,
     };
   }
@@ -173,8 +173,8 @@ function withFailure(
   const failedAt = slot.failedAt ?? now;
   // A timeout leaves no result for a retry to remove. The retry shows as a step that began after
   // the deadline.
-  const isRetried = Date.parse(seen.stepSince ?? '') > deadline;
-  if (isRetried) return { ...slot, failedAt, failure: 'timed out', retriedAt: seen.stepSince };
+  const isRetried = Date.parse(observed.stepSince ?? '') > deadline;
+  if (isRetried) return { ...slot, failedAt, failure: 'timed out', retriedAt: observed.stepSince };
   return { ...slot, deadline: timestamp(deadline), failedAt, failure: overdue };
 }
 
@@ -233,11 +233,11 @@ function foreignSlots(
         step !== undefined && !known.has(name) && !isLeftOut(settings.setAside, name),
     )
     .slice(0, Math.max(0, maxSlots - slots.length))
-    .map((seen) => {
-      const earlierSuccess = seen.step === 'updating' ? undefined : seen.success;
+    .map((observed) => {
+      const earlierSuccess = observed.step === 'updating' ? undefined : observed.success;
       return withFailure(
-        { ...newSlot(seen, settings.now), earlierSuccess, foreignRound },
-        seen,
+        { ...newSlot(observed, settings.now), earlierSuccess, foreignRound },
+        observed,
         settings,
       );
     });

@@ -112,14 +112,14 @@ const firstCause = (
 
 function nodeStatus(
   view: ConductorView,
-  seen: ObservedNode,
+  observed: ObservedNode,
   blocker: BlockerOfConductor | undefined,
 ): ConductorNode {
-  const { name, zone, step, isCandidate, outOfService } = seen;
+  const { name, zone, step, isCandidate, outOfService } = observed;
   const slot = view.started.get(name);
-  const base = { name, zone, isAway: takesSlot(view, seen) };
+  const base = { name, zone, isAway: takesSlot(view, observed) };
   if (blocker?.code === 'SET_ASIDE') return { ...base, state: 'waiting', blocker };
-  const failure = failureOf(slot, seen);
+  const failure = failureOf(slot, observed);
   if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
   if (step !== undefined) return { ...base, state: step };
   if (slot !== undefined) {

@@ -66,7 +66,7 @@ export function viewConductor(
   const nodes = all
     .filter(({ metadata }) => metadata?.labels?.[marks.pool] === snapshot.pool)
     .map(observeNode);
-  const byName = new Map(nodes.map((seen) => [seen.name, seen]));
+  const byName = new Map(nodes.map((observed) => [observed.name, observed]));
   const { drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const limits = {
     maxUnavailable: Math.min(
@@ -114,7 +114,7 @@ export function viewConductor(
 /** Whether the node counts against the limit by its marks or its slot. */
 export const takesSlot = (
   { started, stalled, setAside }: ConductorView,
-  seen: ObservedNode,
+  observed: ObservedNode,
 ): boolean =>
-  (isUnavailable(seen) || started.has(seen.name) || stalled.has(seen.name)) &&
-  !isLeftOut(setAside, seen.name);
+  (isUnavailable(observed) || started.has(observed.name) || stalled.has(observed.name)) &&
+  !isLeftOut(setAside, observed.name);

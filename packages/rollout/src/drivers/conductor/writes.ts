@@ -97,18 +97,18 @@ export function stagingWrites(
   owner: string,
   now: string,
 ): readonly ConductorWrite[] {
-  return nodes.flatMap((seen) => {
-    const { report, request } = stagingOf(seen.node);
-    const isLeftOver = request?.owner === owner && (report === undefined || !seen.isCandidate);
+  return nodes.flatMap((observed) => {
+    const { report, request } = stagingOf(observed.node);
+    const isLeftOver = request?.owner === owner && (report === undefined || !observed.isCandidate);
     if (
-      !(isLeftOver || toStage.includes(seen.name)) ||
-      earlier.some(({ object }) => object.name === seen.name)
+      !(isLeftOver || toStage.includes(observed.name)) ||
+      earlier.some(({ object }) => object.name === observed.name)
     ) {
       return [];
     }
-    return nodeWrite('stage', seen, {
+    return nodeWrite('stage', observed, {
       annotations: {
-        [marks.stagingRequest]: isLeftOver ? null : requestText(seen.node, owner, now),
+        [marks.stagingRequest]: isLeftOver ? null : requestText(observed.node, owner, now),
       },
     });
   });
@@ -120,9 +120,11 @@ export function stagingWrites(
  */
 export const labelWrite = (
   purpose: 'select' | 'remove-stray-selection',
-  seen: ObservedNode,
+  observed: ObservedNode,
 ): ConductorWrite =>
-  nodeWrite(purpose, seen, { labels: { [marks.selected]: purpose === 'select' ? 'true' : null } });
+  nodeWrite(purpose, observed, {
+    labels: { [marks.selected]: purpose === 'select' ? 'true' : null },
+  });
 
 export const nodeWrite = (
   purpose: ConductorWrite['purpose'],

@@ -120,7 +120,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     parseTarget(readMarks(node).claim?.target)?.pool === name;
   const hasClaimed = (node: Node): boolean => hasOurClaim(node) && !isUnbacked(node);
   const sharing = sharingOf(pool, otherPools, all, selected, now);
-  const seen = (node: Node): Node => poolView(node, name).node;
+  const asSeenByPool = (node: Node): Node => poolView(node, name).node;
   const wanted = {
     revision,
     kubernetesVersion: pool.spec.kubernetesVersion,
@@ -146,7 +146,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     (hasJoinedAhead(node)
       ? 'up-to-date'
       : (oldAgentOn(node, toAnswer) ?? judgeHostReport(node, wanted, now)));
-  const answers = new Map(selected.map((node) => [nameOf(node), answerFor(seen(node))]));
+  const answers = new Map(selected.map((node) => [nameOf(node), answerFor(asSeenByPool(node))]));
   const requests = requestsOf(
     {
       pool,
@@ -222,10 +222,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     [...foreign].filter((each) => wantedUses.includes(useOf(each) ?? ''));
   function stateOf(node: Node) {
     const state = decodeNode(node);
-    if (!foreign.has(nameOf(node))) return { ...state, node: seen(node) };
+    if (!foreign.has(nameOf(node))) return { ...state, node: asSeenByPool(node) };
     const { cordoned, attempt, lastUpdate } = state.marks;
     return {
-      node: seen(node),
+      node: asSeenByPool(node),
       phase: 'Idle',
       marks: { ...readMarks({}), cordoned, attempt, lastUpdate },
     } as const;
@@ -244,14 +244,16 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isNewRollout = soaked !== target && !isSoakKept;
 
   const needs = agentNeeds(pool.spec, policy);
-  const oldAgents = new Map(members.map((node) => [nameOf(node), oldAgentOn(seen(node), needs)]));
+  const oldAgents = new Map(
+    members.map((node) => [nameOf(node), oldAgentOn(asSeenByPool(node), needs)]),
+  );
   const refusalOf = (node: string): Blocker | undefined => {
     const refusal = own(review.refusals, node);
     return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
   const isSuspect = (node: Node): boolean =>
-    hasRun(node, target) && !hasDiedLate(seen(node), wanted);
+    hasRun(node, target) && !hasDiedLate(asSeenByPool(node), wanted);
   const silenced = members.find(
     (node) => unknown(nameOf(node)) && isSuspect(node) && !setAside.has(nameOf(node)),
   );

@@ -94,9 +94,9 @@ function readRequest(facts: Facts, node: Node): Request | undefined {
   if (request === undefined) return undefined;
   const { value, pool } = request;
   if (pool !== undefined && selectedBy.includes(pool)) {
-    const seen = poolView(node, name).node;
+    const nodeInPool = poolView(node, name).node;
     return pool === name
-      ? { node, value, fault: faultOf(facts, seen), delay: delayOf(facts, seen) }
+      ? { node, value, fault: faultOf(facts, nodeInPool), delay: delayOf(facts, nodeInPool) }
       : undefined;
   }
   if (pool !== name && !selectedBy.includes(name)) return undefined;

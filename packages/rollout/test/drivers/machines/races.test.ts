@@ -137,8 +137,10 @@ describe('what exploration found', () => {
     const pool = drive({ ...poolBeforeUpdate({ nodes: 0 }), machineSets: [] });
     pool.settle();
     pool.patchDeployment({ spec: { replicas: 1 } });
-    const seen = pool.world.snapshot();
-    const [made] = planPool(seen, {}, pool.now()).filter(({ kind }) => kind === 'create-machine');
+    const snapshot = pool.world.snapshot();
+    const [made] = planPool(snapshot, {}, pool.now()).filter(
+      ({ kind }) => kind === 'create-machine',
+    );
     expect(made?.writes.map(({ verb, resource }) => `${verb} ${resource.kind}`)).toEqual([
       'patch MachineSet',
       'create Machine',

@@ -118,12 +118,12 @@ describe('orders', () => {
     pool.pass(5);
     pool.report('node-01', 'failed');
     pool.patchNode('node-01', { metadata: { labels: { [result]: null } } });
-    const seen: (string | undefined)[] = [];
+    const reasons: (string | undefined)[] = [];
     for (let round = 0; round < 10; round += 1) {
-      seen.push(nodeOf(pool).status?.conditions?.at(-1)?.reason);
+      reasons.push(nodeOf(pool).status?.conditions?.at(-1)?.reason);
       pool.writeOnly(10);
     }
-    expect(seen.filter((reason, index) => reason !== seen[index - 1])).toEqual([
+    expect(reasons.filter((reason, index) => reason !== reasons[index - 1])).toEqual([
       'ReadyForUpdate',
       'CandidateForUpdate',
       'ReadyForUpdate',

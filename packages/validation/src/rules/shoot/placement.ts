@@ -41,14 +41,14 @@ function refusedZones(
   { regions, zones }: ProfileAdmission,
   offered: readonly string[],
 ): readonly Finding[] {
-  const seen = new Set<string>();
+  const earlierZones = new Set<string>();
   return zonesOf(pool).flatMap((zone, index) => {
     const path = pool.path.child('zones').index(index);
     const params = { pool: pool.name, region, zone };
-    const repeated = seen.has(zone)
+    const repeated = earlierZones.has(zone)
       ? [duplicate(path, zone, { ...params, problem: 'repeated' })]
       : [];
-    seen.add(zone);
+    earlierZones.add(zone);
     if (regions.size === 0 || region === '' || zones.has(zone)) return repeated;
     if (zones.size === 0) {
       return [invalid(path, zone, { ...params, problem: 'no-zones' }), ...repeated];

@@ -273,13 +273,13 @@ async function perform(input: PerformFields) {
     past.answered !== undefined && memory.commands.length === 0
       ? 'OS_FAILED_EARLIER'
       : errorOf(journal);
-  const seen = marksOf(memory, desiredVersion);
+  const nodeMarks = marksOf(memory, desiredVersion);
   return {
-    ...seen,
+    ...nodeMarks,
     annotations: withForeign(
-      seen.annotations,
+      nodeMarks.annotations,
       memory.node()?.metadata?.annotations?.[attemptKey],
-      seen.labels,
+      nodeMarks.labels,
     ),
     error,
     terminal: error !== null && !looksAgain.includes(error),

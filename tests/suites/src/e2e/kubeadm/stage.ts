@@ -89,7 +89,7 @@ export function createStage(cluster: Cluster) {
      * of the workload serve.
      */
     observe() {
-      const seen = { order: [] as string[], mostOfControlPlane: 0, fewestPods: Infinity };
+      const observation = { order: [] as string[], mostOfControlPlane: 0, fewestPods: Infinity };
       const stopping = new AbortController();
       const looking = (async () => {
         for (; !stopping.signal.aborted; await sleep(1000)) {
@@ -98,18 +98,21 @@ export function createStage(cluster: Cluster) {
           const cordoned = objects
             .filter(({ spec }) => spec.unschedulable)
             .map(({ metadata }) => metadata.name);
-          seen.order = [...new Set([...seen.order, ...cordoned])];
-          seen.mostOfControlPlane = Math.max(
-            seen.mostOfControlPlane,
+          observation.order = [...new Set([...observation.order, ...cordoned])];
+          observation.mostOfControlPlane = Math.max(
+            observation.mostOfControlPlane,
             cordoned.filter((name) => controlPlaneNodes.includes(name)).length,
           );
-          seen.fewestPods = Math.min(seen.fewestPods, objects.filter(isServing).length);
+          observation.fewestPods = Math.min(
+            observation.fewestPods,
+            objects.filter(isServing).length,
+          );
         }
       })();
       return {
         stop: () => {
           stopping.abort();
-          return looking.then(() => seen);
+          return looking.then(() => observation);
         },
       };
     },

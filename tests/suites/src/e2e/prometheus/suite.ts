@@ -56,13 +56,13 @@ export async function* prometheusChecks(): AsyncIterable<Check> {
       conductor.kill('SIGKILL');
       return ended;
     });
-    const seen = { output: '', exitCode: () => conductor.exitCode };
+    const conductorRun = { output: '', exitCode: () => conductor.exitCode };
     for (const stream of [conductor.stdout, conductor.stderr]) {
       stream.on('data', (chunk) => {
-        seen.output += String(chunk);
+        conductorRun.output += String(chunk);
       });
     }
-    for await (const check of acts(cast, seen)) {
+    for await (const check of acts(cast, conductorRun)) {
       yield check;
       if (check.problems.length > 0) break;
     }

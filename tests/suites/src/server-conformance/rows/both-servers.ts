@@ -16,8 +16,8 @@ export interface BothServers {
 }
 
 /** Codes of HTTP from 400 on, and exit codes of kubectl that are not 0. */
-const refusedIn = (seen: readonly Seen[]): readonly number[] =>
-  seen.flatMap(({ what, answer }) => {
+const refusedIn = (exchanges: readonly Seen[]): readonly number[] =>
+  exchanges.flatMap(({ what, answer }) => {
     const code = at(answer, 'code');
     return typeof code === 'number' && (code >= 400 || (what.startsWith('kubectl ') && code > 0))
       ? [code]

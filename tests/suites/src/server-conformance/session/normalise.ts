@@ -16,9 +16,9 @@ export interface Normaliser {
 export function createNormaliser(): Normaliser {
   const uids = new Map<string, string>();
   const versions = new Map<string, string>();
-  const tokenFor = (seen: Map<string, string>, word: string, text: string): string => {
-    const token = seen.get(text) ?? `${word} ${seen.size + 1}`;
-    seen.set(text, token);
+  const tokenFor = (tokens: Map<string, string>, word: string, text: string): string => {
+    const token = tokens.get(text) ?? `${word} ${tokens.size + 1}`;
+    tokens.set(text, token);
     return token;
   };
 

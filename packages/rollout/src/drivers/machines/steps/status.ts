@@ -110,9 +110,11 @@ function deploymentDecision(
   machines: MachinesBySet,
 ): readonly Decision[] {
   const { object, members, newSet, replicas } = deployment;
-  const seen = [...machines.values()].reduce((sum, { length }) => sum + length, 0);
+  const machineCount = [...machines.values()].reduce((sum, { length }) => sum + length, 0);
   const existing =
-    seen > 0 || showsAllMachines(context.view) ? seen : (object.status?.replicas ?? 0);
+    machineCount > 0 || showsAllMachines(context.view)
+      ? machineCount
+      : (object.status?.replicas ?? 0);
   const own = countsOf(existing, countOf(members, isRunning));
   const updatedReplicas = countOf(members, ({ set }) => set === newSet);
   const preserved = members.filter((member) => isFailedAndKept(context, member));
