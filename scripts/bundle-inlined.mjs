@@ -5,7 +5,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { build } from 'rolldown';
-import { licensesOf } from '../tools/agent-binary/src/licenses.mjs';
+import { collectLicenses } from '../tools/agent-binary/src/licenses.mjs';
 import { inRoot, readJson } from './stages/root.mjs';
 
 const { bin = {}, dependencies = {} } = readJson('package.json');
@@ -86,7 +86,7 @@ const files = new Map([
   ...programs.map((name) => [`${name}.js`, starter(name)]),
   [
     'THIRD-PARTY-LICENSES.txt',
-    licensesOf(chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => existsSync(id)))),
+    collectLicenses(chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => existsSync(id)))),
   ],
 ]);
 

@@ -20,7 +20,7 @@ const moduleOf = (target) => /^\.\/dist\/types\/(.+)\.d\.ts$/.exec(target.import
  * A module is named by its path below dist/types. Those of an inlined package are in
  * `inlined/PACKAGE`.
  */
-function declarationsOf(name) {
+function buildDeclarations(name) {
   const inlined = inlinedIn(name);
   const read = (module) => {
     const [, owner = name, path] = /^(?:inlined\/([^/]+)\/)?(.*)/.exec(module);
@@ -56,7 +56,7 @@ function declarationsOf(name) {
 for (const name of process.argv.slice(2)) {
   if (!existsSync(inRoot('packages', name, '.tsbuild/src'))) continue;
   const to = inRoot('packages', name, 'dist/types');
-  const files = new Map(declarationsOf(name).map(([file, text]) => [join(to, file), text]));
+  const files = new Map(buildDeclarations(name).map(([file, text]) => [join(to, file), text]));
   // Another process may be packing this folder, so it is left alone while nothing has changed.
   const present = existsSync(to)
     ? readdirSync(to, { recursive: true }).filter((file) => /\.d\.c?ts$/.test(file))

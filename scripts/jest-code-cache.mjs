@@ -5,7 +5,7 @@ import vm from 'node:vm';
 /** @type {Map<string, { code: string, data: Buffer }>} */
 const compiled = new Map();
 
-const dataOf = (file, code) =>
+const findCachedData = (file, code) =>
   compiled.get(file)?.code === code ? compiled.get(file).data : undefined;
 
 /** Node cannot serve an `import()` in code that was compiled earlier. */
@@ -21,7 +21,7 @@ export function reuseCompiledCode() {
     if (options?.parsingContext === undefined || !isReusable(code)) {
       return compileFunction(code, parameters, options);
     }
-    const cachedData = dataOf(options.filename, code);
+    const cachedData = findCachedData(options.filename, code);
     const made = compileFunction(code, parameters, {
       ...options,
       cachedData,
@@ -32,7 +32,7 @@ export function reuseCompiledCode() {
   };
   vm.SourceTextModule = class extends SourceTextModule {
     constructor(code, options) {
-      const cachedData = dataOf(options?.identifier, code);
+      const cachedData = findCachedData(options?.identifier, code);
       super(code, { ...options, cachedData });
       if (cachedData === undefined && isReusable(code)) {
         compiled.set(options?.identifier, { code, data: this.createCachedData() });

@@ -7,13 +7,13 @@ import { writeFileSync } from 'node:fs';
  */
 export default class Summary {
   onRunComplete(_contexts, results) {
-    const counts = countsOf(results);
+    const counts = countTests(results);
     if (process.env.JEST_COUNTS) writeFileSync(process.env.JEST_COUNTS, JSON.stringify(counts));
     else console.log(`${counts.passed} passed, ${counts.failed} failed, ${counts.skipped} skipped`);
   }
 }
 
-const countsOf = ({
+const countTests = ({
   numPassedTests,
   numFailedTests,
   numPendingTests,

@@ -21,7 +21,7 @@ export const hashedName = (tarball) =>
  * How a file in `folder` refers to the tarballs, once they are in the `vendor` of `root`.
  * @type {(packed: Packed[], root: string, folder: string) => Specifiers}
  */
-export const specifiersOf = (packed, root, folder) =>
+export const buildSpecifiers = (packed, root, folder) =>
   Object.fromEntries(
     packed.map(({ name, tarball }) => [
       name,
@@ -30,7 +30,7 @@ export const specifiersOf = (packed, root, folder) =>
   );
 
 /** @param {string} text */
-const lineBreakOf = (text) => (text.includes('\r\n') ? '\r\n' : '\n');
+const detectLineBreak = (text) => (text.includes('\r\n') ? '\r\n' : '\n');
 
 /**
  * Keeps the indentation and the line breaks, as package managers do.
@@ -43,7 +43,10 @@ const editJson = (text, change) => {
   if (JSON.stringify(manifest) === before) return text;
   const indent = /^[ \t]+(?=")/m.exec(text)?.[0] ?? '  ';
   const end = text === '' || text.endsWith('\n') ? '\n' : '';
-  return (JSON.stringify(manifest, undefined, indent) + end).replaceAll('\n', lineBreakOf(text));
+  return (JSON.stringify(manifest, undefined, indent) + end).replaceAll(
+    '\n',
+    detectLineBreak(text),
+  );
 };
 
 const sections = ['dependencies', 'devDependencies', 'optionalDependencies'];
@@ -99,7 +102,7 @@ export const overrideInManifest = (text, specifiers) =>
 const spliceOverride = (text, name, specifier) => {
   /** @type {(added: string, from: number, to?: number) => string} */
   const splice = (added, from, to = from) =>
-    text.slice(0, from) + added.replaceAll('\n', lineBreakOf(text)) + text.slice(to);
+    text.slice(0, from) + added.replaceAll('\n', detectLineBreak(text)) + text.slice(to);
   const entry = `'${name}': '${specifier}'`;
   const overrides = parseDocument(text).get('overrides', true);
   if (overrides === undefined) {

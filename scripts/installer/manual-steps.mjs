@@ -4,24 +4,24 @@
 /** @import { Project } from './project.mjs' */
 import { join } from 'node:path';
 import { quoted } from '../packages/pack.mjs';
-import { hashedName, sectionFor, specifiersOf } from './edits.mjs';
-import { fieldsOf } from './project.mjs';
+import { hashedName, sectionFor, buildSpecifiers } from './edits.mjs';
+import { readFields } from './project.mjs';
 
 /** @type {(project: Project, packed: Packed[], isDev: boolean) => string} */
 export const manualSteps = ({ folder, root, manager }, packed, isDev) => {
   const vendor = join(root, 'vendor');
   const manifest = join(folder, 'package.json');
-  const fields = fieldsOf(manifest);
+  const fields = readFields(manifest);
   /** @type {Record<string, Record<string, string>>} */
   const sections = {};
-  for (const [name, specifier] of Object.entries(specifiersOf(packed, root, folder))) {
+  for (const [name, specifier] of Object.entries(buildSpecifiers(packed, root, folder))) {
     const section = sectionFor(fields, name, isDev);
     sections[section] ??= {};
     sections[section][name] = specifier;
   }
   // Bun ignores `resolutions` in a project that has `overrides`.
   const overrides =
-    manager === 'bun' && fieldsOf(join(root, 'package.json'))['overrides']
+    manager === 'bun' && readFields(join(root, 'package.json'))['overrides']
       ? 'overrides'
       : 'resolutions';
 
@@ -40,7 +40,7 @@ ${members(sections)}
 
 3. Merge this into ${join(root, 'package.json')}. Without it, ${manager} asks the registry for these names, which are not ours there:
 
-${members({ [overrides]: specifiersOf(packed, root, root) })}
+${members({ [overrides]: buildSpecifiers(packed, root, root) })}
 
 4. Run \`${manager} install\`. Commit vendor/, package.json and the lock file.`;
 };

@@ -6,7 +6,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { noRegistry } from '../packages/pack.mjs';
 import { run } from '../stages/stage.mjs';
-import { fieldsOf } from './project.mjs';
+import { readFields } from './project.mjs';
 
 /** @type {Installer} */
 export const installWithNpm = async ({ folder, root }, packed, isDev, backup) => {
@@ -21,13 +21,13 @@ export const installWithNpm = async ({ folder, root }, packed, isDev, backup) =>
   if (!existsSync(manifest)) backup.write(manifest, '{}\n');
   mkdirSync(vendor, { recursive: true });
   /** @param {Packed} pkg */
-  const copyOf = ({ tarball }) => join(vendor, basename(tarball));
-  for (const pkg of packed) backup.write(copyOf(pkg), readFileSync(pkg.tarball));
+  const vendoredPath = ({ tarball }) => join(vendor, basename(tarball));
+  for (const pkg of packed) backup.write(vendoredPath(pkg), readFileSync(pkg.tarball));
 
   /** @type {(flag: string, packages: Packed[]) => Promise<number>} */
   const install = (flag, packages) =>
-    run('npm', ['install', flag, noRegistry, ...packages.map(copyOf)], { cwd: folder });
-  const { dependencies = {} } = fieldsOf(manifest);
+    run('npm', ['install', flag, noRegistry, ...packages.map(vendoredPath)], { cwd: folder });
+  const { dependencies = {} } = readFields(manifest);
   const code = await install(isDev ? '--save-dev' : '--save-prod', packed);
   // npm has moved these to devDependencies, although the project runs on them.
   const moved = isDev ? packed.filter(({ name }) => name in dependencies) : [];

@@ -13,10 +13,10 @@ import {
   hashedName,
   overrideInManifest,
   overrideInWorkspace,
-  specifiersOf,
+  buildSpecifiers,
   updateDependencies,
 } from './edits.mjs';
-import { declaredIn, fieldsOf, textOf } from './project.mjs';
+import { declaredIn, readFields, readTextOrEmpty } from './project.mjs';
 
 /**
  * Should an override be missing, the lookup fails at once and without a request, because this is
@@ -41,11 +41,11 @@ export const versionToFetch = (root, onPath) => {
   }
   if (onPath !== undefined) return undefined;
   const lastUsed = /packageManager"?: "?pnpm@([\w.-]+)/.exec(
-    textOf(join(root, 'node_modules/.modules.yaml')),
+    readTextOrEmpty(join(root, 'node_modules/.modules.yaml')),
   )?.[1];
   const known = lastUsed ?? declared;
   if (known !== undefined) return known;
-  if (/^lockfileVersion: '?[1-8]\./.test(textOf(join(root, 'pnpm-lock.yaml')))) {
+  if (/^lockfileVersion: '?[1-8]\./.test(readTextOrEmpty(join(root, 'pnpm-lock.yaml')))) {
     throw new Error(
       'pnpm-lock.yaml is from a pnpm older than 9. Put your pnpm on the PATH, and run this again.',
     );
@@ -64,9 +64,9 @@ export const filesForOverrides = (root, version) => {
   const isBefore = (other) => version.localeCompare(other, 'en', { numeric: true }) < 0;
   if (!isBefore('11')) return ['pnpm-workspace.yaml'];
   if (isBefore('10.5.1')) return ['package.json'];
-  const { pnpm, resolutions } = fieldsOf(join(root, 'package.json'));
+  const { pnpm, resolutions } = readFields(join(root, 'package.json'));
   if (!pnpm?.overrides && !resolutions) return ['pnpm-workspace.yaml'];
-  return fieldsOf(join(root, 'pnpm-workspace.yaml'))['overrides']
+  return readFields(join(root, 'pnpm-workspace.yaml'))['overrides']
     ? ['package.json', 'pnpm-workspace.yaml']
     : ['package.json'];
 };
@@ -137,8 +137,8 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
     );
   /** @type {(path: string, change: (text: string) => string) => void} */
   const edit = (path, change) => {
-    const text = change(textOf(path));
-    if (text !== textOf(path)) backup.write(path, text);
+    const text = change(readTextOrEmpty(path));
+    if (text !== readTextOrEmpty(path)) backup.write(path, text);
   };
   if (['package.yaml', 'package.json5'].some((name) => existsSync(join(folder, name)))) {
     throw new Error(
@@ -155,15 +155,15 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
   replaceTarballs(root, packed, backup);
   for (const member of members) {
     edit(join(member, 'package.json'), (text) =>
-      updateDependencies(text, specifiersOf(packed, root, member)),
+      updateDependencies(text, buildSpecifiers(packed, root, member)),
     );
   }
   edit(join(folder, 'package.json'), (text) =>
-    addDependencies(text, specifiersOf(packed, root, folder), isDev),
+    addDependencies(text, buildSpecifiers(packed, root, folder), isDev),
   );
   for (const file of filesForOverrides(root, version)) {
     const override = file === 'package.json' ? overrideInManifest : overrideInWorkspace;
-    edit(join(root, file), (text) => override(text, specifiersOf(packed, root, root)));
+    edit(join(root, file), (text) => override(text, buildSpecifiers(packed, root, root)));
   }
 
   /** @param {...string} flags */

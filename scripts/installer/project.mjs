@@ -13,7 +13,7 @@ import { parse } from 'yaml';
 
 /** @typedef {{ manager: string, source: string }} Sign */
 
-const filesOf = {
+const filesByManager = {
   npm: ['package-lock.json', 'npm-shrinkwrap.json', 'node_modules/.package-lock.json'],
   pnpm: ['pnpm-lock.yaml', 'pnpm-workspace.yaml', 'node_modules/.modules.yaml'],
   yarn: [
@@ -26,15 +26,15 @@ const filesOf = {
 };
 
 /** @param {string} path */
-export const textOf = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
+export const readTextOrEmpty = (path) => (existsSync(path) ? readFileSync(path, 'utf8') : '');
 
 /**
  * The fields of a JSON or YAML file. A missing or empty file has none.
  * @param {string} path
  * @returns {Record<string, any>}
  */
-export const fieldsOf = (path) => {
-  const text = textOf(path);
+export const readFields = (path) => {
+  const text = readTextOrEmpty(path);
   try {
     const fields =
       (path.endsWith('.json')
@@ -56,7 +56,7 @@ export const fieldsOf = (path) => {
  * @returns {{ field: string, manager: string, version: string | undefined }[]}
  */
 export const declaredIn = (folder) => {
-  const { packageManager, devEngines } = fieldsOf(join(folder, 'package.json'));
+  const { packageManager, devEngines } = readFields(join(folder, 'package.json'));
   const [manager, version] = typeof packageManager === 'string' ? packageManager.split(/[@+]/) : [];
   const [engine, ...others] = [devEngines?.packageManager].flat();
   const isOneEngine =
@@ -75,7 +75,7 @@ const signsIn = (folder) => [
     manager,
     source: `"${field}" in ${join(folder, 'package.json')}`,
   })),
-  ...Object.entries(filesOf).flatMap(([manager, files]) =>
+  ...Object.entries(filesByManager).flatMap(([manager, files]) =>
     files
       .map((file) => ({ manager, source: join(folder, file) }))
       .filter(({ source }) => existsSync(source)),
@@ -106,11 +106,11 @@ const matches = (pattern, path) => {
 /** @type {(folder: string) => string[]} */
 const memberPatterns = (folder) => {
   const pnpmWorkspace = join(folder, 'pnpm-workspace.yaml');
-  if (existsSync(pnpmWorkspace)) return fieldsOf(pnpmWorkspace)['packages'] ?? [];
+  if (existsSync(pnpmWorkspace)) return readFields(pnpmWorkspace)['packages'] ?? [];
   // A broken package.json above must not stop a project that has nothing to do with it.
   const manifest = join(folder, 'package.json');
-  if (!textOf(manifest).includes('"workspaces"')) return [];
-  const { workspaces } = fieldsOf(manifest);
+  if (!readTextOrEmpty(manifest).includes('"workspaces"')) return [];
+  const { workspaces } = readFields(manifest);
   return Array.isArray(workspaces) ? workspaces : (workspaces?.packages ?? []);
 };
 
@@ -123,12 +123,12 @@ const hasMember = (workspace, folder) => {
 };
 
 /** @type {(folder: string, candidate?: string) => string} */
-const rootOf = (folder, candidate = folder) => {
+const findWorkspaceRoot = (folder, candidate = folder) => {
   if (candidate !== folder && hasMember(candidate, folder)) return candidate;
   // pnpm looks no further than the nearest such file.
   const isLast =
     existsSync(join(candidate, 'pnpm-workspace.yaml')) || candidate === dirname(candidate);
-  return isLast ? folder : rootOf(folder, dirname(candidate));
+  return isLast ? folder : findWorkspaceRoot(folder, dirname(candidate));
 };
 
 /**
@@ -138,7 +138,7 @@ const rootOf = (folder, candidate = folder) => {
  * @returns {Project}
  */
 export const findProject = (folder) => {
-  const root = rootOf(folder);
+  const root = findWorkspaceRoot(folder);
   const signs = [...new Set([folder, root])].flatMap(signsIn);
   const [manager = 'npm', ...others] = new Set(signs.map((sign) => sign.manager));
   const list = signs.map((sign) => `  ${sign.manager}: ${sign.source}`).join('\n');
@@ -148,7 +148,7 @@ export const findProject = (folder) => {
         'Remove those of the one that you do not use, and run this again. If one is in node_modules, delete that whole folder.',
     );
   }
-  if (!Object.hasOwn(filesOf, manager)) {
+  if (!Object.hasOwn(filesByManager, manager)) {
     throw new Error(`This script knows only npm, pnpm, Yarn and Bun. The project uses\n${list}`);
   }
   return { folder, root, manager };

@@ -17,7 +17,7 @@ const all = '*';
  * A statement has a comment, and parts that can be left out: the names of an import or export list,
  * or else the whole.
  */
-const statementOf = (comment, text) => {
+const parseStatement = (comment, text) => {
   const code = text.replace(/\/\*.*?\*\//gs, '').trim();
   const [, keyword, items, from] = list.exec(code) ?? [];
   const isExported = code.startsWith('export');
@@ -49,9 +49,9 @@ const statementOf = (comment, text) => {
   };
 };
 
-const statementsOf = (text) =>
+const parseStatements = (text) =>
   [...text.matchAll(statementStart)].map(({ 1: comment, index }, position, starts) =>
-    statementOf(comment, text.slice(index + comment.length, starts[position + 1]?.index)),
+    parseStatement(comment, text.slice(index + comment.length, starts[position + 1]?.index)),
   );
 
 /**
@@ -67,7 +67,7 @@ export const reachableDeclarations = (entries, read, resolve) => {
   const modules = new Map();
   const kept = new Set();
   const keep = (module, isWanted) => {
-    if (!modules.has(module)) modules.set(module, statementsOf(read(module)));
+    if (!modules.has(module)) modules.set(module, parseStatements(read(module)));
     for (const part of modules.get(module).flatMap(({ parts }) => parts)) {
       if (kept.has(part) || !(part.name === undefined || isWanted(part))) continue;
       kept.add(part);

@@ -24,7 +24,7 @@ const imports = [
   { from: 'worker-pool', names: 'advanceRotations', ceiling: 2500 },
 ];
 
-const bytesOf = async ({ from, names }, folder) => {
+const measureImport = async ({ from, names }, folder) => {
   const { outputFiles } = await build({
     stdin: {
       contents: `export { ${names} } from '@gardener-inplace/${from}';`,
@@ -53,7 +53,7 @@ export const checkImportCosts = async (folder, say) => {
   for (const row of imports) {
     const title = `${row.names} from ${row.from}`;
     try {
-      const bytes = await bytesOf(row, folder);
+      const bytes = await measureImport(row, folder);
       say(`${title}: ${bytes} of ${row.ceiling} bytes`);
       if (bytes > row.ceiling) {
         problems.push(

@@ -15,7 +15,7 @@ import { execute } from './execute.mjs';
  * The entries that a user can import, without patterns and without package.json itself.
  * @param {{ name: string, exports: object }} manifest
  */
-const entriesOf = ({ name, exports }) =>
+const listImportableEntries = ({ name, exports }) =>
   Object.keys(exports)
     .filter((key) => key !== './package.json' && !key.includes('*'))
     .map((key) => name + key.slice(1));
@@ -32,7 +32,7 @@ export const published = () =>
       folder,
       name: manifest.name,
       manifest,
-      entries: entriesOf(manifest),
+      entries: listImportableEntries(manifest),
     }));
 
 /**

@@ -7,7 +7,7 @@ import { execute } from '../packages/execute.mjs';
 import { install } from '../stages/install.mjs';
 import { inRoot, root } from '../stages/root.mjs';
 import { asCommand, mustRun } from './command.mjs';
-import { sbomOf } from './sbom.mjs';
+import { buildSbom } from './sbom.mjs';
 import { product, readSettings } from './settings.mjs';
 import { programVersion, requireVersions } from './versions.mjs';
 
@@ -99,7 +99,10 @@ await asCommand(async () => {
 
   rmSync(out, { recursive: true, force: true });
   mkdirSync(out, { recursive: true });
-  writeFileSync(join(out, 'sbom.cdx.json'), `${JSON.stringify(await sbomOf(release), null, 2)}\n`);
+  writeFileSync(
+    join(out, 'sbom.cdx.json'),
+    `${JSON.stringify(await buildSbom(release), null, 2)}\n`,
+  );
   const digest = await pushImage(release);
   const chartDigest = await pushChart({ ...release, digest });
 

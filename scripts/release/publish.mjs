@@ -15,7 +15,7 @@ import { readSettings } from './settings.mjs';
 import { requireVersions } from './versions.mjs';
 
 const git = (...args) => execFileSync('git', args, { cwd: root, encoding: 'utf8' }).trim();
-const releaseOf = ({ name, manifest }) => `${name}@${manifest.version}`;
+const formatReleaseTag = ({ name, manifest }) => `${name}@${manifest.version}`;
 
 const fail = (message) => {
   console.error(message);
@@ -25,11 +25,11 @@ const fail = (message) => {
 const isOnNpm = async (pkg) => {
   const { ok, stdout, stderr } = await execute(
     'npm',
-    ['view', '--json', releaseOf(pkg), 'version'],
+    ['view', '--json', formatReleaseTag(pkg), 'version'],
     { cwd: root },
   );
   if (!ok && !stdout.includes('E404')) {
-    fail(`Cannot tell whether ${releaseOf(pkg)} is published:\n${stdout}${stderr}`);
+    fail(`Cannot tell whether ${formatReleaseTag(pkg)} is published:\n${stdout}${stderr}`);
   }
   return ok && stdout.includes(pkg.manifest.version);
 };
@@ -72,7 +72,9 @@ if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) pr
 const all = withDependencies(published());
 const onNpm = await Promise.all(all.map(isOnNpm));
 const pending = all.filter((_, index) => !onNpm[index]);
-const tagged = pending.map(releaseOf).filter((release) => git('tag', '--list', release) !== '');
+const tagged = pending
+  .map(formatReleaseTag)
+  .filter((release) => git('tag', '--list', release) !== '');
 if (tagged.length > 0) {
   fail(
     `These tags name versions that npm does not have:\n${tagged.join('\n')}\n` +
@@ -89,10 +91,10 @@ for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
     (await run('npm', ['publish', join(scratch, pkg.folder), ...flags], { stdio: 'inherit' })) !== 0
   ) {
     fail(
-      `${releaseOf(pkg)} was not published. Fix the cause and run this again; it skips what is on npm.`,
+      `${formatReleaseTag(pkg)} was not published. Fix the cause and run this again; it skips what is on npm.`,
     );
   }
-  if (!isDryRun) git('tag', releaseOf(pkg));
+  if (!isDryRun) git('tag', formatReleaseTag(pkg));
 }
 console.log(
   `${pending.length} of ${all.length} packages had a new version.${isDryRun ? ' This was a dry run.' : ''}`,

@@ -5,12 +5,12 @@ import { pathToFileURL } from 'node:url';
 import { inRoot } from '../stages/root.mjs';
 import { writeFiles } from './sandbox.mjs';
 
-const keyOf = ({ kind, metadata }) =>
+const objectKey = ({ kind, metadata }) =>
   [kind, metadata.namespace, metadata.name].filter(Boolean).join(' ');
 
 /** Objects by kind, namespace and name. */
 export const byKey = (objects) =>
-  Object.fromEntries(objects.map((object) => [keyOf(object), object]));
+  Object.fromEntries(objects.map((object) => [objectKey(object), object]));
 
 /**
  * Opens the checkout that the command line names.

@@ -71,11 +71,11 @@ export const previousReleases = async () => {
   return lookups.map(({ stdout }) => stdout.trim() || undefined);
 };
 
-const folderOf = (revision) => `previous-${revision.replaceAll(/\W/g, '-')}`;
+const revisionFolder = (revision) => `previous-${revision.replaceAll(/\W/g, '-')}`;
 
 /** Builds a release once for each sandbox, and returns its checkout. */
 const buildRelease = async (revision, sandbox) => {
-  const folder = join(sandbox.folder, folderOf(revision));
+  const folder = join(sandbox.folder, revisionFolder(revision));
   if (existsSync(join(folder, 'built'))) return folder;
   mkdirSync(folder, { recursive: true });
   await runIn(root, ['git', 'archive', '--output', `${folder}.tar`, revision]);
@@ -118,7 +118,7 @@ export const createObserver = (...args) => {
 export const rollBackTo = (revision) => async (sandbox) => {
   const previous = await buildRelease(revision, sandbox);
   // Below the npm project, whose third-party packages it shares.
-  const project = sandbox.project(`npm/${folderOf(revision)}`, { 'starts.log': '' });
+  const project = sandbox.project(`npm/${revisionFolder(revision)}`, { 'starts.log': '' });
   const log = join(project, 'starts.log');
   cpSync(join(project, '../node_modules', scope), join(project, 'node_modules', scope), {
     recursive: true,

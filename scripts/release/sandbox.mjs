@@ -25,8 +25,8 @@ export const support = readJson(inRoot('tools/upkeep/support.json'));
  * Installed on demand, since no other command needs them. Verdaccio 6.8 is the last for Node 20.
  */
 const tools = ['verdaccio@6.8.0', 'yarn@1.22.22', readJson(inRoot('package.json')).packageManager];
-const folderOf = (packages) => inRoot('.cache/release-tools', packages.join('_'));
-const toolsFolder = folderOf(tools);
+const toolCacheFolder = (packages) => inRoot('.cache/release-tools', packages.join('_'));
+const toolsFolder = toolCacheFolder(tools);
 
 /** The oldest npm that has trusted publishing and the newest, each with a Node that it supports. */
 const node = `node-${process.platform}-${process.arch}`;
@@ -110,7 +110,7 @@ export const commitAll = async (repository, message) => {
 };
 
 const installTools = async (packages) => {
-  const folder = folderOf(packages);
+  const folder = toolCacheFolder(packages);
   if (existsSync(join(folder, 'installed'))) return;
   await runIn(writeFiles(folder, { 'package.json': { private: true } }), [
     'npm',
@@ -127,7 +127,9 @@ const installTools = async (packages) => {
  */
 export const withNpm = async (major) => {
   await installTools(npms[major]);
-  const env = { PATH: [join(folderOf(npms[major]), 'node_modules/.bin'), ...path].join(delimiter) };
+  const env = {
+    PATH: [join(toolCacheFolder(npms[major]), 'node_modules/.bin'), ...path].join(delimiter),
+  };
   assert.equal(`npm@${(await runIn(root, ['npm', '--version'], env)).trim()}`, npms[major][0]);
   return env;
 };

@@ -25,7 +25,7 @@ const runtimes = () => {
  * @param {{ version: string, source: string }} release
  * @returns {Promise<object>} the programs, all that they need at run time, and the runtimes
  */
-export const sbomOf = async ({ version, source }) => {
+export const buildSbom = async ({ version, source }) => {
   const args = [
     'sbom',
     '--sbom-format=cyclonedx',

@@ -8,10 +8,10 @@ import { published } from '../packages/pack.mjs';
 import { pure } from '../packages/type-check-consumers.mjs';
 import { runIn, scope, support } from './sandbox.mjs';
 
-const entriesOf = (packages) =>
+const listCodeEntries = (packages) =>
   packages.flatMap(({ entries }) => entries).filter((entry) => !entry.endsWith('.json'));
 const reexports = (packages) =>
-  entriesOf(packages)
+  listCodeEntries(packages)
     .map((entry, index) => `export * as entry${index} from '${entry}';\n`)
     .join('');
 const install = (project, packages, ...others) =>
@@ -57,7 +57,7 @@ const roundTrip = async () => {
 `;
 
 const suite = (load) => `${roundTrip(load)}
-it.each(${JSON.stringify(entriesOf(published()))})('%s loads', async (entry) => expect(Object.keys(await ${load}(entry))).not.toEqual([]));
+it.each(${JSON.stringify(listCodeEntries(published()))})('%s loads', async (entry) => expect(Object.keys(await ${load}(entry))).not.toEqual([]));
 it('talks to a test cluster', async () => expect(await roundTrip()).toBe('node-1'));
 `;
 

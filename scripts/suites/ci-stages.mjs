@@ -55,7 +55,7 @@ const nameOf = (title) => title.toLowerCase().replaceAll(' ', '-');
 const namesOf = (stages) => stages.map(({ title }) => nameOf(title));
 
 /** @param {readonly Stage[]} all */
-export const usageOf = (all) => `Usage: .ci/run [STAGE...]
+export const formatUsage = (all) => `Usage: .ci/run [STAGE...]
 
 Runs the named stages; without a name, every one:
 ${all.map(({ title, command }) => `  ${nameOf(title).padEnd(20)}${command}`).join('\n')}`;
@@ -68,7 +68,7 @@ ${all.map(({ title, command }) => `  ${nameOf(title).padEnd(20)}${command}`).joi
  */
 export const chooseStages = (all, words) => {
   const unknown = words.find((word) => !namesOf(all).includes(nameOf(word)));
-  if (unknown !== undefined) throw new Error(`Unknown stage "${unknown}".\n\n${usageOf(all)}`);
+  if (unknown !== undefined) throw new Error(`Unknown stage "${unknown}".\n\n${formatUsage(all)}`);
   return all.filter(({ title }) => words.length === 0 || words.map(nameOf).includes(nameOf(title)));
 };
 

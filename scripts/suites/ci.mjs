@@ -3,14 +3,14 @@
 import { text } from 'node:stream/consumers';
 import { requireNode } from '../stages/requirements.mjs';
 import { node } from '../stages/stage.mjs';
-import { chooseStages, closingNotes, parseStages, usageOf } from './ci-stages.mjs';
+import { chooseStages, closingNotes, parseStages, formatUsage } from './ci-stages.mjs';
 import { runStages } from './run-stages.mjs';
 
 /** @param {readonly string[]} args */
 const run = async (args) => {
   const all = parseStages(await text(process.stdin));
   if (args.includes('--help') || args.includes('-h')) {
-    console.log(usageOf(all));
+    console.log(formatUsage(all));
     return 0;
   }
   const chosen = chooseStages(all, args);

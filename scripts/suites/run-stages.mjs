@@ -71,7 +71,8 @@ const interruption = () => {
 };
 
 /** @param {Outcome} outcome */
-const resultOf = ({ result, reason }) => (reason === undefined ? result : `${result}: ${reason}`);
+const formatResult = ({ result, reason }) =>
+  reason === undefined ? result : `${result}: ${reason}`;
 
 /**
  * @param {Stage} stage
@@ -128,7 +129,7 @@ const runStage = async (
   } else {
     rmSync(folder, { recursive: true, force: true });
   }
-  write(`#### ${title} after ${outcome.took}: ${resultOf(outcome)}\n`);
+  write(`#### ${title} after ${outcome.took}: ${formatResult(outcome)}\n`);
   return outcome;
 };
 
@@ -157,7 +158,7 @@ const startInBackground = (stage, options) => {
  * @param {number} begun
  * @param {readonly string[]} notes
  */
-const summaryOf = (outcomes, begun, notes) => {
+const formatSummary = (outcomes, begun, notes) => {
   const stages = { passed: 0, FAILED: 0, SKIPPED: 0 };
   const checks = { passed: 0, failed: 0, skipped: 0 };
   for (const { result, counts } of outcomes) {
@@ -171,7 +172,8 @@ const summaryOf = (outcomes, begun, notes) => {
     ...slowestFiles(outcomes.flatMap(({ files }) => files)),
     '\n#### summary',
     ...outcomes.map(
-      (outcome) => `${outcome.title.padEnd(20)}${outcome.took.padStart(12)}  ${resultOf(outcome)}`,
+      (outcome) =>
+        `${outcome.title.padEnd(20)}${outcome.took.padStart(12)}  ${formatResult(outcome)}`,
     ),
     `stages: ${closingLine({ passed: stages.passed, failed: stages.FAILED, skipped: stages.SKIPPED })}, in ${since(begun)}`,
     ...notes,
@@ -220,7 +222,7 @@ export const runStages = async (stages, given) => {
   }
   for (const follow of background) outcomes.push(await follow());
   const failed = outcomes.filter(({ result }) => result === 'FAILED').map(({ title }) => title);
-  options.write(`${summaryOf(outcomes, begun, options.notes(failed)).join('\n')}\n`);
+  options.write(`${formatSummary(outcomes, begun, options.notes(failed)).join('\n')}\n`);
   if (failed.length > 0) return 1;
   rmSync(options.logs, { recursive: true, force: true });
   return 0;

@@ -153,7 +153,7 @@ export const suites = [
  * @param {boolean} isLong
  * @returns {Stage[]}
  */
-export const stagesOf = (chosen, isLong) => [
+export const planStages = (chosen, isLong) => [
   ...new Set(chosen.flatMap(({ builds = [] }) => builds)),
   ...chosen.map(({ name, command, long, needs }) =>
     isLong && long !== undefined

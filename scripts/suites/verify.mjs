@@ -1,6 +1,6 @@
 // The command `npm run verify`.
 import { runStages } from './run-stages.mjs';
-import { stagesOf, suites } from './suites.mjs';
+import { planStages, suites } from './suites.mjs';
 
 const usage = `Usage: npm run verify -- [SUITE...] [--all]
 
@@ -28,7 +28,7 @@ export const readArguments = (args, env) => {
   // Without `--`, npm takes the flag for its own and passes it on like this.
   const isLong = args.includes('--all') || env['npm_config_all'] === 'true';
   const chosen = suites.filter(({ name }) => names.length === 0 || names.includes(name));
-  return { stages: stagesOf(chosen, isLong) };
+  return { stages: planStages(chosen, isLong) };
 };
 
 /**

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import type { DefaultTheme } from 'vitepress';
-import { pageOf } from '../src/content.js';
+import { toPagePath } from '../src/content.js';
 import { repository } from '../src/folders.js';
 
 /** The sidebar is the list "All pages" of docs/README.md: a group for each of its headings. */
@@ -17,7 +17,7 @@ export function readSidebar(content: string): DefaultTheme.SidebarItem[] {
       collapsed: index > 0,
       items: [...section.matchAll(/^- \[(.+?)\]\((.+?)\)/gm)].map(([, text = '', link = '']) => ({
         text,
-        link: `/${pageOf(posix.join('docs', link))}`,
+        link: `/${toPagePath(posix.join('docs', link))}`,
       })),
     }));
 

@@ -54,7 +54,7 @@ function warnOfBareExports(app: Application, project: ProjectReflection): void {
 }
 
 /** The exports that the first comment of an entry links to. */
-function mainApiOf(entry: DeclarationReflection): DeclarationReflection[] {
+function findMainApi(entry: DeclarationReflection): DeclarationReflection[] {
   const names = (entry.comment?.summary ?? [])
     .filter(({ kind }) => kind === 'inline-tag')
     .map(({ text }) => text.trim());
@@ -90,7 +90,7 @@ function listExports(app: Application, project: ProjectReflection, base: string)
       .toSorted((a, b) => a.name.localeCompare(b.name, 'en'))
       .map((each) => link(each, each.name));
     const all = `<details><summary>All exports</summary>${names.join(', ')}</details>`;
-    const rows = mainApiOf(entry).map(
+    const rows = findMainApi(entry).map(
       (each) => `| \`${each.name}\` | ${firstSentenceOf(each)} ${link(each, 'Details')} |`,
     );
     const table = rows.length === 0 ? [] : ['| Main API | What it is |', '| --- | --- |', ...rows];

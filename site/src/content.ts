@@ -43,7 +43,7 @@ function listFiles(): string[] {
  * Where a file or folder of the repository is on the site. VitePress skips names that start with a
  * dot, and reads others as downloads.
  */
-export function pageOf(path: string): string {
+export function toPagePath(path: string): string {
   if (path === 'docs/README.md') return 'index.md';
   if (path.startsWith('docs/') && (path.endsWith('.md') || isImage(path))) {
     return path.slice('docs/'.length);
@@ -51,7 +51,7 @@ export function pageOf(path: string): string {
   return isImage(path) ? `repository/${path}` : `repository/${path.replaceAll('.', '-')}.md`;
 }
 
-function markdownOf(path: string, files: readonly string[]): string {
+function renderMarkdown(path: string, files: readonly string[]): string {
   if (!files.includes(path)) {
     const names = files
       .filter((file) => file.startsWith(`${path}/`))
@@ -97,13 +97,13 @@ export function writeContent(inserts: Inserts): void {
   const wanted = new Set(files.filter((path) => path.startsWith('docs/') && path.endsWith('.md')));
 
   function convert(path: string): string {
-    const linked = markdownOf(path, files).replaceAll(
+    const linked = renderMarkdown(path, files).replaceAll(
       codeOrLink,
       (code, _fence, target: string | undefined) => {
         if (target === undefined) return code;
         const linkedPath = resolveLink(path, target, files);
         wanted.add(linkedPath);
-        return `./${posix.relative(posix.dirname(pageOf(path)), pageOf(linkedPath))}`;
+        return `./${posix.relative(posix.dirname(toPagePath(path)), toPagePath(linkedPath))}`;
       },
     );
     if (!path.endsWith('.md')) return linked;
@@ -120,7 +120,7 @@ export function writeContent(inserts: Inserts): void {
 
   // The loop also visits what `convert` adds.
   for (const path of wanted) {
-    const file = join(content, pageOf(path));
+    const file = join(content, toPagePath(path));
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, isImage(path) ? readFileSync(join(repository, path)) : convert(path));
   }

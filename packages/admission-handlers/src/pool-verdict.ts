@@ -127,12 +127,12 @@ function keptErrors(
   old: unknown,
   before: InPlacePoolReview,
 ): readonly FieldError[] {
-  const stored = before.errors.map((error) => identityOf(error, old));
+  const stored = before.errors.map((error) => buildErrorKey(error, old));
   const hiding = before.errors.filter(({ rule }) => decisiveRules.includes(rule));
   const onlyMends =
     hiding.length > 0 && sameContent(specBeside(pool, hiding), specBeside(old, hiding));
   return errors.filter((error) => {
-    const index = stored.indexOf(identityOf(error, pool));
+    const index = stored.indexOf(buildErrorKey(error, pool));
     if (index >= 0) stored.splice(index, 1);
     const wasHidden =
       onlyMends &&
@@ -154,7 +154,7 @@ function specBeside(pool: unknown, errors: readonly FieldError[]): object {
  * An error stays the same when its entry moves in a list, or the list or object that it is about is
  * edited. Another bad value is new.
  */
-function identityOf({ rule, field, detail }: FieldError, pool: unknown): string {
+function buildErrorKey({ rule, field, detail }: FieldError, pool: unknown): string {
   const value = valueAt(pool, field);
   return JSON.stringify([
     rule,

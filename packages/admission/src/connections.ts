@@ -9,7 +9,7 @@ import { mostConnections } from './memory.js';
 const maximumPipelined = 4;
 
 /** With TLS, a request has another socket object than its connection. */
-const peerOf = ({ remoteAddress, remotePort, localAddress }: Socket): string =>
+const connectionKey = ({ remoteAddress, remotePort, localAddress }: Socket): string =>
   `${remoteAddress} ${remotePort} ${localAddress}`;
 
 /**
@@ -30,7 +30,7 @@ export function limitConnections(server: Server, maximum = mostConnections()): (
     open.delete(leaving?.[0] ?? '');
   };
   server.on('connection', (socket: Socket) => {
-    const peer = peerOf(socket);
+    const peer = connectionKey(socket);
     open.get(peer)?.socket.destroy();
     if (open.size >= maximum) makeRoom();
     open.set(peer, { socket, requests: 0 });
@@ -39,7 +39,7 @@ export function limitConnections(server: Server, maximum = mostConnections()): (
     });
   });
   server.prependListener('request', ({ socket }: IncomingMessage, response: ServerResponse) => {
-    const peer = peerOf(socket);
+    const peer = connectionKey(socket);
     const connection = open.get(peer);
     if (connection === undefined) return;
     open.delete(peer);

@@ -9,7 +9,7 @@ import {
   type Logger,
 } from '@gardener-inplace/kube-runtime';
 import { selfSignedName } from './self-signed.js';
-import { targetOf } from './webhook-configuration.js';
+import { buildClientConfig } from './webhook-configuration.js';
 import type { WebhookPlace } from './webhook-options.js';
 import type { Webhook } from './webhook.js';
 
@@ -63,7 +63,7 @@ export const poolWebhookConfiguration = (at: WebhookPlace, authority: string | u
     {
       name: `${plural}.inplace.gardener.cloud`,
       clientConfig: {
-        ...targetOf(at, path),
+        ...buildClientConfig(at, path),
         ...(authority && { caBundle: Buffer.from(authority).toString('base64') }),
       },
       // The controller applies the same rules, and the webhook may be down because of the rollout

@@ -51,7 +51,7 @@ function selectByKey(key: Key): object | undefined {
 const tooManyReads = new Error('too many reads are in progress');
 
 /** Tenants see this, so it leaves out the server's message, which names our account. */
-const reasonOf = (error: unknown): string => {
+const describeReadFailure = (error: unknown): string => {
   if (!isKubeError(error)) return error === tooManyReads ? tooManyReads.message : 'the read failed';
   return error.code === 0
     ? 'the API server does not answer'
@@ -144,7 +144,9 @@ export function createLookups(client: KubeClient, sources: Sources): WithLookups
         live.set(name, new Map(await Promise.all(reads)));
       } catch (error) {
         return isStale
-          ? refuse(`the webhook's copy of ${fullName(name)} is out of date, and ${reasonOf(error)}`)
+          ? refuse(
+              `the webhook's copy of ${fullName(name)} is out of date, and ${describeReadFailure(error)}`,
+            )
           : result;
       }
     }

@@ -110,13 +110,13 @@ const isChecked = (path: string, server: Component | undefined): boolean => {
   );
 };
 
-const generationOf = (pod: string): string =>
+const generationExpression = (pod: string): string =>
   `(has(${pod}.metadata.generation) ? ${pod}.metadata.generation : 0)`;
 
 /** A pod's generation counts the changes of its spec. Upstream's plugin goes by it too. */
 const boundPodChanges = {
   name: 'changes-the-spec-of-a-bound-pod',
-  expression: `request.resource.resource != 'pods' || (has(object.spec.nodeName) && ${generationOf('object')} != ${generationOf('oldObject')})`,
+  expression: `request.resource.resource != 'pods' || (has(object.spec.nodeName) && ${generationExpression('object')} != ${generationExpression('oldObject')})`,
 };
 
 const sliceNeedsFeature = {
@@ -161,5 +161,5 @@ function declaredFeaturesMatching(server: Component | undefined): Matching {
  * There are no rules if this server has nothing to ask. Without `server`, the result suits every
  * version and gate.
  */
-export const matchingOf = (question: WebhookQuestion, server: Component | undefined): Matching =>
+export const buildMatching = (question: WebhookQuestion, server: Component | undefined): Matching =>
   question === 'declared-features' ? declaredFeaturesMatching(server) : gardenerMatching(question);

@@ -120,9 +120,9 @@ export async function readBody(
  */
 const bytesPerJudgedEntry = 8 * kibibyte;
 
-const jsonOf = (value: unknown): Buffer => Buffer.from(JSON.stringify(value ?? null));
+const encodeJson = (value: unknown): Buffer => Buffer.from(JSON.stringify(value ?? null));
 
-export const entriesOf = (value: unknown): number => entriesIn(jsonOf(value));
+export const countEntries = (value: unknown): number => entriesIn(encodeJson(value));
 
 /** Whether the errors that rules could find in this many entries fit in the heap. */
 export const canJudge = (entries: number): boolean => entries * bytesPerJudgedEntry <= heapBytes();
@@ -132,7 +132,7 @@ export const canJudge = (entries: number): boolean => entries * bytesPerJudgedEn
  * rest of it.
  */
 export function fitsTwice(object: unknown): boolean {
-  const json = jsonOf(object);
+  const json = encodeJson(object);
   return (
     2 * json.length + smallShareBytes <= defaultBodyBytes &&
     2 * parsedBytes(json) + smallShareBytes <= largePart * sharedBytes()

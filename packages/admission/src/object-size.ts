@@ -1,7 +1,7 @@
 import type { AdmissionRequest } from '@gardener-inplace/admission-handlers';
 import type { CloudProfile, Shoot, ShootWorker } from '@gardener-inplace/api';
 import { type GardenerQuestion, judgedAnnotations } from './matching.js';
-import { canJudge, entriesOf, fitsTwice } from './memory.js';
+import { canJudge, countEntries, fitsTwice } from './memory.js';
 
 /**
  * Sizes are counted before the structure is checked, so any part may be missing or of another type.
@@ -22,8 +22,8 @@ function shootEntries(shoot: Unchecked<Shoot>): number {
     (pool) => typeof (pool?.kubernetes?.kubelet ?? 0) !== 'object',
   );
   return (
-    entriesOf([shoot?.spec, annotations]) +
-    heirs.length * entriesOf(shoot?.spec?.kubernetes?.kubelet)
+    countEntries([shoot?.spec, annotations]) +
+    heirs.length * countEntries(shoot?.spec?.kubernetes?.kubelet)
   );
 }
 
@@ -32,13 +32,13 @@ function repeatedEntries(shoot: Unchecked<Shoot>, old: Unchecked<Shoot>): number
   const pools = poolsOf(shoot);
   const repeats = pools.length - new Set(pools.map((pool) => pool?.name)).size;
   return (
-    repeats && repeats * poolsOf(old).reduce((most, pool) => Math.max(most, entriesOf(pool)), 0)
+    repeats && repeats * poolsOf(old).reduce((most, pool) => Math.max(most, countEntries(pool)), 0)
   );
 }
 
 /** No rule has an error for each of a profile's machine types and regions. */
 const profileEntries = (profile: Unchecked<CloudProfile>): number =>
-  entriesOf([profile?.spec?.machineImages, profile?.spec?.kubernetes]);
+  countEntries([profile?.spec?.machineImages, profile?.spec?.kubernetes]);
 
 /** For each object that rules read, the entries in which they could find an error. */
 const judgedEntries: Readonly<

@@ -45,7 +45,9 @@ const areQuestions = (value: unknown): value is readonly WebhookQuestion[] =>
  *
  * @throws TypeError if the list of questions is invalid.
  */
-export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): ReadonlySet<SourceName> {
+export function chooseSources(
+  asked: readonly WebhookQuestion[] | undefined,
+): ReadonlySet<SourceName> {
   if (asked !== undefined && !areQuestions(asked)) {
     throw new TypeError(
       `questions can't be ${JSON.stringify(asked)}; name some of ${allQuestions.join(', ')}`,
@@ -68,7 +70,7 @@ export function sourcesOf(asked: readonly WebhookQuestion[] | undefined): Readon
 export function admissionAccess(
   questions: readonly WebhookQuestion[] = allQuestions,
 ): readonly AccessRule[] {
-  const names = [...sourcesOf(questions)];
+  const names = [...chooseSources(questions)];
   const profiles = names.filter((name) => name !== 'nodes');
   const verbs = ['list', 'watch'];
   return [
@@ -80,7 +82,7 @@ export function admissionAccess(
 }
 
 /** While discovery is still running, that is given as the reason. */
-export function stateOf(
+export function decideQuestionState(
   question: WebhookQuestion,
   reading: (name: SourceName) => Reading,
 ): QuestionState {

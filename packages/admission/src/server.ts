@@ -142,7 +142,7 @@ async function serve(
 ): Promise<void> {
   const { log, deadlineMilliseconds = defaultDeadlineMilliseconds, observer } = options;
   // Only known routes become label values, so that clients cannot create new time series.
-  const webhook = routeOf(request, options) === undefined ? undefined : pathOf(request);
+  const webhook = findRoute(request, options) === undefined ? undefined : pathOf(request);
   const begun = performance.now();
   if (webhook !== undefined) observer?.begun(webhook);
   let timer: NodeJS.Timeout | undefined;
@@ -220,7 +220,10 @@ function fitting(whole: Written, share: Share): Written {
 
 const pathOf = ({ url }: IncomingMessage): string => (url ?? '').split('?')[0] ?? '';
 
-function routeOf(request: IncomingMessage, { routes }: AdmissionServerOptions): Route | undefined {
+function findRoute(
+  request: IncomingMessage,
+  { routes }: AdmissionServerOptions,
+): Route | undefined {
   const path = pathOf(request);
   return Object.hasOwn(routes, path) ? routes[path] : undefined;
 }
@@ -238,7 +241,7 @@ async function answer(
       ? { code: 200, body: { status: 'ok' } }
       : failure(503, 'the caches are not filled yet');
   }
-  const route = routeOf(request, options);
+  const route = findRoute(request, options);
   if (route === undefined) return failure(404, 'no such path');
   if (request.method !== 'POST') return failure(405, 'only POST is supported');
   if (!/^application\/json\b/.test(request.headers['content-type'] ?? '')) {

@@ -1,5 +1,5 @@
 import { parseVersion } from '@gardener-inplace/api';
-import { matchingOf } from './matching.js';
+import { buildMatching } from './matching.js';
 import { allQuestions } from './questions.js';
 import {
   type WebhookConfigurationOptions,
@@ -34,12 +34,12 @@ export function webhookConfiguration(options: WebhookConfigurationOptions): obje
     kind: 'ValidatingWebhookConfiguration',
     metadata: { name },
     webhooks: questions.flatMap((question) => {
-      const { rules, matchConditions } = matchingOf(question, server);
+      const { rules, matchConditions } = buildMatching(question, server);
       if (rules.length === 0) return [];
       return {
         name: `${question}.inplace.gardener.cloud`,
         clientConfig: {
-          ...targetOf(at, `/validate/${question}`),
+          ...buildClientConfig(at, `/validate/${question}`),
           caBundle: Buffer.from(authority).toString('base64'),
         },
         // A stored change is carried out on the nodes, and an in-place update cannot be undone.
@@ -62,7 +62,7 @@ function hasMatchConditions(version: string | undefined): boolean {
   return !parsed.ok || parsed.value.major !== 1 || parsed.value.minor >= 28;
 }
 
-export const targetOf = (at: WebhookPlace, path: string): object =>
+export const buildClientConfig = (at: WebhookPlace, path: string): object =>
   at.service === undefined
     ? { url: `${at.url.replace(/\/$/, '')}${path}` }
     : { service: { ...at.service, path } };

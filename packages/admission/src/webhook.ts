@@ -28,8 +28,8 @@ import {
   allQuestions,
   createQuestionLog,
   type QuestionState,
-  sourcesOf,
-  stateOf,
+  chooseSources,
+  decideQuestionState,
   type WebhookQuestion,
 } from './questions.js';
 import { createSources, type Sources } from './sources.js';
@@ -101,7 +101,7 @@ export function openWebhook(
   }: WebhookOptions,
   signal: AbortSignal,
 ): Webhook & Pick<Sources, 'stalledMilliseconds'> {
-  const names = sourcesOf(asked);
+  const names = chooseSources(asked);
   // Handlers are built for each request. A mistake in their options must stop the start instead.
   shootHandler({ ...validation, now: new Date().toISOString(), cloudProfileOf: () => undefined });
   if (server !== undefined) {
@@ -119,7 +119,7 @@ export function openWebhook(
   };
   const sources = createSources({ client, log, metrics, clock: systemClock }, names, changed);
   const questions = (): readonly QuestionState[] =>
-    (asked ?? allQuestions).map((question) => stateOf(question, sources.reading));
+    (asked ?? allQuestions).map((question) => decideQuestionState(question, sources.reading));
   const hasSynced = (): boolean => {
     if (asked !== undefined) return questions().every(({ isAnswered }) => isAnswered);
     const readings = [...names].map(sources.reading);
@@ -132,7 +132,7 @@ export function openWebhook(
   /** Without the caches, a valid object would be refused for a misleading reason. */
   const ifAnswered = (question: WebhookQuestion, route: Route): Route => {
     return (body) => {
-      const { isAnswered, reason } = stateOf(question, sources.reading);
+      const { isAnswered, reason } = decideQuestionState(question, sources.reading);
       return isAnswered
         ? route(body)
         : { code: 503, body: { error: `${question} can't be checked: ${reason}` } };
@@ -168,14 +168,17 @@ export function openWebhook(
       '/validate/shoots': ifAnswered(
         'shoots',
         gardener('shoots', (lookups) =>
-          shootHandler({ cloudProfileOf: (shoot) => profileOf(shoot, lookups), optionsOf }),
+          shootHandler({ cloudProfileOf: (shoot) => findProfile(shoot, lookups), optionsOf }),
         ),
       ),
       '/validate/cloudprofiles': gardener('cloudprofiles', () => cloudProfileHandler(optionsOf)),
       '/validate/namespacedcloudprofiles': ifAnswered(
         'namespacedcloudprofiles',
         gardener('namespacedcloudprofiles', (lookups) =>
-          namespacedCloudProfileHandler((profile) => parentOf(profile, lookups), optionsOf),
+          namespacedCloudProfileHandler(
+            (profile) => findParentProfile(profile, lookups),
+            optionsOf,
+          ),
         ),
       ),
       '/validate/machinedeployments': gardener('machinedeployments', () =>
@@ -196,7 +199,7 @@ export function openWebhook(
   };
 }
 
-function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
+function findProfile({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | undefined {
   const name = spec.cloudProfile?.name ?? spec.cloudProfileName;
   if (!name) return undefined;
   if (spec.cloudProfile?.kind !== 'NamespacedCloudProfile') {
@@ -209,8 +212,10 @@ function profileOf({ metadata, spec }: Shoot, lookups: Lookups): CloudProfile | 
   return merged && { metadata: { name }, spec: merged };
 }
 
-const parentOf = ({ spec }: NamespacedCloudProfile, lookups: Lookups): CloudProfile | undefined =>
-  lookups<CloudProfile>('cloudprofiles').get(spec?.parent?.name ?? '');
+const findParentProfile = (
+  { spec }: NamespacedCloudProfile,
+  lookups: Lookups,
+): CloudProfile | undefined => lookups<CloudProfile>('cloudprofiles').get(spec?.parent?.name ?? '');
 
 const refusal = (code: number, reason: string, message: string): Verdict => ({
   allowed: false,

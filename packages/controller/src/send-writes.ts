@@ -79,8 +79,8 @@ export async function sendWrites(
   const [misspelt] = nearMisses(options, ['target', 'evictions', 'signal'], 'option');
   if (misspelt !== undefined) throw new TypeError(`sendWrites: ${misspelt}`);
   const { signal = new AbortController().signal } = options;
-  const control = await clientOf(cluster);
-  const target = await clientOf(options.target ?? cluster);
+  const control = await resolveClient(cluster);
+  const target = await resolveClient(options.target ?? cluster);
   let refusedEviction: SendWritesResult | undefined;
   const remember: EvictionMemory['remember'] = (uid, outcome) => {
     options.evictions?.remember(uid, outcome);
@@ -118,7 +118,7 @@ const opened = new WeakMap<
   { readonly identity: string; readonly client: Promise<KubeClient> }
 >();
 
-function clientOf(connection: ClusterConnection): KubeClient | Promise<KubeClient> {
+function resolveClient(connection: ClusterConnection): KubeClient | Promise<KubeClient> {
   if (typeof connection === 'function') return createKubeClient({ fetch: connection, userAgent });
   const methods: Partial<KubeClient & KubeConfigShape> | undefined = connection;
   if (typeof methods?.evict === 'function') return connection as KubeClient;

@@ -29,7 +29,7 @@ async function lookAt(looks: readonly Look[]) {
   const checksums: (string | undefined)[] = [];
   for ([second, answer] of looks) {
     checksums.push(
-      await secrets.checksumOf(
+      await secrets.readChecksum(
         { namespace: 'kube-system', name: 'workers' },
         new AbortController().signal,
       ),

@@ -31,7 +31,9 @@ it.each([
     };
     const versions = [];
     for (minutes of [0, 9, 10]) {
-      versions.push(await secrets.versionsOf({ namespace: 'kube-system', name: 'agents' }, [node]));
+      versions.push(
+        await secrets.readVersions({ namespace: 'kube-system', name: 'agents' }, [node]),
+      );
     }
     expect(versions).toEqual(expected);
   },

@@ -2,7 +2,7 @@ import type { Input, Pod, Result } from '@gardener-inplace/api';
 import type { Settled } from './component.js';
 import type { Feature } from './feature.js';
 import { warnOfDroppedPodFields } from './features/newer-fields.js';
-import { readable, reasonOf, withoutDates, wrongKind } from './reading.js';
+import { readable, describeThrown, withoutDates, wrongKind } from './reading.js';
 import { isPastMaxVersion, type Registry } from './registry/registry.js';
 import { builtIn, isBuiltIn, isSince, registryFor, releaseOf } from './registry/releases.js';
 import { readVersion } from './version.js';
@@ -67,7 +67,7 @@ const infer = (
       return fail(
         'PREDICATE_FAILED',
         feature.name,
-        `predicate of feature ${feature.name} failed: ${reasonOf(error)}`,
+        `predicate of feature ${feature.name} failed: ${describeThrown(error)}`,
       );
     }
     required ??= [];

@@ -1,7 +1,7 @@
 import type { Result } from '@gardener-inplace/api';
 import { byBytes, sortedNames } from './byte-order.js';
 import type { Registry } from './registry/registry.js';
-import { textOf } from './text.js';
+import { stringOrEmpty } from './text.js';
 
 /**
  * Returns the registered names in a list, sorted and without duplicates, as a scheduler reads them.
@@ -40,7 +40,7 @@ export function registeredNames(
   let previous: string | undefined;
   for (const name of names) {
     if (!registry.positions.has(name)) {
-      return fail('FEATURE_UNKNOWN', name, `unknown feature ${textOf(name)}`);
+      return fail('FEATURE_UNKNOWN', name, `unknown feature ${stringOrEmpty(name)}`);
     }
     if (previous !== undefined && byBytes(previous, name) >= 0) {
       return fail(

@@ -14,7 +14,7 @@ export const readable = <T>(read: () => T): T | undefined => {
 };
 
 /** The message of a thrown value. */
-export const reasonOf = (error: unknown): string =>
+export const describeThrown = (error: unknown): string =>
   readable(() => (error instanceof Error ? String(error.message) : undefined)) ?? 'no reason given';
 
 /** The name of an object; undefined where it has none. */
@@ -43,7 +43,7 @@ export const isOrWarn = (value: unknown, kind: 'Pod' | 'Node'): boolean =>
  * The entries that may be of this kind; the others get a warning. Text is one such entry, not a
  * list of letters or bytes.
  */
-export function onlyOf<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
+export function filterByKind<T>(kind: 'Pod' | 'Node', entries: Iterable<T>): T[] {
   const isText = typeof entries === 'string' || ArrayBuffer.isView(entries);
   return (isText ? [entries as T] : [...entries]).filter((entry) => isOrWarn(entry, kind));
 }

@@ -1,2 +1,2 @@
 /** Converts a value to a string without calling `toString`, which a request may have overridden. */
-export const textOf = (value: unknown): string => (typeof value === 'string' ? value : '');
+export const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '');

@@ -13,7 +13,7 @@ const generic = new RegExp(`^(${number}(?:\\.[0-9]+)+)`);
 const zeroPadded = /^0[0-9]+$/;
 const isNumber = /^[0-9]+$/;
 
-const numbersOf = (text: string): readonly bigint[] => text.split('.').map(BigInt);
+const parseVersionNumbers = (text: string): readonly bigint[] => text.split('.').map(BigInt);
 
 /**
  * Reads a version: semantic where it is one, otherwise the numbers it begins with
@@ -50,10 +50,12 @@ const parse = (text: string): ComponentVersion | undefined => {
     numbers !== undefined &&
     !preRelease.some((identifier) => identifier === '' || zeroPadded.test(identifier))
   ) {
-    return { numbers: numbersOf(numbers), preRelease };
+    return { numbers: parseVersionNumbers(numbers), preRelease };
   }
   const leading = generic.exec(bare)?.[1];
-  return leading === undefined ? undefined : { numbers: numbersOf(leading), preRelease: undefined };
+  return leading === undefined
+    ? undefined
+    : { numbers: parseVersionNumbers(leading), preRelease: undefined };
 };
 
 const compareIdentifiers = (a: string, b: string): number => {

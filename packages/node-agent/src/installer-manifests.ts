@@ -37,7 +37,7 @@ export const installerSchema: ConfigSchema = configTypes.object(
   ['image', 'namespace'],
 );
 
-const fileOf = (config: object = {}): object => ({
+const buildConfigFile = (config: object = {}): object => ({
   kubeconfig: kubeadmKubeconfig,
   ...config,
   inPlacePools: true,
@@ -46,7 +46,7 @@ const fileOf = (config: object = {}): object => ({
 /** The problems of `config`, so that a mistake shows before it reaches every node. */
 export function installerProblems(options: unknown): readonly ConfigProblem[] {
   const config = isRecord(options) && isRecord(options['config']) ? options['config'] : {};
-  const reading = readAgentConfig(fileOf(config));
+  const reading = readAgentConfig(buildConfigFile(config));
   return [
     ...(reading.ok ? [] : reading.problems),
     ...('nodeName' in config
@@ -62,7 +62,7 @@ export function installerManifests(options: InstallerOptions): readonly Manifest
   const spec = {
     selector: { matchLabels: labels },
     updateStrategy: { type: 'RollingUpdate', rollingUpdate: { maxUnavailable: '10%' } },
-    template: { metadata: { labels }, spec: podOf(options) },
+    template: { metadata: { labels }, spec: buildPodSpec(options) },
   };
   return [
     ...accessManifests({
@@ -86,7 +86,7 @@ const outsideGardener = { matchExpressions: [{ key: marks.pool, operator: 'DoesN
  * An init container installs, so the pod is ready only afterwards, and what keeps running has no
  * privileges.
  */
-function podOf({ image, config, uninstall = false }: InstallerOptions): object {
+function buildPodSpec({ image, config, uninstall = false }: InstallerOptions): object {
   const installer = {
     name: 'installer',
     image,
@@ -94,7 +94,10 @@ function podOf({ image, config, uninstall = false }: InstallerOptions): object {
     env: [
       { name: 'NODE_NAME', valueFrom: { fieldRef: { fieldPath: 'spec.nodeName' } } },
       // The kubelet would expand $(NAME) and $$.
-      { name: 'AGENT_CONFIG', value: JSON.stringify(fileOf(config)).replaceAll('$', '\\u0024') },
+      {
+        name: 'AGENT_CONFIG',
+        value: JSON.stringify(buildConfigFile(config)).replaceAll('$', '\\u0024'),
+      },
     ],
     // An init container's request counts for as long as the pod exists, so it is that of the idle
     // one.

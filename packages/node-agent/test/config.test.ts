@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { settingsOf } from '../src/config/settings-of.js';
+import { buildSettings } from '../src/config/settings-of.js';
 import { readAgentConfig } from '../src/index.js';
 
 const good = { nodeName: 'node-1', server: 'http://127.0.0.1:1' };
@@ -165,7 +165,7 @@ it.each([
   ['IMAGE VERSION', false],
 ])('osVersionField: %s', (osVersionField, setting) => {
   const reading = readAgentConfig({ kubeconfig: '/kubeconfig', osVersionField });
-  expect(reading.ok && settingsOf(reading.config).osVersionField).toBe(setting);
+  expect(reading.ok && buildSettings(reading.config).osVersionField).toBe(setting);
 });
 
 describe('a config with inPlacePools', () => {

@@ -127,7 +127,7 @@ export function reviewInPlacePool(
         ...poolWarnings(state, nodes, pools !== undefined),
       ];
     },
-    ...refusalsOf(pool, nodes, serverVersion),
+    ...findVersionRefusals(pool, nodes, serverVersion),
   };
 }
 
@@ -172,7 +172,7 @@ function oldestServer(
   return versions.every((each) => each !== undefined) ? versions.sort(order)[0] : undefined;
 }
 
-function refusalsOf(
+function findVersionRefusals(
   pool: InPlacePool,
   nodes: readonly Node[],
   serverVersion: string | undefined,

@@ -62,7 +62,7 @@ const shown = ({ type, value }: FieldError): string => {
   return typeof value === 'number' || typeof value === 'boolean' ? `: ${value}` : '';
 };
 
-const causeOf = (error: FieldError): StatusCause => ({
+const toStatusCause = (error: FieldError): StatusCause => ({
   reason: reasons[error.type],
   message: `${words[error.type]}${shown(error)}: ${error.detail}`,
   field: error.field,
@@ -90,7 +90,7 @@ export function toStatus(
   errors: readonly FieldError[],
 ): Status {
   const { kind: kindName, group } = typeof kind === 'string' ? { kind, group: undefined } : kind;
-  const causes = errors.map(causeOf);
+  const causes = errors.map(toStatusCause);
   const qualified = group ? `${kindName}.${group}` : kindName;
   return {
     kind: 'Status',

@@ -9,15 +9,15 @@ import {
 } from '@gardener-inplace/api';
 import { type ShootRule, untyped } from './custom-rule.js';
 import { completeShoot, completeStoredShoot } from './defaulting/complete-shoot.js';
-import { admissionOf, isTouched } from './model/admission.js';
+import { buildAdmission, isTouched } from './model/admission.js';
 import {
   isMembers,
-  settingsOf,
+  resolveSettings,
   textOf,
   type Settings,
   type ValidationOptions,
 } from './model/input.js';
-import { stateOf, updateOf, type ShootUpdate } from './model/shoot-update.js';
+import { buildShootState, buildShootUpdate, type ShootUpdate } from './model/shoot-update.js';
 import { readShoot, type ShootView } from './model/shoot.js';
 import { runBlocks, runRules, type FieldError, type Rule, type Runnable } from './rule.js';
 import { kindErrors, otherProfile, readProfile, readRequest } from './rules/kinds.js';
@@ -186,7 +186,7 @@ function prepareSteps(given: Objects, options: JudgeShootOptions<ShootRule>, set
   } = defaults
     ? withDefaults(given, options)
     : { shoot: given.shoot, old: given.old, unresolved: [], errors: [] };
-  const checks = checksOf({ shoot, old, cloudProfile: given.cloudProfile }, settings);
+  const checks = createChecks({ shoot, old, cloudProfile: given.cloudProfile }, settings);
   // A field that could not be filled in would fail every rule about it, for the same cause.
   const open = [
     ...unresolved,
@@ -195,7 +195,7 @@ function prepareSteps(given: Objects, options: JudgeShootOptions<ShootRule>, set
   const isKnown = ({ field }: FieldError): boolean =>
     !open.some((path) => field === path || field.startsWith(`${path}.`));
   const stored = () =>
-    old === undefined ? [] : checksOf({ ...given, shoot: old, old }, settings).rules();
+    old === undefined ? [] : createChecks({ ...given, shoot: old, old }, settings).rules();
   const rules = () =>
     unknownFields === 'error'
       ? [...checks.rules(), ...checks.unknownNames()]
@@ -221,7 +221,7 @@ export function creationErrors(
   const { steps } = prepareSteps(
     given,
     { ...options, unknownFields: 'ignore', defaults: true },
-    settingsOf(options),
+    resolveSettings(options),
   );
   return steps.flatMap(([, check]) => check());
 }
@@ -306,7 +306,7 @@ export function checkOptions(options: JudgeShootOptions<ShootRule>): Settings {
       'the option "rules" must be a list of rules: pass [{ id, sentence, check }]',
     );
   }
-  return settingsOf(options, now);
+  return resolveSettings(options, now);
 }
 
 const lookalikes = {
@@ -339,15 +339,15 @@ function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: 
 }
 
 /** Every kind of rule over one reading of the objects. */
-function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
+function createChecks({ old, shoot, cloudProfile }: Objects, settings: Settings) {
   const { strict, vocabulary } = settings;
-  const compared = updateOf(
+  const compared = buildShootUpdate(
     readShoot(old ?? {}, vocabulary),
     readShoot(shoot, vocabulary),
     settings,
   );
   const update = old === undefined ? undefined : compared;
-  const state = update ?? { ...stateOf(compared.shoot, settings), old: undefined };
+  const state = update ?? { ...buildShootState(compared.shoot, settings), old: undefined };
   return {
     shoot: compared.shoot,
     rules: () =>
@@ -364,7 +364,7 @@ function checksOf({ old, shoot, cloudProfile }: Objects, settings: Settings) {
       const errors =
         cloudProfile === undefined
           ? []
-          : runBlocks(admissionRules, admissionOf(state, cloudProfile), strict);
+          : runBlocks(admissionRules, buildAdmission(state, cloudProfile), strict);
       // Comparing whole Shoots is slow, and only a refusal depends on it.
       return errors.length > 0 && (old === undefined || isTouched(old, shoot)) ? errors : [];
     },
@@ -388,15 +388,15 @@ export function shootVerdict(
   requireOptions('shootVerdict', request, [], ['shoot', 'cloudProfile']);
   const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
   if (wrongKinds.length > 0) return wrongKinds;
-  const checks = checksOf(
+  const checks = createChecks(
     { old: request.old ?? undefined, shoot: request.shoot, cloudProfile } as Objects,
-    settingsOf(options),
+    resolveSettings(options),
   );
   const errors = checks.rules();
   return errors.length > 0 ? errors : checks.cloudProfile();
 }
 
-const keyOf = ({ rule, field, detail }: FieldError): string => `${rule} ${field} ${detail}`;
+const errorKey = ({ rule, field, detail }: FieldError): string => `${rule} ${field} ${detail}`;
 
 /**
  * The errors that hold for any Gardener release. The rules follow one release, but a newer server
@@ -414,9 +414,10 @@ export function forAnyRelease<Found extends FieldError>(
   const accepted = new Set(
     stored()
       .filter(({ field }) => field.startsWith('spec.'))
-      .map(keyOf),
+      .map(errorKey),
   );
-  const isNew = (error: FieldError): boolean => accepted.size === 0 || !accepted.has(keyOf(error));
+  const isNew = (error: FieldError): boolean =>
+    accepted.size === 0 || !accepted.has(errorKey(error));
   return errors.filter(
     (error) => isNew(error) && (error.type !== 'NotSupported' || error.rule === 'V-SHOOT-01'),
   );

@@ -1,6 +1,6 @@
 import { expect, test } from '@jest/globals';
 import { semanticallyEqual } from '../src/model/semantic-equality.js';
-import { settingsOf } from '../src/model/input.js';
+import { resolveSettings } from '../src/model/input.js';
 
 const march = new Date('2026-03-01T00:00:00Z');
 
@@ -24,12 +24,12 @@ test.each<[unknown, unknown, boolean]>([
 });
 
 test('now may be a Date', () => {
-  expect(settingsOf({ now: march }).now).toBe(Date.UTC(2026, 2, 1));
+  expect(resolveSettings({ now: march }).now).toBe(Date.UTC(2026, 2, 1));
 });
 
 test.each([[''], ['today'], [null], [1_772_323_200], [new Date(Number.NaN)]])(
   'a now of %p is a TypeError',
   (now) => {
-    expect(() => settingsOf({ now: now as never })).toThrow(TypeError);
+    expect(() => resolveSettings({ now: now as never })).toThrow(TypeError);
   },
 );

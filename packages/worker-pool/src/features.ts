@@ -40,8 +40,8 @@ export interface LostFeature {
 export function lostFeaturesOf(review: ShootReview, pool: PoolImpact): readonly LostFeature[] {
   requireOptions('lostFeaturesOf: review', review, ['impact']);
   requireOptions('lostFeaturesOf: pool', pool, ['triggers']);
-  const before = kubeletOf(review.old, pool.pool);
-  const after = kubeletOf(review.shoot, pool.pool);
+  const before = resolveKubeletFeatures(review.old, pool.pool);
+  const after = resolveKubeletFeatures(review.shoot, pool.pool);
   return before && after ? lostBetween(before, after, pool) : [];
 }
 
@@ -54,7 +54,7 @@ interface Kubelet {
 }
 
 /** Undefined if the Shoot has no such pool. A Shoot that failed its checks may have any shape. */
-function kubeletOf(shoot: Shoot | undefined, poolName: string): Kubelet | undefined {
+function resolveKubeletFeatures(shoot: Shoot | undefined, poolName: string): Kubelet | undefined {
   const workers: unknown = shoot?.spec?.provider?.workers;
   const pools: readonly (ShootWorker | null)[] = Array.isArray(workers) ? workers : [];
   const pool = pools.find((each) => each?.name === poolName);
@@ -98,14 +98,14 @@ function lostBetween(
       return {
         name: feature.name,
         endsRunningPods,
-        detail: endsRunningPods ? podsAreEnded : consequenceOf(feature),
+        detail: endsRunningPods ? podsAreEnded : describeConsequence(feature),
       };
     });
 }
 
 const podsAreEnded = 'the kubelets restart without a drain, and end the running pods that need it';
 
-function consequenceOf(feature: Feature): string {
+function describeConsequence(feature: Feature): string {
   if (feature.isNeededToRun !== undefined) {
     return 'pods that need it can no longer be scheduled on this pool';
   }

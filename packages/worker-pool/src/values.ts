@@ -77,7 +77,7 @@ export const machineCount = (value: unknown): Result<number> =>
  *
  * @internal
  */
-export function textOf(value: unknown): Result<string> {
+export function readText(value: unknown): Result<string> {
   if (isAbsent(value)) return ok('');
   return typeof value === 'string'
     ? ok(value)

@@ -16,7 +16,7 @@ import { createRequire } from 'node:module';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { type Bundle, bundleAgent, repository } from './bundle.js';
-import { licensesOf, section } from './licenses.mjs';
+import { collectLicenses, section } from './licenses.mjs';
 import { downloadNode, nodeVersion, platform, run, sha256, verifyNode } from './node-release.js';
 
 export interface BuildOptions {
@@ -62,7 +62,7 @@ export async function buildAgentBinary({ node, target = platform }: BuildOptions
   const bundle = await bundleAgent();
   const licenses =
     section('gardener-inplace', await readFile(join(repository, 'LICENSE'), 'utf8')) +
-    licensesOf(bundle.inputs.map((file) => join(repository, file)));
+    collectLicenses(bundle.inputs.map((file) => join(repository, file)));
   const cache = join(
     process.env['XDG_CACHE_HOME'] || join(homedir(), '.cache'),
     'gardener-inplace/agent-binary',

@@ -15,16 +15,16 @@ export const section = (title, text) => `===== ${title} =====\n\n${text.trim()}\
  * @param {readonly string[]} files
  * @returns {string}
  */
-export function licensesOf(files) {
+export function collectLicenses(files) {
   const folders = new Set(
     files.flatMap(
       (file) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(file.replaceAll('\\', '/'))?.[0] ?? [],
     ),
   );
-  return [...new Set([...folders].map(licenseOf))].sort((a, b) => (a < b ? -1 : 1)).join('');
+  return [...new Set([...folders].map(readLicense))].sort((a, b) => (a < b ? -1 : 1)).join('');
 }
 
-function licenseOf(folder) {
+function readLicense(folder) {
   const read = (file) => readFileSync(join(folder, file), 'utf8');
   const { name, version, license } = JSON.parse(read('package.json'));
   const texts = readdirSync(folder)

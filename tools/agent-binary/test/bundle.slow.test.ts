@@ -8,7 +8,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from '@jest/globals';
 import { buildAgentBinary } from '../src/build.js';
 import { type Bundle, bundleAgent, repository } from '../src/bundle.js';
-import { licensesOf } from '../src/licenses.mjs';
+import { collectLicenses } from '../src/licenses.mjs';
 
 const root = mkdtempSync(join(tmpdir(), 'agent-binary-'));
 afterAll(() => rmSync(root, { recursive: true }));
@@ -67,14 +67,14 @@ it("starts with the arguments of gardenlet's unit, loads the library for auth pr
 });
 
 it('has the licenses of the main script and of the assets', () => {
-  const licenses = licensesOf(bundle.inputs.map((file) => join(repository, file)));
+  const licenses = collectLicenses(bundle.inputs.map((file) => join(repository, file)));
   expect(licenses).toMatch(/===== js-yaml \S+ =====[^=]+Copyright/);
   expect(licenses).toMatch(/===== @kubernetes\/client-node \S+ =====\s+Apache License/);
 });
 
 it('refuses a package without a license', () => {
   expect(() =>
-    licensesOf([write('node_modules/a/package.json', { name: 'a', version: '1.0.0' })]),
+    collectLicenses([write('node_modules/a/package.json', { name: 'a', version: '1.0.0' })]),
   ).toThrow('a 1.0.0 has no license');
 });
 

@@ -42,13 +42,13 @@ export const addFields = (pool: string, fields: string): string =>
   stringify(merge(parse(pool), parse(fields)), { lineWidth: 0 });
 
 /** Syntax errors are reported when the block runs. */
-const documentsOf = ({ language, code }: Block): readonly Fields[] =>
+const parseDocuments = ({ language, code }: Block): readonly Fields[] =>
   (language === 'yaml'
     ? parseAllDocuments(code).map((document): unknown => document.toJS())
     : []
   ).filter(isFields);
 
-const blocksOf = (pages: readonly Page[]) =>
+const listManualBlocks = (pages: readonly Page[]) =>
   pages
     .filter(({ path }) => isManual(path))
     .flatMap(({ path, blocks }) => blocks.map((block) => ({ path, block })));
@@ -56,9 +56,9 @@ const blocksOf = (pages: readonly Page[]) =>
 function conflictingTasks(pages: readonly Page[]): string[] {
   const problems: string[] = [];
   let sum: unknown = {};
-  for (const { path, block } of blocksOf(pages).filter((each) => isTask(each.block))) {
+  for (const { path, block } of listManualBlocks(pages).filter((each) => isTask(each.block))) {
     const report = (problem: string) => problems.push(`${path}:${block.line}: ${problem}`);
-    const [fields = {}] = documentsOf(block);
+    const [fields = {}] = parseDocuments(block);
     if (block.attributes['add-to'] !== sample.file) {
       report(`a task adds to ${sample.file}`);
     } else if (Object.keys(fields).join() !== 'spec') {
@@ -73,9 +73,9 @@ function conflictingTasks(pages: readonly Page[]): string[] {
 }
 
 function repeatedPools(pages: readonly Page[]): string[] {
-  const pools = blocksOf(pages.filter(({ path }) => path !== alternativeStart)).flatMap(
+  const pools = listManualBlocks(pages.filter(({ path }) => path !== alternativeStart)).flatMap(
     ({ path, block }) =>
-      documentsOf(block).flatMap(({ kind, metadata }) =>
+      parseDocuments(block).flatMap(({ kind, metadata }) =>
         kind === 'InPlacePool' && isFields(metadata)
           ? [{ path, line: block.line, name: metadata['name'] }]
           : [],
@@ -122,7 +122,7 @@ export function withSamplePool(page: Page, pages: readonly Page[]): Page {
  */
 export function allTasks(pages: readonly Page[]): Block[] {
   const code = `kubectl inplace validate -f ${sample.file} 2>&1 | sed '/^note:/d' | diff - <(echo 'inplacepool/reboot valid')`;
-  const tasks = blocksOf(pages)
+  const tasks = listManualBlocks(pages)
     .map(({ block }) => block)
     .filter(isTask);
   return [samplePool(pages), ...tasks, { line: 1, language: 'sh', attributes: {}, code }];

@@ -54,7 +54,7 @@ async function schemas(): Promise<Generated> {
     // The build checks the types.
     skipTypeCheck: true,
   });
-  const schemaOf = (kind: Kind): Schema =>
+  const generateSchema = (kind: Kind): Schema =>
     finish(kind, generator.createSchema(kind) as object as Schema);
   const fields = parse(readFileSync(fieldsFile, 'utf8')) as Partial<Record<Kind, Fields>>;
   const tables = (await importSources(
@@ -62,16 +62,16 @@ async function schemas(): Promise<Generated> {
     'resources.ts',
     'custom-resources.ts',
   )) as ResourceTables;
-  const checks = compileChecks((kind) => completeSchema(schemaOf(kind), fields[kind]));
-  const structureOf = structures(schemaOf, describedForPools(await policyTable()));
+  const checks = compileChecks((kind) => completeSchema(generateSchema(kind), fields[kind]));
+  const structureOf = structures(generateSchema, describedForPools(await policyTable()));
   const outputs = [
     {
       path: 'packages/api/src/schemas/in-place-pool-definition.generated.ts',
       text: renderPoolDefinition(tables, structureOf),
     },
     { path: 'packages/api/src/check/validators.generated.ts', text: checks },
-    ...inFolder('src/schemas', renderModules(schemaOf)),
-    ...inFolder('manifests/json-schemas', renderDocuments(schemaOf)),
+    ...inFolder('src/schemas', renderModules(generateSchema)),
+    ...inFolder('manifests/json-schemas', renderDocuments(generateSchema)),
     ...inFolder('manifests/crds', renderDefinitions(tables, structureOf)),
   ];
   return { outputs, owns: /\.generated\./, problems: undocumented() };

@@ -4,7 +4,7 @@ import { parseArgs } from 'node:util';
 import { readBaselines, recordBaseline } from './baseline.js';
 import { readExceptions, sortByExceptions } from './exceptions.js';
 import { compareSurfaces } from './programs/compare-surfaces.js';
-import { checkConfigurations, readersOf } from './programs/configurations.js';
+import { checkConfigurations, loadReaders } from './programs/configurations.js';
 import { readSurface } from './programs/surface.js';
 import { describe } from './report.js';
 import { comparePackages } from './types/compare-packages.js';
@@ -25,7 +25,7 @@ const written = ['controller: ControllerConfig', 'admission: AdmissionConfig'];
 
 async function check(): Promise<number> {
   const programs = await readSurface(root);
-  const readers = await readersOf(root);
+  const readers = await loadReaders(root);
   const today = readDeclarations(root);
   const misleading = misleadingNames(readDeclarations(root, String));
   for (const line of misleading) console.log(line);

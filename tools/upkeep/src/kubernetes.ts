@@ -198,9 +198,9 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
   }
 
   const version = resolveVersion(library, libraryVersion(minor + patch)).replace(/^v0/, '1');
-  const featuresOf = (moduleVersion: string) =>
+  const downloadFeatures = (moduleVersion: string) =>
     readFeatures(goFiles(join(download(library, moduleVersion), featuresFolder)));
-  const features = featuresOf(libraryVersion(version));
+  const features = downloadFeatures(libraryVersion(version));
   const server = resolveVersion(modules.server, `v${minor}`);
   const gateSource = readFileSync(
     join(download(modules.server, server), 'pkg/features/kube_features.go'),
@@ -227,7 +227,7 @@ export function addKubernetes(wanted: string, isPorted = false): Report {
     ? []
     : [
         ...logicDecisions(ported, sources),
-        ...featureDecisions(featuresOf(ported.library), features),
+        ...featureDecisions(downloadFeatures(ported.library), features),
       ];
   if (toPort.length === 0) writePorted(minor, sources);
   const forNewMinor = [

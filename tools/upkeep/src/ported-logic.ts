@@ -115,7 +115,7 @@ export function changedDeclarations(before: Files, after: Files, only?: RegExp):
   });
 }
 
-function filesOf({ module, folder }: Watched, sources: Sources): Files {
+function readWatchedFiles({ module, folder }: Watched, sources: Sources): Files {
   const path = join(download(modules[module], sources[module]), folder);
   const isCovered = (file: string): boolean =>
     watched.some(
@@ -147,7 +147,11 @@ export function logicDecisions(before: Sources, after: Sources): readonly string
       .flatMap((watch) =>
         listing(
           `Ours: ${watch.ours}`,
-          changedDeclarations(filesOf(watch, before), filesOf(watch, after), watch.only),
+          changedDeclarations(
+            readWatchedFiles(watch, before),
+            readWatchedFiles(watch, after),
+            watch.only,
+          ),
         ),
       );
     const folders = [before, after].map((sources) => download(modules[module], sources[module]));

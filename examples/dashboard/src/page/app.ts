@@ -4,7 +4,7 @@ import { computed, createApp, h, ref, type VNode } from 'vue';
 import { shoot, updateSpec } from './garden.js';
 import { cloudProfile } from './objects.js';
 import { ProgressPanel } from './progress-panel.js';
-import { labelOf, VersionList, type Choice } from './version-list.js';
+import { formatChoice, VersionList, type Choice } from './version-list.js';
 
 const titles = {
   images: 'Machine image',
@@ -34,7 +34,7 @@ const change = computed(() => {
   if (!selection.value) return undefined;
   const { field, label } = selection.value;
   const choice = choices.value[field].find(
-    (each) => labelOf(each) === label && each.allowed && !each.current,
+    (each) => formatChoice(each) === label && each.allowed && !each.current,
   );
   return choice && { field, label, choice };
 });

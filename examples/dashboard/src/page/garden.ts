@@ -32,7 +32,7 @@ function reconcile(): void {
   report(shoot.value.metadata?.generation);
 }
 
-const versionsOf = (spec: ShootSpec, pool: ShootWorker | undefined): string =>
+const formatVersions = (spec: ShootSpec, pool: ShootWorker | undefined): string =>
   `${pool?.machine.image?.version} ${pool?.kubernetes?.version ?? spec.kubernetes.version}`;
 
 /** Stores a new spec and, a moment later, plays Gardener's reconciliation. */
@@ -40,7 +40,8 @@ export function updateSpec(spec: ShootSpec): void {
   const { spec: old, metadata } = shoot.value;
   for (const [index, pool] of (spec.provider.workers ?? []).entries()) {
     const { name, updateStrategy = 'AutoRollingUpdate' } = pool;
-    const hasChanged = versionsOf(spec, pool) !== versionsOf(old, old.provider.workers?.[index]);
+    const hasChanged =
+      formatVersions(spec, pool) !== formatVersions(old, old.provider.workers?.[index]);
     if (hasChanged && updateStrategy !== 'AutoRollingUpdate') pending[updateStrategy].add(name);
   }
   shoot.value = {

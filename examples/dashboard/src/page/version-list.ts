@@ -4,7 +4,7 @@ import { h, type VNode } from 'vue';
 /** A version of Kubernetes or, with a name, of an image. */
 export type Choice = VersionChoice & { readonly name?: string };
 
-export const labelOf = ({ name, version }: Choice): string =>
+export const formatChoice = ({ name, version }: Choice): string =>
   name === undefined ? version : `${name} ${version}`;
 
 /** Our own wording for the usual reasons. The others show the rule's message. */
@@ -17,7 +17,7 @@ const wording: Partial<Record<ChoiceReasonCode, string>> = {
   EXPIRED: 'This version has expired.',
 };
 
-function hintOf({ path, reasons }: Choice): string {
+function explainRefusal({ path, reasons }: Choice): string {
   if (path.length > 0) return `Takes ${path.length} updates: ${path.join(' → ')}.`;
   // Waiting does not help a version that is also refused for another reason.
   const reason =
@@ -38,7 +38,7 @@ interface Props {
 /** Radio buttons for the versions of one field. */
 export function VersionList({ title, choices, selected, onSelect }: Props): VNode {
   const row = (choice: Choice): VNode => {
-    const label = labelOf(choice);
+    const label = formatChoice(choice);
     const checked = selected === undefined ? choice.current : selected === label;
     return h('label', { key: label, class: 'choice' }, [
       h('input', {
@@ -54,7 +54,7 @@ export function VersionList({ title, choices, selected, onSelect }: Props): VNod
         choice.classification !== 'supported' &&
           h('span', { class: 'badge' }, choice.classification),
       ]),
-      !choice.allowed && h('span', { class: 'hint' }, hintOf(choice)),
+      !choice.allowed && h('span', { class: 'hint' }, explainRefusal(choice)),
     ]);
   };
   return h('fieldset', [h('legend', title), ...choices.map(row)]);

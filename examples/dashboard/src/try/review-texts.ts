@@ -102,7 +102,7 @@ function inPlaceVersions(shoot: Shoot, name: string): PoolVersions | undefined {
   };
 }
 
-function pathsOf(
+function planPaths(
   pools: readonly PoolImpact[],
   { old, shoot, allowed }: ShootReview,
   cloudProfile: CloudProfile | undefined,
@@ -206,6 +206,6 @@ export function reviewTexts(
     errors: review.errors,
     notes: [...notes, ...(review.warnings ?? [])],
     pools,
-    paths: pathsOf(pools, review, cloudProfile, now),
+    paths: planPaths(pools, review, cloudProfile, now),
   };
 }

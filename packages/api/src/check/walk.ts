@@ -110,12 +110,12 @@ export class Walk {
     this.format = undefined;
     if (validator.call(this, value)) return;
     for (const error of validator.errors ?? []) {
-      this.report(this.problemOf(error, value));
+      this.report(this.toStructureProblem(error, value));
       if (error.keyword === 'type') break;
     }
   }
 
-  private problemOf({ keyword, params }: AjvError, value: unknown): StructureProblem {
+  private toStructureProblem({ keyword, params }: AjvError, value: unknown): StructureProblem {
     const path = [...this.path];
     if (keyword === 'required') {
       return { problem: 'missing', path: [...path, params.missingProperty] };

@@ -8,7 +8,7 @@ const ofCalls = [...ofPools, 'WHEN', 'OUTCOME', 'OTHERS_AWAY', 'TEXT'];
 /** The first release had this prefix in the environment, and `NODE` for `NODE_NAME`. */
 const olderPrefix = 'INPLACE_';
 
-const nameOf = (written: string): string =>
+const normalizeVariableName = (written: string): string =>
   written
     .slice(written.startsWith(olderPrefix) ? olderPrefix.length : 0)
     .replace(/^NODE$/, 'NODE_NAME');
@@ -34,7 +34,9 @@ export const replaceVariables = (text: string, valueOf: Values): string =>
   text.replaceAll(
     /\$\((\w+)\)/g,
     (all, written: string) =>
-      (ofCalls.includes(nameOf(written)) ? valueOf(nameOf(written), written) : undefined) ?? all,
+      (ofCalls.includes(normalizeVariableName(written))
+        ? valueOf(normalizeVariableName(written), written)
+        : undefined) ?? all,
   );
 
 /**
@@ -109,7 +111,8 @@ const lookAlikes: readonly (readonly [RegExp, upper: readonly Place[], any: read
   [/(?:%24|\$\$\(|(?<=")\(?)(\w{1,30})(?:\)|$|(?<=_NAME)(?="))/g, ['request'], []],
 ];
 
-const squeezed = (name: string): string => nameOf(name.toUpperCase()).replaceAll(/[_.-]/g, '');
+const squeezed = (name: string): string =>
+  normalizeVariableName(name.toUpperCase()).replaceAll(/[_.-]/g, '');
 
 const bySqueezed = new Map(ofCalls.map((name) => [squeezed(name), name]));
 
@@ -152,7 +155,7 @@ function unreplacedIn(
       ) {
         continue;
       }
-      const isPlaceholder = all === `$(${written})` && nameOf(written) === name;
+      const isPlaceholder = all === `$(${written})` && normalizeVariableName(written) === name;
       if (!names.includes(name)) {
         if (isPlaceholder) return `has ${all}, which only checks and hooks get`;
       } else if (!all.startsWith('$(') && isDefined(written)) {
@@ -248,7 +251,7 @@ export function unreplacedVariables(
     const words = stringsIn(value);
     const names = isCommand && field !== 'command' ? ofPools : ofCalls;
     const script = isCommand ? scriptIndex(words) : -1;
-    const placeOf = (at: number): Place => {
+    const classifyPlace = (at: number): Place => {
       if (field === 'body') return 'body';
       if (!isCommand) return 'request';
       if (at === 0) return 'program';
@@ -264,7 +267,7 @@ export function unreplacedVariables(
         ? words.filter((_, at) => !isCode(at))
         : [];
     const detail = [
-      ...words.map((word, at) => unreplacedIn(word, placeOf(at), names, isDefined)),
+      ...words.map((word, at) => unreplacedIn(word, classifyPlace(at), names, isDefined)),
       ...texts.map((text) =>
         foreignIn(
           replaceVariables(text, () => '-'),

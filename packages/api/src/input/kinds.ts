@@ -15,7 +15,7 @@ interface Unchecked {
 }
 
 /** The items of a Kubernetes list have no `kind`, but a client's class is named after it. */
-function kindOf(object: Unchecked): string | undefined {
+function detectKind(object: Unchecked): string | undefined {
   if (typeof object.kind === 'string' && object.kind !== '') return object.kind;
   return fieldsOfClass(object)?.some(({ name }) => name === 'kind')
     ? /^V1(\D+)$/.exec(object.constructor.name)?.[1]
@@ -35,7 +35,7 @@ function mistakeIn(value: unknown, kind: string): string | undefined {
   const template = object.template ?? object.spec?.template ?? object.spec?.jobTemplate;
   if (kind === 'Pod' && isRecord(template)) return 'a workload: pass its pod template';
   if (kind === 'Pod' && Array.isArray(object.containers)) return 'its spec: pass { spec }';
-  const actualKind = kindOf(object) ?? kind;
+  const actualKind = detectKind(object) ?? kind;
   return actualKind === kind ? undefined : `the kind ${JSON.stringify(actualKind.slice(0, 63))}`;
 }
 

@@ -17,7 +17,7 @@ const segment = /(\d+(?:\.\d*)?|\.\d+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g;
 const syntax = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/;
 const limit = 9_223_372_036_854_775_808n;
 
-const amountOf = (number: string, unit: string): bigint => {
+const toNanoseconds = (number: string, unit: string): bigint => {
   const [whole = '', fraction = ''] = number.split('.');
   return (BigInt(whole + fraction) * (nanoseconds[unit] ?? 0n)) / 10n ** BigInt(fraction.length);
 };
@@ -41,7 +41,7 @@ export function parseDuration(text: string): Result<bigint> {
     return fail('DURATION_UNPARSABLE', text, 'is not a duration such as 20m, 1h30m or 1.5s');
   }
   const amount = [...(match[2] ?? '').matchAll(segment)].reduce(
-    (sum, [, number = '', unit = '']) => sum + amountOf(number, unit),
+    (sum, [, number = '', unit = '']) => sum + toNanoseconds(number, unit),
     0n,
   );
   const signed = match[1] === '-' ? -amount : amount;

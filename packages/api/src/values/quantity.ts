@@ -1,5 +1,5 @@
 import { longestText } from './longest-text.js';
-import { fail, ok, orderOf, type Order, type Result } from './result.js';
+import { fail, ok, compareNumbers, type Order, type Result } from './result.js';
 
 /** How a quantity was written, and so how it is printed: `1500m`, `15e2`, `1Ki`. */
 export type QuantityFormat = 'decimal' | 'exponent' | 'binary';
@@ -88,7 +88,7 @@ export function compareQuantities(a: string | number, b: string | number): Resul
   const left = parseQuantity(a);
   if (!left.ok) return left;
   const right = parseQuantity(b);
-  return right.ok ? ok(orderOf(left.value.nano, right.value.nano)) : right;
+  return right.ok ? ok(compareNumbers(left.value.nano, right.value.nano)) : right;
 }
 
 /** How often a number can be divided by a factor without remainder, at most `limit` times. */

@@ -49,7 +49,7 @@ export const fail = (
 export type Order = -1 | 0 | 1;
 
 /** @internal */
-export const orderOf = <T extends number | bigint>(a: T, b: T): Order => {
+export const compareNumbers = <T extends number | bigint>(a: T, b: T): Order => {
   if (a < b) return -1;
   if (a > b) return 1;
   return 0;

@@ -5,13 +5,13 @@ import { isKubeError, retryFor, sleep, systemClock } from '@gardener-inplace/kub
 import type { PoolPolicy } from '@gardener-inplace/rollout';
 import type { Call, Name } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { isAboutProgram, reportPools, stateOf, waitLines } from '../output/pool-report.js';
+import { isAboutProgram, reportPools, summarizeState, waitLines } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import { knownPools, type LoadedPools, narrowPools, type NeededPods } from '../pools/find-pool.js';
 import { hiddenPools } from '../pools/pool-objects.js';
 import type { Doubt, ReportedPool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
-import { timeLimitOf, withCluster } from './cluster.js';
+import { parseTimeLimit, withCluster } from './cluster.js';
 import { readVisiblePools } from './read-pools.js';
 
 const shortestPause = 2000;
@@ -28,7 +28,7 @@ interface End {
  * it has read them, it waits out outages.
  */
 export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): Promise<End> {
-  const deadline = performance.now() + (timeLimitOf(call, 'timeout') ?? Infinity);
+  const deadline = performance.now() + (parseTimeLimit(call, 'timeout') ?? Infinity);
   return withCluster(call, async (cluster) => {
     let loaded: LoadedPools | undefined;
     let last: string = '';
@@ -44,7 +44,7 @@ export function awaitPools(call: Call, needed: NeededPods, policy: PoolPolicy): 
           return { loaded, problem: problem ?? whyUnknown(call, loaded, pools) };
         }
         const open = pools.filter((pool) => !isSettled(pool));
-        progress = listed(open.map(progressOf));
+        progress = listed(open.map(describeProgress));
         explain = explainCommand(open[0]!);
       } catch (error) {
         if (
@@ -101,12 +101,12 @@ const durationAsPool = (name: string): Problem =>
 const isSettled = ({ report, doubt }: ReportedPool): boolean =>
   report.poolStatus.state === 'done' && !doubt?.isStale;
 
-function progressOf(reported: ReportedPool): string {
+function describeProgress(reported: ReportedPool): string {
   const { pool, report, total, doubt, absence } = reported;
   const warning = absence && report.warnings.find(isAboutProgram);
   if (warning !== undefined) return `pool ${pool} (${warning.detail}; ${warning.help})`;
   if (doubt?.isStale) return `pool ${pool} (${doubt.detail})`;
-  const counts = `${stateOf(reported)}, ${report.updated} of ${total} nodes updated`;
+  const counts = `${summarizeState(reported)}, ${report.updated} of ${total} nodes updated`;
   return `pool ${pool} (${[counts, ...waitLines(reported)].join('; it ')})`;
 }
 

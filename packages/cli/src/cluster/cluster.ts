@@ -53,7 +53,7 @@ export async function withAnyCluster<T>(
   observe?: (facts: RequestFacts) => void,
 ): Promise<T> {
   const { flags, signal, env } = call;
-  const timeoutMilliseconds = timeLimitOf(call, 'request-timeout');
+  const timeoutMilliseconds = parseTimeLimit(call, 'request-timeout');
   const clock = createServerClock();
   const onRequest = (facts: RequestFacts): void =>
     [clock.observe, observe].forEach((each) => each?.(facts));
@@ -81,7 +81,7 @@ export async function withAnyCluster<T>(
     return await work({
       control,
       target,
-      namespace: await namespaceOf(call, control),
+      namespace: await resolveNamespace(call, control),
       options: { signal, timeoutMilliseconds },
       now: () => nowOf({ now: call.now ?? (() => new Date(clock.now())) }),
     });
@@ -135,7 +135,7 @@ const clientOptions = ({ stderr, version = 'unknown' }: Call) => ({
   onWarning: (text: string) => writeLine(stderr, `warning: ${text}`),
 });
 
-async function namespaceOf(
+async function resolveNamespace(
   call: Call,
   { contextNamespace }: ClosableKubeClient,
 ): Promise<string | undefined> {
@@ -144,7 +144,7 @@ async function namespaceOf(
 }
 
 /** In milliseconds. Undefined if the flag is not given. */
-export function timeLimitOf(
+export function parseTimeLimit(
   { flags, command }: Call,
   flag: 'request-timeout' | 'timeout',
 ): number | undefined {

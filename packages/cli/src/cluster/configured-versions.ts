@@ -27,7 +27,7 @@ export async function readConfiguredVersions(
     ({ name, members }) => isAsked(name) && members.every(({ phase }) => phase !== 'Idle'),
   );
   const entries = pools.map(async (pool) => {
-    const versions = await versionsOf(cluster, pool);
+    const versions = await readPoolVersions(cluster, pool);
     return versions === undefined ? [] : [[pool.name, versions] as const];
   });
   return new Map((await Promise.all(entries)).flat());
@@ -43,11 +43,11 @@ export async function describeTarget(
   name: string,
 ): Promise<string | undefined> {
   const pool = nodePools({ nodes }).find((each) => each.name === name);
-  const { kubelet, os } = (pool && (await versionsOf(cluster, pool))) ?? {};
+  const { kubelet, os } = (pool && (await readPoolVersions(cluster, pool))) ?? {};
   return versionsText(kubelet, os);
 }
 
-async function versionsOf(
+async function readPoolVersions(
   { target, options }: Cluster,
   { members }: ReturnType<typeof nodePools>[number],
 ): Promise<ConfiguredVersions | undefined> {

@@ -155,7 +155,7 @@ function withLeaders(
 ): Promise<readonly NamedPool[]> {
   return Promise.all(
     pools.map(async (pool) => {
-      const checksum = await checksumOf(cluster, pool);
+      const checksum = await readSecretChecksum(cluster, pool);
       const expected = checksum === undefined ? {} : { expected: { checksum } };
       return {
         ...pool,
@@ -165,7 +165,7 @@ function withLeaders(
   );
 }
 
-async function checksumOf(
+async function readSecretChecksum(
   { target, options }: Cluster,
   { snapshot }: NamedPool,
 ): Promise<string | undefined> {

@@ -37,17 +37,17 @@ const getLease = (
  * The one that was renewed last, if all have lapsed. `cluster.now` is the server's time, whatever
  * this computer's clock says.
  */
-function lapsedOf(cluster: Cluster, leases: readonly Lease[]): LapsedLease | undefined {
+function findLapsedLease(cluster: Cluster, leases: readonly Lease[]): LapsedLease | undefined {
   const renewedAt = ({ spec }: Lease): number => Date.parse(spec?.renewTime ?? '');
   const allowanceOf = (lease: Lease): number =>
     nameOf(lease) === controllerLease ? takeOverSeconds : clockSkewSeconds;
-  const endOf = (lease: Lease): number =>
+  const expiresAt = (lease: Lease): number =>
     renewedAt(lease) +
     ((lease.spec?.leaseDurationSeconds ?? defaultDurationSeconds) + allowanceOf(lease)) * 1000;
   // One that was never held says nothing.
   const held = leases.filter((lease) => !Number.isNaN(renewedAt(lease)));
   const [last] = held.toSorted((a, b) => renewedAt(b) - renewedAt(a));
-  if (last === undefined || held.some((lease) => endOf(lease) >= Date.parse(cluster.now()))) {
+  if (last === undefined || held.some((lease) => expiresAt(lease) >= Date.parse(cluster.now()))) {
     return undefined;
   }
   const since = new Date(renewedAt(last)).toISOString().replace(/\.\d+/, '');
@@ -69,7 +69,7 @@ export async function readLeaders(
   );
   // Without leader election our controller has no Lease.
   const isOursKnown = leases.some((lease) => nameOf(lease) === controllerLease);
-  if (isOursKnown && lapsedOf(cluster, ofLeaders) !== undefined) {
+  if (isOursKnown && findLapsedLease(cluster, ofLeaders) !== undefined) {
     return { ...others, leader: 'nobody' };
   }
   return leader === undefined || leader === 'nobody' ? others : { ...others, leader };
@@ -94,13 +94,13 @@ export async function readControllerLease(
     all?.items ??
     (namespace === undefined ? [] : [await getLease(cluster, target, namespace, controllerLease)]);
   const leases = visibleLeases.filter((lease) => lease !== undefined);
-  if (leases.every((lease) => lapsedOf(cluster, [lease]) === undefined)) return undefined;
+  if (leases.every((lease) => findLapsedLease(cluster, [lease]) === undefined)) return undefined;
   // A controller of Machines has a Lease of the same name.
   const everywhere = await ifVisible(listAll(target, resources.machineDeployments, options));
   const visible = everywhere?.items ?? (cluster.control === target ? deployments : []);
   const withMachines = new Set(visible.map(({ metadata }) => metadata?.namespace));
   const ours = leases.filter(({ metadata }) => !withMachines.has(metadata?.namespace));
-  return lapsedOf(cluster, ours);
+  return findLapsedLease(cluster, ours);
 }
 
 /**
@@ -116,5 +116,5 @@ export async function readUpdatesLease(
   const hasNotes = Object.keys(lease?.metadata?.annotations ?? {}).some((key) =>
     key.startsWith('inplace.gardener.cloud/update-'),
   );
-  return lease !== undefined && hasNotes ? lapsedOf(cluster, [lease]) : undefined;
+  return lease !== undefined && hasNotes ? findLapsedLease(cluster, [lease]) : undefined;
 }

@@ -27,7 +27,7 @@ export const globalFlags: readonly FlagName[] = [
   'request-timeout',
 ];
 
-const optionsOf = (names: readonly FlagName[], command: Command | undefined) =>
+const buildParserOptions = (names: readonly FlagName[], command: Command | undefined) =>
   Object.fromEntries(
     names.map((name) => {
       const { type, short, multiple } = flagRow(name, command);
@@ -49,7 +49,7 @@ export interface Token {
 }
 
 /** Splits words into flags and arguments, also before the command is known. It refuses nothing. */
-export function tokensOf(words: readonly string[], command?: Command): readonly Token[] {
+export function tokenize(words: readonly string[], command?: Command): readonly Token[] {
   const end = words.includes('--') ? words.indexOf('--') : words.length;
   // kubectl also takes `-o=json`.
   const args = words.map((word, index) => {
@@ -61,7 +61,7 @@ export function tokensOf(words: readonly string[], command?: Command): readonly 
   });
   return parseArgs({
     args,
-    options: optionsOf(flagNames, command),
+    options: buildParserOptions(flagNames, command),
     strict: false,
     tokens: true,
   }).tokens.flatMap((token): Token | [] => {
@@ -85,11 +85,11 @@ export function withDryRunMode(words: readonly string[]): readonly string[] {
 
 /** The first word that is neither a flag nor its value. */
 export const commandToken = (words: readonly string[]): Token | undefined =>
-  tokensOf(words).find(({ flag }) => flag === undefined);
+  tokenize(words).find(({ flag }) => flag === undefined);
 
 /** Refuses a flag that no command has. Its value, if it has one, would be taken for the command. */
 export function refuseUnknownFlags(words: readonly string[]): void {
-  const unknown = tokensOf(words).find(
+  const unknown = tokenize(words).find(
     ({ flag }) =>
       flag !== undefined && flag !== 'version' && !flagNames.some((name) => name === flag),
   );
@@ -104,7 +104,7 @@ export function readArguments(command: Command, words: readonly string[], at: nu
   const known = [...command.flags, 'help' as const];
   const positionals: string[] = [];
   const flags: Record<string, string | boolean | readonly string[]> = {};
-  for (const token of tokensOf(words, command)) {
+  for (const token of tokenize(words, command)) {
     const { flag, rawName, value, index } = token;
     const name = known.find((each) => each === flag);
     if (flag === undefined && index !== at) positionals.push(value ?? '');

@@ -51,14 +51,14 @@ function readName(word: string, command: Command): Name {
   });
 }
 
-function poolFlagOf({ flags: { pool } }: Call): readonly Name[] {
+function parsePoolFlag({ flags: { pool } }: Call): readonly Name[] {
   if (pool === undefined) return [];
   const { kind, name } = split(pool);
   return [kind !== undefined && placeholders[kind] === 'POOL' ? { kind, name } : { name: pool }];
 }
 
 /** A command reads one namespace, so a name that has one sets it for all the others. */
-function namespaceOf(names: readonly Name[], { flags, command }: Call): string | undefined {
+function findCommonNamespace(names: readonly Name[], { flags, command }: Call): string | undefined {
   const typed = names.flatMap(({ namespace }) => namespace ?? []);
   const all = new Set(flags.namespace ? [...typed, flags.namespace] : typed);
   if (all.size <= 1) return typed[0];
@@ -81,8 +81,8 @@ const needsLookUp = ({ kind }: Name): boolean =>
  */
 export async function withPlainNames(given: Call, command: Command): Promise<Call> {
   const positionals = given.positionals.map((word) => readName(word, command));
-  const typed = [...positionals, ...poolFlagOf(given)];
-  const namespace = namespaceOf(positionals, given);
+  const typed = [...positionals, ...parsePoolFlag(given)];
+  const namespace = findCommonNamespace(positionals, given);
   const located =
     namespace === undefined ? given : { ...given, flags: { ...given.flags, namespace } };
   const lookedUp = typed.some(needsLookUp)

@@ -4,7 +4,7 @@ import type { Call } from '../command-line/command.js';
 import { refuseRepeatedJsonKeys } from '../files/documents.js';
 import { type FileObject, objectsIn, onlyObject } from '../files/read-objects.js';
 import { readTexts } from '../files/read-text.js';
-import { documentOf, jsonOf } from '../output/data.js';
+import { formatYamlDocument, formatJson } from '../output/data.js';
 import { Problem, writeProblems } from '../problem/problem.js';
 import { stringAt } from '../validation/identity.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
@@ -37,9 +37,9 @@ export async function execute(call: Call): Promise<number> {
     );
     return 1;
   }
-  const secret = secretOf(call, file);
+  const secret = buildSecret(call, file);
   checkSize(call, file, secret);
-  call.stdout.write(output === 'json' ? jsonOf(secret) : documentOf(secret));
+  call.stdout.write(output === 'json' ? formatJson(secret) : formatYamlDocument(secret));
   return 0;
 }
 
@@ -73,7 +73,7 @@ const poolHelp = 'use at most 63 lowercase letters, digits and hyphens';
 const isSecretName = (name: string): boolean =>
   name.length <= 253 && /^[a-z\d]+(?:(?:\.|-+)[a-z\d]+)*$/.test(name);
 
-function secretOf(call: Call, file: FileObject): Secret {
+function buildSecret(call: Call, file: FileObject): Secret {
   const refuse = (field: string, detail: string, help: string): Problem =>
     problemAt(file, { code: 'CONFIG_INVALID', field, detail, help });
   const pool =

@@ -5,7 +5,7 @@ import { podsToDrain } from '@gardener-inplace/rollout/drain';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import { writeLine } from '../output/sanitize.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import {
@@ -36,7 +36,7 @@ const levels = ['none', 'blocks', 'disrupts', 'delays'];
 
 /** Lists the pods that a drain would disrupt or wait for. */
 export async function execute(call: Call): Promise<number> {
-  formatOf(call);
+  requireOutputFormat(call);
   const failOn = checkArguments(call);
   const policy = await readPolicy(call);
   const [subject] = call.positionals;
@@ -44,7 +44,7 @@ export async function execute(call: Call): Promise<number> {
     await loadObjects(call, { about: 'drains', subject }),
     call.names?.[0],
   );
-  const targets = targetsOf(call, loaded, policy, subject);
+  const targets = selectTargets(call, loaded, policy, subject);
   noteMissingVolumes(call, loaded);
   requirePods(call, loaded);
   if (targets.some((target) => target.policy === undefined)) {
@@ -55,14 +55,16 @@ export async function execute(call: Call): Promise<number> {
   }
   const notes = new Set<string>();
   const allRisks = grouped(targets, (target) => JSON.stringify([target.policy])).flatMap((group) =>
-    drainRisks(call, loaded.objects, namesOf(group), group[0].policy, (note) => notes.add(note)),
+    drainRisks(call, loaded.objects, targetNames(group), group[0].policy, (note) =>
+      notes.add(note),
+    ),
   );
   // A job can span nodes with different timeouts.
   const risks = grouped(
     allRisks,
     ({ pod, job, detail }) => `${job ? pod.split('/')[0] : pod} ${detail}`,
   ).map(([first]) => first);
-  const checked = new Set(namesOf(targets));
+  const checked = new Set(targetNames(targets));
   const nodes = new Set(
     risks.flatMap(({ node, job }) => job?.nodes.filter((name) => checked.has(name)) ?? node),
   );
@@ -78,7 +80,7 @@ export async function execute(call: Call): Promise<number> {
       ? noProblems(call, loaded, [...notes])
       : `${affected.join(' and ')} on ${counted(nodes.size, 'node')} affected.`;
   print(call, {
-    data: { nodes: namesOf(targets), risks, notes: [...notes] },
+    data: { nodes: targetNames(targets), risks, notes: [...notes] },
     blocks: ({ isWide }) => [
       ...riskBlocks(risks, isWide),
       [
@@ -124,7 +126,7 @@ function noProblems(
     : `No problems found, but the check may be incomplete: ${all.join('; ')}.`;
 }
 
-const namesOf = (items: readonly { readonly node: string }[]): readonly string[] =>
+const targetNames = (items: readonly { readonly node: string }[]): readonly string[] =>
   items.map(({ node }) => node);
 
 const usage = (detail: string, help: string): Problem =>
@@ -185,7 +187,7 @@ function requirePods({ flags, stderr }: Call, { objects }: LoadedPools): void {
 }
 
 /** A pool, or else a node. Without a name: all pools, or all nodes if there are no pools. */
-function targetsOf(
+function selectTargets(
   call: Call,
   loaded: LoadedPools,
   policy: PoolPolicy,
@@ -203,7 +205,7 @@ function targetsOf(
       };
     }),
   );
-  const inPools = new Set(namesOf(byPool.flat()));
+  const inPools = new Set(targetNames(byPool.flat()));
   const others = [...new Set(objects.nodes.flatMap((node) => nameOf(node) || []))]
     .filter((node) => !inPools.has(node))
     .map((node): Target => ({

@@ -3,7 +3,7 @@ import { possibleTransitions, type Transition } from '@gardener-inplace/node-sta
 import type { NodeReport, PoolReport } from '@gardener-inplace/rollout';
 import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
-import { type Advice, sentenceKeyOf, sentenceOf, shortSentence } from '../output/advice.js';
+import { type Advice, sentenceKey, formatBlocker, shortSentence } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { agentWarnings, problemText } from '../output/agent-problems.js';
 import { ReasonWriter } from '../output/causes.js';
@@ -11,16 +11,16 @@ import { isStopped } from '../output/headlines.js';
 import { podProblemLines, withPodProblems } from '../output/pod-problems.js';
 import {
   checkLines,
-  dataOf,
+  buildPoolData,
   isAboutProgram,
   needLines,
-  reasonOf,
+  reasonCodeOf,
   reportPools,
   targetPhrases,
   waitLines,
 } from '../output/pool-report.js';
 import { joinedWarnings } from '../output/pool-warnings.js';
-import { type Answer, formatOf, print } from '../output/print.js';
+import { type Answer, requireOutputFormat, print } from '../output/print.js';
 import { displayName } from '../output/reasons.js';
 import { softTaintLines } from '../output/soft-taints.js';
 import { stagingOfNode, stagingOfPool } from '../output/staging.js';
@@ -46,8 +46,8 @@ import { nowOf } from '../run-options.js';
 
 /** Explains the state of a node or pool, and what to do about it. */
 export async function execute(call: Call): Promise<void> {
-  formatOf(call);
-  const subject = subjectOf(call);
+  requireOutputFormat(call);
+  const subject = requireSubject(call);
   const policy = await readPolicy(call);
   const loaded = withoutSameNamedPools(
     await loadPools(call, { about: 'reports', subject, policy }),
@@ -77,7 +77,7 @@ export async function execute(call: Call): Promise<void> {
   print(call, answer);
 }
 
-function subjectOf(call: Call): string {
+function requireSubject(call: Call): string {
   const [subject] = call.positionals;
   if (subject !== undefined) return subject;
   throw new Problem('USAGE', {
@@ -95,7 +95,7 @@ function explainSubject(
   const named = isNode ? undefined : pools.find(({ pool }) => pool === subject);
   if (named !== undefined) {
     return {
-      data: dataOf(named),
+      data: buildPoolData(named),
       blocks: ({ isWide }) => [
         poolText(named, isWide ? Infinity : 20),
         ...cancelDrainBlocks(named),
@@ -146,7 +146,7 @@ function explainSubject(
 }
 
 const reasonLine = (report: NodeReport): string =>
-  `${reasonOf(report)}: ${shortSentence(report.detail, report.blocker)}`;
+  `${reasonCodeOf(report)}: ${shortSentence(report.detail, report.blocker)}`;
 
 const warningLine = ({ code, detail, help }: PoolReport['warnings'][number]): string =>
   `  warning: ${detail} (${code}); ${help}`;
@@ -160,7 +160,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const drainCheck = advice.commands.drainCheck(advice.argument());
   const bounded = (lines: readonly string[]): readonly string[] => atMost(lines, limit, '  ');
   const writer = new ReasonWriter();
-  const reasons = grouped(nodes, reasonOf).flatMap((sameCode) =>
+  const reasons = grouped(nodes, reasonCodeOf).flatMap((sameCode) =>
     reasonLines(sameCode, advice, writer, limit),
   );
   const state = isComplete ? ', complete' : stopNote(reported);
@@ -199,16 +199,16 @@ function reasonLines(
   writer: ReasonWriter,
   limit: number,
 ): readonly string[] {
-  const reasons = grouped(sameCode, sentenceKeyOf).map((reports) => {
+  const reasons = grouped(sameCode, sentenceKey).map((reports) => {
     const names = reports.map(({ node, missingNode = node }) => missingNode);
-    return { reports, sentence: sentenceOf(reports[0].blocker, advice, names) };
+    return { reports, sentence: formatBlocker(reports[0].blocker, advice, names) };
   });
   const paragraphs = grouped(reasons, ({ sentence }) => sentence);
   const lines = paragraphs.slice(0, limit).flatMap((same) => {
     const [{ reports, sentence }] = same;
     const names = same.flatMap((reason) => reason.reports.map(displayName));
     return writer.lines(
-      `${reasonOf(reports[0])}: ${listed(names, limit)}`,
+      `${reasonCodeOf(reports[0])}: ${listed(names, limit)}`,
       reports[0].blocker,
       sentence,
     );
@@ -248,9 +248,9 @@ function nodeText(
     `node/${name} of pool ${pool.pool}: ${phase}`,
     ...indented(
       writer.lines(
-        reasonOf(report),
+        reasonCodeOf(report),
         report.blocker,
-        sentenceOf(report.blocker, pool.advice, [name]),
+        formatBlocker(report.blocker, pool.advice, [name]),
       ),
     ),
     ...(until === undefined ? [] : [`  until: ${until}`]),

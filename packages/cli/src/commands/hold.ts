@@ -20,10 +20,10 @@ import {
   requireCancelable,
   writeCancellation,
 } from '../steering/cancel-drain.js';
-import { type DrainState, drainStateOf } from '../steering/drain-state.js';
-import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { type DrainState, classifyDrain } from '../steering/drain-state.js';
+import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
-import { reasonOf } from '../steering/reason.js';
+import { readReasonFlag } from '../steering/reason.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
 /** RFC 3339 has four digits for the year. */
@@ -32,7 +32,7 @@ const latestEnd = Date.parse('9999-12-31T23:59:59Z');
 /** `hold` and `release`. Every node is looked up before the first one is changed. */
 export async function execute(call: Call): Promise<number> {
   const names = nodeNames(call);
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   if (call.flags.failed) return withCluster(call, (cluster) => releaseFailed(call, cluster, names));
   const hold = call.command === 'hold' ? requestedHold(call) : undefined;
   if (hold?.cancelDrain === true) {
@@ -103,7 +103,7 @@ const differs = ({ metadata }: Node, hold: Hold | undefined): boolean =>
 
 function resultLine(call: Call, node: Node, hold: Hold | undefined): string {
   const result = hold === undefined ? 'released' : `held until ${hold.until ?? 'it is released'}`;
-  return `node/${nameOf(node)} ${differs(node, hold) ? result + dryRunSuffix(dryRunOf(call)) : 'unchanged'}`;
+  return `node/${nameOf(node)} ${differs(node, hold) ? result + dryRunSuffix(parseDryRunMode(call)) : 'unchanged'}`;
 }
 
 const warningOfRelease = (node: Node): string | undefined =>
@@ -112,7 +112,7 @@ const warningOfRelease = (node: Node): string | undefined =>
     : undefined;
 
 function warningOfHold(call: Call, node: Node, hold: Hold): string | undefined {
-  const state = drainStateOf(node);
+  const state = classifyDrain(node);
   if (state === 'none' || state === 'conducted') return undefined;
   if (state === 'failed') {
     return 'has failed, and a hold does not change that; retry it, or set it aside';
@@ -130,7 +130,7 @@ async function cancelDrains(
   names: readonly string[],
   hold: Hold,
 ): Promise<number> {
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   const read = await readNodesAndPools(cluster, names);
   // A user whose request is refused also needs to know what can stop the pool.
   warnIfHoldIsIgnored(call, read.nodes, read.loaded);
@@ -167,7 +167,7 @@ async function releaseFailed(
   names: readonly string[],
 ): Promise<number> {
   const { target, options } = cluster;
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   const { items: pools } = await listAll<InPlacePool>(
     target,
     resources.inPlacePools,
@@ -175,7 +175,7 @@ async function releaseFailed(
   ).catch((error: unknown) =>
     isKubeError(error, 'NotFound') ? { items: [] } : Promise.reject(error as Error),
   );
-  const writesOf = (node: Node) =>
+  const planWrites = (node: Node) =>
     planOrphanedNodes([node], [], nowOf(call), true).flatMap(({ writes }) =>
       writes.filter((each) => 'body' in each),
     );
@@ -192,19 +192,19 @@ async function releaseFailed(
       );
     }
     if (phase === 'Updating') throw refuse('its agent is still at work', 'wait for its result');
-    if (phase !== 'Idle' && writesOf(node).length === 0) {
+    if (phase !== 'Idle' && planWrites(node).length === 0) {
       throw refuse(
         'the node has no finished update of an InPlacePool',
         'check its agent, or retry it in its own pool',
       );
     }
   }
-  const taken = nodes.filter((node) => writesOf(node).length > 0);
+  const taken = nodes.filter((node) => planWrites(node).length > 0);
   for (const node of nodes) {
     const name = nameOf(node);
     // The ready mark goes before the cordon, so this takes several writes.
     for (
-      let [write] = taken.includes(node) && dryRun !== 'client' ? writesOf(node) : [];
+      let [write] = taken.includes(node) && dryRun !== 'client' ? planWrites(node) : [];
       write?.verb === 'patch';
     ) {
       const sent = { ...options, subresource: write.subresource, dryRun: dryRun === 'server' };
@@ -213,7 +213,7 @@ async function releaseFailed(
         .catch((error: unknown) =>
           isKubeError(error, 'Conflict') ? getNode(cluster, name) : Promise.reject(error as Error),
         );
-      [write] = dryRun === 'none' ? writesOf(after) : [];
+      [write] = dryRun === 'none' ? planWrites(after) : [];
     }
     writeLine(
       call.stdout,
@@ -228,9 +228,9 @@ const usage = (flag: string, detail: string, help: string): Problem =>
 
 function requestedHold(call: Call): Hold {
   const { until, 'cancel-drain': cancelDrain } = call.flags;
-  const reason = reasonOf(call);
+  const reason = readReasonFlag(call);
   return {
-    ...(until !== undefined && { until: endOf(until, Date.parse(nowOf(call))) }),
+    ...(until !== undefined && { until: parseHoldEnd(until, Date.parse(nowOf(call))) }),
     ...(reason && { reason }),
     ...(cancelDrain && { cancelDrain }),
   };
@@ -240,7 +240,7 @@ function requestedHold(call: Call): Hold {
  * A time without an offset is refused: a hold that ends hours earlier than intended would go
  * unnoticed.
  */
-function endOf(text: string, now: number): string {
+function parseHoldEnd(text: string, now: number): string {
   const duration = readDuration(text);
   // `date` prints a space before the time with --rfc-3339, and an offset without a colon for %z.
   const stamp = text

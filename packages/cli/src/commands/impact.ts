@@ -7,7 +7,7 @@ import { ofKind, typed, typedWithWarning } from '../files/kinds.js';
 import { isFolder } from '../files/list-files.js';
 import type { FileObject } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { changedShoot } from '../shoots/apply.js';
 import {
@@ -19,22 +19,22 @@ import {
   shootBlocks,
 } from '../shoots/each-shoot.js';
 import { hasNote, impactBlocks, isUntouched } from '../shoots/impact-blocks.js';
-import { changeOf, type ShootChange } from '../shoots/lost-features.js';
+import { assessShootChange, type ShootChange } from '../shoots/lost-features.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
 import {
   assumedVersions,
   chooseShoot,
   earlierShoot,
-  titleOf,
+  formatShootName,
   versionsIn,
   withoutProfile,
 } from '../shoots/shoot-files.js';
-import { identityOf, nameOf } from '../validation/identity.js';
+import { identityOf, formatObjectName } from '../validation/identity.js';
 import { ruleOptions } from '../validation/rule-options.js';
 
 /** What changing Shoots causes, pool by pool; exit code 1 where the change is not allowed. */
 export async function execute(call: Call): Promise<number> {
-  formatOf(call);
+  requireOutputFormat(call);
   const options = ruleOptions(call);
   const { filename, old, new: changed } = call.flags;
   if (filename !== undefined && changed !== undefined) {
@@ -57,7 +57,7 @@ export async function execute(call: Call): Promise<number> {
   const shoots = severalShoots(call, objects, name, (manifest) => areFolders && isAdded(manifest));
   const only = shoots === undefined ? chooseShoot(call, objects, name) : undefined;
   const profiles = earlier && (await readProfiles(call, objects));
-  function impactOf(noting: Call, manifest: FileObject): ShootChange | Promise<ShootChange> {
+  function assessImpact(noting: Call, manifest: FileObject): ShootChange | Promise<ShootChange> {
     if (earlier === undefined) return fromServer(noting, manifest, options);
     const isNew = only === undefined && isAdded(manifest);
     return fromFiles(
@@ -72,14 +72,14 @@ export async function execute(call: Call): Promise<number> {
     (each) =>
       isInNamespace(call, each) && !(shoots ?? [only!]).some((manifest) => maySame(each, manifest)),
   );
-  const removed = [...new Set(gone.map(titleOf))];
+  const removed = [...new Set(gone.map(formatShootName))];
   if (shoots !== undefined) {
-    return printAll(call, await forEachShoot(call, shoots, impactOf), removed);
+    return printAll(call, await forEachShoot(call, shoots, assessImpact), removed);
   }
   if (areFolders && removed.length > 0) {
     writeLine(call.stderr, `warning: no longer in the files: ${removed.join(', ')}`);
   }
-  const impact = await impactOf(call, only!);
+  const impact = await assessImpact(call, only!);
   print(call, { data: impact, blocks: ({ isWide }) => impactBlocks(impact, isWide) });
   return impact.allowed ? 0 : 1;
 }
@@ -172,14 +172,14 @@ function fromFiles(
       call.stderr,
       'note: no old Shoot has this name and namespace, so its creation is checked',
     );
-  } else if (nameOf(old) !== nameOf(shoot)) {
+  } else if (formatObjectName(old) !== formatObjectName(shoot)) {
     writeLine(
       call.stderr,
-      `warning: comparing two different Shoots, ${nameOf(old)} and ${nameOf(shoot)}`,
+      `warning: comparing two different Shoots, ${formatObjectName(old)} and ${formatObjectName(shoot)}`,
     );
   }
   if (cloudProfile === undefined) writeLine(call.stderr, `note: ${withoutProfile(unresolved)}`);
-  return changeOf(review);
+  return assessShootChange(review);
 }
 
 async function fromServer(
@@ -209,7 +209,7 @@ async function fromServer(
     { ...options, unknownFields: 'ignore', defaults: answer.errors.length > 0 },
   );
   // The server decides whether the change is allowed. Only the errors of --strict are added.
-  return changeOf(review, [
+  return assessShootChange(review, [
     ...answer.errors,
     ...review.errors.filter(({ rule }) => rule.startsWith('STRICT-')),
   ]);

@@ -4,13 +4,13 @@ import { decodeNode, type Finding, lint } from '@gardener-inplace/node-state';
 import { readMarks } from '@gardener-inplace/node-state/marks';
 import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { table } from '../output/block.js';
-import { needsOf, reportPools } from '../output/pool-report.js';
+import { listManualActions, reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import type { LoadedPools, NeededPods } from '../pools/find-pool.js';
 import { obeysInPlacePools } from '../pools/in-place-facts.js';
-import { leaderOf, loadObjects, nodesAndPods, noteMissingNodes } from '../pools/pool-objects.js';
+import { loadLeader, loadObjects, nodesAndPods, noteMissingNodes } from '../pools/pool-objects.js';
 import { explainFailure, isRefusal } from '../problem/explain-failure.js';
 import type { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
@@ -22,12 +22,12 @@ interface NodeFindings {
 
 /** Finds stale or contradictory labels and annotations on nodes. Exits with 1 if there are any. */
 export async function execute(call: Call): Promise<number> {
-  formatOf(call);
+  requireOutputFormat(call);
   const pools = await tryPools(call, 'none');
   const { loaded } = pools;
   const { nodes } = loaded?.objects ?? (await nodesAndPods(call, false));
   if (loaded !== undefined) noteMissingNodes(call, loaded.objects);
-  const leader = await leaderOf(call);
+  const leader = await loadLeader(call);
   const affected = nodes
     .map((node): NodeFindings => ({
       node: node.metadata?.name ?? '',
@@ -49,7 +49,7 @@ export async function execute(call: Call): Promise<number> {
     blocks: () => [
       affected.length === 0
         ? allClear(needs, nodes, loaded !== undefined)
-        : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(rowsOf)),
+        : table(['NAME', 'CODE', 'DETAIL', 'HELP'], affected.flatMap(findingRows)),
     ],
     names: affected.map(({ node }) => `node/${node}`),
   });
@@ -76,7 +76,7 @@ async function needsIn(call: Call, withoutPods: Pools): Promise<readonly string[
   const judge = ({ loaded, refusal }: Pools): readonly string[] =>
     loaded === undefined
       ? [`the pools could not be checked (${refusal.code}); see ${commandsFor(call).status()}`]
-      : needsOf(reportPools(call, loaded, {}, nowOf(call)));
+      : listManualActions(reportPools(call, loaded, {}, nowOf(call)));
   const needs = judge(withoutPods);
   return needs.length === 0 || call.flags.filename || withoutPods.refusal
     ? needs
@@ -99,5 +99,5 @@ function allClear(
   ];
 }
 
-const rowsOf = ({ node, findings }: NodeFindings): readonly (readonly string[])[] =>
+const findingRows = ({ node, findings }: NodeFindings): readonly (readonly string[])[] =>
   findings.map(({ code, detail, help }) => [node, code, detail, help]);

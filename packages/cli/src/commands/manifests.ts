@@ -1,6 +1,6 @@
 import type { Call } from '../command-line/command.js';
 import { components } from '../manifests/components.js';
-import { documentOf, jsonOf } from '../output/data.js';
+import { formatYamlDocument, formatJson } from '../output/data.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
 
@@ -36,7 +36,7 @@ export async function execute(call: Call): Promise<void> {
   const items = await component.manifests(call);
   call.stdout.write(
     output === 'json'
-      ? jsonOf({ apiVersion: 'v1', kind: 'List', items })
-      : items.map(documentOf).join(''),
+      ? formatJson({ apiVersion: 'v1', kind: 'List', items })
+      : items.map(formatYamlDocument).join(''),
   );
 }

@@ -9,7 +9,7 @@ import { typedWithWarning } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
 import { type Block, section, table } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { grouped } from '../output/summarize.js';
 import { Problem } from '../problem/problem.js';
 import { forEachShoot, readShootFiles, severalShoots, shootBlocks } from '../shoots/each-shoot.js';
@@ -23,7 +23,7 @@ import { nowOf } from '../run-options.js';
  * several cannot be read.
  */
 export async function execute(call: Call): Promise<number> {
-  formatOf(call);
+  requireOutputFormat(call);
   const [given] = call.positionals;
   // The name of a Shoot has no dot and no slash.
   const isPath = call.flags.filename === undefined && (given === '-' || /[./\\]/.test(given ?? ''));
@@ -48,7 +48,7 @@ export async function execute(call: Call): Promise<number> {
         help: 'add it with --cloudprofile',
       });
     }
-    return forecastOf(noting, shoot, cloudProfile);
+    return forecastMaintenance(noting, shoot, cloudProfile);
   }
   if (shoots === undefined) return printOne(call, fromFile(call, only!));
   const answers = await forEachShoot(call, shoots, fromFile);
@@ -61,7 +61,9 @@ export async function execute(call: Call): Promise<number> {
       })),
     },
     blocks: ({ isWide }) =>
-      answers.flatMap((each) => shootBlocks(each, (forecast) => blocksOf(forecast, isWide))),
+      answers.flatMap((each) =>
+        shootBlocks(each, (forecast) => maintenanceBlocks(forecast, isWide)),
+      ),
   });
   return answers.some(({ error }) => error !== undefined) ? 1 : 0;
 }
@@ -79,12 +81,12 @@ interface Forecast {
 function printOne(call: Call, forecast: Forecast): number {
   print(call, {
     data: { shoot: forecast.shoot.metadata?.name, versions: forecast.versions },
-    blocks: ({ isWide }) => blocksOf(forecast, isWide),
+    blocks: ({ isWide }) => maintenanceBlocks(forecast, isWide),
   });
   return 0;
 }
 
-function forecastOf(call: Call, shoot: Shoot, cloudProfile: CloudProfile): Forecast {
+function forecastMaintenance(call: Call, shoot: Shoot, cloudProfile: CloudProfile): Forecast {
   if (!shoot.spec.maintenance?.timeWindow) {
     writeLine(
       call.stderr,
@@ -100,7 +102,7 @@ function forecastOf(call: Call, shoot: Shoot, cloudProfile: CloudProfile): Forec
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
   const operations = describeOperations(shoot, versions, now);
   // The data has no field for operations.
-  const printsData = ['json', 'yaml'].includes(formatOf(call));
+  const printsData = ['json', 'yaml'].includes(requireOutputFormat(call));
   if (printsData) for (const line of operations) writeLine(call.stderr, `note: ${line.trim()}`);
   return { shoot, versions, operations };
 }
@@ -113,7 +115,7 @@ function describeOperations(
   if (scheduledOperations(shoot).length === 0) return [];
   const window = firstWindow(shoot, now);
   const updates = versions
-    .flatMap(updatesOf)
+    .flatMap(listUpdates)
     .filter((update) => update.window.begin === window?.begin);
   const updateErrors = updates.flatMap(({ blockedBy }) => blockedBy);
   const title = `Operations scheduled for the maintenance${window === undefined ? '' : ` ${when(window, shoot)}`}:`;
@@ -142,7 +144,7 @@ async function fromGarden(call: Call, name: string | undefined): Promise<Forecas
   if (name === undefined) throw usage('no Shoot specified');
   const { shootFromGarden, profileFromGarden } = await import('../shoots/garden.js');
   const shoot = await shootFromGarden(call, name);
-  return forecastOf(
+  return forecastMaintenance(
     call,
     shoot,
     (await readProfiles(call)).ofShoot(shoot) ?? (await profileFromGarden(call, shoot)),
@@ -174,7 +176,7 @@ function when(window: MaintenanceUpdate['window'], { spec }: Shoot): string {
 }
 
 /** Each with the version that it starts from. */
-function updatesOf({
+function listUpdates({
   version,
   next,
   later = [],
@@ -190,7 +192,7 @@ function updatesOf({
 function windowBlocks(versions: readonly MaintainedVersion[], shoot: Shoot): readonly Block[] {
   const updates = versions.flatMap((maintained) => {
     const subject = `${maintained.pool === undefined ? 'control plane' : `pool ${maintained.pool}`}: ${maintained.image ?? 'kubernetes'}`;
-    return updatesOf(maintained).map(({ from, to = '<none>', window, blockedBy }) => ({
+    return listUpdates(maintained).map(({ from, to = '<none>', window, blockedBy }) => ({
       window,
       line: `  ${subject} ${from} -> ${to}${blockedBy.length > 0 ? ' (will be refused)' : ''}`,
     }));
@@ -209,7 +211,7 @@ function describeReason({ reason, drains, blockedBy }: MaintenanceUpdate): strin
   return drains ? `${reasons[reason]}; drains the nodes` : reasons[reason];
 }
 
-function blocksOf(
+function maintenanceBlocks(
   { versions: all, shoot, operations }: Forecast,
   isWide: boolean,
 ): readonly Block[] {
@@ -236,7 +238,7 @@ function blocksOf(
         ],
       ];
     }
-    return updatesOf(maintained).map((update) => [
+    return listUpdates(maintained).map((update) => [
       pool,
       image,
       update.from,
@@ -246,12 +248,12 @@ function blocksOf(
     ]);
   });
   const stuck = versions.flatMap((maintained) =>
-    updatesOf(maintained).flatMap(({ from, to }) =>
+    listUpdates(maintained).flatMap(({ from, to }) =>
       to === undefined ? `  ${maintained.image ?? 'kubernetes'} ${from}` : [],
     ),
   );
   const refused = versions
-    .flatMap(updatesOf)
+    .flatMap(listUpdates)
     .flatMap(({ blockedBy, window }) =>
       blockedBy.map(
         ({ field, detail, rule }) => `  ${when(window, shoot)}: ${field}: ${detail} (${rule})`,

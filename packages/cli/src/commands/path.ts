@@ -10,7 +10,7 @@ import { required } from '../command-line/required.js';
 import { typedWithWarning } from '../files/kinds.js';
 import { readFiles } from '../files/read-objects.js';
 import { type Block, table } from '../output/block.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -34,12 +34,12 @@ const usage = (flag: string, detail: string, help: string): Problem =>
  * The shortest way from one pair of versions to another; exit code 1 where no allowed one exists.
  */
 export async function execute(call: Call): Promise<number> {
-  formatOf(call);
+  requireOutputFormat(call);
   const from =
     call.flags.filename !== undefined && call.flags.from === undefined
       ? {}
-      : versionsOf(call, 'from');
-  const to = versionsOf(call, 'to');
+      : parseVersionsFlag(call, 'from');
+  const to = parseVersionsFlag(call, 'to');
   const {
     current: start,
     cloudProfile,
@@ -67,11 +67,11 @@ export async function execute(call: Call): Promise<number> {
       : { shoot, current: from, ...(pool !== undefined && { pool }) };
   const path = planUpdatePath({ ...subject, target: to, cloudProfile, now: nowOf(call) });
   for (const warning of path.warnings ?? []) writeLine(call.stderr, `note: ${warning}`);
-  print(call, { data: path, blocks: () => blocksOf(path, to) });
+  print(call, { data: path, blocks: () => pathBlocks(path, to) });
   return path.possible ? 0 : 1;
 }
 
-function versionsOf(call: Call, flag: 'from' | 'to'): Partial<PoolVersions> {
+function parseVersionsFlag(call: Call, flag: 'from' | 'to'): Partial<PoolVersions> {
   const text = required(call, flag);
   // kubectl prints versions as v1.34.7.
   const [, kubernetes, name, version] =
@@ -155,7 +155,7 @@ function poolVersions(shoot: Shoot, name: string | undefined): Start['current'] 
   );
 }
 
-function blocksOf(
+function pathBlocks(
   { possible, steps, reasons }: UpdatePath,
   asked: Partial<PoolVersions>,
 ): readonly Block[] {

@@ -6,14 +6,14 @@ import { warnOfLimitsOfPause } from '../pools/automatic-pools.js';
 import { isBeingRolled, onlyPool } from '../pools/find-pool.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
-import { dryRunOf } from '../steering/dry-run.js';
+import { parseDryRunMode } from '../steering/dry-run.js';
 import { requirePauseRights } from '../steering/require-rights.js';
 import { setPaused } from '../steering/pause.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
 /** Pauses or resumes pools: what has begun finishes, nothing new is begun while paused. */
 export async function execute(call: Call): Promise<number> {
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   const { names = [] } = call;
   if (names.length === 0) {
     throw new Problem('USAGE', {

@@ -4,21 +4,21 @@ import type { Call } from '../command-line/command.js';
 import { readPolicy } from '../files/read-policy.js';
 import type { Advice } from '../output/advice.js';
 import { type Block, table } from '../output/block.js';
-import { needsOf, reportPools } from '../output/pool-report.js';
+import { listManualActions, reportPools } from '../output/pool-report.js';
 import { wayBackBlocks } from '../output/way-back.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { writeLine } from '../output/sanitize.js';
 import { narrowPools } from '../pools/find-pool.js';
-import { poolsOf, tellUnknowns } from '../pools/pool-objects.js';
+import { loadPlannablePools, tellUnknowns } from '../pools/pool-objects.js';
 import type { PoolPlan } from '../pools/pool.js';
 import { nowOf } from '../run-options.js';
 
 /** What the controller would decide now; nothing is written. */
 export async function execute(call: Call): Promise<void> {
-  formatOf(call);
+  requireOutputFormat(call);
   const policy = await readPolicy(call);
   const now = nowOf(call);
-  const loaded = narrowPools(await poolsOf(call), call.names?.[0]);
+  const loaded = narrowPools(await loadPlannablePools(call), call.names?.[0]);
   tellUnknowns(call, loaded);
   const reports = reportPools(call, loaded, policy, now);
   const plans = loaded.pools.map((pool, index) => {
@@ -36,7 +36,7 @@ export async function execute(call: Call): Promise<void> {
   print(call, {
     data: { pools: plans },
     blocks: ({ isWide }) => [
-      ...blocksOf(plans, needsOf(reports), isWide),
+      ...planBlocks(plans, listManualActions(reports), isWide),
       ...reports.flatMap(wayBackBlocks),
     ],
     names: plans.flatMap(({ decisions }) => decisions.map(({ subject }) => subject)),
@@ -54,7 +54,7 @@ const notes: Readonly<Record<Leader, (advice: Advice) => string>> = {
 
 type Plans = readonly (Pick<PoolPlan, 'decisions'> & { readonly pool: string })[];
 
-function blocksOf(plans: Plans, needs: readonly string[], isWide: boolean): readonly Block[] {
+function planBlocks(plans: Plans, needs: readonly string[], isWide: boolean): readonly Block[] {
   const rows = plans.flatMap(({ pool, decisions }) =>
     decisions.map(({ kind, subject, why, writes }) => [
       pool,

@@ -13,10 +13,10 @@ import { inPlacePool } from '../pools/kinds/in-place-pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
-import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { attempts } from '../steering/node-write.js';
-import { reasonOf } from '../steering/reason.js';
+import { readReasonFlag } from '../steering/reason.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
@@ -28,9 +28,9 @@ type Decide = (node: Node) => string | null | undefined;
  * touched.
  */
 export async function execute(call: Call): Promise<number> {
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   const names = nodeNames(call);
-  const reason = reasonOf(call);
+  const reason = readReasonFlag(call);
   const { undo = false } = call.flags;
   return withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
@@ -41,11 +41,11 @@ export async function execute(call: Call): Promise<number> {
         indexMembers(call, loaded)(name).node,
     );
     const decide: Decide = (node) =>
-      undo ? withdrawalOf(call, loaded, node) : requestOf(call, loaded, node, reason);
+      undo ? decideWithdrawal(call, loaded, node) : decideRequest(call, loaded, node, reason);
     const open = nodes.filter((node) => decide(node) !== undefined);
     if (open.length > 0 && dryRun !== 'client') await requireNodeRights(cluster, [{}]);
     if (open.length > 0 && !undo) {
-      for (const node of open) tellConsequences(call, poolOf(call, loaded, node), node);
+      for (const node of open) tellConsequences(call, requireInPlacePool(call, loaded, node), node);
       if (dryRun === 'none') await confirm(call, `drain and update ${open.map(nameOf).join(', ')}`);
     }
     const result = `${undo ? 'request withdrawn' : 'update requested'}${dryRunSuffix(dryRun)}`;
@@ -65,7 +65,7 @@ export async function execute(call: Call): Promise<number> {
 const refusal = (node: Node, detail: string, help: string): Problem =>
   new Problem('REQUEST_REFUSED', { where: `node/${nameOf(node)}`, detail, help });
 
-function poolOf(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
+function requireInPlacePool(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
   const { obeyed = [], selectedBy } = assignmentOf(node, loaded.objects.inPlacePools ?? []);
   const named = call.pool === undefined ? undefined : narrowPools(loaded, call.pool).pools[0]!.name;
   if (named === undefined && selectedBy.length > 1) {
@@ -81,14 +81,14 @@ function poolOf(call: Call, loaded: LoadedPools, node: Node): InPlacePool {
   throw refusal(node, detail, 'change the pool, or drain and reboot the node yourself');
 }
 
-function requestOf(
+function decideRequest(
   call: Call,
   loaded: LoadedPools,
   node: Node,
   reason: string | undefined,
 ): string | undefined {
   const { objects } = loaded;
-  const pool = poolOf(call, loaded, node);
+  const pool = requireInPlacePool(call, loaded, node);
   const { request, selectedBy } = assignmentOf(node, objects.inPlacePools ?? []);
   if (
     request?.pool !== undefined &&
@@ -118,7 +118,7 @@ function requestOf(
   return request?.pool === nameOf(pool) ? undefined : value;
 }
 
-function withdrawalOf(call: Call, loaded: LoadedPools, node: Node): null | undefined {
+function decideWithdrawal(call: Call, loaded: LoadedPools, node: Node): null | undefined {
   const { inPlacePools = [] } = loaded.objects;
   const { request } = assignmentOf(node, inPlacePools);
   if (request === undefined) return undefined;

@@ -1,7 +1,7 @@
 import { withCluster } from '../cluster/cluster.js';
 import { readVisiblePools } from '../cluster/read-pools.js';
 import type { Call } from '../command-line/command.js';
-import { helpOf } from '../output/advice.js';
+import { formatHelp } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
 import { indexMembers, type LoadedPools, membersOf } from '../pools/find-pool.js';
 import { adviceFor } from '../pools/pool-advice.js';
@@ -10,26 +10,26 @@ import type { PoolMember } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
-import { retryOf } from '../steering/decisions.js';
-import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { planRetry } from '../steering/decisions.js';
+import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 
 /** Retries failed updates. Everything is checked before the first node is touched. */
 export async function execute(call: Call): Promise<void> {
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   const names = nodeNames(call);
   await withCluster(call, async (cluster) => {
     const loaded = await readVisiblePools(cluster, 'none');
     refuseDepartedNodes(call, loaded, names);
     const members = names.map(indexMembers(call, loaded));
     const late = timedOutNodes(members, nowOf(call));
-    const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepOf));
+    const timedOut = new Set(members.filter(({ name }) => late.includes(name)).map(stepKey));
     const decide = (member: PoolMember) =>
-      retryOf(
+      planRetry(
         call,
-        timedOut.has(stepOf(member)) ? { ...member, phase: 'Failed' } : member,
+        timedOut.has(stepKey(member)) ? { ...member, phase: 'Failed' } : member,
         nowOf(call),
       );
     const patches = members.map(decide);
@@ -64,7 +64,7 @@ function refuseDepartedNodes(call: Call, loaded: LoadedPools, names: readonly st
     throw new Problem('NODE_UNKNOWN', {
       where: `node/${node}`,
       detail: `the node has failed in pool ${pool.name}, but is no longer one of its nodes`,
-      help: helpOf(
+      help: formatHelp(
         { code: 'FAILED', help: `run ${advice.commands.explain(node)}`, action },
         advice,
       ),
@@ -81,5 +81,5 @@ const timedOutNodes = (members: readonly PoolMember[], now: string): readonly st
 /**
  * A node is read again after a conflict. If it has moved on by then, its timeout no longer applies.
  */
-const stepOf = ({ name, phase, marks }: PoolMember): string =>
+const stepKey = ({ name, phase, marks }: PoolMember): string =>
   [name, phase, marks.reasonSince, marks.readySince].join();

@@ -24,7 +24,7 @@ import {
   withEvents,
   withProbes,
 } from '../conductor/deployment.js';
-import { drainPolicyOf, type ObjectsOf, Reporter } from '../conductor/reporter.js';
+import { effectiveDrainPolicy, type ObjectsOf, Reporter } from '../conductor/reporter.js';
 import {
   outlastRestart,
   readLease,
@@ -45,15 +45,15 @@ import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
-import { type DryRun, dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { type DryRun, parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 
 const onlyHeldNodesLeft = 3;
 
 /** Drains and selects the nodes of a manual pool one after another, as the policy allows. */
 export const execute = (call: Call): Promise<number> =>
   withProbes(call, async (probes) => {
-    const pool = poolOf(call);
-    const dryRun = dryRunOf(call);
+    const pool = requirePoolName(call);
+    const dryRun = parseDryRunMode(call);
     const isFinal = finalPlans(call);
     let policy = await readPolicy(call);
     if (call.flags['probe-port'] !== undefined) refuseCommands(policy, '--policy');
@@ -194,7 +194,7 @@ async function requireRollable(
 const usage = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace roll', detail, help });
 
-function poolOf(call: Call): string {
+function requirePoolName(call: Call): string {
   const { name: pool, kind } = call.names?.[0] ?? {};
   const help = `to list the pools, run ${commandsFor(call).status()}`;
   if (pool === undefined) throw usage('exactly one pool is required', help);
@@ -291,7 +291,7 @@ async function ask(
         state === 'draining',
     )
     .map(({ name }) => name);
-  const risks = drainRisks(call, objectsOf(names), names, drainPolicyOf(plan, policy));
+  const risks = drainRisks(call, objectsOf(names), names, effectiveDrainPolicy(plan, policy));
   writeBlocks(call.stderr, riskBlocks(risks, false));
   const which =
     names.length === 0 || call.flags.follow ? 'every candidate' : counted(names.length, 'node');

@@ -11,8 +11,8 @@ import { indexMembers, type LoadedPools, membersOf, narrowPools } from '../pools
 import { tellUnknowns } from '../pools/pool-objects.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
-import { selectionOf } from '../steering/decisions.js';
-import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { planSelection } from '../steering/decisions.js';
+import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { writeNode } from '../steering/node-write.js';
 import { requireNodeRights } from '../steering/require-rights.js';
@@ -20,7 +20,7 @@ import { exitCodeFor } from '../steering/unchanged.js';
 
 /** Selects nodes of manual pools. Everything is checked before the first node is touched. */
 export async function execute(call: Call): Promise<number> {
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   return withCluster(call, async (cluster) => {
     const subject = call.positionals.length === 1 ? nodeNames(call)[0] : call.flags.pool;
     const visible = await readVisiblePools(cluster, { about: 'reports', subject }, call.stderr);
@@ -35,7 +35,7 @@ export async function execute(call: Call): Promise<number> {
       throw usage(`node/${unclear.name} waits in several manual pools`, 'name one with --pool');
     }
     const decide = (member: PoolMember) =>
-      selectionOf(call, member, nowOf(call), contested.has(member.name));
+      planSelection(call, member, nowOf(call), contested.has(member.name));
     const patches = members.map(decide);
     const open = members.filter((_, index) => patches[index] !== undefined).map(({ name }) => name);
     if (dryRun !== 'client') await requireNodeRights(cluster, patches);

@@ -10,12 +10,12 @@ import { commandsFor } from '../output/advised-commands.js';
 import { reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import { warnIfIgnored } from '../pools/automatic-pools.js';
-import { inPlacePoolsOf, knownPools, type LoadedPools, onlyPool } from '../pools/find-pool.js';
+import { findSelectingPools, knownPools, type LoadedPools, onlyPool } from '../pools/find-pool.js';
 import { emptyPool, poolOfNodes } from '../pools/kinds/nodes-alone.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
-import { dryRunOf, dryRunSuffix } from '../steering/dry-run.js';
+import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
@@ -28,15 +28,15 @@ const usage = (detail: string, help: string): Problem =>
   new Problem('USAGE', { where: 'kubectl inplace set-aside', detail, help });
 
 const isWorkload = (name: string): boolean => name.includes('/');
-const subjectOf = (name: string): string =>
+const formatSubject = (name: string): string =>
   isWorkload(name) ? `workload ${name}` : `node/${name}`;
 
 /** Sets one node or failed workload aside, or takes that back. */
 export async function execute(call: Call): Promise<number> {
   const [name = ''] = nodeNames(call);
-  const decision = decisionOf(call);
-  const dryRun = dryRunOf(call);
-  const where = subjectOf(name);
+  const decision = parseDecision(call);
+  const dryRun = parseDryRunMode(call);
+  const where = formatSubject(name);
   return withCluster(call, async (cluster) => {
     let isChanged = false;
     let first: Step | undefined;
@@ -84,7 +84,7 @@ function warnOfWhoSeesIt(call: Call, name: string, { pool, hasLease }: Step): vo
   if (!isWorkload(name)) warnIfIgnored(call, [pool], 'this decision');
 }
 
-function decisionOf({ flags: { because: given, reason, undo } }: Call): SetAside | undefined {
+function parseDecision({ flags: { because: given, reason, undo } }: Call): SetAside | undefined {
   if (undo && (given ?? reason) !== undefined) {
     throw usage('--undo cannot be combined with --because or --reason', 'leave them out');
   }
@@ -148,8 +148,8 @@ async function decide(
   );
   const known = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   // A node counts in each of its InPlacePools, so each gets the decision in turn.
-  const overlappingPools = inPlacePoolsOf(loaded, name);
-  const where = subjectOf(name);
+  const overlappingPools = findSelectingPools(loaded, name);
+  const where = formatSubject(name);
   const open = [
     ...known.filter(({ result }) => !result.ok),
     ...known.filter(({ result }) => result.ok && result.value),
@@ -209,7 +209,7 @@ function refuseShortWorkload(call: Call, loaded: LoadedPools, name: string, now:
       .find((each) => each !== name && each?.endsWith(ending));
     if (workload === undefined || call.flags.undo) continue;
     throw new Problem('NODE_UNKNOWN', {
-      where: subjectOf(name),
+      where: formatSubject(name),
       detail: `nothing has this name, but the workload ${workload} has failed in pool ${pool}`,
       help: `to accept the version anyway, run ${advice.commands.setAside(workload, 'accepted', pool)}`,
     });

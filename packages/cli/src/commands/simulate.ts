@@ -5,7 +5,7 @@ import { readPolicy } from '../files/read-policy.js';
 import { type Block, table } from '../output/block.js';
 import { shortSentence } from '../output/advice.js';
 import { writeLine } from '../output/sanitize.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { counted, grouped } from '../output/summarize.js';
 import { riskBlocks } from '../pools/drain-risks.js';
 import { narrowPools } from '../pools/find-pool.js';
@@ -24,13 +24,15 @@ const minutesText = (minutes: number): string => durationText(minutes * 60_000);
  * Writes nothing.
  */
 export async function execute(call: Call): Promise<void> {
-  formatOf(call);
+  requireOutputFormat(call);
   const assumptions = { now: nowOf(call), ...parsePace(call) };
   const policy = await readPolicy(call);
   const loaded = narrowPools(await loadPools(call, 'all', { withVolumes: true }), call.names?.[0]);
   tellUnknowns(call, loaded);
   const pools = forecastPools(call, loaded, policy, assumptions);
-  for (const line of pools.flatMap((pool) => leftOutNotes(pool, formatOf(call) === 'wide'))) {
+  for (const line of pools.flatMap((pool) =>
+    leftOutNotes(pool, requireOutputFormat(call) === 'wide'),
+  )) {
     writeLine(call.stderr, line);
   }
   // Scripts read the column AFTER as minutes.
@@ -40,21 +42,21 @@ export async function execute(call: Call): Promise<void> {
   const context = await contextName(call);
   print(call, {
     data: { pools },
-    blocks: ({ isWide }) => blocksOf(pools, isWide, afterText),
-    html: () => forecastPage(pools, loaded, blocksOf(pools, true), context),
+    blocks: ({ isWide }) => simulationBlocks(pools, isWide, afterText),
+    html: () => forecastPage(pools, loaded, simulationBlocks(pools, true), context),
     names: pools.flatMap(({ rollout }) =>
       rollout.waves.flatMap(({ nodes }) => nodes.map((node) => `node/${node}`)),
     ),
   });
 }
 
-const blocksOf = (
+const simulationBlocks = (
   pools: readonly SimulatedPool[],
   isWide: boolean,
   afterText = minutesText,
 ): readonly Block[] => [
   waveTable(pools, afterText),
-  ...pools.map(summaryOf).filter((lines) => lines.length > 0),
+  ...pools.map(summarizeRollout).filter((lines) => lines.length > 0),
   ...riskBlocks(
     pools.flatMap(({ risks }) => risks),
     isWide,
@@ -105,7 +107,12 @@ function leftOutNotes({ pool, rollout }: SimulatedPool, isWide: boolean): readon
   return notes.map((note) => `note: pool ${pool}: not updated: ${note}`);
 }
 
-function summaryOf({ pool, isConducted, policy, rollout }: SimulatedPool): readonly string[] {
+function summarizeRollout({
+  pool,
+  isConducted,
+  policy,
+  rollout,
+}: SimulatedPool): readonly string[] {
   const { now, endsAt, nodes, left, minutesPerNode, limit } = rollout;
   if (endsAt === undefined) return [];
   const remaining = durationText(Date.parse(endsAt) - Date.parse(now));

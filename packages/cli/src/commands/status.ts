@@ -5,14 +5,14 @@ import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { headlineBlocks } from '../output/headlines.js';
 import { createLiveView, heightOf } from '../output/live-view.js';
-import { dataOf, reportPools } from '../output/pool-report.js';
+import { buildPoolData, reportPools } from '../output/pool-report.js';
 import { summaryBlocks } from '../output/pool-summary.js';
-import { type Answer, formatOf, print } from '../output/print.js';
+import { type Answer, requireOutputFormat, print } from '../output/print.js';
 import { statusBlocks, wideStatusBlocks } from '../output/status-tables.js';
 import { cancelDrainBlocks } from '../output/stuck-drains.js';
-import { textOf } from '../output/text.js';
+import { formatBlocks } from '../output/text.js';
 import { wayBackBlocks, withWayBackBelow } from '../output/way-back.js';
-import { widthOf } from '../output/wrap.js';
+import { wrapWidth } from '../output/wrap.js';
 import { type LoadedPools, narrowPools } from '../pools/find-pool.js';
 import { otherPoolLines, otherPools } from '../pools/other-pools.js';
 import { loadPools, noPools, tellUnknowns } from '../pools/pool-objects.js';
@@ -23,19 +23,19 @@ import { contextName, historyPage } from '../timeline/pools.js';
 
 /** Shows the progress of pools and nodes, once or on every change. */
 export async function execute(call: Call): Promise<void> {
-  formatOf(call);
+  requireOutputFormat(call);
   const policy = await readPolicy(call);
   checkFlags(call);
   if (call.flags.watch) return watch(call, policy);
   // Only JSON and YAML have the notes on each node's pods.
-  const about = ['json', 'yaml'].includes(formatOf(call)) ? 'reports' : 'reasons';
+  const about = ['json', 'yaml'].includes(requireOutputFormat(call)) ? 'reports' : 'reasons';
   const needed = { about, subject: call.positionals[0], policy } as const;
   const { loaded, problem } = call.flags.wait
     ? await (await import('../cluster/await-pools.js')).awaitPools(call, needed, policy)
     : { loaded: await loadPools(call, needed), problem: undefined };
-  const answer = answerOf(call, loaded, policy, await contextName(call));
+  const answer = buildStatusAnswer(call, loaded, policy, await contextName(call));
   tellUnknowns(call, loaded);
-  if (formatOf(call) === 'name') {
+  if (requireOutputFormat(call) === 'name') {
     for (const line of otherPoolLines(otherPools(loaded))) writeLine(call.stderr, line);
   }
   print(call, answer);
@@ -57,7 +57,7 @@ function checkFlags({ flags: { watch: isWatch, wait, timeout, filename } }: Call
   }
 }
 
-function answerOf(
+function buildStatusAnswer(
   call: Call,
   all: LoadedPools,
   policy: PoolPolicy,
@@ -80,7 +80,7 @@ function answerOf(
   const tables = (isWide: boolean): readonly Block[] =>
     isWide ? wideStatusBlocks(shown) : fittingBlocks(call, shown);
   return {
-    data: { pools: pools.map(dataOf), ...(others.length > 0 && { otherPools: others }) },
+    data: { pools: pools.map(buildPoolData), ...(others.length > 0 && { otherPools: others }) },
     blocks: ({ isWide }) => [...headlineBlocks(pools), ...withOthers(tables(isWide)), ...remedies],
     html: () =>
       historyPage(loaded, policy, nowOf(call), pools, withOthers(wideStatusBlocks(pools)), context),
@@ -101,8 +101,8 @@ function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]):
   }
   const tables = statusBlocks(pools);
   if (!stdout.isTTY || !flags.watch) return tables;
-  const width = widthOf(stdout);
-  const lines = textOf([...headlineBlocks(pools), ...tables], width)
+  const width = wrapWidth(stdout);
+  const lines = formatBlocks([...headlineBlocks(pools), ...tables], width)
     .trimEnd()
     .split('\n');
   return lines.length <= heightOf(stdout) && lines.every((line) => line.length <= width)
@@ -113,7 +113,7 @@ function fittingBlocks({ stdout, flags }: Call, pools: readonly ReportedPool[]):
 async function watch(call: Call, policy: PoolPolicy): Promise<void> {
   const { watchPools } = await import('../cluster/watch-pools.js');
   // The other formats promise complete output, so they are never cut to the size of the terminal.
-  const view = formatOf(call) === 'table' ? createLiveView(call.stdout) : undefined;
+  const view = requireOutputFormat(call) === 'table' ? createLiveView(call.stdout) : undefined;
   const context = await contextName(call);
   let last: string | undefined;
   await watchPools(call, {
@@ -125,14 +125,14 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
       };
       print(
         { ...call, stdout: { isTTY, columns, write } },
-        answerOf(call, loaded, policy, context),
+        buildStatusAnswer(call, loaded, policy, context),
       );
       if (last === undefined) tellUnknowns(call, loaded);
       if (last === undefined && text === '') writeLine(call.stderr, noPools);
       if (view !== undefined) {
         view.update(text);
       } else if (text !== last) {
-        call.stdout.write(last === undefined ? text : separatorOf(call) + text);
+        call.stdout.write(last === undefined ? text : chooseSeparator(call) + text);
       }
       last = text;
     },
@@ -141,7 +141,7 @@ async function watch(call: Call, policy: PoolPolicy): Promise<void> {
   });
 }
 
-function separatorOf(call: Call): string {
+function chooseSeparator(call: Call): string {
   if (call.stdout.isTTY) return '\u001B[H\u001B[J';
-  return formatOf(call) === 'yaml' ? '---\n' : '\n';
+  return requireOutputFormat(call) === 'yaml' ? '---\n' : '\n';
 }

@@ -2,15 +2,15 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import type { FieldError } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
-import { kindOf } from '../files/kinds.js';
+import { recognizeKind } from '../files/kinds.js';
 import { type FileObject, isShootOrProfile, visitObjects } from '../files/read-objects.js';
 import { commandsFor } from '../output/advised-commands.js';
-import { formatOf, print } from '../output/print.js';
+import { requireOutputFormat, print } from '../output/print.js';
 import { Problem } from '../problem/problem.js';
 import { type Profiles, readProfiles } from '../shoots/profiles.js';
 import { ruleOptions } from '../validation/rule-options.js';
 import { checkObject, type Checked } from '../validation/check-object.js';
-import { nameOf } from '../validation/identity.js';
+import { formatObjectName } from '../validation/identity.js';
 import type { PoolCheck } from '../validation/in-place-pools.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
 import { readOldObjects } from '../validation/old-objects.js';
@@ -31,9 +31,9 @@ interface Result {
 
 /** Whether objects may be created, or become what the files say; exit code 1 where one may not. */
 export async function execute(call: Call): Promise<number> {
-  formatOf(call);
+  requireOutputFormat(call);
   const options = ruleOptions(call);
-  const files = filesOf(call);
+  const files = requireFiles(call);
   const before = await readOldObjects(call);
   const check = (object: FileObject, profiles?: Profiles, checkPool?: PoolCheck): Result => {
     const notes: string[] = [];
@@ -43,7 +43,7 @@ export async function execute(call: Call): Promise<number> {
       checkPool !== undefined && isPool(object)
         ? checkPool(object.value, old)
         : checkObject(object.value, old, profiles, options);
-    return { line: lineOf(noting, object, checked), notes };
+    return { line: reportObject(noting, object, checked), notes };
   };
   // A profile may come after its Shoot. Anything else is checked at once, so that a dump need not
   // stay in memory.
@@ -55,7 +55,7 @@ export async function execute(call: Call): Promise<number> {
   const visit = (object: FileObject): unknown => {
     const entry = isShootOrProfile(object.value) || isPool(object) ? object : check(object);
     const kind =
-      'value' in entry || entry.line.errors.length === 0 ? kindOf(object.value) : undefined;
+      'value' in entry || entry.line.errors.length === 0 ? recognizeKind(object.value) : undefined;
     hasPool ||= kind === 'InPlacePool';
     if (kind === 'Pod') noteNamespace(podNamespaces, object.value);
     // Only pods that follow a pool are kept for it, so that a dump without one costs little memory.
@@ -94,13 +94,13 @@ export async function execute(call: Call): Promise<number> {
   before.noteUnmatched();
   print(call, {
     data: { valid: isValid, objects: lines },
-    blocks: () => [lines.flatMap(linesOf)],
+    blocks: () => [lines.flatMap(formatObjectReport)],
     names: lines.map(({ object }) => object),
   });
   return isValid ? 0 : 1;
 }
 
-const isPool = ({ value }: FileObject): boolean => kindOf(value) === 'InPlacePool';
+const isPool = ({ value }: FileObject): boolean => recognizeKind(value) === 'InPlacePool';
 
 /** A copy, because a string may keep the whole text of its file alive. */
 function slimNode({ metadata, spec, status }: Node): FileObject['value'] {
@@ -119,26 +119,29 @@ function noteNamespace(namespaces: Set<string>, { metadata }: Pod): void {
   if (!namespaces.has(namespace)) namespaces.add(structuredClone(namespace));
 }
 
-function lineOf(
+function reportObject(
   call: Call,
   object: FileObject,
   { errors, depth, note, warnings = [] }: Checked,
 ): Line {
   for (const warning of warnings) {
-    writeLine(call.stderr, `warning: ${object.where()}: ${nameOf(object.value)}: ${warning}`);
+    writeLine(
+      call.stderr,
+      `warning: ${object.where()}: ${formatObjectName(object.value)}: ${warning}`,
+    );
   }
   if (depth !== 'nothing' && !object.value['apiVersion']) {
     writeLine(call.stderr, `warning: ${object.where()}: kubectl needs an apiVersion`);
   }
   if (note !== undefined) {
-    writeLine(call.stderr, `note: ${object.where()}: ${nameOf(object.value)}: ${note}`);
+    writeLine(call.stderr, `note: ${object.where()}: ${formatObjectName(object.value)}: ${note}`);
   }
-  if (errors.length === 0 && kindOf(object.value) === 'OperatingSystemConfig') {
+  if (errors.length === 0 && recognizeKind(object.value) === 'OperatingSystemConfig') {
     warnAboutNodeConfig(call, object);
   }
   return {
     where: object.where(),
-    object: nameOf(object.value),
+    object: formatObjectName(object.value),
     checked: depth,
     errors: errors
       .map((error) => ({
@@ -173,7 +176,7 @@ function warnAboutNodeConfig(call: Call, object: FileObject): void {
   ]);
 }
 
-function filesOf({ flags, positionals }: Call): readonly string[] {
+function requireFiles({ flags, positionals }: Call): readonly string[] {
   const files = [...(flags.filename ?? []), ...positionals];
   if (files.length > 0) return files;
   throw new Problem('USAGE', {
@@ -183,7 +186,7 @@ function filesOf({ flags, positionals }: Call): readonly string[] {
   });
 }
 
-const linesOf = ({ object, errors, checked }: Line): readonly string[] => {
+const formatObjectReport = ({ object, errors, checked }: Line): readonly string[] => {
   if (errors.length > 0) {
     return errors.map(
       ({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`,

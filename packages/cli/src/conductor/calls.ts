@@ -7,12 +7,12 @@ import { Problem } from '../problem/problem.js';
 type Stderr = Pick<Call, 'stderr'>;
 
 /** The checks and hooks of a policy, each with a title such as `check alerts`. */
-const actionsOf = ({ checks = [], hooks = [] }: PoolPolicy) => [
+const listActions = ({ checks = [], hooks = [] }: PoolPolicy) => [
   ...checks.map((action) => ({ ...action, title: `check ${action.name}` })),
   ...hooks.map((action) => ({ ...action, title: `hook ${action.name}` })),
 ];
 
-const titlesOf = (actions: readonly { readonly title: string }[]): string =>
+const joinTitles = (actions: readonly { readonly title: string }[]): string =>
   actions.map(({ title }) => title).join(', ');
 
 /**
@@ -20,18 +20,18 @@ const titlesOf = (actions: readonly { readonly title: string }[]): string =>
  * account.
  */
 export function refuseCommands(policy: PoolPolicy, where: string): void {
-  const commands = actionsOf(policy).filter(({ command }) => command !== undefined);
+  const commands = listActions(policy).filter(({ command }) => command !== undefined);
   if (commands.length === 0) return;
   throw new Problem('POLICY_INVALID', {
     where,
-    detail: `as a Deployment, roll runs no commands (${titlesOf(commands)})`,
+    detail: `as a Deployment, roll runs no commands (${joinTitles(commands)})`,
     help: 'use a url instead, or run kubectl inplace roll in a terminal or pipeline, without --probe-port',
   });
 }
 
 export function warnOfUnmountedDirectories({ stderr }: Stderr, policy: PoolPolicy): void {
   const help = 'use "secret: NAMESPACE/NAME" instead, or add a volume to the Deployment';
-  for (const { title, secretDirectory } of actionsOf(policy)) {
+  for (const { title, secretDirectory } of listActions(policy)) {
     if (secretDirectory !== undefined) {
       writeLine(
         stderr,
@@ -43,7 +43,7 @@ export function warnOfUnmountedDirectories({ stderr }: Stderr, policy: PoolPolic
 
 /** A Lease holds only the names of checks and hooks. */
 export function warnOfUnknownCalls({ stderr }: Stderr, running: PoolPolicy): void {
-  const titles = titlesOf(actionsOf(running));
+  const titles = joinTitles(listActions(running));
   if (titles === '') return;
   const help = 'run this command again with --policy and the file that defines them';
   writeLine(
@@ -61,8 +61,8 @@ export function warnOfDroppedCalls(
   running: PoolPolicy,
   policy: PoolPolicy,
 ): void {
-  const kept = new Map(actionsOf(policy).map(({ title, when = 'both' }) => [title, when]));
-  const dropped = actionsOf(running).flatMap(({ title, when = 'both' }) => {
+  const kept = new Map(listActions(policy).map(({ title, when = 'both' }) => [title, when]));
+  const dropped = listActions(running).flatMap(({ title, when = 'both' }) => {
     const left = kept.get(title);
     if (left === when || left === 'both') return [];
     return left === undefined ? title : `${title} ${left === 'before' ? 'after' : 'before'} a node`;
@@ -78,7 +78,7 @@ export function warnOfDroppedCalls(
 /** A dry run makes one plan, which would only say that it waits for the first answers. */
 export function withoutCalls({ stderr }: Stderr, policy: PoolPolicy): PoolPolicy {
   const { checks: _checks, hooks: _hooks, ...others } = policy;
-  const titles = actionsOf(policy).map(({ title }) => title);
+  const titles = listActions(policy).map(({ title }) => title);
   if (titles.length > 0) {
     writeLine(stderr, `note: a dry run calls nothing, and leaves out ${listed(titles)}`);
   }

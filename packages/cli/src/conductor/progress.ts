@@ -6,13 +6,13 @@ import type {
   RolloutForecast,
 } from '@gardener-inplace/rollout';
 import { timeText } from '@gardener-inplace/rollout/policy';
-import { type Advice, detailOf } from '../output/advice.js';
+import { type Advice, formatBlockerDetail } from '../output/advice.js';
 import { table } from '../output/block.js';
 import { findFailure, isBeingResolved, shortCause } from '../output/failure.js';
 import { progressBar } from '../output/live-view.js';
 import { shorten } from '../output/sanitize.js';
 import { counted, grouped } from '../output/summarize.js';
-import { textOf } from '../output/text.js';
+import { formatBlocks } from '../output/text.js';
 import { wrapLines } from '../output/wrap.js';
 import { findCauseOfStop } from './stop.js';
 
@@ -27,17 +27,17 @@ export interface Progress {
   readonly timeZone?: string | undefined;
 }
 
-const doneOf = (nodes: readonly ConductorNode[]): number =>
+const countDone = (nodes: readonly ConductorNode[]): number =>
   nodes.filter(({ state }) => state === 'done').length;
 
 /** @example '3 of 12 nodes up to date, 2 unavailable (maxUnavailable 2), 1 failed' */
-export function countsOf({ nodes, maxUnavailable }: ConductorPlan): string {
+export function formatCounts({ nodes, maxUnavailable }: ConductorPlan): string {
   const failed = nodes.filter(({ state }) => state === 'failed').length;
   const [held = 0, aside = 0] = ['HELD', 'SET_ASIDE'].map(
     (code) => nodes.filter(({ blocker }) => blocker?.code === code).length,
   );
   return [
-    `${doneOf(nodes)} of ${counted(nodes.length, 'node')} up to date`,
+    `${countDone(nodes)} of ${counted(nodes.length, 'node')} up to date`,
     `${nodes.filter(({ isAway }) => isAway).length} unavailable (maxUnavailable ${maxUnavailable})`,
     ...(failed > 0 ? [`${failed} failed`] : []),
     ...(held > 0 ? [`${held} held`] : []),
@@ -65,7 +65,7 @@ const ordinaryWaits = ['NO_FREE_SLOT', 'CANARY_UPDATING', 'WAVE_UPDATING', 'NODE
  * @param endsAtStop whether `roll` is going to end with an error, which has the evidence and the
  *   remedies
  */
-export function waitOf(
+export function describeStopOrWait(
   plan: ConductorPlan,
   advice: Advice,
   endsAtStop: boolean,
@@ -83,11 +83,11 @@ export function waitOf(
   if (stop !== undefined && isBrief) {
     return `stopped: ${shortCause(stop)}; see ${advice.commands.explain(advice.argument())}`;
   }
-  if (stop !== undefined) return `stopped: ${detailOf(stop, advice)}`;
+  if (stop !== undefined) return `stopped: ${formatBlockerDetail(stop, advice)}`;
   if (blocker === undefined || (state === 'rolling' && ordinaryWaits.includes(blocker.code))) {
     return undefined;
   }
-  return `waiting: ${detailOf(blocker, advice)}`;
+  return `waiting: ${formatBlockerDetail(blocker, advice)}`;
 }
 
 /**
@@ -98,13 +98,13 @@ export const awaitsAnswer = ({ code, cause }: Pick<Blocker, 'code' | 'cause'>): 
   code === 'CHECK_PENDING' || /(checks wait for hook [\w.-]+|\(no answer yet\))$/.test(cause);
 
 /** Why a node is skipped, unless it is merely not its turn. */
-export const skipOf = (
+export const describeSkip = (
   { name, state, blocker }: ConductorNode,
   advice: Advice,
 ): string | undefined =>
   state !== 'waiting' || blocker?.code === 'OTHER_ZONE_FIRST' || blocker?.code === 'BUDGET_IN_USE'
     ? undefined
-    : blocker && detailOf(blocker, advice, [name]);
+    : blocker && formatBlockerDetail(blocker, advice, [name]);
 
 /**
  * The view for a terminal of this size. It lists only the nodes that need attention, failures
@@ -113,17 +113,17 @@ export const skipOf = (
 export function progressView(progress: Progress, height: number, width: number): string {
   const { pool, plan, advice } = progress;
   const zones = [...groupBy(plan.nodes, ({ zone }) => zone ?? '<none>')].map(
-    ([zone, nodes]) => `${zone} ${doneOf(nodes)}/${nodes.length}`,
+    ([zone, nodes]) => `${zone} ${countDone(nodes)}/${nodes.length}`,
   );
-  const wait = waitOf(plan, advice, progress.endsAtStop === true);
+  const wait = describeStopOrWait(plan, advice, progress.endsAtStop === true);
   const summary = [
-    countsOf(plan),
+    formatCounts(plan),
     ...(zones.length > 1 ? [`zones: ${zones.sort().join(', ')}`] : []),
     ...expectedEnd(progress),
     ...(wait === undefined ? [] : [wait]),
   ];
   const head = [
-    `${pool} ${progressBar(doneOf(plan.nodes), plan.nodes.length, 40)}`,
+    `${pool} ${progressBar(countDone(plan.nodes), plan.nodes.length, 40)}`,
     ...wrapLines(summary, width),
   ];
   const rank = ({ state, isAway }: ConductorNode): number => {
@@ -131,7 +131,7 @@ export function progressView(progress: Progress, height: number, width: number):
     return isAway ? 1 : 2;
   };
   const notable = plan.nodes
-    .filter((node) => node.isAway || skipOf(node, advice) !== undefined)
+    .filter((node) => node.isAway || describeSkip(node, advice) !== undefined)
     .sort((a, b) => rank(a) - rank(b));
   // An empty line, the titles, and the line that counts the rest.
   const room = height - head.length - 3;
@@ -142,14 +142,19 @@ export function progressView(progress: Progress, height: number, width: number):
     width,
   );
   const roomForRows = reasons.length === 0 ? room : room - reasons.length - 1;
-  const rows = notable.slice(0, Math.max(0, roomForRows)).map((node) => rowOf(node, progress));
+  const rows = notable
+    .slice(0, Math.max(0, roomForRows))
+    .map((node) => progressRow(node, progress));
   const more =
     notable.length > rows.length
       ? `and ${notable.length - rows.length} more; see ${advice.commands.status(pool)}\n`
       : '';
-  const below = reasons.length === 0 ? '' : `\n${textOf([reasons])}`;
+  const below = reasons.length === 0 ? '' : `\n${formatBlocks([reasons])}`;
   return (
-    textOf([head, ...(rows.length > 0 ? [table(['NODE', 'STATE', 'FOR', 'NOTE'], rows)] : [])]) +
+    formatBlocks([
+      head,
+      ...(rows.length > 0 ? [table(['NODE', 'STATE', 'FOR', 'NOTE'], rows)] : []),
+    ]) +
     more +
     below
   );
@@ -171,7 +176,9 @@ function reasonLines(
     const names = same.map(({ name }) => name);
     const blocker = skippedFor(same[0]);
     const sentence =
-      blocker === undefined ? shorten(causeOf(same[0])) : detailOf(blocker, advice, names);
+      blocker === undefined
+        ? shorten(causeOf(same[0]))
+        : formatBlockerDetail(blocker, advice, names);
     const next = wrapLines([`${listed(names, 3)}: ${sentence}`], width);
     if (lines.length > 0 && lines.length + next.length > height) break;
     lines.push(...next);
@@ -179,7 +186,7 @@ function reasonLines(
   return lines;
 }
 
-function rowOf(node: ConductorNode, { plan, now }: Progress): readonly string[] {
+function progressRow(node: ConductorNode, { plan, now }: Progress): readonly string[] {
   const slot = plan.record?.slots.find((each) => each.node === node.name);
   const origin = slot?.foreignRound === undefined ? '-' : 'selected by someone else';
   const age = slot === undefined ? '-' : durationText(Date.parse(now) - Date.parse(slot.startedAt));

@@ -19,25 +19,25 @@ import { shorten, writeLine } from '../output/sanitize.js';
 import { createLiveView, heightOf, type LiveView } from '../output/live-view.js';
 import { counted } from '../output/summarize.js';
 import { wayBackText } from '../output/way-back.js';
-import { widthOf } from '../output/wrap.js';
+import { wrapWidth } from '../output/wrap.js';
 import { drainRisks } from '../pools/drain-risks.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
 import { nowOf } from '../run-options.js';
 import {
   awaitsAnswer,
-  countsOf,
+  formatCounts,
   expectedEnd,
   type Progress,
   progressView,
-  skipOf,
-  waitOf,
+  describeSkip,
+  describeStopOrWait,
 } from './progress.js';
 
 /** Returns what the drain check needs for some nodes. */
 export type ObjectsOf = (nodes: readonly string[]) => NodeObjects;
 
 /** machine-controller-manager ends every drain by force. */
-export const drainPolicyOf = ({ warnings }: ConductorPlan, policy: PoolPolicy): PoolPolicy =>
+export const effectiveDrainPolicy = ({ warnings }: ConductorPlan, policy: PoolPolicy): PoolPolicy =>
   warnings?.some(({ code }) => code === 'SELECTS_ONLY')
     ? { ...policy, onDrainTimeout: 'force' }
     : policy;
@@ -91,7 +91,7 @@ export class Reporter {
       { ...this.call, stderr },
       objectsOf(names),
       names,
-      drainPolicyOf(plan, this.policy),
+      effectiveDrainPolicy(plan, this.policy),
     );
     const lines = risks.map(({ pod, node, detail }) => `pod ${pod} on ${node} ${detail}`);
     for (const line of limited(lines, commandsFor(this.call).drainCheck(this.pool))) {
@@ -140,9 +140,9 @@ export class Reporter {
     const advice = conductorAdvice(this.call, this.pool, plan);
     this.printed.delete('warning');
     const skipped = plan.nodes.filter((node) =>
-      this.isNew(`skip/${node.name}`, skipOf(node, advice)),
+      this.isNew(`skip/${node.name}`, describeSkip(node, advice)),
     );
-    const lines = skipped.map((node) => `node/${node.name} skipped: ${skipOf(node, advice)}`);
+    const lines = skipped.map((node) => `node/${node.name} skipped: ${describeSkip(node, advice)}`);
     for (const line of limited(lines, advice.commands.explain(this.pool))) this.log(line);
 
     this.logNeed(plan, advice);
@@ -157,14 +157,16 @@ export class Reporter {
       now,
       endsAtStop,
       timeZone: this.policy.timeZone,
-      forecast: this.forecastOf(plan, snapshot, now),
+      forecast: this.cachedForecast(plan, snapshot, now),
     });
     if (stdout.isTTY) {
-      return this.view.update(progressView(progress(), heightOf(stdout), widthOf(stdout)));
+      return this.view.update(progressView(progress(), heightOf(stdout), wrapWidth(stdout)));
     }
-    const counts = countsOf(plan);
+    const counts = formatCounts(plan);
     const wait =
-      plan.blocker && awaitsAnswer(plan.blocker) ? undefined : waitOf(plan, advice, endsAtStop);
+      plan.blocker && awaitsAnswer(plan.blocker)
+        ? undefined
+        : describeStopOrWait(plan, advice, endsAtStop);
     if (this.isNew('counts', counts)) {
       this.log([`pool ${snapshot.pool}: ${counts}`, ...expectedEnd(progress())].join('; '));
     }
@@ -243,14 +245,14 @@ export class Reporter {
   /**
    * A forecast simulates the rest of the rollout, which is too much work for every change of a pod.
    */
-  private forecastOf(
+  private cachedForecast(
     plan: ConductorPlan,
     snapshot: ConductorSnapshot,
     now: string,
   ): Progress['forecast'] {
     if (plan.state !== 'rolling' && plan.state !== 'waiting') return undefined;
     const key = [
-      countsOf(plan),
+      formatCounts(plan),
       plan.blocker?.code,
       Math.floor(Date.parse(now) / forecastLifetimeMilliseconds),
     ].join();

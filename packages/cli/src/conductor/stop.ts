@@ -2,9 +2,9 @@
 import type { Blocker, ConductorPlan } from '@gardener-inplace/rollout';
 import { conductorLease } from '@gardener-inplace/rollout/conductor';
 import type { Call } from '../command-line/command.js';
-import { type Advice, helpOf, sentenceOf, shortSentence } from '../output/advice.js';
+import { type Advice, formatHelp, formatBlocker, shortSentence } from '../output/advice.js';
 import { shorten } from '../output/sanitize.js';
-import { clausesOf } from '../output/wrap.js';
+import { splitIntoClauses } from '../output/wrap.js';
 import { conductorAdvice } from '../pools/pool-advice.js';
 import { Problem } from '../problem/problem.js';
 
@@ -43,7 +43,10 @@ function helpWithoutList({ code }: Blocker, pool: string): string | undefined {
 }
 
 function listRemedies(blocker: Blocker, plan: ConductorPlan, advice: Advice): readonly string[] {
-  const remedies = [...unblockFix(blocker, plan, advice), ...clausesOf(helpOf(blocker, advice))];
+  const remedies = [
+    ...unblockFix(blocker, plan, advice),
+    ...splitIntoClauses(formatHelp(blocker, advice)),
+  ];
   const [failure] = advice.failures();
   if (blocker.code !== 'NODES_FAILED' || failure === undefined) return remedies;
   return [
@@ -70,6 +73,6 @@ function unblockFix(
     return [];
   }
   return [
-    `unblock the update of ${node.name}: ${shortSentence(sentenceOf(node.blocker, advice, [node.name]), node.blocker)}`,
+    `unblock the update of ${node.name}: ${shortSentence(formatBlocker(node.blocker, advice, [node.name]), node.blocker)}`,
   ];
 }

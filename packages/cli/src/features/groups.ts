@@ -8,7 +8,7 @@ export interface Group {
 }
 
 /** Nodes that declare the same, largest group first. */
-export function groupsOf(nodes: readonly Node[]): readonly Group[] {
+export function groupByFeatures(nodes: readonly Node[]): readonly Group[] {
   const featuresOf = ({ status }: Node): readonly string[] =>
     [...new Set(status?.declaredFeatures ?? [])].sort();
   return [...groupBy(nodes, (node) => featuresOf(node).join()).values()]

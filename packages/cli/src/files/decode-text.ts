@@ -8,7 +8,7 @@ const byteOrderMarks = [
   ['utf-16be', [0xfe, 0xff]],
 ] as const;
 
-export function encodingOf(bytes: Uint8Array): {
+export function detectEncoding(bytes: Uint8Array): {
   readonly encoding: string;
   readonly markLength: number;
 } {
@@ -27,7 +27,7 @@ const strictUtf8 = new TextDecoder('utf-8', { fatal: true });
  * @throws Problem `NOT_TEXT` for another encoding, and for binary data.
  */
 export function decodeText(name: string, bytes: Uint8Array, firstLine = 1): string {
-  const { encoding } = encodingOf(bytes);
+  const { encoding } = detectEncoding(bytes);
   try {
     const text = (
       encoding === 'utf-8' ? strictUtf8 : new TextDecoder(encoding, { fatal: true })

@@ -8,7 +8,7 @@ import { Problem } from '../problem/problem.js';
 import { parseJson, repeatedKey } from './json-text.js';
 import { requireRoomToParse } from './memory.js';
 import type { TextFile } from './read-text.js';
-import { stepsOf } from './steps.js';
+import { splitFieldPath } from './steps.js';
 
 /** One document of a YAML file, or one value of a JSON file. */
 export interface FileDocument {
@@ -24,7 +24,7 @@ export interface FileDocument {
 const forbidden = /[\0-\u0008\v\f\u000E-\u001F\u007F-\u0084\u0086-\u009F\uFEFF]/;
 
 /** @throws Problem `NOT_YAML` with the place, `TOO_LARGE`. */
-export const documentsOf = (file: TextFile, options?: YamlOptions): readonly FileDocument[] =>
+export const parseDocuments = (file: TextFile, options?: YamlOptions): readonly FileDocument[] =>
   fromJson(file) ?? fromYaml(file, options);
 
 /**
@@ -82,17 +82,17 @@ export function fromYaml(
   try {
     return parseYamlDocuments(text, options).map(({ value, line }) => ({
       value,
-      line: (field) => first - 1 + line(stepsOf(field)),
+      line: (field) => first - 1 + line(splitFieldPath(field)),
       size: text.length,
     }));
   } catch (error) {
     throw error instanceof YamlError
-      ? notYaml(`${name}:${first - 1 + error.line}:${error.column}`, messageOf(error, text))
+      ? notYaml(`${name}:${first - 1 + error.line}:${error.column}`, describeYamlError(error, text))
       : error;
   }
 }
 
-function messageOf({ code, reason, line, column }: YamlError, text: string): string {
+function describeYamlError({ code, reason, line, column }: YamlError, text: string): string {
   if (code === 'TOO_DEEP') return `${reason}: convert it to JSON`;
   if (code !== 'REPEATED_KEY') return reason;
   const [key = ''] = (text.split(/\r\n?|\n/, line).at(-1) ?? '')

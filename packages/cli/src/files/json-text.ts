@@ -1,4 +1,4 @@
-import { stepsOf } from './steps.js';
+import { splitFieldPath } from './steps.js';
 
 /**
  * Consecutive JSON values in a string, as `jq -c` or two answers of kubectl in one file make them.
@@ -115,7 +115,7 @@ function offsets(text: string, start: number): JsonValue['offset'] {
   };
   return (field) => {
     let place: Place = { at: start, value: start };
-    for (const step of stepsOf(field)) {
+    for (const step of splitFieldPath(field)) {
       const next = placeIn(place.value, step);
       if (next === undefined) break;
       place = next;

@@ -55,7 +55,7 @@ function isNear(typed: string, name: string): boolean {
 }
 
 /** The kind of an object, if its structure is known here. */
-export const kindOf = (object: Plain): CheckedKind | undefined =>
+export const recognizeKind = (object: Plain): CheckedKind | undefined =>
   candidatesFor(object).find(({ kind }) => kind === object['kind'])?.kind as
     | CheckedKind
     | undefined;
@@ -73,7 +73,7 @@ export function kindError(object: Plain): FieldError | undefined {
     };
   }
   const meant =
-    kindOf(object) === undefined
+    recognizeKind(object) === undefined
       ? candidatesFor(object).find((each) => isNear(kind, each.kind))?.kind
       : undefined;
   if (meant === undefined) return undefined;

@@ -24,10 +24,10 @@ export const unreadable = (path: string, { code }: NodeJS.ErrnoException): Probl
     help: 'pass a readable file, or - for stdin',
   });
 
-const statOf = (path: string) => stat(path).catch(() => undefined);
+const tryStat = (path: string) => stat(path).catch(() => undefined);
 
 export const isFolder = async (path: string): Promise<boolean> =>
-  (await statOf(path))?.isDirectory() === true;
+  (await tryStat(path))?.isDirectory() === true;
 
 /**
  * The files that the values of a flag stand for, each once. As in kubectl, a value is a file, a
@@ -60,9 +60,9 @@ export async function listFiles(
 
 /** A comma may also be part of a name. */
 async function pathsIn(value: string): Promise<readonly string[]> {
-  if (!value.includes(',') || (await statOf(value)) !== undefined) return [value];
+  if (!value.includes(',') || (await tryStat(value)) !== undefined) return [value];
   const parts = value.split(',').filter((part) => part !== '');
-  return parts.includes('-') || (await Promise.all(parts.map(statOf))).some(Boolean)
+  return parts.includes('-') || (await Promise.all(parts.map(tryStat))).some(Boolean)
     ? parts
     : [value];
 }

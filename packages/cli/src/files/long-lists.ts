@@ -14,7 +14,7 @@ export const isListKind = (kind: unknown): kind is string =>
   typeof kind === 'string' && kind.endsWith('List');
 
 /** The items of a typed list such as PodList need not repeat their kind. */
-export function itemOf({ kind, apiVersion }: Plain, item: unknown): unknown {
+export function withItemKind({ kind, apiVersion }: Plain, item: unknown): unknown {
   if (!isRecord(item) || !isListKind(kind) || kind === 'List') return item;
   return {
     ...(apiVersion !== undefined && { apiVersion }),
@@ -152,7 +152,7 @@ async function* readItems(
   const { line } = reader;
   reader.skip(layout.headLength);
   const typed = (list: Plain, items: readonly FileDocument[]): readonly FileDocument[] =>
-    items.map((item) => ({ ...item, value: itemOf(list, item.value) }));
+    items.map((item) => ({ ...item, value: withItemKind(list, item.value) }));
   // In the order of the alphabet, `kind` comes after `items`. Items that don't state their own have
   // to wait for it.
   let waiting: Shelf | undefined;

@@ -51,12 +51,12 @@ export function requireRoomToParse(where: string, text: string): void {
 }
 
 /** About the bytes that parsed data takes. No Kubernetes object is as deep as the limit. */
-function sizeOf(value: unknown, depth = 0): number {
+function estimateSize(value: unknown, depth = 0): number {
   if (typeof value === 'string') return 16 + value.length;
   if (typeof value !== 'object' || value === null) return 0;
   if (depth > 200) return mebibyte;
   let size = 24;
-  for (const member of Object.values(value)) size += 8 + sizeOf(member, depth + 1);
+  for (const member of Object.values(value)) size += 8 + estimateSize(member, depth + 1);
   return size;
 }
 
@@ -74,7 +74,7 @@ export function createMemoryGuard(): (
   let used = 0;
   let room = Infinity;
   return (where, value, further = 0) => {
-    used += sizeOf(value) + further;
+    used += estimateSize(value) + further;
     if (room === Infinity && used > mebibyte) room = allowance();
     if (used > room) throw noRoom(where());
   };

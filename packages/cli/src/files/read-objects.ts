@@ -4,14 +4,14 @@ import type { YamlOptions } from '@gardener-inplace/kube-runtime/yaml';
 import { withProgress } from '../output/progress.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { identityOf, keyOf } from '../validation/identity.js';
-import { documentsOf, type FileDocument } from './documents.js';
+import { identityOf, identityKey } from '../validation/identity.js';
+import { parseDocuments, type FileDocument } from './documents.js';
 import { type ListedFile, listFiles, type Source } from './list-files.js';
-import { isListKind, itemOf } from './long-lists.js';
+import { isListKind, withItemKind } from './long-lists.js';
 import { createMemoryGuard } from './memory.js';
 import { FileReader, type TextFile } from './read-text.js';
 import { splitDocuments } from './split-documents.js';
-import { stepsOf } from './steps.js';
+import { splitFieldPath } from './steps.js';
 
 /** One object as a file holds it. */
 export interface FileObject {
@@ -133,7 +133,7 @@ export async function readFiles(
   await visitObjects(source, paths, {
     visit: (object) => {
       const wanted = isWanted(object.value);
-      const key = wanted ? keyOf(object.value) : identityOf(object.value).kind;
+      const key = wanted ? identityKey(object.value) : identityOf(object.value).kind;
       const first = firsts.get(key);
       if (first !== undefined && (!wanted || isDeepStrictEqual(first.value, object.value))) {
         return undefined;
@@ -153,7 +153,7 @@ export function objectsIn(
   options?: YamlOptions,
 ): Objects {
   const [first, ...others] = files.flatMap((file) =>
-    documentsOf(file, options).flatMap((document) => opened(file.name, document)),
+    parseDocuments(file, options).flatMap((document) => opened(file.name, document)),
   );
   if (first === undefined) throw noObject(path);
   return [first, ...others];
@@ -181,7 +181,7 @@ export function settingsIn(
 ): FileObject {
   const read = (isString: (steps: readonly string[]) => boolean): FileObject =>
     onlyObject(objectsIn(files, path, { isString }));
-  const refused = refusedIn(read(() => false).value).map(stepsOf);
+  const refused = refusedIn(read(() => false).value).map(splitFieldPath);
   return read((steps) =>
     refused.some(
       (field) => field.length > 0 && field.every((step, index) => step === steps[index]),
@@ -223,7 +223,7 @@ function opened(
   return items.flatMap((item: unknown, index) =>
     opened(
       name,
-      { value: itemOf(value, item), line: (field) => line(`items[${index}].${field}`) },
+      { value: withItemKind(value, item), line: (field) => line(`items[${index}].${field}`) },
       skip,
       depth + 1,
     ),

@@ -5,14 +5,14 @@ import type { Call } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { documentsOf } from './documents.js';
+import { parseDocuments } from './documents.js';
 import { type FileObject, settingsIn } from './read-objects.js';
 import { readTexts, type TextFile } from './read-text.js';
 
 type Source = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
 type PolicyFlag = (typeof policyFlags)[number];
 
-const keyOf = (flag: PolicyFlag): string =>
+const toPolicyKey = (flag: PolicyFlag): string =>
   flag.replace(/-\w/g, (match) => match.slice(1).toUpperCase());
 
 /**
@@ -26,12 +26,12 @@ export async function readPolicy(call: Source): Promise<PoolPolicy> {
   const given = policyFlags.filter((flag) => call.flags[flag] !== undefined);
   warnOfVariables(call, file);
   const overrides = Object.fromEntries(
-    given.map((flag) => [keyOf(flag), valueOf(flag, call.flags[flag])]),
+    given.map((flag) => [toPolicyKey(flag), parseFlagValue(flag, call.flags[flag])]),
   );
   const withoutSoak = overrides['canary'] === 0 && { soak: '0s' };
   return checked(
     { ...file, ...withoutSoak, ...overrides },
-    (field) => `--${given.find((flag) => field.startsWith(keyOf(flag))) ?? 'policy'}`,
+    (field) => `--${given.find((flag) => field.startsWith(toPolicyKey(flag))) ?? 'policy'}`,
   );
 }
 
@@ -75,7 +75,7 @@ async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
   // canaries.
   if (
     files
-      .flatMap((file) => documentsOf(file))
+      .flatMap((file) => parseDocuments(file))
       .every(({ value }) => value === null || value === undefined)
   ) {
     throw new Problem('NO_OBJECT', {
@@ -137,5 +137,5 @@ function checked(value: unknown, where: (field: string) => string): PoolPolicy {
 
 const countFlags: readonly PolicyFlag[] = ['max-unavailable', 'canary', 'stop-after-failures'];
 
-const valueOf = (flag: PolicyFlag, text: string | boolean | undefined): unknown =>
+const parseFlagValue = (flag: PolicyFlag, text: string | boolean | undefined): unknown =>
   countFlags.includes(flag) && /^\d+$/.test(String(text)) ? Number(text) : text;

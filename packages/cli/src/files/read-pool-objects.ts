@@ -13,9 +13,9 @@ import { writeLine } from '../output/sanitize.js';
 import { counted } from '../output/summarize.js';
 import { type ClusterObjects, shootInfoName } from '../pools/find-pool.js';
 import { slimmed } from '../pools/slim.js';
-import { identityOf, keyOf, nameOf, stringAt } from '../validation/identity.js';
+import { identityOf, identityKey, formatObjectName, stringAt } from '../validation/identity.js';
 import { cutOff } from './documents.js';
-import { type CheckedKind, kindError, kindOf, structureProblem, typed } from './kinds.js';
+import { type CheckedKind, kindError, recognizeKind, structureProblem, typed } from './kinds.js';
 import { type FileObject, visitObjects } from './read-objects.js';
 
 const kinds = [
@@ -63,9 +63,9 @@ export async function readPoolObjects(
     const key =
       identityOf(value).name === ''
         ? objects.size
-        : [keyOf(value), stringAt(value, 'spec', 'nodeName')].join('/');
+        : [identityKey(value), stringAt(value, 'spec', 'nodeName')].join('/');
     if (objects.has(key)) {
-      copies.add(() => `${nameOf(value)} at ${where()}`);
+      copies.add(() => `${formatObjectName(value)} at ${where()}`);
       return undefined;
     }
     const slim = slimmed(value);
@@ -126,7 +126,7 @@ function checkedKind(object: FileObject, warn: (line: () => string) => void): Ki
   if (given === 'ConfigMap') {
     return namespace === shootInfoName.namespace && name === shootInfoName.name ? given : undefined;
   }
-  const recognized = kindOf(value);
+  const recognized = recognizeKind(value);
   const error = recognized === undefined ? kindError(value) : undefined;
   if (error?.type === 'NotSupported') throw structureProblem(object, error);
   // kubectl writes the kind of a List last.

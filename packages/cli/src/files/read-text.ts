@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { Problem } from '../problem/problem.js';
-import { decodeText, encodingOf } from './decode-text.js';
+import { decodeText, detectEncoding } from './decode-text.js';
 import { type ListedFile, listFiles, type Source, unreadable } from './list-files.js';
 import { mebibyte, requireRoomToParse } from './memory.js';
 
@@ -49,7 +49,7 @@ export class FileReader {
 
   private constructor(source: Source, file: ListedFile) {
     this.name = file.name;
-    this.chunks = asUtf8(chunksOf(source, file));
+    this.chunks = asUtf8(readChunks(source, file));
   }
 
   /** Reads on until there are that many bytes; false if the file ends before. */
@@ -120,7 +120,10 @@ export class FileReader {
   }
 }
 
-async function* chunksOf({ stdin, signal }: Source, { path }: ListedFile): AsyncGenerator<Buffer> {
+async function* readChunks(
+  { stdin, signal }: Source,
+  { path }: ListedFile,
+): AsyncGenerator<Buffer> {
   try {
     for await (const chunk of path === '-'
       ? (stdin ?? [])
@@ -145,7 +148,7 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
     if (start !== undefined) {
       start = Buffer.concat([start, chunk]);
       if (start.length < 3) continue;
-      const { encoding, markLength } = encodingOf(start);
+      const { encoding, markLength } = detectEncoding(start);
       if (encoding !== 'utf-8') decoder = new TextDecoder(encoding);
       chunk = start.subarray(markLength);
       start = undefined;

@@ -1,4 +1,4 @@
-import { cutOff, documentsOf, type FileDocument, fromJson, fromYaml } from './documents.js';
+import { cutOff, parseDocuments, type FileDocument, fromJson, fromYaml } from './documents.js';
 import { endOfValue } from './json-text.js';
 import { itemsOfList, yamlEnd } from './long-lists.js';
 import type { FileReader } from './read-text.js';
@@ -49,7 +49,7 @@ async function nextDocuments(
   // document.
   const end = await reader.seek(endOfValue);
   const values = end < 0 ? undefined : fromJson(reader.peek(end));
-  if (values === undefined) return documentsOf(await reader.take(documentEnd));
+  if (values === undefined) return parseDocuments(await reader.take(documentEnd));
   reader.skip(end);
   return values;
 }

@@ -3,7 +3,7 @@ import {
   globalFlags,
   maxPositionals,
   type Token,
-  tokensOf,
+  tokenize,
 } from '../command-line/arguments.js';
 import { type Call, type Command, flagAbout, flagValues } from '../command-line/command.js';
 import { type FlagName, flagNames, flagRow, type FlagValues } from '../command-line/flags.js';
@@ -34,7 +34,7 @@ export async function completions(
   const isInline = /^-[^=]+=/.test(last);
   const before = isInline ? words : words.slice(0, -1);
   const command = commands.find((each) => each.name === commandToken(before)?.value);
-  const tokens = tokensOf(before, command);
+  const tokens = tokenize(before, command);
   const [name, ...positionals] = tokens
     .filter(({ flag }) => flag === undefined)
     .map(({ value = '' }) => value);
@@ -132,7 +132,7 @@ async function argumentChoices(
  * Prints nothing and fails with nothing: completion must not disturb the line that is being typed.
  */
 async function lookUp(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
-  const { namesOf } = await import('./names.js');
+  const { readCompletionNames: namesOf } = await import('./names.js');
   const limits =
     call.flags['request-timeout'] === undefined ? [AbortSignal.timeout(lookupMilliseconds)] : [];
   const signal = AbortSignal.any([...limits, ...(call.signal ? [call.signal] : [])]);

@@ -6,7 +6,7 @@ import {
   filled,
   joined,
   textWidth,
-  widthOf,
+  wrapWidth,
   wrapAfter,
   wrapLines,
   wrapRow,
@@ -17,7 +17,7 @@ import type { Output } from '../run-options.js';
 const firstCommands = ['status', 'explain', 'drain-check', 'retry'];
 
 /** Help is wrapped in a pipe too. */
-const helpWidth = (output: Output): number => Math.min(textWidth, widthOf(output));
+const helpWidth = (output: Output): number => Math.min(textWidth, wrapWidth(output));
 
 /** What the program offers, one line a command, in groups. */
 export function overview(commands: readonly Command[], output: Output): string {

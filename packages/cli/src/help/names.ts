@@ -28,7 +28,10 @@ import { poolsIn } from '../pools/kinds/kinds.js';
  *
  * @param kinds placeholders of a usage line, such as `NODE`
  */
-export async function namesOf(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
+export async function readCompletionNames(
+  call: Call,
+  kinds: readonly string[],
+): Promise<readonly string[]> {
   if (kinds.includes('CONTEXT')) return (await kubeconfigContexts(call)).names;
   if (kinds.includes('NAMESPACE')) {
     return withAnyCluster(call, async (each) =>

@@ -31,7 +31,7 @@ const ownMarks = {
 const foreignFields = ['metadata.finalizers', 'metadata.ownerReferences', 'metadata.generateName'];
 
 /** CEL that gives the optional value of a field. */
-const fieldOf = (object: 'object' | 'oldObject', path: string): string =>
+const fieldExpression = (object: 'object' | 'oldObject', path: string): string =>
   [object, ...path.split('.')].join('.?');
 
 const refusing = (expression: string, message: string): object => ({
@@ -50,15 +50,15 @@ const unchangedExcept = (now: string, before: string, isOwn: string): string =>
 const onlyOwnKeys = (map: keyof typeof ownMarks): object =>
   refusing(
     unchangedExcept(
-      fieldOf('object', `metadata.${map}`),
-      fieldOf('oldObject', `metadata.${map}`),
+      fieldExpression('object', `metadata.${map}`),
+      fieldExpression('oldObject', `metadata.${map}`),
       `key in ${JSON.stringify(ownMarks[map])}`,
     ),
     `the conductor may change only the ${map} ${ownMarks[map].join(', ')}`,
   );
 
 const isUnchanged = (path: string): string =>
-  `${fieldOf('object', path)} == ${fieldOf('oldObject', path)}`;
+  `${fieldExpression('object', path)} == ${fieldExpression('oldObject', path)}`;
 
 /**
  * The taint that closes a node names its owner. No other taint may change, and no other field of
@@ -66,7 +66,7 @@ const isUnchanged = (path: string): string =>
  */
 function onlyOwnTaint(owner: string): readonly object[] {
   const others = (object: 'object' | 'oldObject'): string =>
-    `${taintsOf(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
+    `${taintsExpression(object)}.filter(taint, !(${isOwnTaint(owner)}))`;
   const message = `the conductor may not change spec, except for its cordon and the taint ${marks.closed}=${owner}:NoSchedule`;
   return [
     refusing(
@@ -81,44 +81,44 @@ function onlyOwnTaint(owner: string): readonly object[] {
   ];
 }
 
-const taintsOf = (object: 'object' | 'oldObject'): string =>
-  `${fieldOf(object, 'spec.taints')}.orValue([])`;
+const taintsExpression = (object: 'object' | 'oldObject'): string =>
+  `${fieldExpression(object, 'spec.taints')}.orValue([])`;
 
 const isOwnTaint = (owner: string): string =>
   `taint.key == "${marks.closed}" && taint.?value.orValue("") == "${owner}" && taint.effect == "NoSchedule"`;
 
-const cordonOwnerOf = (object: 'object' | 'oldObject'): string =>
-  `${fieldOf(object, 'metadata.annotations')}[?"${marks.cordonOwner}"].orValue("")`;
+const cordonOwnerExpression = (object: 'object' | 'oldObject'): string =>
+  `${fieldExpression(object, 'metadata.annotations')}[?"${marks.cordonOwner}"].orValue("")`;
 
 const isCordoned = (object: 'object' | 'oldObject'): string =>
-  `${fieldOf(object, 'spec.unschedulable')}.orValue(false)`;
+  `${fieldExpression(object, 'spec.unschedulable')}.orValue(false)`;
 
 const isReleased = (owner: string): string =>
-  `${cordonOwnerOf('oldObject')} == "${owner}" && ${cordonOwnerOf('object')} == "" && (${isCordoned('oldObject')} || !${isCordoned('object')})`;
+  `${cordonOwnerExpression('oldObject')} == "${owner}" && ${cordonOwnerExpression('object')} == "" && (${isCordoned('oldObject')} || !${isCordoned('object')})`;
 
 /**
  * A cordon comes and goes with its owner's name, so the conductor can neither lift nor adopt that
  * of anyone else.
  */
 function onlyOwnCordon(owner: string): object {
-  const isSame = `${isCordoned('object')} == ${isCordoned('oldObject')} && ${cordonOwnerOf('object')} == ${cordonOwnerOf('oldObject')}`;
-  const isCandidate = `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.candidate}"].hasValue()`;
-  const isTaken = `${isCandidate} && !${isCordoned('oldObject')} && ${isCordoned('object')} && ${cordonOwnerOf('object')} == "${owner}"`;
+  const isSame = `${isCordoned('object')} == ${isCordoned('oldObject')} && ${cordonOwnerExpression('object')} == ${cordonOwnerExpression('oldObject')}`;
+  const isCandidate = `${fieldExpression('oldObject', 'metadata.labels')}[?"${marks.candidate}"].hasValue()`;
+  const isTaken = `${isCandidate} && !${isCordoned('oldObject')} && ${isCordoned('object')} && ${cordonOwnerExpression('object')} == "${owner}"`;
   return refusing(
     `(${isSame}) || (${isTaken}) || (${isReleased(owner)})`,
     'the conductor may cordon only candidates, and lift only its own cordon',
   );
 }
 
-const exclusionOf = (object: 'object' | 'oldObject'): string =>
-  `${fieldOf(object, 'metadata.labels')}[?"${marks.excludeFromLoadBalancers}"]`;
+const exclusionExpression = (object: 'object' | 'oldObject'): string =>
+  `${fieldExpression(object, 'metadata.labels')}[?"${marks.excludeFromLoadBalancers}"]`;
 
 const claimsExclusion = (object: 'object' | 'oldObject'): string =>
-  `${fieldOf(object, 'metadata.annotations')}[?"${marks.excludedByUs}"].hasValue()`;
+  `${fieldExpression(object, 'metadata.annotations')}[?"${marks.excludedByUs}"].hasValue()`;
 
 /** `hasOwnExclusion` of node-state, in CEL. */
 function hasOwnExclusion(object: 'object' | 'oldObject'): string {
-  const value = `${exclusionOf(object)}.orValue("")`;
+  const value = `${exclusionExpression(object)}.orValue("")`;
   return `(${value} == "gardener-inplace" || (${value} == "true" && ${claimsExclusion(object)}))`;
 }
 
@@ -128,10 +128,10 @@ function hasOwnExclusion(object: 'object' | 'oldObject'): string {
  */
 function onlyOwnExclusion(owner: string): object {
   const claimsNoMore = `(${claimsExclusion('oldObject')} || !${claimsExclusion('object')})`;
-  const wasFree = `(!${exclusionOf('oldObject')}.hasValue() || ${hasOwnExclusion('oldObject')})`;
-  const isSame = `${exclusionOf('object')} == ${exclusionOf('oldObject')} && ${claimsNoMore}`;
-  const isSet = `${wasFree} && ${hasOwnExclusion('object')} && ${cordonOwnerOf('object')} == "${owner}"`;
-  const isRemoved = `${hasOwnExclusion('oldObject')} && !${exclusionOf('object')}.hasValue() && !${claimsExclusion('object')}`;
+  const wasFree = `(!${exclusionExpression('oldObject')}.hasValue() || ${hasOwnExclusion('oldObject')})`;
+  const isSame = `${exclusionExpression('object')} == ${exclusionExpression('oldObject')} && ${claimsNoMore}`;
+  const isSet = `${wasFree} && ${hasOwnExclusion('object')} && ${cordonOwnerExpression('object')} == "${owner}"`;
+  const isRemoved = `${hasOwnExclusion('oldObject')} && !${exclusionExpression('object')}.hasValue() && !${claimsExclusion('object')}`;
   return refusing(
     `(${isSame}) || (${isSet}) || (${isRemoved})`,
     'the conductor may exclude only the nodes that it drains from load balancers, and lift only its own exclusion',
@@ -141,15 +141,15 @@ function onlyOwnExclusion(owner: string): object {
 /** A node that has left the pool while it was closed or cordoned may still be given back. */
 function onlyOwnPool(pool: string, owner: string): object {
   const isClosed = (object: 'object' | 'oldObject'): string =>
-    `${taintsOf(object)}.exists(taint, ${isOwnTaint(owner)})`;
+    `${taintsExpression(object)}.exists(taint, ${isOwnTaint(owner)})`;
   const onlyDrainMarks = unchangedExcept(
-    fieldOf('object', 'metadata.annotations'),
-    fieldOf('oldObject', 'metadata.annotations'),
+    fieldExpression('object', 'metadata.annotations'),
+    fieldExpression('oldObject', 'metadata.annotations'),
     `key in ${JSON.stringify(drainMarks)}`,
   );
   const onlyExclusion = unchangedExcept(
-    fieldOf('object', 'metadata.labels'),
-    fieldOf('oldObject', 'metadata.labels'),
+    fieldExpression('object', 'metadata.labels'),
+    fieldExpression('oldObject', 'metadata.labels'),
     `key == "${marks.excludeFromLoadBalancers}"`,
   );
   const isGivenBack = [
@@ -165,7 +165,7 @@ function onlyOwnPool(pool: string, owner: string): object {
     isUnchanged('metadata.annotations'),
   ];
   return refusing(
-    `${fieldOf('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')}) || (${isGivenBack.join(' && ')})`,
+    `${fieldExpression('oldObject', 'metadata.labels')}[?"${marks.pool}"].orValue("") == "${pool}" || (${isOpened.join(' && ')}) || (${isGivenBack.join(' && ')})`,
     `the conductor may change only nodes of pool ${pool}`,
   );
 }

@@ -20,7 +20,7 @@ import {
 import { refuseCommands, warnOfUnmountedDirectories } from '../conductor/calls.js';
 import { forGardener, readPolicy, warnOfPolicy } from '../files/read-policy.js';
 import { conductorAdmission } from './conductor-admission.js';
-import { locatingProblems, mebibytesOf } from './programs.js';
+import { locatingProblems, parseMebibytes } from './programs.js';
 
 interface Options {
   readonly image: string;
@@ -55,7 +55,7 @@ export async function conductor(call: Call): Promise<readonly Manifest[]> {
     image,
     namespace,
     pools: pools?.split(','),
-    memoryMebibytes: mebibytesOf(memory),
+    memoryMebibytes: parseMebibytes(memory),
   };
   const options = locatingProblems(call, undefined, () => format.check(given, 'conductor'));
   const policy = await readPolicy(call);

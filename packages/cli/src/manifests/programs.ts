@@ -29,7 +29,7 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
     return controllerManifests({
       ...deploymentOptions(call),
       config,
-      pools: listOf(call.flags.pools),
+      pools: splitList(call.flags.pools),
     } as ControllerManifestOptions);
   };
   const file = await readConfig(call, generate);
@@ -101,8 +101,8 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
   const { agentManifests } = await import('@gardener-inplace/node-agent');
   const { image, namespace, pools, secrets } = call.flags;
   const options = {
-    pools: listOf(pools),
-    secrets: listOf(secrets),
+    pools: splitList(pools),
+    secrets: splitList(secrets),
     ...(call.flags['no-heartbeat'] && { heartbeat: false }),
   };
   if (call.flags['in-place-pools']) {
@@ -163,10 +163,10 @@ async function readConfig(
   });
 }
 
-const listOf = (flag: string | undefined): readonly string[] => flag?.split(',') ?? [];
+const splitList = (flag: string | undefined): readonly string[] => flag?.split(',') ?? [];
 
 /** `--memory` in MiB. A value in another form is passed on, for the generator to refuse. */
-export function mebibytesOf(memory: string | undefined): unknown {
+export function parseMebibytes(memory: string | undefined): unknown {
   const [, amount, unit] = /^(\d+)(Mi|Gi)?$/.exec(memory ?? '') ?? [];
   return amount === undefined ? memory : Number(amount) * (unit === 'Gi' ? 1024 : 1);
 }
@@ -177,7 +177,7 @@ function deploymentOptions({ flags }: Call): Readonly<Record<string, unknown>> {
     image,
     hostNetwork: flags['host-network'],
     apiServer: flags['api-server'],
-    memoryMebibytes: mebibytesOf(memory),
+    memoryMebibytes: parseMebibytes(memory),
     target: (user ?? secret) === undefined ? undefined : { user, secret },
   };
 }

@@ -82,7 +82,7 @@ function wayBackHint(advice: Advice): string {
   return advice.wayBack === 'below' ? ' (see below)' : '';
 }
 
-function requestOf(
+function describeAction(
   action: BlockerAction,
   nodes: readonly string[],
   advice: Advice,
@@ -111,9 +111,9 @@ function retryRequest(
     .map(({ node }) => node);
   const [first] = failures;
   if (first === undefined || retried.length > 0) {
-    return requestOf(action, first === undefined ? named : retried, advice);
+    return describeAction(action, first === undefined ? named : retried, advice);
   }
-  if (first.type !== 'retry') return requestOf(first, [first.workload ?? first.node], advice);
+  if (first.type !== 'retry') return describeAction(first, [first.workload ?? first.node], advice);
   const command = setAside(first.node, 'repair', advice);
   return `${first.node} has left the pool, so restore its labels and retry it; to go on without it, run ${command}`;
 }
@@ -159,7 +159,7 @@ const helps = new Map<string, (help: string, advice: Advice) => string>([
  *
  * @param shownWith the nodes whose line this is
  */
-export function helpOf(
+export function formatHelp(
   { code, help, action }: Pick<Blocker, 'code' | 'help' | 'action'>,
   advice: Advice,
   shownWith: readonly string[] = [],
@@ -171,18 +171,18 @@ export function helpOf(
   const isSubjectShown = subject !== undefined && shownWith.includes(subject);
   const named = isSubjectShown ? shownWith : subjects;
   if (action.type === 'retry') return retryRequest(action, named, advice) ?? help;
-  return requestOf(action, subject === undefined ? shownWith : named, advice) ?? help;
+  return describeAction(action, subject === undefined ? shownWith : named, advice) ?? help;
 }
 
 /** The cause, and what to do about it. */
-export function sentenceOf(
+export function formatBlocker(
   blocker: Blocker,
   advice: Advice,
   shownWith: readonly string[] = [],
 ): string {
   // It is true of the node, but must not pass for the state of the pool.
   if (advice.needsPerson && blocker.help === blockerCodes.DONE.help) return blocker.cause;
-  return `${blocker.cause}; ${helpOf(blocker, advice, shownWith)}`;
+  return `${blocker.cause}; ${formatHelp(blocker, advice, shownWith)}`;
 }
 
 /**
@@ -198,7 +198,7 @@ export const shortSentence = (
     : shorten(sentence);
 
 /** The same for nodes that one sentence can be about. */
-export function sentenceKeyOf({
+export function sentenceKey({
   node,
   missingNode = node,
   blocker: { cause, help, action },
@@ -211,13 +211,13 @@ export function sentenceKeyOf({
  * The blocker's `detail` for text output, which leaves out help that is the same for every blocker
  * with its code.
  */
-export const detailOf = (
+export const formatBlockerDetail = (
   blocker: Blocker,
   advice: Advice,
   shownWith: readonly string[] = [],
 ): string =>
   shortSentence(
-    blocker.detail === blocker.cause ? blocker.cause : sentenceOf(blocker, advice, shownWith),
+    blocker.detail === blocker.cause ? blocker.cause : formatBlocker(blocker, advice, shownWith),
     blocker,
   );
 
@@ -226,7 +226,7 @@ const withHelp = <Found extends PoolWarning | AgentProblem>(
   advice: Advice,
 ): Found => ({
   ...problem,
-  help: helpOf(problem, advice),
+  help: formatHelp(problem, advice),
 });
 
 /** The report of a pool, with commands in its sentences. */
@@ -243,7 +243,7 @@ export const advisedReport = <
   warnings: report.warnings.map((each) => withHelp(each, advice)),
   nodes: report.nodes.map((node) => ({
     ...node,
-    detail: sentenceOf(node.blocker, advice, [node.missingNode ?? node.node]),
+    detail: formatBlocker(node.blocker, advice, [node.missingNode ?? node.node]),
     ...(node.agentProblems && {
       agentProblems: node.agentProblems.map((each) => withHelp(each, advice)),
     }),
@@ -257,12 +257,12 @@ export function advisedForecast(rollout: RolloutForecast, advice: Advice): Rollo
   const unselected = rollout.nodes
     .filter(({ blocker }) => blocker?.action?.type === 'select')
     .map(({ name }) => name);
-  const reasonOf = (blocker: Blocker): string =>
-    sentenceOf(blocker, advice, blocker.action?.type === 'select' ? unselected : []);
+  const describeReason = (blocker: Blocker): string =>
+    formatBlocker(blocker, advice, blocker.action?.type === 'select' ? unselected : []);
   return {
     ...rollout,
     nodes: rollout.nodes.map((node) =>
-      node.blocker ? { ...node, reason: reasonOf(node.blocker) } : node,
+      node.blocker ? { ...node, reason: describeReason(node.blocker) } : node,
     ),
   };
 }

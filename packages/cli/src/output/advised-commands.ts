@@ -12,7 +12,7 @@ const mostNodes = 10;
 /** Names may come from files, and paths may have spaces. */
 const quoted = (word: string): string =>
   /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
-const lineOf = (...words: Words): string => words.map(quoted).join(' ');
+const formatCommand = (...words: Words): string => words.map(quoted).join(' ');
 const flag = (name: string, value: string | undefined): Words => (value ? [name, value] : []);
 
 /**
@@ -61,9 +61,10 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
       ? cluster
       : [...files.flatMap((path) => ['-f', path]), ...(recursive ? ['-R'] : [])];
 
-  const inCluster = (...words: Words): string => lineOf('kubectl', 'inplace', ...words, ...cluster);
+  const inCluster = (...words: Words): string =>
+    formatCommand('kubectl', 'inplace', ...words, ...cluster);
   const reading = (...words: Words): string =>
-    lineOf(
+    formatCommand(
       'kubectl',
       'inplace',
       ...words,
@@ -71,7 +72,7 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
       ...flag('--policy', policy === '-' ? undefined : policy),
     );
   const kubectl = (...words: Words): string =>
-    lineOf('kubectl', ...words, ...(target ? ['--kubeconfig', target] : control));
+    formatCommand('kubectl', ...words, ...(target ? ['--kubeconfig', target] : control));
   const some = (nodes: Words): Words => nodes.slice(0, mostNodes);
   return {
     status: (pool?: string) => reading('status', ...(pool === undefined ? [] : [pool])),
@@ -79,9 +80,9 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
     explain: (name: string) => reading('explain', name),
     drainCheck: (name: string) => reading('drain-check', name),
     features: (version: string) =>
-      lineOf('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
+      formatCommand('kubectl', 'inplace', 'features', '--kubelet-version', version, ...source),
     agentRoles: (pool: string) =>
-      lineOf('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
+      formatCommand('kubectl', 'inplace', 'manifests', 'agent', '--pools', pool),
     retry: (nodes: Words) => inCluster('retry', ...some(nodes)),
     // The command replaces a hold, so it repeats the one that the node has.
     cancelDrain: (node: string, { until, reason }: Hold = {}) =>

@@ -1,14 +1,14 @@
 // How an answer gives its causes and remedies: each cause once, and several remedies as a list.
 import type { Blocker } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
-import { clausesOf, textWidth } from './wrap.js';
+import { splitIntoClauses, textWidth } from './wrap.js';
 
 /**
  * One item for each remedy. Undefined if the help is short, or has only one remedy, and so reads
  * well as a sentence.
  */
 export function remedyList(help: string): readonly string[] | undefined {
-  const remedies = clausesOf(help);
+  const remedies = splitIntoClauses(help);
   const isLong = remedies.length > 1 && help.length > textWidth;
   return isLong ? remedies.map((remedy) => `- ${remedy}`) : undefined;
 }
@@ -36,7 +36,7 @@ export class ShownCauses {
   private readonly titles = new Map<string, string>();
 
   add(title: string, cause: string): void {
-    const longClauses = clausesOf(shorten(cause)).filter(
+    const longClauses = splitIntoClauses(shorten(cause)).filter(
       ({ length }) => length > longestRepeatedClause,
     );
     for (const text of [cause, ...longClauses].map(withoutPrefix)) {
@@ -46,7 +46,7 @@ export class ShownCauses {
 
   /** Where the cause, or else its main clause, was shown. */
   findTitle(cause: string): string | undefined {
-    const [mainClause = cause] = clausesOf(shorten(cause));
+    const [mainClause = cause] = splitIntoClauses(shorten(cause));
     return this.titles.get(withoutPrefix(cause)) ?? this.titles.get(withoutPrefix(mainClause));
   }
 
@@ -56,7 +56,7 @@ export class ShownCauses {
     // An agent's message is shown whole, even if a part of it is that of another node.
     if (code === 'FAILED') return shorten(cause);
     const isNew = (clause: string): boolean => !this.titles.has(withoutPrefix(clause));
-    return clausesOf(shorten(this.withoutQuote(cause)))
+    return splitIntoClauses(shorten(this.withoutQuote(cause)))
       .filter(isNew)
       .join('; ');
   }

@@ -3,23 +3,23 @@ import { stringifyYaml } from '@gardener-inplace/kube-runtime/yaml';
 import { escapedInQuotes } from './sanitize.js';
 
 /** JSON that a terminal can show; parsed it is the same value. */
-export const jsonOf = (data: unknown): string =>
+export const formatJson = (data: unknown): string =>
   `${escapedInQuotes(JSON.stringify(data, undefined, 2))}\n`;
 
 /** YAML likewise, which kubectl reads back as the same value. */
-export function yamlOf(data: unknown): string {
+export function formatYaml(data: unknown): string {
   const fields = isRecord(data)
     ? Object.entries(data).filter(([, value]) => value !== undefined)
     : [];
   return escapedInQuotes(
     fields.length === 0
       ? stringifyYaml(data)
-      : fields.map(([name, value]) => fieldOf(name, value)).join(''),
+      : fields.map(([name, value]) => formatYamlField(name, value)).join(''),
   );
 }
 
 /** Writing takes twenty times the memory of its result, so a long list is written in parts. */
-function fieldOf(name: string, value: unknown): string {
+function formatYamlField(name: string, value: unknown): string {
   const most = 500;
   if (!Array.isArray(value) || value.length <= most) return stringifyYaml({ [name]: value });
   return Array.from({ length: Math.ceil(value.length / most) }, (_, index) => {
@@ -29,4 +29,4 @@ function fieldOf(name: string, value: unknown): string {
 }
 
 /** A manifest to apply. */
-export const documentOf = (object: object): string => `---\n${yamlOf(object)}`;
+export const formatYamlDocument = (object: object): string => `---\n${formatYaml(object)}`;

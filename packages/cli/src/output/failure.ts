@@ -3,7 +3,7 @@
 // test/conductor/failing-workload.slow.test.ts holds the two together.
 import { type Blocker, blockerCodes, type PoolStatus } from '@gardener-inplace/rollout';
 import { shorten } from './sanitize.js';
-import { clausesOf } from './wrap.js';
+import { splitIntoClauses } from './wrap.js';
 
 const isAboutWorkload = (blocker: Blocker | undefined): boolean =>
   blocker?.action?.workload !== undefined;
@@ -65,7 +65,7 @@ export function isBeingResolved(
  * @example 'Deployment default/web crashes on updated node metal-1'
  */
 export function shortCause({ code, cause, action }: Blocker): string {
-  const [mainClause = cause] = clausesOf(shorten(cause));
+  const [mainClause = cause] = splitIntoClauses(shorten(cause));
   if (action?.workload === undefined) {
     // The cause of a trial ends with the pod that it waits for.
     const finding = code === 'CANARY_TRIAL' ? mainClause.replace(/^.*?: (?=on )/, '') : mainClause;

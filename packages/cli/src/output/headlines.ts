@@ -11,7 +11,7 @@ import {
 import type { ReportedPool } from '../pools/pool.js';
 import type { Block } from './block.js';
 import { cutShort, findFailure, isBeingResolved, shortCause } from './failure.js';
-import { poolTitles, reasonOf } from './pool-report.js';
+import { poolTitles, reasonCodeOf } from './pool-report.js';
 import { displayName } from './reasons.js';
 import { isStuck } from './stuck-drains.js';
 import { counted } from './summarize.js';
@@ -73,7 +73,7 @@ function describeFailure(pool: ReportedPool, failure: Blocker): Headline {
   if (blocked !== undefined) {
     return {
       state: 'stopped',
-      cause: `${cause}, and the update of ${blocked.node} is blocked (${reasonOf(blocked)})`,
+      cause: `${cause}, and the update of ${blocked.node} is blocked (${reasonCodeOf(blocked)})`,
     };
   }
   if (!isBeingResolved(poolStatus, failure)) return { state: 'stopped', cause };
@@ -202,10 +202,10 @@ function progress({ report, total }: ReportedPool): string {
   return setAside.length > 0 ? `${updated}, and ${nodesAre(setAside)} set aside` : updated;
 }
 
-const namesOf = (nodes: readonly NodeReport[]): string => listed(nodes.map(displayName), 3);
+const listNodeNames = (nodes: readonly NodeReport[]): string => listed(nodes.map(displayName), 3);
 
 const nodesAre = (nodes: readonly NodeReport[]): string =>
-  `${namesOf(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
+  `${listNodeNames(nodes)} ${nodes.length === 1 ? 'is' : 'are'}`;
 
 /** The causes of these codes are no sentence without their nodes. */
 const phrases: Readonly<Record<string, string>> = {
@@ -236,7 +236,7 @@ function describeWait(pool: ReportedPool): string {
   const isAboutSomeNodes =
     affected.length < waiting.length || /\b(the|its) (node|agent|kubelet)\b/.test(cause);
   return isAboutSomeNodes && !cause.includes(displayName(first))
-    ? `${cause} (${namesOf(affected)})`
+    ? `${cause} (${listNodeNames(affected)})`
     : cause;
 }
 

@@ -2,7 +2,7 @@ import { type Block, isTable, shownLines, shownRows, type Table } from './block.
 import { sanitize } from './sanitize.js';
 
 /** Blocks as one page that needs nothing else, to be attached to a change or a ticket. */
-export const htmlOf = (title: string, blocks: readonly Block[]): string => `<!doctype html>
+export const renderHtmlPage = (title: string, blocks: readonly Block[]): string => `<!doctype html>
 <html lang="en">
 <meta charset="utf-8">
 <title>${htmlText(title)}</title>

@@ -1,6 +1,6 @@
 import type { Output } from '../run-options.js';
 import { sanitize, writeLine } from './sanitize.js';
-import { joined, widthOf } from './wrap.js';
+import { joined, wrapWidth } from './wrap.js';
 
 /** Progress that is redrawn in place on a terminal, and appended anywhere else. */
 export interface LiveView {
@@ -24,12 +24,13 @@ const csi = '\u001B[';
  */
 export function createLiveView(output: Output): LiveView {
   let shown: readonly string[] = [];
-  const erase = (): string => (shown.length === 0 ? '' : `${csi}${rowsOf(shown, output)}F${csi}J`);
+  const erase = (): string =>
+    shown.length === 0 ? '' : `${csi}${countTerminalRows(shown, output)}F${csi}J`;
   // With wrapping off, double-width characters cannot spill onto a line that `erase` does not know
   // about. Only commands may be longer.
   const draw = (lines: readonly string[]): string => {
     const drawn = lines.map((line) =>
-      line.length > widthOf(output) ? `${csi}?7h${line}${csi}?7l` : line,
+      line.length > wrapWidth(output) ? `${csi}?7h${line}${csi}?7l` : line,
     );
     return `${csi}?7l${joined(drawn)}${csi}?7h`;
   };
@@ -51,8 +52,8 @@ export function createLiveView(output: Output): LiveView {
   };
 }
 
-const rowsOf = (lines: readonly string[], output: Output): number =>
-  lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / widthOf(output))), 0);
+const countTerminalRows = (lines: readonly string[], output: Output): number =>
+  lines.reduce((sum, { length }) => sum + Math.max(1, Math.ceil(length / wrapWidth(output))), 0);
 
 /**
  * The terminal wraps such a line, so that it is copied in one piece. Its rows can be counted only
@@ -63,12 +64,12 @@ const hasCommand = (line: string): boolean => line.includes('kubectl ') && /^[ -
 /** The cursor cannot return to lines that have scrolled off the screen. */
 function clipped(lines: readonly string[], output: Output): readonly string[] {
   const height = heightOf(output);
-  const width = widthOf(output);
+  const width = wrapWidth(output);
   const cut = (line: string): string =>
     line.length <= width || hasCommand(line) ? line : `${line.slice(0, width - 1)}…`;
   const visible = lines.slice(0, height + 1).map(cut);
-  if (rowsOf(visible, output) <= height) return visible;
-  while (rowsOf(visible, output) >= height) visible.pop();
+  if (countTerminalRows(visible, output) <= height) return visible;
+  while (countTerminalRows(visible, output) >= height) visible.pop();
   return [...visible, cut(`… ${lines.length - visible.length} more lines`)];
 }
 

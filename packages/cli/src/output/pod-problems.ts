@@ -2,7 +2,7 @@
 // so `status` leaves them out.
 import { blockerCodes, type NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
-import { sentenceOf } from './advice.js';
+import { formatBlocker } from './advice.js';
 import type { ReasonWriter } from './causes.js';
 import { counted } from './summarize.js';
 
@@ -48,7 +48,7 @@ export function podProblemLines(
     ...writer.lines(
       `its pool waits (${blocker.shownAs ?? blocker.code})`,
       blocker,
-      sentenceOf(blocker, advice),
+      formatBlocker(blocker, advice),
     ),
   ];
 }

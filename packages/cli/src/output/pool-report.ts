@@ -10,13 +10,13 @@ import type { LoadedPools } from '../pools/find-pool.js';
 import { adviceFor } from '../pools/pool-advice.js';
 import type { Doubt, Pool, PoolFigures, ReportedPool } from '../pools/pool.js';
 import { namespaceWarnings } from '../pools/workload-namespaces.js';
-import { type Advice, advisedReport, sentenceOf, shortSentence } from './advice.js';
+import { type Advice, advisedReport, formatBlocker, shortSentence } from './advice.js';
 import { ReasonWriter } from './causes.js';
 import { findFailure } from './failure.js';
 import { shorten } from './sanitize.js';
 import { kernelsText, poolVersionText, versionPhrases } from './versions.js';
 
-const urgencyOf = (warning: PoolWarning): number =>
+const rankWarning = (warning: PoolWarning): number =>
   isAboutProgram(warning) ? 2 : Number(warning.code === 'DELETES_PROTECTED_PODS');
 
 function describeOrchestration({ isAuto }: Pool): ReportedPool['orchestration'] {
@@ -38,7 +38,7 @@ export const reportPools = (
     const needsPerson = report.poolStatus.needsPerson !== undefined;
     const advice = {
       ...known,
-      wait: waitOf(figures, known),
+      wait: describeWaitCondition(figures, known),
       needsPerson,
       controllerNamespace: absence?.namespace,
     };
@@ -46,7 +46,7 @@ export const reportPools = (
     const unmatched = namespaceWarnings(pool.policy(policy), loaded.objects);
     // Some views show only the first warnings.
     const warnings = [...report.warnings, ...unmatched].toSorted(
-      (a, b) => urgencyOf(b) - urgencyOf(a),
+      (a, b) => rankWarning(b) - rankWarning(a),
     );
     return {
       ...figures,
@@ -59,7 +59,8 @@ export const reportPools = (
   });
 
 /** The code of a node in text output. */
-export const reasonOf = ({ blocker, waitsFor }: NodeReport): string => blocker.shownAs ?? waitsFor;
+export const reasonCodeOf = ({ blocker, waitsFor }: NodeReport): string =>
+  blocker.shownAs ?? waitsFor;
 
 export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBODY_LEADS';
 
@@ -67,7 +68,7 @@ export const isAboutProgram = ({ code }: PoolWarning): boolean => code === 'NOBO
  * A wait ends by itself only while the pool's program runs, and may not in a pool that needs manual
  * action.
  */
-function waitOf(
+function describeWaitCondition(
   { report, absence, doubt, unseenProgram }: PoolFigures,
   { commands, pool }: Advice,
 ): string | undefined {
@@ -110,7 +111,7 @@ export function needLines(
   return writer.lines(
     `${subject}needs manual action (${need.code})`,
     need,
-    sentenceOf(need, adviceForNeed(advice)),
+    formatBlocker(need, adviceForNeed(advice)),
     false,
   );
 }
@@ -121,7 +122,7 @@ export const needLinesWithName = (
 ): readonly string[] => needLines(pool, shown, new ReasonWriter(), `pool ${pool.pool} `);
 
 /** The same for several pools, each by its name. */
-export const needsOf = (pools: readonly ReportedPool[]): readonly string[] =>
+export const listManualActions = (pools: readonly ReportedPool[]): readonly string[] =>
   pools.flatMap((pool) => needLinesWithName(pool));
 
 /**
@@ -138,7 +139,7 @@ export function waitLines({
     nodes.some(({ waitsFor }) => waitsFor !== 'DONE' && waitsFor !== 'IDLE');
   if (blocker === undefined || isSaid) return [];
   return [
-    `waits (${blocker.shownAs ?? blocker.code}): ${shortSentence(sentenceOf(blocker, advice), blocker)}`,
+    `waits (${blocker.shownAs ?? blocker.code}): ${shortSentence(formatBlocker(blocker, advice), blocker)}`,
   ];
 }
 
@@ -165,7 +166,7 @@ export function reportOfPlan(
 }
 
 /** A pool as JSON shows it. */
-export const dataOf = (reported: ReportedPool): object => {
+export const buildPoolData = (reported: ReportedPool): object => {
   const { namespace, pool, orchestration, report } = reported;
   return { namespace, pool, orchestration, report, ...reported.moreData?.() };
 };
@@ -231,7 +232,7 @@ export const checkLines = ({ checks = [] }: Pick<PoolReport, 'checks'>): readonl
   });
 
 /** The report in one word. */
-export function stateOf({ report }: ReportedPool): string {
+export function summarizeState({ report }: ReportedPool): string {
   const { state, counts, needsPerson, blocker } = report.poolStatus;
   if (report.isComplete) return 'Complete';
   if (needsPerson !== undefined) return counts.failed > 0 ? 'Failed' : 'Blocked';

@@ -2,7 +2,7 @@ import type { ReportedPool } from '../pools/pool.js';
 import { agentWarnings } from './agent-problems.js';
 import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
-import { poolTitles, stateOf, statusVersions } from './pool-report.js';
+import { poolTitles, summarizeState, statusVersions } from './pool-report.js';
 import { requestLines, warningLines } from './pool-warnings.js';
 import { reasonLines } from './reasons.js';
 import { stagingOfPool } from './staging.js';
@@ -23,7 +23,7 @@ export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] 
     const versions = statusVersions(pool);
     const below = versions === '' ? [] : [`  ${versions}`];
     return [
-      `${titleOf(pool).padEnd(titleWidth)}  ${stateOf(pool).padEnd(8)} ${progress}`,
+      `${titleOf(pool).padEnd(titleWidth)}  ${summarizeState(pool).padEnd(8)} ${progress}`,
       ...below,
     ];
   });

@@ -25,12 +25,12 @@ export const joinedWarnings = (
   warnings: readonly PoolWarning[],
   mostNames?: number,
 ): readonly PoolWarning[] =>
-  grouped(warnings, (warning) => sentenceOf(about(warning, ''))).map((same) => {
+  grouped(warnings, (warning) => formatWarning(about(warning, ''))).map((same) => {
     const nodes = same.flatMap((warning) => warning.nodes ?? []);
     return same.length === 1 ? same[0] : { ...about(same[0], listed(nodes, mostNames)), nodes };
   });
 
-const sentenceOf = ({ detail, help }: PoolWarning): string =>
+const formatWarning = ({ detail, help }: PoolWarning): string =>
   help === '' ? detail : `${detail}; ${help}`;
 
 /** Says what a request waits for only if the reason of its node does not. */
@@ -42,7 +42,9 @@ export function requestLines({ pool, report }: ReportedPool, most: number): read
       ? { ...request, help: '' }
       : request;
   });
-  const lines = joinedWarnings(requests).map((request) => `pool ${pool}: ${sentenceOf(request)}`);
+  const lines = joinedWarnings(requests).map(
+    (request) => `pool ${pool}: ${formatWarning(request)}`,
+  );
   return atMost(lines, most);
 }
 
@@ -63,9 +65,9 @@ export function warningLines(
     })),
   );
   return grouped(all, ({ code }) => code).flatMap((sameCode) => {
-    const lines = grouped(sameCode, sentenceOf).map((same) => {
+    const lines = grouped(sameCode, formatWarning).map((same) => {
       const subject = `${same.length === 1 ? 'pool' : 'pools'} ${listed(same.map(({ pool }) => pool))}`;
-      return `warning: ${subject}: ${isAdvised(same[0]) ? same[0].detail : sentenceOf(same[0])}`;
+      return `warning: ${subject}: ${isAdvised(same[0]) ? same[0].detail : formatWarning(same[0])}`;
     });
     return atMost(lines, mostOfOneCode);
   });

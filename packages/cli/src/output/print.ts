@@ -2,9 +2,9 @@ import type { Call } from '../command-line/command.js';
 import { formats } from '../command-line/flags.js';
 import { Problem } from '../problem/problem.js';
 import type { Block } from './block.js';
-import { jsonOf, yamlOf } from './data.js';
+import { formatJson, formatYaml } from './data.js';
 import { sanitize } from './sanitize.js';
-import { htmlOf } from './html.js';
+import { renderHtmlPage } from './html.js';
 import { writeBlocks } from './text.js';
 import { joined } from './wrap.js';
 
@@ -23,7 +23,7 @@ export interface Answer {
 type Format = (typeof formats)[number];
 
 /** The format asked for, checked before any work starts. */
-export function formatOf({ flags, command }: Pick<Call, 'flags' | 'command'>): Format {
+export function requireOutputFormat({ flags, command }: Pick<Call, 'flags' | 'command'>): Format {
   const { output = 'table' } = flags;
   const format = formats.find((name) => name === output);
   if (format !== undefined) return format;
@@ -36,22 +36,22 @@ export function formatOf({ flags, command }: Pick<Call, 'flags' | 'command'>): F
 
 /** Prints an answer in the form that was asked for. */
 export function print(call: Call, { data, blocks, names, html }: Answer): void {
-  const format = formatOf(call);
+  const format = requireOutputFormat(call);
   if (format === 'json') {
-    call.stdout.write(jsonOf(data));
+    call.stdout.write(formatJson(data));
   } else if (format === 'yaml') {
-    call.stdout.write(yamlOf(data));
+    call.stdout.write(formatYaml(data));
   } else if (format === 'name') {
     call.stdout.write(joined((names ?? noNames(call)).map(sanitize)));
   } else if (format === 'html') {
-    call.stdout.write(html?.() ?? htmlOf(titleOf(call), blocks({ isWide: true })));
+    call.stdout.write(html?.() ?? renderHtmlPage(commandTitle(call), blocks({ isWide: true })));
   } else {
     writeBlocks(call.stdout, blocks({ isWide: format === 'wide' }));
   }
 }
 
 /** What was asked, as it heads a page. */
-const titleOf = ({ command, positionals }: Call): string =>
+const commandTitle = ({ command, positionals }: Call): string =>
   ['kubectl inplace', command, ...positionals].join(' ');
 
 function noNames({ command }: Call): never {

@@ -4,9 +4,9 @@ import { listed } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import type { Blocker, NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
-import { helpOf, sentenceKeyOf } from './advice.js';
+import { formatHelp, sentenceKey } from './advice.js';
 import { remedyList, ShownCauses } from './causes.js';
-import { adviceForNeed, needLinesWithName, reasonOf, waitLines } from './pool-report.js';
+import { adviceForNeed, needLinesWithName, reasonCodeOf, waitLines } from './pool-report.js';
 import { shorten } from './sanitize.js';
 import { counted, grouped, withoutNodeName } from './summarize.js';
 import { textWidth } from './wrap.js';
@@ -21,11 +21,11 @@ type Nodes = readonly [NodeReport, ...NodeReport[]];
 
 export const displayName = ({ node, machine }: NodeReport): string => node || machine;
 
-const nameOf = ({ node, missingNode = node }: NodeReport): string => missingNode;
-const namesOf = (nodes: readonly NodeReport[]): readonly string[] =>
-  nodes.map((node) => nameOf(node) || node.machine);
+const reportedNodeName = ({ node, missingNode = node }: NodeReport): string => missingNode;
+const nodeOrMachineNames = (nodes: readonly NodeReport[]): readonly string[] =>
+  nodes.map((node) => reportedNodeName(node) || node.machine);
 
-const urgencyOf = ({ phase, waitsFor }: NodeReport): number =>
+const rankNode = ({ phase, waitsFor }: NodeReport): number =>
   phase === 'Failed' || waitsFor === 'OVERDUE'
     ? 2
     : Number(phase === 'Selected' || holdsSlot(phase));
@@ -42,13 +42,13 @@ const isSaidByCode = ({ waitsFor, blocker }: NodeReport): boolean =>
  */
 export function reasonLines(pool: ReportedPool, mostCauses: number): readonly string[] {
   const open = pool.report.nodes.filter((node) => !isSaidByCode(node));
-  const byCode = grouped(open, reasonOf).toSorted(
-    (a, b) => urgencyOf(b[0]) - urgencyOf(a[0]) || a.length - b.length,
+  const byCode = grouped(open, reasonCodeOf).toSorted(
+    (a, b) => rankNode(b[0]) - rankNode(a[0]) || a.length - b.length,
   );
   const sections = byCode.map((nodes) => {
     const groups = byCause(nodes);
     const reasons = joinEqual(groups.slice(0, mostCauses).map((same) => reasonFor(same, pool)));
-    return { heading: headingOf(nodes), reasons, left: groups.slice(mostCauses).flat().length };
+    return { heading: formatHeading(nodes), reasons, left: groups.slice(mostCauses).flat().length };
   });
   // Codes with the same single reason share it, as a lost node does with the nodes that wait for
   // it.
@@ -64,7 +64,7 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
     shown.push(...reasons);
   }
   return [
-    ...needOf(pool, shown),
+    ...describeManualAction(pool, shown),
     ...waitLines(pool).map((line) => `pool ${pool.pool} ${line}`),
     ...lines,
   ];
@@ -75,13 +75,13 @@ export function reasonLines(pool: ReportedPool, mostCauses: number): readonly st
  * one, unless each has a command.
  */
 function byCause(nodes: Nodes): readonly Nodes[] {
-  function keyOf([node]: Nodes): string {
+  function causeKey([node]: Nodes): string {
     const { action, cause, help } = node.blocker;
     return action === undefined
-      ? `${withoutNodeName(cause, nameOf(node))}; ${help}`
-      : sentenceKeyOf(node);
+      ? `${withoutNodeName(cause, reportedNodeName(node))}; ${help}`
+      : sentenceKey(node);
   }
-  const joined = grouped(grouped(nodes, sentenceKeyOf), keyOf).map(([first, ...others]): Nodes => [
+  const joined = grouped(grouped(nodes, sentenceKey), causeKey).map(([first, ...others]): Nodes => [
     ...first,
     ...others.flat(),
   ]);
@@ -97,17 +97,19 @@ const joinEqual = (reasons: readonly Reason[]): readonly Reason[] =>
 
 const narrowTerminal = 80;
 
-function headingOf(nodes: Nodes): string {
-  const names = namesOf(nodes);
-  const headings = [8, 5, 3, 2, 1].map((count) => `${reasonOf(nodes[0])}: ${listed(names, count)}`);
+function formatHeading(nodes: Nodes): string {
+  const names = nodeOrMachineNames(nodes);
+  const headings = [8, 5, 3, 2, 1].map(
+    (count) => `${reasonCodeOf(nodes[0])}: ${listed(names, count)}`,
+  );
   return headings.find(({ length }) => length <= narrowTerminal) ?? headings.at(-1)!;
 }
 
 function reasonFor(nodes: Nodes, pool: ReportedPool): Reason {
   const [{ blocker }] = nodes;
   const isSame = nodes.every((node) => node.blocker.cause === blocker.cause);
-  const cause = isSame ? blocker.cause : withoutNodeName(blocker.cause, nameOf(nodes[0]));
-  return { names: namesOf(nodes), cause, help: sharedHelp(blocker, nodes, pool) };
+  const cause = isSame ? blocker.cause : withoutNodeName(blocker.cause, reportedNodeName(nodes[0]));
+  return { names: nodeOrMachineNames(nodes), cause, help: sharedHelp(blocker, nodes, pool) };
 }
 
 /** Failed nodes get one command to retry them, even if their causes differ. */
@@ -119,13 +121,19 @@ function sharedHelp(
   const { action, cause } = blocker;
   const isNeed = cause === report.poolStatus.needsPerson?.cause;
   if (action?.node === undefined || action.type !== 'retry') {
-    return helpOf(blocker, isNeed ? adviceForNeed(advice) : advice, nodes.map(nameOf));
+    return formatHelp(
+      blocker,
+      isNeed ? adviceForNeed(advice) : advice,
+      nodes.map(reportedNodeName),
+    );
   }
   const alike = report.nodes.filter((node) => {
     const own = node.blocker.action;
-    return own?.node === nameOf(node) && own.type === action.type && own.intro === action.intro;
+    return (
+      own?.node === reportedNodeName(node) && own.type === action.type && own.intro === action.intro
+    );
   });
-  return helpOf(blocker, advice, alike.map(nameOf));
+  return formatHelp(blocker, advice, alike.map(reportedNodeName));
 }
 
 function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): readonly string[] {
@@ -147,7 +155,7 @@ function causeLines(reasons: readonly Reason[], earlier: readonly Reason[]): rea
 }
 
 /** Leaves out what the lines of the nodes say. */
-function needOf(pool: ReportedPool, shown: readonly Reason[]): readonly string[] {
+function describeManualAction(pool: ReportedPool, shown: readonly Reason[]): readonly string[] {
   const need = pool.report.poolStatus.needsPerson;
   if (need === undefined) return [];
   const title = `pool ${pool.pool} needs manual action (${need.code})`;

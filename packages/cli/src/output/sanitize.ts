@@ -1,5 +1,5 @@
 import type { Output } from '../run-options.js';
-import { joined, widthOf, wrapLines } from './wrap.js';
+import { joined, wrapWidth, wrapLines } from './wrap.js';
 
 /**
  * C0 and C1 control characters, line separators, and bidirectional controls, which reorder text.
@@ -51,5 +51,5 @@ export const escapedInQuotes = (text: string): string =>
 
 /** Writes one human-readable line, which may contain untrusted text. A terminal gets it wrapped. */
 export const writeLine = (output: Output, line: string): void => {
-  output.write(joined(wrapLines([sanitize(line)], widthOf(output))));
+  output.write(joined(wrapLines([sanitize(line)], wrapWidth(output))));
 };

@@ -6,9 +6,9 @@ import { type Block, type Table, table } from './block.js';
 import {
   needLinesWithName,
   poolTitles,
-  reasonOf,
+  reasonCodeOf,
   spansNamespaces,
-  stateOf,
+  summarizeState,
   statusVersions,
   waitLines,
 } from './pool-report.js';
@@ -93,7 +93,7 @@ const stagingLines = ({ pool, report }: ReportedPool): Lines =>
 
 type Column<Row> = readonly [title: string, cell: (row: Row) => string | number, isShown?: boolean];
 
-function tableOf<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): Table {
+function buildTable<Row>(rows: readonly Row[], columns: readonly Column<Row>[]): Table {
   const shown = columns.filter(([, , isShown = true]) => isShown);
   const titles = shown.map(([title]) => title);
   const cells = rows.map((row) => shown.map(([, cell]) => cell(row)));
@@ -105,7 +105,7 @@ const hasKernel = ({ target, report }: ReportedPool): boolean =>
   target !== undefined && kernelsText(report.nodes) !== undefined;
 
 const poolTable = (pools: Pools, isWide: boolean): Table =>
-  tableOf(pools, [
+  buildTable(pools, [
     ['NAMESPACE', ({ namespace }) => namespace, spansNamespaces(pools)],
     ['NAME', ({ pool }) => pool],
     ['STRATEGY', ({ orchestration }) => (orchestration === 'Unknown' ? unknown : orchestration)],
@@ -114,7 +114,7 @@ const poolTable = (pools: Pools, isWide: boolean): Table =>
     ['FAILED', ({ report }) => report.failed],
     ['UNAVAILABLE', ({ away }) => away],
     ['LIMIT', ({ limit }) => limit],
-    ['STATE', stateOf],
+    ['STATE', summarizeState],
     ['KUBELET', (pool) => poolVersionText(pool, 'kubelet') ?? unknown, isWide],
     ['OS', (pool) => poolVersionText(pool, 'os') ?? unknown, isWide],
     [
@@ -138,7 +138,7 @@ function nodeTable(pools: Pools, isWide: boolean): Table {
     isWide && pools.some(({ cells }) => cells[title] !== undefined),
   ];
   const rows = pools.flatMap((pool) => pool.report.nodes.map((node) => ({ pool, node })));
-  return tableOf(rows, [
+  return buildTable(rows, [
     ['NAMESPACE', ({ pool }) => pool.namespace, spansNamespaces(pools)],
     ['NAME', ({ node }) => node.missingNode ?? node.node],
     ['POOL', ({ pool }) => pool.pool],
@@ -150,7 +150,7 @@ function nodeTable(pools: Pools, isWide: boolean): Table {
     ofSomeKinds('AGENT'),
     ['PHASE', ({ node }) => node.phase],
     ['UPDATED', ({ node }) => String(node.isUpdated)],
-    ['REASON', ({ node }) => reasonOf(node)],
+    ['REASON', ({ node }) => reasonCodeOf(node)],
     ['DETAIL', ({ node }) => shortSentence(node.detail, node.blocker), isWide],
   ]);
 }

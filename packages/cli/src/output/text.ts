@@ -1,16 +1,16 @@
 import type { Output } from '../run-options.js';
 import { type Block, isTable, shownLines, shownRows, type Table } from './block.js';
-import { joined, widthOf, wrapRow } from './wrap.js';
+import { joined, wrapWidth, wrapRow } from './wrap.js';
 
 /** Blocks as text, an empty line between two of them. Sentences are wrapped at `width`. */
-export const textOf = (blocks: readonly Block[], width = Infinity): string =>
+export const formatBlocks = (blocks: readonly Block[], width = Infinity): string =>
   blocks
     .map((block) => (isTable(block) ? tableText(block, width) : shownLines(block, width)))
     .join('\n');
 
 /** Writes blocks as human-readable text. A terminal gets them wrapped. */
 export const writeBlocks = (output: Output, blocks: readonly Block[]): void => {
-  output.write(textOf(blocks, widthOf(output)));
+  output.write(formatBlocks(blocks, wrapWidth(output)));
 };
 
 /** Columns are as wide as their widest cell; the last one is never padded. */

@@ -9,7 +9,7 @@ export const textWidth = 100;
  * The width at which sentences are wrapped. In a pipe they stay whole, so that grep finds them. A
  * terminal of unknown size reports 0.
  */
-export const widthOf = ({ isTTY, columns }: Pick<Output, 'isTTY' | 'columns'>): number =>
+export const wrapWidth = ({ isTTY, columns }: Pick<Output, 'isTTY' | 'columns'>): number =>
   isTTY ? columns || 80 : Infinity;
 
 /** Joins pieces into lines. A piece that is wider than a line gets a line of its own. */
@@ -40,7 +40,7 @@ const endOfClause = /(?:[,;:)"`]|[^.]\.)$/;
  * The words of a sentence. A command counts as one word, which lasts until the punctuation that
  * ends its clause.
  */
-function piecesOf(text: string): readonly string[] {
+function splitIntoPieces(text: string): readonly string[] {
   const pieces: string[] = [];
   for (let start = 0; start <= text.length;) {
     const space = text.indexOf(' ', start);
@@ -56,10 +56,10 @@ function piecesOf(text: string): readonly string[] {
  * The parts of a sentence between its semicolons. A semicolon inside a command, such as in a quoted
  * path, does not count.
  */
-export function clausesOf(text: string): readonly string[] {
+export function splitIntoClauses(text: string): readonly string[] {
   const clauses: string[] = [];
   let words: string[] = [];
-  for (const piece of piecesOf(text)) {
+  for (const piece of splitIntoPieces(text)) {
     const endsClause = piece.endsWith(';');
     words.push(endsClause ? piece.slice(0, -1) : piece);
     if (!endsClause) continue;
@@ -94,7 +94,7 @@ export function wrapAfter(
   indent: number,
 ): readonly string[] {
   if (head.length + sentence.length <= width) return [head + sentence];
-  const lines = filled(piecesOf(sentence), width - indent, width - head.length);
+  const lines = filled(splitIntoPieces(sentence), width - indent, width - head.length);
   return lines.map((line, index) => ((index === 0 ? head : ' '.repeat(indent)) + line).trimEnd());
 }
 
@@ -118,7 +118,7 @@ const narrowestColumn = 30;
  */
 export function wrapRow(head: string, sentence: string, width: number): readonly string[] {
   if (head.length + sentence.length <= width || !sentence.includes(' ')) return [head + sentence];
-  const widest = piecesOf(sentence).reduce(
+  const widest = splitIntoPieces(sentence).reduce(
     (most, { length }) => Math.max(most, length),
     narrowestColumn,
   );

@@ -48,7 +48,7 @@ export function warnIfIgnored(
   if (unknown.length > 0) {
     writeLine(
       call.stderr,
-      `warning: ${ifAutomatic(namesOf(unknown), `ignores ${decision} and keeps updating the pool`)}`,
+      `warning: ${ifAutomatic(uniquePoolNames(unknown), `ignores ${decision} and keeps updating the pool`)}`,
     );
   }
 
@@ -58,7 +58,7 @@ export function warnIfIgnored(
   const condition =
     first.gardenerSelects === 'yes' ? '' : "if Gardener's components are in charge, ";
   const fact = `machine-controller-manager ignores ${decision} and keeps updating the automatic ${poolsText(automatic)}`;
-  const pause = commandsFor(call, first.namespace).pause(namesOf(automatic));
+  const pause = commandsFor(call, first.namespace).pause(uniquePoolNames(automatic));
   writeLine(call.stderr, `warning: ${condition}${fact}. To stop that, run ${pause}`);
 }
 
@@ -88,11 +88,11 @@ export function warnOfLimitsOfPause(
 const isAutomaticUnderGardener = ({ gardenerSelects }: SteeredPool): boolean =>
   gardenerSelects === 'yes' || gardenerSelects === 'if-in-charge';
 
-const namesOf = (pools: readonly SteeredPool[]): readonly string[] => [
+const uniquePoolNames = (pools: readonly SteeredPool[]): readonly string[] => [
   ...new Set(pools.map(({ name }) => name)),
 ];
 
 function poolsText(pools: readonly SteeredPool[]): string {
-  const names = namesOf(pools);
+  const names = uniquePoolNames(pools);
   return `${names.length === 1 ? 'pool' : 'pools'} ${listed(names)}`;
 }

@@ -224,18 +224,18 @@ export function indexMembers(
 ): (name: string) => PoolMember {
   // If several pools have the node, the one that has work for it wins, and a manual pool wins over
   // the others.
-  const rankOf = ({ phase, isAuto }: PoolMember): number =>
+  const rankMember = ({ phase, isAuto }: PoolMember): number =>
     (phase === 'Idle' ? 0 : 2) + Number(isAuto === false);
   const byName = new Map(
     membersOf(loaded)
-      .toSorted((a, b) => rankOf(a) - rankOf(b))
+      .toSorted((a, b) => rankMember(a) - rankMember(b))
       .map((member) => [member.name, member]),
   );
   return (name) => {
     const member = byName.get(name);
     if (member !== undefined) return member;
     refuseStranded(call, loaded, name);
-    const pools = inPlacePoolsOf(loaded, name);
+    const pools = findSelectingPools(loaded, name);
     const detail = `the pools ${listed(pools)} select the node, and it obeys none that fits this command`;
     if (pools.length > 1) {
       throw new Problem('NODE_UNKNOWN', {
@@ -253,7 +253,7 @@ export function indexMembers(
 }
 
 /** The names of the InPlacePools that select the node. */
-export function inPlacePoolsOf(
+export function findSelectingPools(
   { objects: { nodes, inPlacePools = [] } }: LoadedPools,
   name: string,
 ): readonly string[] {

@@ -36,7 +36,7 @@ function plainName(typed: Name, { deployments, machineSets, machines }: MachineO
   if (kind !== 'machineset' && kind !== 'machinedeployment') return typed;
   const deployment =
     kind === 'machineset'
-      ? ownerOf(onlyNamed(machineSets, typed), deployments)
+      ? findOwningDeployment(onlyNamed(machineSets, typed), deployments)
       : onlyNamed(deployments, typed);
   if (deployment === undefined) {
     throw notFound('POOL_UNKNOWN', typed, 'no pool has an object of this name');
@@ -44,18 +44,18 @@ function plainName(typed: Name, { deployments, machineSets, machines }: MachineO
   return {
     kind: 'machinedeployment',
     name: poolNameOf(deployment),
-    namespace: namespaceOf(deployment),
+    namespace: storedNamespaceOf(deployment),
   };
 }
 
 type Stored = { readonly metadata?: ObjectMeta };
 
-const namespaceOf = ({ metadata }: Stored): string => metadata?.namespace ?? '';
+const storedNamespaceOf = ({ metadata }: Stored): string => metadata?.namespace ?? '';
 
 /** With `-A` or in files, several namespaces may have an object of this name. */
 function onlyNamed<T extends Stored>(objects: readonly T[], { kind, name }: Name): T | undefined {
   const matches = objects.filter((object) => nameOf(object) === name);
-  const namespaces = [...new Set(matches.map(namespaceOf))];
+  const namespaces = [...new Set(matches.map(storedNamespaceOf))];
   if (namespaces.length <= 1) return matches[0];
   throw new Problem('USAGE', {
     where: `${kind}/${name}`,
@@ -64,14 +64,14 @@ function onlyNamed<T extends Stored>(objects: readonly T[], { kind, name }: Name
   });
 }
 
-const ownerOf = (
+const findOwningDeployment = (
   set: Stored | undefined,
   deployments: readonly MachineDeployment[],
 ): MachineDeployment | undefined =>
   set &&
   deployments.find(
     (deployment) =>
-      namespaceOf(deployment) === namespaceOf(set) &&
+      storedNamespaceOf(deployment) === storedNamespaceOf(set) &&
       nameOf(deployment) === set.metadata?.ownerReferences?.[0]?.name,
   );
 

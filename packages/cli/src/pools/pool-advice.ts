@@ -8,8 +8,8 @@ import type { Call } from '../command-line/command.js';
 import type { Advice } from '../output/advice.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { nowOf } from '../run-options.js';
-import { drainStateOf } from '../steering/drain-state.js';
-import { type ClusterObjects, inPlacePoolsOf, type LoadedPools } from './find-pool.js';
+import { classifyDrain } from '../steering/drain-state.js';
+import { type ClusterObjects, findSelectingPools, type LoadedPools } from './find-pool.js';
 import type { Pool, PoolFigures } from './pool.js';
 
 function once<T>(compute: () => T): () => T {
@@ -24,7 +24,7 @@ const hasLabelledNodes = ({ nodes }: ClusterObjects, pool: string): boolean =>
   nodes.some(({ metadata }) => metadata?.labels?.[marks.pool] === pool);
 
 /** A plain name means the pool of another kind, if there is one. */
-function argumentOf({ name, kind }: Pool, objects: ClusterObjects): string {
+function formatPoolArgument({ name, kind }: Pool, objects: ClusterObjects): string {
   const { deployments, leases = [] } = objects;
   const names = [...deployments.map(poolNameOf), ...leases.map(({ metadata }) => metadata?.name)];
   const isShared = names.includes(name) || hasLabelledNodes(objects, name);
@@ -58,12 +58,12 @@ export function adviceFor(
     const node = nodes().get(name);
     return node === undefined
       ? []
-      : inPlacePoolsOf({ ...loaded, objects: { ...objects, nodes: [node] } }, name);
+      : findSelectingPools({ ...loaded, objects: { ...objects, nodes: [node] } }, name);
   }
   return {
     pool,
     commands,
-    argument: once(() => argumentOf(pool, objects)),
+    argument: once(() => formatPoolArgument(pool, objects)),
     failures: once(() => failuresIn(report())),
     // A node that has moved to another InPlacePool is retried there.
     isMember: (name) => members().has(name) || inPlacePools(name).length > 0,
@@ -72,7 +72,7 @@ export function adviceFor(
     cancelDrain(name) {
       const member = members().get(name);
       if (member === undefined) return undefined;
-      const state = drainStateOf(member.node, member);
+      const state = classifyDrain(member.node, member);
       const hold = holdOf(member.node, nowOf(call));
       const isOfUse =
         state === 'conducted' ? hold === undefined : state === 'ours' && hold?.cancelDrain !== true;

@@ -24,7 +24,7 @@ const cluster = () => import('../cluster/from-cluster.js');
  *
  * @throws Problem, KubeError
  */
-export async function poolsOf(call: Call): Promise<LoadedPools> {
+export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
   const loaded = filename
     ? poolsIn(await readPoolObjects(call, filename))
@@ -60,7 +60,7 @@ const isPlain = ({ inPlacePools = [], deployments, nodes }: ClusterObjects): boo
 
 const howToSavePools = 'Save the cluster with `kubectl get inplacepools,nodes,pods,pdb -A -o json`';
 
-/** Like `poolsOf`, but falls back to the nodes alone when no machines are visible. */
+/** Like `loadPlannablePools`, but falls back to the nodes alone when no machines are visible. */
 export async function loadPools(
   call: Call,
   needed: NeededPods,
@@ -180,7 +180,7 @@ export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObject
 }
 
 /** Who works on the pools of the namespace; undefined where nobody tells, as in files. */
-export const leaderOf = async (call: Call): Promise<Leader | undefined> =>
+export const loadLeader = async (call: Call): Promise<Leader | undefined> =>
   call.flags.filename === undefined
     ? (await (await cluster()).leadersFromCluster(call)).leader
     : undefined;

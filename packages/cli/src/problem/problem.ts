@@ -1,5 +1,5 @@
 import { sanitize } from '../output/sanitize.js';
-import { joined, widthOf, wrapLines } from '../output/wrap.js';
+import { joined, wrapWidth, wrapLines } from '../output/wrap.js';
 import type { Output } from '../run-options.js';
 
 /**
@@ -36,5 +36,5 @@ export function describeProblem({ code, facts }: Problem, width = Infinity): str
 }
 
 export const writeProblems = (output: Output, problems: readonly Problem[]): void => {
-  output.write(problems.map((problem) => describeProblem(problem, widthOf(output))).join(''));
+  output.write(problems.map((problem) => describeProblem(problem, wrapWidth(output))).join(''));
 };

@@ -18,7 +18,8 @@ interface Sides {
 
 const memberOf = (value: unknown, name: string): unknown =>
   isRecord(value) ? own(value, name) : undefined;
-const namesOf = (value: unknown): readonly string[] => (isRecord(value) ? Object.keys(value) : []);
+const memberNamesOf = (value: unknown): readonly string[] =>
+  isRecord(value) ? Object.keys(value) : [];
 const itemsOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 const mapSides = ({ stored, last, wanted }: Sides, pick: (side: unknown) => unknown): Sides => ({
@@ -56,7 +57,7 @@ function merge(sides: Sides, path: string, lists: typeof mergedLists): unknown {
     return mergeItems(sides, keyOf, (item) => merge(item, path, lists));
   }
   if (!isRecord(wanted)) return wanted;
-  const members = [...new Set([...namesOf(stored), ...namesOf(wanted)])].map((name) => {
+  const members = [...new Set([...memberNamesOf(stored), ...memberNamesOf(wanted)])].map((name) => {
     const member = mapSides(sides, (side) => memberOf(side, name));
     return [name, merge(member, `${path}.${name}`, lists)] as const;
   });
@@ -99,7 +100,7 @@ function needsMissingSchema(sides: Sides, path: string): boolean {
   if (keyOf !== undefined && Array.isArray(sides.wanted)) {
     return sides.wanted.some((item) => needsMissingSchema(itemSides(sides, item, keyOf), path));
   }
-  return namesOf(sides.wanted).some((name) => {
+  return memberNamesOf(sides.wanted).some((name) => {
     const member = mapSides(sides, (side) => memberOf(side, name));
     if (!withoutSchema.test(path)) return needsMissingSchema(member, `${path}.${name}`);
     const differs = (side: unknown): boolean =>
@@ -143,7 +144,7 @@ export function appliedTo(stored: Shoot, manifest: Shoot): Shoot | undefined {
  * A newer Gardener may have written fields, or a status, that would count as the manifest's
  * mistakes.
  */
-function knownPartOf({ status: _status, ...stored }: Shoot): Shoot {
+function dropUnknownFieldsAndStatus({ status: _status, ...stored }: Shoot): Shoot {
   const copy = structuredClone(stored);
   for (const { problem, path } of check('Shoot', stored, 'error')) {
     const names = path.map((step) => String(typeof step === 'object' ? step.key : step));
@@ -167,7 +168,7 @@ export function changedShoot(old: unknown, manifest: unknown): unknown {
   const isReadable = (shoot: unknown): shoot is Shoot =>
     checkStructure('Shoot', shoot, { unknownFields: 'ignore' }).length === 0;
   if (!isReadable(old) || !isReadable(manifest)) return manifest;
-  const applied = appliedTo(knownPartOf(old), manifest);
+  const applied = appliedTo(dropUnknownFieldsAndStatus(old), manifest);
   return applied === undefined ? manifest : withOwnPoolsFirst(applied, manifest);
 }
 

@@ -6,8 +6,8 @@ import { type FileObject, isShootOrProfile, readFiles } from '../files/read-obje
 import type { Block } from '../output/block.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { identityOf, keyOf, stringAt } from '../validation/identity.js';
-import { chooseShoot, titleOf } from './shoot-files.js';
+import { identityOf, identityKey, stringAt } from '../validation/identity.js';
+import { chooseShoot, formatShootName } from './shoot-files.js';
 
 const hasWrongKind = (value: FileObject['value']): boolean =>
   kindError(value) !== undefined &&
@@ -54,7 +54,7 @@ export function severalShoots(
 ): readonly FileObject[] | undefined {
   const shoots =
     name === undefined ? ofKind(objects, 'Shoot').filter((each) => isInNamespace(call, each)) : [];
-  return new Set(shoots.map(({ value }) => keyOf(value))).size > 1 || shoots.some(isListed)
+  return new Set(shoots.map(({ value }) => identityKey(value))).size > 1 || shoots.some(isListed)
     ? shoots
     : undefined;
 }
@@ -80,9 +80,9 @@ export async function forEachShoot<T>(
   answerFor: (call: Call, shoot: FileObject) => T | Promise<T>,
 ): Promise<readonly ShootAnswer<T>[]> {
   const answers: ShootAnswer<T>[] = [];
-  for (const copies of groupBy(shoots, ({ value }) => keyOf(value)).values()) {
+  for (const copies of groupBy(shoots, ({ value }) => identityKey(value)).values()) {
     const { name, namespace } = identityOf(copies[0]!.value);
-    const title = titleOf(copies[0]!);
+    const title = formatShootName(copies[0]!);
     const write = (text: string) =>
       writeLine(
         call.stderr,

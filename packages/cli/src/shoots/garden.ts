@@ -12,7 +12,7 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { appliedTo } from './apply.js';
 import { profileReference } from './profiles.js';
-import { refusalOf } from './refusal.js';
+import { parseRefusal } from './refusal.js';
 
 /** What the garden's API server says about a manifest. */
 export interface DryRun {
@@ -69,14 +69,14 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
         if (!isKubeError(error)) throw error;
         if (error.code === 409 && attempt < attempts) continue;
         if (error.code === 404) throw notInGarden(namespace, name, error.message);
-        const errors = refusalOf(error);
+        const errors = parseRefusal(error);
         if (errors === undefined) throw error;
         return {
           namespace,
           old,
           shoot,
           errors,
-          cloudProfile: await profileOf(cluster, shoot).catch(() => undefined),
+          cloudProfile: await fetchProfile(cluster, shoot).catch(() => undefined),
         };
       }
     }
@@ -91,7 +91,7 @@ export const shootFromGarden = (call: Call, name: string): Promise<Shoot> =>
   });
 
 export const profileFromGarden = (call: Call, shoot: Shoot): Promise<CloudProfile> =>
-  withAnyCluster(call, (cluster) => profileOf(cluster, shoot));
+  withAnyCluster(call, (cluster) => fetchProfile(cluster, shoot));
 
 const storedShoot = (
   { control, options }: Cluster,
@@ -106,7 +106,7 @@ const storedShoot = (
       throw error;
     });
 
-async function profileOf({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
+async function fetchProfile({ control, options }: Cluster, shoot: Shoot): Promise<CloudProfile> {
   const { kind, namespace, name } = profileReference(shoot);
   if (kind !== 'NamespacedCloudProfile') {
     return withSpec(await control.get<CloudProfile>(resources.cloudProfiles, { name }, options));

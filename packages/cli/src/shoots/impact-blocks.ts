@@ -40,7 +40,7 @@ export const isUntouched = ({ allowed, pools }: ShootChange): boolean =>
   pools.every(
     (pool) =>
       pool.fate === 'untouched' &&
-      reasonsOf(pool, brief).length + otherChangesOf(pool).length === 0,
+      listReasons(pool, brief).length + listOtherChanges(pool).length === 0,
   );
 
 export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): readonly Block[] {
@@ -52,7 +52,7 @@ export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): r
     String(pool.blockedBy.length === 0 && !concernsAll),
   ]);
   const impact = table(['NAME', 'EFFECT', 'DRAINS', 'ALLOWED'], rows);
-  const changed = sharedLines(pools, (pool) => reasonsOf(pool, isWide ? detailed : brief));
+  const changed = sharedLines(pools, (pool) => listReasons(pool, isWide ? detailed : brief));
   const open = pools.flatMap(({ pool, providerDecides = [] }) =>
     providerDecides.map((path) => `  pool ${pool}: ${path}`),
   );
@@ -79,7 +79,7 @@ export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): r
       'The provider extension decides about these changes. It may replace the machines, or refuse them in an in-place pool:',
       open,
     ),
-    ...section('Other changes:', noteLines(pools, otherChangesOf)),
+    ...section('Other changes:', noteLines(pools, listOtherChanges)),
     ...section('The change is not allowed:', reasons),
   ];
 }
@@ -93,7 +93,7 @@ const isWarning = ({ code }: ImpactNote): boolean => code !== 'other' && code !=
 
 const warningsOf = ({ notes = [] }: PoolChange): readonly Line[] => notes.filter(isWarning);
 
-const otherChangesOf = ({ atOnce, unreached, notes = [] }: PoolChange): readonly Line[] => [
+const listOtherChanges = ({ atOnce, unreached, notes = [] }: PoolChange): readonly Line[] => [
   ...atOnce.map(({ path }) => ({ path, detail: 'the kubelets restart without a drain' })),
   ...unreached.map(({ path }) => ({ path, detail: 'is applied to new machines only' })),
   ...notes.filter((note) => !isWarning(note)),
@@ -117,7 +117,7 @@ function sharedLines(
   );
 }
 
-function reasonsOf(pool: PoolChange, show: (trigger: Trigger) => string): readonly string[] {
+function listReasons(pool: PoolChange, show: (trigger: Trigger) => string): readonly string[] {
   const { triggers, atOnce, error, providerDecides, shrinks, blockedBy, lostFeatures } = pool;
   if (error !== undefined) return [`${error.detail} (${error.code})`];
   const reasons = [

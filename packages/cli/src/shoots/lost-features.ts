@@ -17,7 +17,10 @@ export interface ShootChange extends ShootImpact {
  * The review's impact, with the features that each pool loses. `errors` are those of an API server,
  * and replace the review's own.
  */
-export function changeOf(review: ShootReview, errors?: readonly FieldError[]): ShootChange {
+export function assessShootChange(
+  review: ShootReview,
+  errors?: readonly FieldError[],
+): ShootChange {
   const impact = review.impact(errors);
   const pools = impact.pools.map((pool): PoolChange => {
     const lostFeatures = lostFeaturesOf(review, pool);

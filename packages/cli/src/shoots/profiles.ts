@@ -6,7 +6,13 @@ import { ofKind, typedWithWarning } from '../files/kinds.js';
 import { type FileObject, readFiles } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { findObject, type Identity, identityOf, keyOf, stringAt } from '../validation/identity.js';
+import {
+  findObject,
+  type Identity,
+  identityOf,
+  identityKey,
+  stringAt,
+} from '../validation/identity.js';
 
 /**
  * The CloudProfiles and NamespacedCloudProfiles in the files of a call. Each function throws a
@@ -39,7 +45,7 @@ const parentReference = (namespaced: unknown): Identity => ({
 
 const kinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
 const isNamespaced = ({ value }: FileObject): boolean => value['kind'] === 'NamespacedCloudProfile';
-const titleOf = ({ kind, name }: Identity): string => `${kind} ${name}`.trim();
+const formatProfileTitle = ({ kind, name }: Identity): string => `${kind} ${name}`.trim();
 const isSoundProfile = ({ value }: FileObject): boolean =>
   kinds.some(
     (kind) =>
@@ -63,7 +69,7 @@ export async function readProfiles(
   const only = leaves.length === 1 ? leaves[0] : undefined;
   const read = new Map<FileObject, CloudProfile | undefined>();
 
-  const offerOf = (object: FileObject): CloudProfile | undefined => {
+  const buildEffectiveProfile = (object: FileObject): CloudProfile | undefined => {
     if (!isNamespaced(object)) return typedWithWarning(call, object, 'CloudProfile');
     const namespaced = typedWithWarning<NamespacedCloudProfile>(
       call,
@@ -77,7 +83,7 @@ export async function readProfiles(
     return spec && { spec };
   };
   const tryResolve = (object: FileObject): CloudProfile | undefined => {
-    if (!read.has(object)) read.set(object, offerOf(object));
+    if (!read.has(object)) read.set(object, buildEffectiveProfile(object));
     return read.get(object);
   };
   const resolve = (object: FileObject): CloudProfile => {
@@ -86,11 +92,11 @@ export async function readProfiles(
     throw new Problem('STRUCTURE', {
       where: object.where('spec.parent'),
       detail: 'the NamespacedCloudProfile has no status.cloudProfileSpec yet',
-      help: `add its parent, ${titleOf(parentReference(object.value))}, with a second --cloudprofile`,
+      help: `add its parent, ${formatProfileTitle(parentReference(object.value))}, with a second --cloudprofile`,
     });
   };
   const missing = (detail: string, help: string): Problem => {
-    const givenTitles = given.map(({ value }) => titleOf(identityOf(value))).join(', ');
+    const givenTitles = given.map(({ value }) => formatProfileTitle(identityOf(value))).join(', ');
     return new Problem('PROFILE_UNKNOWN', {
       where: paths?.join(', ') ?? '',
       detail: `${detail}; the files contain ${givenTitles}`,
@@ -100,24 +106,27 @@ export async function readProfiles(
   const lookUp = (wanted: Identity): CloudProfile | undefined => {
     const match = findObject(all, wanted);
     const differs = ({ value }: FileObject): boolean =>
-      keyOf(value) === keyOf(match?.value) && !isDeepStrictEqual(value, match?.value);
+      identityKey(value) === identityKey(match?.value) && !isDeepStrictEqual(value, match?.value);
     const twin = (given.length > 0 ? given : all).find(differs);
     if (twin) {
-      writeLine(call.stderr, `warning: ${twin.where()}: ignoring a second ${titleOf(wanted)}`);
+      writeLine(
+        call.stderr,
+        `warning: ${twin.where()}: ignoring a second ${formatProfileTitle(wanted)}`,
+      );
     }
     if (given.length === 0) return match && tryResolve(match);
     if (match !== undefined) return resolve(match);
     if (only === undefined) {
       throw missing(
-        `${titleOf(wanted)} was not found`,
+        `${formatProfileTitle(wanted)} was not found`,
         'add it with --cloudprofile, or correct its name',
       );
     }
     if (wanted.name !== '') {
-      const used = titleOf(identityOf(only.value));
+      const used = formatProfileTitle(identityOf(only.value));
       writeLine(
         call.stderr,
-        `warning: ${titleOf(wanted)} is named, but ${used} was given and is used instead; add the right one with --cloudprofile`,
+        `warning: ${formatProfileTitle(wanted)} is named, but ${used} was given and is used instead; add the right one with --cloudprofile`,
       );
     }
     return resolve(only);

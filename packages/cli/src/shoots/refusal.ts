@@ -36,7 +36,7 @@ function errorsIn(message: string): readonly FieldError[] {
  * Why the server refused an object. Undefined if the failure says nothing about the object: a
  * missing right, a proxy, an outage.
  */
-export function refusalOf({
+export function parseRefusal({
   code,
   message,
   causes,

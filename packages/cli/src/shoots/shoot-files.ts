@@ -5,13 +5,13 @@ import { ofKind } from '../files/kinds.js';
 import type { FileObject } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
-import { findObject, identityOf, keyOf, stringAt } from '../validation/identity.js';
+import { findObject, identityOf, identityKey, stringAt } from '../validation/identity.js';
 
-export const titleOf = ({ value }: FileObject): string =>
+export const formatShootName = ({ value }: FileObject): string =>
   [identityOf(value).namespace, identityOf(value).name].filter(Boolean).join('/');
 
-const namesOf = (shoots: readonly FileObject[]): string =>
-  shoots.slice(0, 20).map(titleOf).join(', ');
+const formatShootNames = (shoots: readonly FileObject[]): string =>
+  shoots.slice(0, 20).map(formatShootName).join(', ');
 
 /**
  * The Shoot of that name, or the only one.
@@ -32,8 +32,12 @@ export function chooseShoot(
     );
   });
   if (shoot !== undefined && second === undefined) return shoot;
-  if (shoot !== undefined && second !== undefined && keyOf(shoot.value) === keyOf(second.value)) {
-    const detail = `the Shoot ${namesOf([shoot])} differs from its copy at ${shoot.where()}`;
+  if (
+    shoot !== undefined &&
+    second !== undefined &&
+    identityKey(shoot.value) === identityKey(second.value)
+  ) {
+    const detail = `the Shoot ${formatShootNames([shoot])} differs from its copy at ${shoot.where()}`;
     throw new Problem('SEVERAL_OBJECTS', {
       where: second.where(),
       detail,
@@ -42,7 +46,7 @@ export function chooseShoot(
   }
   throw new Problem(shoot === undefined ? 'SHOOT_UNKNOWN' : 'SEVERAL_OBJECTS', {
     where: (second ?? shoots[0]).where(),
-    detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files contain ${namesOf(shoots)}`,
+    detail: `${shoot === undefined ? 'no Shoot has that name and namespace' : 'there are several Shoots'}; the files contain ${formatShootNames(shoots)}`,
     help: 'add the name of one to this command, and its namespace with -n',
   });
 }
@@ -64,14 +68,20 @@ export function earlierShoot(
       ? shoots[0]
       : findObject(shoots, { ...wanted, namespace: flags.namespace ?? wanted.namespace });
   const twin =
-    match && shoots.find((other) => other !== match && keyOf(other.value) === keyOf(match.value));
+    match &&
+    shoots.find(
+      (other) => other !== match && identityKey(other.value) === identityKey(match.value),
+    );
   if (twin) {
-    writeLine(stderr, `warning: ${twin.where()}: ignoring a second Shoot ${namesOf([twin])}`);
+    writeLine(
+      stderr,
+      `warning: ${twin.where()}: ignoring a second Shoot ${formatShootNames([twin])}`,
+    );
   }
   if (match !== undefined) return match;
   throw new Problem('SHOOT_UNKNOWN', {
     where: shoots[0].where(),
-    detail: `no single old Shoot matches ${namesOf([shoot])}; the file contains ${namesOf(shoots)}`,
+    detail: `no single old Shoot matches ${formatShootNames([shoot])}; the file contains ${formatShootNames(shoots)}`,
     help: 'pass the stored Shoot with --old, or its namespace with -n',
   });
 }

@@ -9,7 +9,7 @@ import type { Call } from '../command-line/command.js';
 import { commandsFor } from '../output/advised-commands.js';
 import { type LoadedPools, membersOf } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
-import { type DrainState, drainStateOf } from './drain-state.js';
+import { type DrainState, classifyDrain } from './drain-state.js';
 import { attempts } from './node-write.js';
 
 /** A node that will get no update once it has the hold. */
@@ -66,7 +66,7 @@ export function requireCancelable(
   return nodes.map((node) => {
     const name = nameOf(node);
     const member = members.find((each) => each.name === name);
-    const state = drainStateOf(node, member);
+    const state = classifyDrain(node, member);
     const [code, detail = '', help] = refusals[state] ?? [];
     if (code === undefined) return { node, state };
     const explain = commandsFor(call, member?.pool.namespace).explain(name);

@@ -1,6 +1,6 @@
 import type { Call } from '../command-line/command.js';
 import { sanitize } from '../output/sanitize.js';
-import { widthOf, wrapLines } from '../output/wrap.js';
+import { wrapWidth, wrapLines } from '../output/wrap.js';
 import { Problem } from '../problem/problem.js';
 import type { Input } from '../run-options.js';
 
@@ -18,7 +18,7 @@ export async function confirm(call: Call, what: string): Promise<void> {
       help: 'add --yes, or preview with --dry-run=client',
     });
   }
-  const question = wrapLines([`${sanitize(what)}? [y/N]`], widthOf(call.stderr));
+  const question = wrapLines([`${sanitize(what)}? [y/N]`], wrapWidth(call.stderr));
   call.stderr.write(`${question.join('\n')} `);
   const answer = await Promise.race([firstChunk(call.stdin), interruption(call.signal)]);
   if (/^y(es)?$/i.test(answer.trim())) return;

@@ -8,7 +8,7 @@ import { Problem } from '../problem/problem.js';
 const factsOf = ({ phase, isAuto }: PoolMember) =>
   ({ phase, updateStrategy: isAuto === true ? 'AutoInPlaceUpdate' : undefined }) as const;
 
-const placeOf = ({ name, pool }: PoolMember): string => `node/${name} of pool ${pool.name}`;
+const describeMember = ({ name, pool }: PoolMember): string => `node/${name} of pool ${pool.name}`;
 
 /**
  * Undefined if the node is already selected or being updated.
@@ -16,7 +16,7 @@ const placeOf = ({ name, pool }: PoolMember): string => `node/${name} of pool ${
  * @param isContested whether another manual pool has an update for it
  * @throws Problem if the node cannot be selected.
  */
-export function selectionOf(
+export function planSelection(
   call: Call,
   member: PoolMember,
   now: string,
@@ -32,7 +32,7 @@ export function selectionOf(
   const { code } = result.error;
   const commands = commandsFor(call, pool.namespace);
   const refusal = (help: string, detail = result.error.detail): Problem =>
-    new Problem(code, { where: placeOf(member), detail, help });
+    new Problem(code, { where: describeMember(member), detail, help });
   if (code === 'NOT_MANUAL') throw refusal(`follow the rollout with ${commands.watch(pool.name)}`);
   if (code === 'FAILED') {
     throw refusal(`see ${commands.explain(name)}, then run ${commands.retry([name])}`);
@@ -51,7 +51,7 @@ export function selectionOf(
 }
 
 /** @throws Problem if the node has not failed. */
-export function retryOf(call: Call, member: PoolMember, now: string): PatchWrite | undefined {
+export function planRetry(call: Call, member: PoolMember, now: string): PatchWrite | undefined {
   const { name, pool, node, phase, isAuto, target } = member;
   const result = retryWrite(node, {
     now,
@@ -65,7 +65,7 @@ export function retryOf(call: Call, member: PoolMember, now: string): PatchWrite
     ? "wait for the node agent; you can retry after 20 minutes, or after the updateTimeout of roll's policy"
     : `see ${commandsFor(call, pool.namespace).explain(name)}`;
   throw new Problem(result.error.code, {
-    where: placeOf(member),
+    where: describeMember(member),
     detail: result.error.detail,
     help,
   });

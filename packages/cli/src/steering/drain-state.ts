@@ -30,7 +30,7 @@ export type DrainState =
  * @param member the node in its pool. A program may embed the planner without showing the plugin a
  *   pool.
  */
-export function drainStateOf(
+export function classifyDrain(
   given: Node,
   member?: Pick<PoolMember, 'phase' | 'isDrainedByGardener'>,
 ): DrainState {

@@ -6,7 +6,7 @@ const modes = ['none', 'client', 'server'] as const;
 export type DryRun = (typeof modes)[number];
 
 /** How much of a change is carried out. */
-export function dryRunOf({ flags, command }: Call): DryRun {
+export function parseDryRunMode({ flags, command }: Call): DryRun {
   const { 'dry-run': given = 'none' } = flags;
   const mode = modes.find((name) => name === given);
   if (mode !== undefined) return mode;

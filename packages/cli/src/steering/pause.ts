@@ -4,7 +4,7 @@ import type { Cluster } from '../cluster/cluster.js';
 import type { Call } from '../command-line/command.js';
 import { writeLine } from '../output/sanitize.js';
 import type { Pause } from '../pools/pool.js';
-import { dryRunOf, dryRunSuffix } from './dry-run.js';
+import { parseDryRunMode, dryRunSuffix } from './dry-run.js';
 
 /** How often an object is looked at again when something else changed it meanwhile. */
 const attempts = 5;
@@ -18,7 +18,7 @@ export async function setPaused(
   pause: Pause,
   paused: boolean,
 ): Promise<boolean> {
-  const dryRun = dryRunOf(call);
+  const dryRun = parseDryRunMode(call);
   let isChanged = false;
   for (const object of pause.objects) {
     const changes =

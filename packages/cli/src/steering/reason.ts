@@ -4,7 +4,7 @@ import { Problem } from '../problem/problem.js';
 const maxReasonLength = 500;
 
 /** The value of `--reason`, which goes into an annotation of the node. */
-export function reasonOf({ command, flags: { reason } }: Call): string | undefined {
+export function readReasonFlag({ command, flags: { reason } }: Call): string | undefined {
   if (reason === undefined || reason.length <= maxReasonLength) return reason;
   throw new Problem('USAGE', {
     where: `kubectl inplace ${command} --reason`,

@@ -67,17 +67,17 @@ function byZoneAndStart(nodes: readonly TimelineNode[]): readonly TimelineNode[]
 
 const columns = (label: string, track: string): string =>
   `<span class="label">${label}</span><span class="track">${track}</span>`;
-const widthOf = ({ from, to }: Interval, scale: Scale): number =>
+const measureBarWidth = ({ from, to }: Interval, scale: Scale): number =>
   Number((scale.percent(to) - scale.percent(from)).toFixed(3));
 const position = (interval: Interval, scale: Scale): string =>
-  `style="left:${scale.percent(interval.from)}%;width:${widthOf(interval, scale)}%"`;
+  `style="left:${scale.percent(interval.from)}%;width:${measureBarWidth(interval, scale)}%"`;
 const period = ({ from, to }: Interval, scale: Scale): string =>
   `${from === to ? '' : `${scale.format(from)} to `}${scale.format(to)} (${scale.timeZone})`;
 
 function legend({ nodes, bands }: Timeline, scale: Scale): string {
   const shown = new Set<string>([
     ...nodes.flatMap(({ phases }) => phases.map(({ phase }) => phase)),
-    ...bands.filter((band) => widthOf(band, scale) > 0).map(({ kind }) => kind),
+    ...bands.filter((band) => measureBarWidth(band, scale) > 0).map(({ kind }) => kind),
   ]);
   const items = Object.entries({ ...phaseNames, ...bandNames }).filter(([phase]) =>
     shown.has(phase),
@@ -106,7 +106,7 @@ function axis({ ticks, timeZone }: Scale): string {
 const bandRows = ({ bands }: Timeline, scale: Scale): readonly string[] =>
   Object.entries(bandNames).flatMap(([kind, name]) => {
     const bars = bands
-      .filter((band) => band.kind === kind && widthOf(band, scale) > 0)
+      .filter((band) => band.kind === kind && measureBarWidth(band, scale) > 0)
       .map(
         (band) =>
           `<i class="${kind}" role="img" title="${name}: ${htmlText(period(band, scale))}" ${position(band, scale)}></i>`,
@@ -146,7 +146,9 @@ function zoneSummary(zone: string, nodes: readonly TimelineNode[], scale: Scale)
     const strokes = nodes.flatMap(({ phases }, index) =>
       phases
         .filter(({ phase }) => phase === name)
-        .map((each) => `M${scale.percent(each.from)} ${index + 0.5}h${widthOf(each, scale)}`),
+        .map(
+          (each) => `M${scale.percent(each.from)} ${index + 0.5}h${measureBarWidth(each, scale)}`,
+        ),
     );
     return strokes.length === 0 ? '' : `<path class="${name}" d="${strokes.join('')}"/>`;
   });

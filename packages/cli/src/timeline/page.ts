@@ -4,7 +4,7 @@ import { htmlText } from '../output/html.js';
 import { grouped } from '../output/summarize.js';
 import { changeText, versionPhrases } from '../output/versions.js';
 import { chartHtml, nodeCount } from './chart.js';
-import { scaleOf } from './scale.js';
+import { createScale } from './scale.js';
 import { style } from './style.js';
 
 /**
@@ -42,7 +42,7 @@ ${appendix && `<details class="appendix"><summary>Details</summary><div tabindex
 
 function poolHtml(timeline: Timeline, index: number): string {
   const { pool, nodes, endsAt, note } = timeline;
-  const scale = scaleOf(timeline);
+  const scale = createScale(timeline);
   const ids = new Map(nodes.map((node, position) => [node, `node-${index}-${position}`]));
   const failures = nodes.flatMap((node) => {
     if (node.failure === undefined) return [];

@@ -35,7 +35,7 @@ export function historyPage(
       nodes,
       note: withTarget(reported[index], history.note),
       versions: report?.versions,
-      pool: titleOf(pool.name, pool.namespace, pools),
+      pool: formatPoolTitle(pool.name, pool.namespace, pools),
     };
   });
   return timelinePage(pageTitle('Rollout so far', loaded, context), timelines, blocksHtml(details));
@@ -58,7 +58,7 @@ export function forecastPage(
   );
   const timelines = pools.map(({ pool, namespace, policy, rollout }, index): Timeline => ({
     ...rollout,
-    pool: titleOf(pool, namespace, pools),
+    pool: formatPoolTitle(pool, namespace, pools),
     versions: reported[index]?.report.versions,
     timeZone: policy.timeZone,
     note: withTarget(
@@ -116,7 +116,7 @@ function pageTitle(
   return cluster ? `${title}: ${cluster}` : title;
 }
 
-const titleOf = (
+const formatPoolTitle = (
   name: string,
   namespace: string,
   all: readonly { readonly namespace: string }[],

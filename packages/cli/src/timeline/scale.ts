@@ -26,7 +26,7 @@ const tickSteps = [
 const maxTicks = 8;
 
 /** The scale that fits all phases of a pool, and its soak. Undefined if no node has a phase. */
-export function scaleOf({ nodes, bands, timeZone = 'UTC' }: Timeline): Scale | undefined {
+export function createScale({ nodes, bands, timeZone = 'UTC' }: Timeline): Scale | undefined {
   const phases = nodes.flatMap((node) => node.phases);
   if (phases.length === 0) return undefined;
   const intervals = [...phases, ...bands.filter(({ kind }) => kind !== 'window')];

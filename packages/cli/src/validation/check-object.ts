@@ -17,7 +17,7 @@ import {
   type JudgeShootOptions,
 } from '@gardener-inplace/validation';
 import { reviewShoot } from '@gardener-inplace/worker-pool';
-import { type CheckedKind, kindError, kindOf } from '../files/kinds.js';
+import { type CheckedKind, kindError, recognizeKind } from '../files/kinds.js';
 import { changedShoot } from '../shoots/apply.js';
 import type { Profiles } from '../shoots/profiles.js';
 import { assumedVersions, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
@@ -89,7 +89,7 @@ export function checkObject(
   profiles: Profiles | undefined,
   options: JudgeShootOptions,
 ): Checked {
-  const kind = kindOf(object);
+  const kind = recognizeKind(object);
   if (kind === undefined) {
     const error = kindError(object);
     return error

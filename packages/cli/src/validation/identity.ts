@@ -23,7 +23,7 @@ export const identityOf = (object: unknown): Identity => ({
 });
 
 /** The same for two copies of an object. */
-export function keyOf(object: unknown): string {
+export function identityKey(object: unknown): string {
   const { kind, namespace, name } = identityOf(object);
   return [kind, namespace, name].join('/');
 }
@@ -49,7 +49,7 @@ export function findObject<T extends { readonly value: Readonly<Record<string, u
 }
 
 /** As kubectl names objects: `shoot/demo`. */
-export function nameOf(object: unknown): string {
+export function formatObjectName(object: unknown): string {
   const { kind, name } = identityOf(object);
   return `${kind.toLowerCase() || 'object'}/${name || '<unnamed>'}`;
 }

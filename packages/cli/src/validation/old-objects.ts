@@ -1,11 +1,11 @@
 import { checkStructure } from '@gardener-inplace/validation';
 import type { Call } from '../command-line/command.js';
-import { kindOf } from '../files/kinds.js';
+import { recognizeKind } from '../files/kinds.js';
 import { type FileObject, visitObjects } from '../files/read-objects.js';
 import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { hasRules } from './check-object.js';
-import { findObject, identityOf, keyOf, nameOf } from './identity.js';
+import { findObject, identityOf, identityKey, formatObjectName } from './identity.js';
 
 /** The objects of `validate --old`. */
 export interface OldObjects {
@@ -29,7 +29,7 @@ interface OldObject {
 }
 
 function reduced({ value, where }: FileObject): OldObject {
-  const kind = kindOf(value);
+  const kind = recognizeKind(value);
   const [error] =
     kind === undefined ? [] : checkStructure(kind, value, { unknownFields: 'ignore' });
   const { namespace, name } = identityOf(value);
@@ -48,12 +48,12 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
   const keys = new Set<string>();
   const visit = (object: FileObject): OldObject | undefined => {
     const old = reduced(object);
-    const name = nameOf(object.value);
-    if (keys.has(keyOf(old.value))) {
+    const name = formatObjectName(object.value);
+    if (keys.has(identityKey(old.value))) {
       writeLine(call.stderr, `warning: ${old.where}: ignoring a second ${name}`);
       return undefined;
     }
-    keys.add(keyOf(old.value));
+    keys.add(identityKey(old.value));
     if (byName.get(name)?.push(old) === undefined) byName.set(name, [old]);
     kinds.add(object.value['kind']);
     return old;
@@ -65,13 +65,13 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
     match: ({ flags, stderr }, { value, where }) => {
       const identity = identityOf(value);
       const namespace = identity.namespace || (flags.namespace ?? '');
-      const sameNamed = byName.get(nameOf(value)) ?? [];
+      const sameNamed = byName.get(formatObjectName(value)) ?? [];
       const old = findObject(sameNamed, { ...identity, namespace });
       if (old !== undefined) old.isMatched = true;
-      const kind = kindOf(value);
+      const kind = recognizeKind(value);
       if (kind === undefined) return old?.value;
       if (old === undefined && namespace === '' && sameNamed.length > 0) {
-        const detail = `no single old object matches ${nameOf(value)}`;
+        const detail = `no single old object matches ${formatObjectName(value)}`;
         throw new Problem('SEVERAL_OBJECTS', {
           where: where(),
           detail,
@@ -81,7 +81,7 @@ export async function readOldObjects(call: Call): Promise<OldObjects> {
       if (old === undefined && flags.old !== undefined && (kinds.has(kind) || kinds.size === 0)) {
         writeLine(
           stderr,
-          `warning: ${where()}: ${nameOf(value)}: no old object has this name and namespace, so its creation is checked`,
+          `warning: ${where()}: ${formatObjectName(value)}: no old object has this name and namespace, so its creation is checked`,
         );
       }
       if (old?.mistake !== undefined) writeLine(stderr, `warning: ${old.mistake}`);

@@ -9,7 +9,7 @@ import { Problem } from '../problem/problem.js';
 export function ruleOptions(call: Call): JudgeShootOptions {
   return {
     featureGates: { InPlaceNodeUpdates: inPlaceGate(call) },
-    vocabulary: vocabularyOf(call),
+    vocabulary: parseVocabulary(call),
     now: nowOf(call),
     strict: call.flags.strict ?? false,
   };
@@ -25,7 +25,7 @@ function inPlaceGate(call: Call): boolean {
   return value === 'true';
 }
 
-function vocabularyOf(call: Call): Vocabulary {
+function parseVocabulary(call: Call): Vocabulary {
   const { vocabulary = 'shipped' } = call.flags;
   if (vocabulary === 'gep' || vocabulary === 'shipped') return vocabulary;
   throw usage(call, 'vocabulary', vocabulary, 'gep or shipped');

@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { describe, expect, it } from '@jest/globals';
-import { refusalOf } from '../../src/shoots/refusal.js';
+import { parseRefusal } from '../../src/shoots/refusal.js';
 import { kubeconfig } from '../kubeconfig.js';
 import { onImage, profile, shoot, withFiles } from '../shoots.js';
 
@@ -228,7 +228,7 @@ it.each([
   ['quota exceeded', ['Shoot|Invalid|quota exceeded']],
 ])('finds the fields in %j', (message, errors) => {
   expect(
-    refusalOf({ code: 403, message, causes: [] })?.map(({ field, type, detail }) =>
+    parseRefusal({ code: 403, message, causes: [] })?.map(({ field, type, detail }) =>
       [field, type, detail].join('|'),
     ),
   ).toEqual(errors);

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from '@jest/globals';
 import { parse, stringify } from 'yaml';
 import { readObjects, visitObjects } from '../../src/files/read-objects.js';
-import { yamlOf } from '../../src/output/data.js';
+import { formatYaml } from '../../src/output/data.js';
 import { runCommand } from '../run-command.js';
 
 // Long enough to be read item by item. The note holds what a careless cut would take for the end of
@@ -201,5 +201,5 @@ it('-o yaml writes a long list as one', () => {
     objects: Array.from({ length: 1001 }, (_, index) => ({ index, text: 'a\n\n' })),
     last: [],
   };
-  expect(parse(yamlOf(data), { version: '1.1' })).toEqual(data);
+  expect(parse(formatYaml(data), { version: '1.1' })).toEqual(data);
 });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { htmlOf } from '../../src/output/html.js';
+import { renderHtmlPage } from '../../src/output/html.js';
 import { table } from '../../src/output/block.js';
 import { withFixtures } from '../fixtures.js';
 
@@ -23,7 +23,7 @@ describe('-o html', () => {
   });
 
   it('lets no name become markup', () => {
-    const page = htmlOf('a <b>', [
+    const page = renderHtmlPage('a <b>', [
       table(['NAME'], [['<script>alert("1")</script>']]),
       ["it's & that"],
     ]);
@@ -35,13 +35,15 @@ describe('-o html', () => {
   it.each(['=1+1', '+A1', '-A1', '@SUM(1)'])(
     'keeps %s from becoming a formula in a spreadsheet',
     (text) => {
-      expect(htmlOf('t', [table(['NAME'], [[text]])])).toContain(`<td>&NoBreak;${text}</td>`);
+      expect(renderHtmlPage('t', [table(['NAME'], [[text]])])).toContain(
+        `<td>&NoBreak;${text}</td>`,
+      );
     },
   );
 
   it('has a row for each line of a table, and says what is empty', () => {
     expect(
-      htmlOf('t', [
+      renderHtmlPage('t', [
         table(
           ['A', 'B'],
           [

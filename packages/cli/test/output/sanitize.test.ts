@@ -1,10 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
 import { parse } from 'yaml';
 import { table } from '../../src/output/block.js';
-import { jsonOf, yamlOf } from '../../src/output/data.js';
+import { formatJson, formatYaml } from '../../src/output/data.js';
 import { sanitize } from '../../src/output/sanitize.js';
-import { htmlOf } from '../../src/output/html.js';
-import { textOf } from '../../src/output/text.js';
+import { renderHtmlPage } from '../../src/output/html.js';
+import { formatBlocks } from '../../src/output/text.js';
 import { describeProblem, Problem } from '../../src/problem/problem.js';
 import { runCommand } from '../run-command.js';
 
@@ -26,13 +26,13 @@ describe('what a node or a file says', () => {
   ])('%s cannot act on a terminal', (_, text, line) => expect(sanitize(text)).toBe(line));
 
   it('is shown in tables and lines', () => {
-    expect(textOf([table(['A'], [[hostile]]), [`  ${hostile}`]])).toBe(
+    expect(formatBlocks([table(['A'], [[hostile]]), [`  ${hostile}`]])).toBe(
       `A\n${shown}\n\n  ${shown}\n`,
     );
   });
 
   it('is shown in pages', () => {
-    const page = htmlOf(hostile, [table(['A'], [[hostile]]), [hostile]]);
+    const page = renderHtmlPage(hostile, [table(['A'], [[hostile]]), [hostile]]);
     expect(page).toContain(`<title>${shown}</title>`);
     expect(page).toContain(`<td>${shown}</td>`);
     expect(page).toContain(`<pre>${shown}\n</pre>`);
@@ -46,9 +46,9 @@ describe('what a node or a file says', () => {
 
   it('keeps its value in JSON and YAML, written with escapes', () => {
     const data = { [hostile]: hostile, text: 'two\nlines' };
-    expect(jsonOf('\u001B\u009B\u202E')).toBe('"\\u001b\\u009b\\u202e"\n');
-    expect(yamlOf({ a: '\u001B\u009B\u202E', b: 'c' })).toBe('a: "\\e\\x9B\\u202e"\nb: c\n');
-    for (const text of [jsonOf(data), yamlOf(data)]) {
+    expect(formatJson('\u001B\u009B\u202E')).toBe('"\\u001b\\u009b\\u202e"\n');
+    expect(formatYaml({ a: '\u001B\u009B\u202E', b: 'c' })).toBe('a: "\\e\\x9B\\u202e"\nb: c\n');
+    for (const text of [formatJson(data), formatYaml(data)]) {
       expect(text.replaceAll('\n', '')).not.toMatch(/[\p{Cc}\u202A-\u202E\u2066-\u2069]/u);
       expect(parse(text)).toEqual(data);
     }

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { commandsFor } from '../../src/output/advised-commands.js';
 import { table } from '../../src/output/block.js';
-import { textOf } from '../../src/output/text.js';
+import { formatBlocks } from '../../src/output/text.js';
 import { wrapLines } from '../../src/output/wrap.js';
 import { lines } from '../run-command.js';
 
@@ -37,5 +37,7 @@ it.each([
   [30, ['NAME   DETAIL', 'os', '    the pool waits for its', '    canary to be healthy again']],
   [Infinity, ['NAME   DETAIL', `os     ${sentence}`]],
 ])('wraps the sentence at the end of a row at %d columns', (width, wanted) => {
-  expect(textOf([table(['NAME', 'DETAIL'], [['os', sentence]])], width)).toBe(lines(...wanted));
+  expect(formatBlocks([table(['NAME', 'DETAIL'], [['os', sentence]])], width)).toBe(
+    lines(...wanted),
+  );
 });

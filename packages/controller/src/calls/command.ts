@@ -1,5 +1,5 @@
 import { type ChildProcess, spawn } from 'node:child_process';
-import { CallFailure, codeOf } from './failure.js';
+import { CallFailure, formatErrorCode } from './failure.js';
 
 export interface Command {
   /** The program and its arguments. */
@@ -33,7 +33,7 @@ export async function runCommand(command: Command, signal: AbortSignal): Promise
   signal.addEventListener('abort', kill);
   if (running.add(child).size === 1) process.on('exit', killAll);
   try {
-    const [code, killedBy] = await endOf(child);
+    const [code, killedBy] = await waitForExit(child);
     if (code !== 0) {
       throw new CallFailure(code === null ? `was ended by ${killedBy}` : `exited with ${code}`);
     }
@@ -45,7 +45,7 @@ export async function runCommand(command: Command, signal: AbortSignal): Promise
 }
 
 const notStarted = (error: unknown): CallFailure =>
-  new CallFailure(`could not be started${codeOf(error)}`);
+  new CallFailure(`could not be started${formatErrorCode(error)}`);
 
 function start({ words: [program = '', ...args], env, onOutput }: Command): ChildProcess {
   try {
@@ -64,7 +64,7 @@ function start({ words: [program = '', ...args], env, onOutput }: Command): Chil
   }
 }
 
-const endOf = (child: ChildProcess): Promise<readonly [number | null, string | null]> =>
+const waitForExit = (child: ChildProcess): Promise<readonly [number | null, string | null]> =>
   new Promise((resolve, reject) => {
     let timer: NodeJS.Timeout | undefined;
     const closePipes = (): void =>

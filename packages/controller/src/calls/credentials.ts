@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { resources, type Secret } from '@gardener-inplace/api';
 import { isKubeError, type KubeClient } from '@gardener-inplace/kube-runtime';
 import type { Call } from '@gardener-inplace/rollout';
-import { CallFailure, codeOf } from './failure.js';
+import { CallFailure, formatErrorCode } from './failure.js';
 
 /** What a Secret or a directory adds to a request. */
 export interface Credentials {
@@ -29,11 +29,11 @@ export async function readCredentials(
   signal: AbortSignal,
 ): Promise<Credentials> {
   if (secret !== undefined) {
-    return credentialsOf(await readSecret(secret, target, signal), 'Secret');
+    return parseCredentials(await readSecret(secret, target, signal), 'Secret');
   }
   return secretDirectory === undefined
     ? {}
-    : credentialsOf(await readDirectory(secretDirectory, signal), 'secretDirectory');
+    : parseCredentials(await readDirectory(secretDirectory, signal), 'secretDirectory');
 }
 
 async function readSecret(
@@ -75,7 +75,7 @@ async function readDirectory(directory: string, signal: AbortSignal): Promise<Va
   } catch (error) {
     throw error instanceof CallFailure
       ? error
-      : new CallFailure(`could not read its secretDirectory${codeOf(error)}`);
+      : new CallFailure(`could not read its secretDirectory${formatErrorCode(error)}`);
   }
 }
 
@@ -83,7 +83,7 @@ async function readDirectory(directory: string, signal: AbortSignal): Promise<Va
  * Half a credential fails the call: without it, a server might answer for an anonymous user, who
  * sees no alerts.
  */
-function credentialsOf(values: Values, source: string): Credentials {
+function parseCredentials(values: Values, source: string): Credentials {
   const failure = (what: string): CallFailure => new CallFailure(`found ${what} in its ${source}`);
   const present = keys.filter((key) => values[key] !== undefined);
   if (present.length === 0) throw failure(`none of the keys ${keys.join(', ')}`);

@@ -21,7 +21,7 @@ export class CallFailure extends Error {
  * The code of a system error in parentheses, such as ` (ECONNREFUSED)`. Its message would name the
  * host or the path.
  */
-export function codeOf(error: unknown): string {
+export function formatErrorCode(error: unknown): string {
   const { code } = (error ?? {}) as { readonly code?: unknown };
   return typeof code === 'string' && /^[A-Z][A-Z\d_]{1,50}$/.test(code) ? ` (${code})` : '';
 }

@@ -3,10 +3,17 @@ import { type KubeClient, systemClock } from '@gardener-inplace/kube-runtime';
 import type { CallAnswer } from '@gardener-inplace/rollout';
 import { runCommand } from './command.js';
 import { readCredentials } from './credentials.js';
-import { CallFailure, codeOf } from './failure.js';
+import { CallFailure, formatErrorCode } from './failure.js';
 import { queryAddress, requireNoSeries } from './prometheus.js';
 import { parseAddress, send } from './request.js';
-import { bodyOf, environmentOf, expand, headersOf, type PoolCall, wordsOf } from './variables.js';
+import {
+  buildHookBody,
+  buildEnvironment,
+  expand,
+  buildHeaders,
+  type PoolCall,
+  expandCommand,
+} from './variables.js';
 
 export interface Caller {
   /** Holds the Secrets. */
@@ -32,7 +39,7 @@ const keptOutputCharacters = 2000;
 const slackMilliseconds = 2000;
 
 const describeFailure = (error: unknown): string =>
-  error instanceof CallFailure ? error.message : `could not be made${codeOf(error)}`;
+  error instanceof CallFailure ? error.message : `could not be made${formatErrorCode(error)}`;
 
 /** Makes one call. It never rejects, and ends at the call's timeout or when the signal aborts. */
 export async function makeCall(
@@ -113,7 +120,10 @@ async function perform(
       throw new CallFailure('is a command, which this program does not run');
     }
     const call = await withTarget(given, caller);
-    await runCommand({ words: wordsOf(command, call), env: environmentOf(call), onOutput }, signal);
+    await runCommand(
+      { words: expandCommand(command, call), env: buildEnvironment(call), onOutput },
+      signal,
+    );
     return 'exited with 0';
   }
   const { url: secretUrl, ...credentials } = await readCredentials(
@@ -136,11 +146,11 @@ async function perform(
   const request = {
     ...credentials,
     url: parseAddress(address && expand(address, call, 'url')),
-    headers: headersOf(call),
+    headers: buildHeaders(call),
   };
   signal.throwIfAborted();
   if (query === undefined) {
-    return `answered ${(await send({ ...request, ...(call.kind === 'hook' && { json: bodyOf(call) }) }, signal)).status}`;
+    return `answered ${(await send({ ...request, ...(call.kind === 'hook' && { json: buildHookBody(call) }) }, signal)).status}`;
   }
   requireNoSeries(
     (

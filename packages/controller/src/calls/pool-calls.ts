@@ -40,7 +40,7 @@ const messages = {
  * Hooks of any name and pool share a chat if they have the same address, or take it from the same
  * place.
  */
-const destinationOf = ({ action: { url, secret, secretDirectory, command } }: Call): string =>
+const destinationKey = ({ action: { url, secret, secretDirectory, command } }: Call): string =>
   JSON.stringify(url ?? [secret, secretDirectory, command]);
 
 export function createPoolCalls(options: PoolCallOptions): PoolCalls {
@@ -67,7 +67,7 @@ export function createPoolCalls(options: PoolCallOptions): PoolCalls {
     };
     const notify = (call: Call): void =>
       notifier.send(
-        destinationOf(call),
+        destinationKey(call),
         (signal) => make(call, signal),
         ({ isOk, detail, output }) => {
           if (!isOk) options.onUndelivered(pool, call, detail);

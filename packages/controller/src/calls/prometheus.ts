@@ -54,7 +54,7 @@ const longestName = 50;
  */
 function describeSeries(series: readonly unknown[]): string {
   const count = `returned ${series.length} series`;
-  const names = [...new Set(series.flatMap(alertNameOf))].sort();
+  const names = [...new Set(series.flatMap(sanitizeAlertName))].sort();
   if (names.length === 0) return count;
   const naming = (most: number): string =>
     `${count} with ${names.length === 1 ? 'alert' : 'alerts'} ${listed(names, most)}`;
@@ -65,7 +65,7 @@ function describeSeries(series: readonly unknown[]): string {
  * A name may be any string, and ends up in terminals and chats, which act on control characters,
  * markup and mentions.
  */
-function alertNameOf(series: unknown): readonly string[] {
+function sanitizeAlertName(series: unknown): readonly string[] {
   const name =
     isRecord(series) && isRecord(series['metric']) ? series['metric']['alertname'] : undefined;
   if (typeof name !== 'string' || name === '') return [];

@@ -2,7 +2,7 @@ import http from 'node:http';
 import https from 'node:https';
 import { createHttpAgent, systemClock } from '@gardener-inplace/kube-runtime';
 import type { Credentials } from './credentials.js';
-import { CallFailure, codeOf } from './failure.js';
+import { CallFailure, formatErrorCode } from './failure.js';
 
 export interface Request extends Omit<Credentials, 'url'> {
   readonly url: URL;
@@ -53,17 +53,17 @@ export async function send(request: Request, signal: AbortSignal): Promise<Respo
   const agent = agentFor(request.url);
   try {
     const response = await open(request, agent, signal).catch((error: unknown) => {
-      throw new CallFailure(`could not connect${codeOf(error)}`);
+      throw new CallFailure(`could not connect${formatErrorCode(error)}`);
     });
     const { statusCode: status = 0, headers } = response;
     if (status < 200 || status > 299) {
-      throw new CallFailure(`answered ${status}`, retryAfterOf(status, headers));
+      throw new CallFailure(`answered ${status}`, parseRetryAfter(status, headers));
     }
     // A cache may ignore `no-cache`, but then it has to state the age of its copy.
     if (request.json === undefined && Number.parseInt(headers.age ?? '0', 10) > 0) {
       throw new CallFailure('answered from a cache');
     }
-    return { status, body: await bodyOf(response) };
+    return { status, body: await readResponseBody(response) };
   } finally {
     agent.destroy();
   }
@@ -73,18 +73,18 @@ export async function send(request: Request, signal: AbortSignal): Promise<Respo
  * `Retry-After` has seconds or a date. A date is compared with the server's own, because its clock
  * may differ from ours.
  */
-function retryAfterOf(
+function parseRetryAfter(
   status: number,
   { 'retry-after': text = '', date }: http.IncomingHttpHeaders,
 ): number | undefined {
   if (/^\d+(\.\d+)?$/.test(text)) return Number(text) * 1000;
-  const until = timeOf(text);
-  if (until !== undefined) return Math.max(0, until - (timeOf(date) ?? systemClock.now()));
+  const until = parseHttpDate(text);
+  if (until !== undefined) return Math.max(0, until - (parseHttpDate(date) ?? systemClock.now()));
   return status === 429 ? 0 : undefined;
 }
 
 /** `Date.parse` alone would read `-1` as a day in 2001. */
-function timeOf(text = ''): number | undefined {
+function parseHttpDate(text = ''): number | undefined {
   const time = text.endsWith(' GMT') ? Date.parse(text) : NaN;
   return Number.isNaN(time) ? undefined : time;
 }
@@ -130,7 +130,7 @@ function open(
   });
 }
 
-async function bodyOf(response: AsyncIterable<Buffer>): Promise<Buffer> {
+async function readResponseBody(response: AsyncIterable<Buffer>): Promise<Buffer> {
   const chunks: Buffer[] = [];
   let bytes = 0;
   try {
@@ -140,7 +140,7 @@ async function bodyOf(response: AsyncIterable<Buffer>): Promise<Buffer> {
       chunks.push(chunk);
     }
   } catch (error) {
-    throw new CallFailure(`broke off its answer${codeOf(error)}`);
+    throw new CallFailure(`broke off its answer${formatErrorCode(error)}`);
   }
   if (bytes > largestBodyBytes) throw new CallFailure('answered with more than 1 MiB');
   return Buffer.concat(chunks);

@@ -2,7 +2,7 @@ import { sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Timer } from '@gardener-inplace/kube-runtime';
 import type { Call, CallAnswer } from '@gardener-inplace/rollout';
 import type { CallResult } from './make-call.js';
-import { requestKeyOf } from './variables.js';
+import { buildRequestKey } from './variables.js';
 
 export type Answers = Readonly<Record<string, CallAnswer>>;
 
@@ -124,7 +124,7 @@ export function createCallRunner({
     if (isHook || isListed(entry)) onAnswer(call, entry.answer, { isNews, output });
   }
 
-  function entryOf(call: Call): Entry {
+  function updateOrCreateEntry(call: Call): Entry {
     const known = entries.get(call.id);
     // An embedder's policy may change while a call is listed.
     return known !== undefined && sameContent(known.call.action, call.action)
@@ -134,7 +134,7 @@ export function createCallRunner({
 
   function follow(calls: readonly Call[], plannedWith: Answers): void {
     if (isStopped) return;
-    entries = new Map(calls.map((call) => [call.id, entryOf(call)]));
+    entries = new Map(calls.map((call) => [call.id, updateOrCreateEntry(call)]));
     // A hook acts, so it is left to finish.
     for (const job of jobsOf('check')) if (!job.entries.some(isListed)) job.aborting.abort();
     const now = clock.monotonic();
@@ -150,7 +150,7 @@ export function createCallRunner({
         continue;
       } else if (call.kind === 'check') {
         entry.dueAt = Infinity;
-        const key = requestKeyOf(call);
+        const key = buildRequestKey(call);
         queued.set(key, [entry, ...(queued.get(key) ?? []).filter(isListed)]);
       } else if (call.action.notification === true) {
         Object.assign(entry, {

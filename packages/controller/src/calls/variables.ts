@@ -31,14 +31,14 @@ function describeOtherNodes(count: PoolCall['othersAway']): string {
   return `${count} other nodes are`;
 }
 
-function textOf({ when, pool, node, target, othersAway, outcome, cause }: PoolCall): string {
+function describeCall({ when, pool, node, target, othersAway, outcome, cause }: PoolCall): string {
   if (cause !== undefined) return `Pool ${pool} needs manual action: ${cause}.`;
   const news = describeProgress(when, outcome);
   const others = describeOtherNodes(othersAway);
   return `The update of node ${node} in pool ${pool}${target ? ` to ${target}` : ''} ${news}. ${others} out of service.`;
 }
 
-const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
+const buildVariables = (call: PoolCall): Readonly<Record<string, string>> => ({
   NODE_NAME: call.node,
   POOL: call.pool,
   TARGET: call.target ?? '',
@@ -50,18 +50,18 @@ const valuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
   WHEN: call.when,
   OUTCOME: call.outcome ?? '',
   OTHERS_AWAY: String(call.othersAway),
-  TEXT: textOf(call),
+  TEXT: describeCall(call),
 });
 
 /** `TEXT` is meant for a chat, wherever it is written. */
-const sentValuesOf = (call: PoolCall): Readonly<Record<string, string>> => ({
-  ...valuesOf(call),
-  TEXT: chatText(textOf(call)),
+const buildSentVariables = (call: PoolCall): Readonly<Record<string, string>> => ({
+  ...buildVariables(call),
+  TEXT: chatText(describeCall(call)),
 });
 
 /** Every variable is set, so that none is inherited from the hook that started this process. */
-export const environmentOf = (call: PoolCall): Readonly<Record<string, string>> =>
-  withOlderNames(sentValuesOf(call));
+export const buildEnvironment = (call: PoolCall): Readonly<Record<string, string>> =>
+  withOlderNames(buildSentVariables(call));
 
 /** What a value must not be or contain: it would end a quoted string, or be read as a path. */
 const unsafe = {
@@ -85,7 +85,7 @@ export const expand = (
   replaceVariables(text, (name, written) => {
     // These two were always replaced in a script, and are harmless there.
     if (place === 'script' && written !== 'NODE' && written !== 'POOL') return undefined;
-    const value = valuesOf(call)[name]!;
+    const value = buildVariables(call)[name]!;
     const isName = name === 'NODE_NAME' || name === 'POOL';
     if (isName && !/^\w[\w.-]*$/.test(value)) {
       throw new CallFailure(`cannot use this name for $(${written})`);
@@ -104,11 +104,11 @@ export const expand = (
       throw new CallFailure(`cannot use the value of $(${written}) inside a pattern`);
     }
     // A header takes only ASCII, which the text for a chat need not be.
-    const sent = place === 'header' ? value : sentValuesOf(call)[name]!;
+    const sent = place === 'header' ? value : buildSentVariables(call)[name]!;
     return place === 'url' ? encodeURIComponent(sent) : sent;
   });
 
-export function wordsOf(command: readonly string[], call: PoolCall): readonly string[] {
+export function expandCommand(command: readonly string[], call: PoolCall): readonly string[] {
   const script = scriptIndex(command);
   return command.map((word, at) =>
     at === 0
@@ -117,7 +117,7 @@ export function wordsOf(command: readonly string[], call: PoolCall): readonly st
   );
 }
 
-export const headersOf = (call: PoolCall): Readonly<Record<string, string>> =>
+export const buildHeaders = (call: PoolCall): Readonly<Record<string, string>> =>
   Object.fromEntries(
     Object.entries(call.action.headers ?? {}).map(([name, value]) => [
       name.toLowerCase(),
@@ -138,13 +138,13 @@ function fill(value: unknown, values: Readonly<Record<string, string>>): unknown
 }
 
 /** Slack and Mattermost show the `text` of the default, and ignore the rest. */
-export function bodyOf(call: PoolCall): object {
+export function buildHookBody(call: PoolCall): object {
   const { name, when, pool, node, target, othersAway, outcome, action } = call;
-  const values = sentValuesOf(call);
+  const values = buildSentVariables(call);
   if (action.body === undefined) {
     return { hook: name, when, pool, node, target, othersAway, outcome, text: values['TEXT'] };
   }
-  const forChat = mapValues(valuesOf(call), chatText);
+  const forChat = mapValues(buildVariables(call), chatText);
   return mapValues(action.body, (value, key) =>
     fill(value, isShownInChat(key, action.notification === true) ? forChat : values),
   );
@@ -154,7 +154,7 @@ export function bodyOf(call: PoolCall): object {
  * Equal for checks that send the same request. An address in a Secret may name the node, and a
  * command always learns it.
  */
-export function requestKeyOf({
+export function buildRequestKey({
   action: { url, query, headers, secret, secretDirectory },
   id,
   timeoutMilliseconds,

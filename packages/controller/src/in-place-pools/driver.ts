@@ -55,7 +55,7 @@ const referenceTo = ({ metadata = {} }: InPlacePool) => ({
   metadata,
 });
 
-function viewOf(pool: InPlacePool, status: PoolStatus): PoolView {
+function buildInPlacePoolView(pool: InPlacePool, status: PoolStatus): PoolView {
   const complete = findCondition(pool, 'Complete');
   const blocked = findCondition(pool, 'Blocked');
   return {
@@ -126,13 +126,13 @@ export function createInPlacePoolDriver(
       stored,
     );
     const review = judgeInPlacePool(pool, { pools, nodes, namespace, serverVersion });
-    return planOf(
+    return buildPlan(
       { pool, pools, nodes, pods, budgets, volumes, resourceSlices, review, ...facts },
       pass,
     );
   }
 
-  async function planOf(
+  async function buildPlan(
     snapshot: InPlacePoolSnapshot & {
       readonly review: InPlacePoolVerdict;
       readonly nodes: readonly Node[];
@@ -152,11 +152,11 @@ export function createInPlacePoolDriver(
         nodes: decisions.length === 0 && write.steps.length === 0 ? [] : poolPlan.reliesOn,
         async replan(live) {
           const [liveNodes, livePods] = await Promise.all([live.nodes(nodes), live.pods(pods)]);
-          return planOf({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
+          return buildPlan({ ...snapshot, nodes: liveNodes, pods: livePods.pods }, pass);
         },
       },
       view: () => ({
-        ...viewOf(pool, poolPlan.poolStatus),
+        ...buildInPlacePoolView(pool, poolPlan.poolStatus),
         warnings: [...snapshot.review.warnings, ...unmatchedNamespaces(pool)],
       }),
       calls: () => calls,

@@ -8,7 +8,7 @@ import {
 import { findCondition, nameOf, sameContent } from '@gardener-inplace/api/helpers';
 import type { Clock, Informer } from '@gardener-inplace/kube-runtime';
 import type { Step } from '../loop/driver.js';
-import { reasonOf } from '../loop/events.js';
+import { formatReason } from '../loop/events.js';
 import type { Interruption } from '../loop/failing-reads.js';
 
 /**
@@ -44,7 +44,7 @@ export function interruptedStatus(
 ): InPlacePoolStatus {
   const { status: stored = {} } = pool;
   if (!needsPerson && holds(stored, 'Blocked')) return stored;
-  const conditionOf = (type: string, isTrue: boolean): InPlacePoolCondition => {
+  const buildCondition = (type: string, isTrue: boolean): InPlacePoolCondition => {
     const status = isTrue ? 'True' : 'False';
     const before = findCondition(pool, type);
     const lastTransitionTime =
@@ -57,7 +57,7 @@ export function interruptedStatus(
       status,
       observedGeneration: pool.metadata?.generation ?? 0,
       lastTransitionTime,
-      reason: reasonOf(blocker),
+      reason: formatReason(blocker),
       message,
     };
   };
@@ -67,7 +67,7 @@ export function interruptedStatus(
   const wanted = needsPerson
     ? { Complete: false, Blocked: true, Ready: false, Reconciling: false, Stalled: true }
     : whileWaiting;
-  const changed = Object.entries(wanted).map(([type, isTrue]) => conditionOf(type, isTrue));
+  const changed = Object.entries(wanted).map(([type, isTrue]) => buildCondition(type, isTrue));
   const byType = new Map(
     [...(stored.conditions ?? []), ...changed].map((each) => [each.type, each]),
   );

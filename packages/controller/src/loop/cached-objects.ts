@@ -39,9 +39,9 @@ export function createDrainCheckPodReader(): PodReader {
 
 /** Whether two versions of a cached pod differ in more than their version. */
 export const hasPodChanged = (before: CheckedObject<Pod>, after: CheckedObject<Pod>): boolean =>
-  contentOf(before) !== contentOf(after);
+  serializeWithoutVersion(before) !== serializeWithoutVersion(after);
 
-const contentOf = ({ value, metadata }: CheckedObject<Pod>): string =>
+const serializeWithoutVersion = ({ value, metadata }: CheckedObject<Pod>): string =>
   JSON.stringify({ ...value, metadata: { ...metadata, resourceVersion: '' } });
 
 /**

@@ -94,8 +94,10 @@ export const workOf = (status: PoolStatus) => ({
   isRunning: !isOver(status),
 });
 
-const namesOf = ({ nodes }: PoolStatus, ...states: readonly string[]): readonly string[] =>
-  nodes.filter(({ state }) => states.includes(state)).map(({ name }) => name);
+const nodeNamesInStates = (
+  { nodes }: PoolStatus,
+  ...states: readonly string[]
+): readonly string[] => nodes.filter(({ state }) => states.includes(state)).map(({ name }) => name);
 
 const hasCandidates = ({ nodes }: PoolStatus): boolean =>
   nodes.some(({ phase }) => phase !== 'Idle');
@@ -106,7 +108,7 @@ const hasCandidates = ({ nodes }: PoolStatus): boolean =>
  */
 function reportedEarlier({ status, stored }: PoolView, steps: readonly Step[]): Reported {
   const { isRunning = hasCandidates(status), away, cause, areFailuresKnown } = stored();
-  const failed = areFailuresKnown ? namesOf(status, 'failed') : [];
+  const failed = areFailuresKnown ? nodeNamesInStates(status, 'failed') : [];
   if (steps.some(({ isRecord }) => isRecord)) return { isRunning, away, failed, cause };
   return {
     isRunning: !isOver(status) && (isRunning || hasCandidates(status)),
@@ -117,7 +119,7 @@ function reportedEarlier({ status, stored }: PoolView, steps: readonly Step[]): 
 }
 
 /** A code as the reason of a condition. */
-export const reasonOf = ({ code }: Blocker): string =>
+export const formatReason = ({ code }: Blocker): string =>
   code.toLowerCase().replace(/(?:^|_)(.)/g, (_, letter: string) => letter.toUpperCase());
 
 /** These warnings are the same under every driver. */
@@ -192,7 +194,7 @@ export function createPoolEvents(
     blocker: NonNullable<PoolStatus['needsPerson']>,
   ): void =>
     record('stopped', regarding, `${blocker.code}: ${blocker.detail}`, {
-      action: `StoppingFor${reasonOf(blocker)}`,
+      action: `StoppingFor${formatReason(blocker)}`,
       node: blocker.node,
     });
   // A node that is lost has only its name.
@@ -211,7 +213,7 @@ export function createPoolEvents(
     warned = warnings;
   }
 
-  function eventOf({ kind, subject, why: note, regarding }: Step): ReturnType<typeof send> {
+  function sendStepEvent({ kind, subject, why: note, regarding }: Step): ReturnType<typeof send> {
     if (!subject.startsWith('Node/')) return send(kind, { regarding: regarding?.(), note });
     const node = subject.slice('Node/'.length);
     // A canary is released a second time after its soak. Without a Machine, a move only notes the
@@ -232,7 +234,8 @@ export function createPoolEvents(
     /** A decision and its Event share one line. */
     decided(step: Step): void {
       const { kind: decision, subject, why } = step;
-      const { level = routine.has(decision) ? 'debug' : 'info', fields } = eventOf(step) ?? {};
+      const { level = routine.has(decision) ? 'debug' : 'info', fields } =
+        sendStepEvent(step) ?? {};
       log[level]({ pool, decision, subject, why, ...fields }, 'Decision carried out');
     },
 
@@ -261,7 +264,7 @@ export function createPoolEvents(
         (before.isRunning ||
           hasCandidates(status) ||
           steps.some(({ kind }) => kind === 'candidate'));
-      const cause = needsPerson && reasonOf(needsPerson);
+      const cause = needsPerson && formatReason(needsPerson);
       recordNewWarnings(view);
       if (isRunning && !before.isRunning) {
         record('started', regarding, `the update of pool ${pool} has started`);
@@ -282,10 +285,17 @@ export function createPoolEvents(
           blocker?.detail ?? `no node of pool ${pool} is waiting for an update`,
         );
       }
-      const unavailable = view.isReleasedByOthers ? namesOf(status, 'updating', 'failed') : [];
+      const unavailable = view.isReleasedByOthers
+        ? nodeNamesInStates(status, 'updating', 'failed')
+        : [];
       lastStatus = status;
       isInterrupted = false;
-      reported = { isRunning, away: unavailable, failed: namesOf(status, 'failed'), cause };
+      reported = {
+        isRunning,
+        away: unavailable,
+        failed: nodeNamesInStates(status, 'failed'),
+        cause,
+      };
     },
   };
 }

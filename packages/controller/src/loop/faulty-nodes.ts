@@ -34,7 +34,7 @@ interface Fault {
 }
 
 /** The node that a write changes. */
-export const nodeOf = ({ resource, verb, object }: Write): string | undefined =>
+export const patchedNodeOf = ({ resource, verb, object }: Write): string | undefined =>
   resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
 
 /**
@@ -54,7 +54,7 @@ export function createFaultyNodes(
       : known.get(node);
   return {
     refused(kind: Decision['kind'], { write, isConflictOrGone, why, error }: Refusal): void {
-      const node = nodeOf(write);
+      const node = patchedNodeOf(write);
       const now = clock.monotonic();
       if (node === undefined) return;
       const version =
@@ -96,13 +96,13 @@ export function createFaultyNodes(
       if (isPersistent && !before?.isPersistent) onPermanentFault(node, cause);
     },
     written(kind: Decision['kind'], writes: readonly Write[]): void {
-      for (const node of writes.flatMap((write) => nodeOf(write) ?? [])) {
+      for (const node of writes.flatMap((write) => patchedNodeOf(write) ?? [])) {
         if ((recent(node)?.denied ?? kind) === kind) known.delete(node);
       }
     },
     /** Whether the write tries a node again that has been refusing for long. */
     isRetry: (write: Write): boolean => {
-      const fault = known.get(nodeOf(write) ?? '');
+      const fault = known.get(patchedNodeOf(write) ?? '');
       return fault?.isPersistent === true && fault.until <= clock.monotonic();
     },
     /** The nodes to leave out for now, each with the reason. */

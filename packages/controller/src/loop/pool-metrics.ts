@@ -47,16 +47,20 @@ const noNodes: PoolStatus = {
 };
 
 /** A gate of the caller's may return any text as its code. */
-const labelOf = (code: Blocker['code']): string =>
+const formatReasonLabel = (code: Blocker['code']): string =>
   /^[A-Za-z]\w{0,62}$/.test(code) ? code : 'BLOCKED';
 
-function sampleOf({ name, state, reason, isIll }: NodeStatus): readonly Sample[] {
+function buildNodeSample({ name, state, reason, isIll }: NodeStatus): readonly Sample[] {
   if (reason === undefined) return [];
   const stateUnlessUnhealthy = state === 'failed' || state === 'updating' ? state : 'unavailable';
   return [
     [
       1,
-      { node: name, state: isIll === true ? 'ill' : stateUnlessUnhealthy, reason: labelOf(reason) },
+      {
+        node: name,
+        state: isIll === true ? 'ill' : stateUnlessUnhealthy,
+        reason: formatReasonLabel(reason),
+      },
     ],
   ];
 }
@@ -122,14 +126,16 @@ export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
       pool,
       problem === undefined
         ? []
-        : [[1, { node: problem.node ?? '', reason: labelOf(problem.code) }]],
+        : [[1, { node: problem.node ?? '', reason: formatReasonLabel(problem.code) }]],
     );
   }
 
   function setBlocker(pool: string, blocker: Blocker | undefined): void {
     gauges.blocker.replace(
       pool,
-      blocker === undefined ? [] : [[1, { reason: labelOf(blocker.shownAs ?? blocker.code) }]],
+      blocker === undefined
+        ? []
+        : [[1, { reason: formatReasonLabel(blocker.shownAs ?? blocker.code) }]],
     );
   }
 
@@ -144,7 +150,7 @@ export function createPoolMetrics(metrics: Metrics, clock: Clock): PoolMetrics {
     ]);
     gauges.phases.replace(pool, byPhase);
     gauges.progress.replace(pool, byState);
-    gauges.nodes.replace(pool, nodes.flatMap(sampleOf));
+    gauges.nodes.replace(pool, nodes.flatMap(buildNodeSample));
     setState(pool, current, needsPerson);
     setBlocker(pool, blocker);
   }

@@ -16,7 +16,7 @@ import type { LoopDriver, Facts, Pass, Plan, Step, Work } from './driver.js';
 import type { PoolEvents } from './events.js';
 import type { EvictionMemory } from './eviction-memory.js';
 import { createFailingReads } from './failing-reads.js';
-import { createFaultyNodes, nodeOf } from './faulty-nodes.js';
+import { createFaultyNodes, patchedNodeOf } from './faulty-nodes.js';
 import type { HeartbeatReader } from './heartbeats.js';
 import { createLiveRead } from './live-nodes.js';
 import type { PoolWrites } from './own-writes.js';
@@ -64,14 +64,14 @@ export const refusalBackoff = (
  * The writes up to the record, and those to each node after it. The claims of different nodes
  * depend on the record alone.
  */
-function partsOf({
+function splitWrites({
   isRecord,
   kind,
   writes,
 }: Step): readonly [readonly Write[], ...(readonly Write[])[]] {
   const end =
     isRecord || kind === 'select'
-      ? writes.findLastIndex((write) => nodeOf(write) === undefined) + 1
+      ? writes.findLastIndex((write) => patchedNodeOf(write) === undefined) + 1
       : writes.length;
   return [
     writes.slice(0, end),
@@ -190,10 +190,10 @@ export function createReconciler(
     for (const step of steps) {
       // A plan writes to a skipped node only to free its slot. That is expected to fail, and must
       // not slow the pool down.
-      const isClosing = step.writes.every((write) => skipped.includes(nodeOf(write) ?? ''));
+      const isClosing = step.writes.every((write) => skipped.includes(patchedNodeOf(write) ?? ''));
       if (isClosing && !isClosingDue) continue;
       if (isClosing) lastClosing = clock.monotonic();
-      const [head, ...claims] = partsOf(step);
+      const [head, ...claims] = splitWrites(step);
       const answers = [await send(step, head, !isClosing, signal)];
       if (answers[0] === undefined) {
         if (unstored.delete(step) && unstored.size === 0) onStored();

@@ -24,7 +24,7 @@ export function workloadsAround(
   const namespaces = awaitedNamespaces(stored);
   const isRelated = (pod: CheckedObject<Pod>): boolean =>
     belongsTo(workloads, pod) || namespaces.includes(namespaceOf(pod));
-  const objects = objectsOf(
+  const objects = collectWorkloadObjects(
     caches,
     nodeNames,
     own,
@@ -37,7 +37,7 @@ export function workloadsAround(
  * The pods of some nodes with the budgets and volumes of their namespaces. Finding related pods
  * takes a scan.
  */
-export function objectsOf(
+export function collectWorkloadObjects(
   caches: ClusterCaches,
   nodeNames: ReadonlySet<string>,
   own: readonly CheckedObject<Pod>[],

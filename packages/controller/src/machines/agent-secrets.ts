@@ -24,13 +24,13 @@ import { decodeNode } from '@gardener-inplace/node-state';
  */
 export interface AgentSecrets {
   /** Undefined if the Secret cannot be read or has no checksum. */
-  checksumOf(secret: ObjectReference, signal: AbortSignal): Promise<string | undefined>;
+  readChecksum(secret: ObjectReference, signal: AbortSignal): Promise<string | undefined>;
   /**
    * What the agents are to install, such as `kubelet 1.36.2, OS 1592.4.0`. Undefined while the
    * Secret may still be that of the former template, because a node that waits for its update has
    * applied it. It rejects if the Secret cannot be read.
    */
-  versionsOf(secret: ObjectReference, nodes: readonly Node[]): Promise<string | undefined>;
+  readVersions(secret: ObjectReference, nodes: readonly Node[]): Promise<string | undefined>;
 }
 
 /** Cached, because a pool is reconciled many times a second during a rollout. */
@@ -100,7 +100,7 @@ export function createAgentSecrets(
     }
   };
   return {
-    async versionsOf(reference, nodes) {
+    async readVersions(reference, nodes) {
       const secret = await target.get<Secret>(resources.secrets, reference);
       const checksum = secret.metadata?.annotations?.[marks.secretChecksum];
       if (!nodes.some((node) => waitsWith(node, checksum))) {
@@ -113,7 +113,7 @@ export function createAgentSecrets(
       unchanged.set(reference.name, { checksum, since });
       return clock.monotonic() - since < unchangedMilliseconds ? undefined : versionsIn(secret);
     },
-    checksumOf: async (secret, signal) => {
+    readChecksum: async (secret, signal) => {
       const key = `${secret.namespace ?? ''}/${secret.name}`;
       const last = known.get(key);
       if (last !== undefined && clock.monotonic() < last.until) return last.checksum;

@@ -58,7 +58,7 @@ export function createCompetingControllerGuard(
   clock: Clock = systemClock,
 ): CompetingControllerGuard {
   const observations = new Map<string, Seen>();
-  const specOf = async (name: string, signal: AbortSignal): Promise<Lease['spec']> => {
+  const readLeaseSpec = async (name: string, signal: AbortSignal): Promise<Lease['spec']> => {
     try {
       return (await control.get<Lease>(resources.leases, { namespace, name }, { signal })).spec;
     } catch (error) {
@@ -72,7 +72,7 @@ export function createCompetingControllerGuard(
       holderIdentity,
       renewTime,
       leaseDurationSeconds = defaultDurationSeconds,
-    } = (await specOf(name, signal)) ?? {};
+    } = (await readLeaseSpec(name, signal)) ?? {};
     const before = observations.get(name);
     if (!holderIdentity || renewTime === undefined) {
       observations.delete(name);

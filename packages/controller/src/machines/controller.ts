@@ -107,7 +107,7 @@ export async function runPoolController(
     recorder,
     metrics,
   } = options;
-  const policyOf = (pool: string): PoolPolicy => {
+  const readCheckedPolicy = (pool: string): PoolPolicy => {
     const poolPolicy = typeof policy === 'function' ? policy(pool) : policy;
     refuseTypos('runPoolController', poolPolicy);
     refuseCommands('runPoolController', poolPolicy);
@@ -118,7 +118,7 @@ export async function runPoolController(
     }
     return poolPolicy;
   };
-  if (typeof policy !== 'function') policyOf('');
+  if (typeof policy !== 'function') readCheckedPolicy('');
   const stopping = new AbortController();
   const stop = (): void => stopping.abort();
   signal.addEventListener('abort', stop, { once: true });
@@ -137,7 +137,7 @@ export async function runPoolController(
   const driver = createMachineDriver(loop, {
     caches,
     kubernetesVersion,
-    policyOf,
+    readPolicy: readCheckedPolicy,
     isMachineControllerRunning: guard.isMachineControllerRunning,
     reportUnmanaged: createUnmanagedReporter(caches, { log, clock, recorder, metrics }),
     onDecision: options.onDecision,

@@ -37,12 +37,12 @@ import { createAgentSecrets } from './agent-secrets.js';
 import { type Caches, index, orphanedSetsKey } from './caches.js';
 import { createControlPlaneTurns, type Turn } from './control-plane-turn.js';
 import { followMachines, poolsOfNode } from './enqueue.js';
-import { snapshotOf } from './snapshot.js';
+import { buildPoolSnapshot } from './snapshot.js';
 import { createStatusPace } from './status-pace.js';
 
 interface MachineOptions {
   readonly caches: Caches;
-  readonly policyOf: (pool: string) => PoolPolicy;
+  readonly readPolicy: (pool: string) => PoolPolicy;
   /** If set, nodes whose drain would leave a pod unschedulable are skipped. */
   readonly kubernetesVersion: string | undefined;
   readonly isMachineControllerRunning: () => boolean;
@@ -69,17 +69,17 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   const readShootInfo = createShootInfoReader(target, log, clock);
   const agentSecrets = createAgentSecrets(target, log, clock);
   const statusPace = createStatusPace(clock);
-  const turnOf = createControlPlaneTurns();
+  const beginTurn = createControlPlaneTurns();
   /** The pools that are being reconciled or wait for something. */
   const active = new Set<string>();
   followMachines(caches, loop.enqueue);
 
   /** An embedder's function is only asked about pools that exist. */
-  function policyOf(key: string): { readonly policy: PoolPolicy; readonly error?: unknown } {
+  function tryReadPolicy(key: string): { readonly policy: PoolPolicy; readonly error?: unknown } {
     try {
       return {
         policy: caches.deployments.byIndex(index.pool, key).some(({ isInPlace }) => isInPlace)
-          ? options.policyOf(key)
+          ? options.readPolicy(key)
           : {},
       };
     } catch (error) {
@@ -90,12 +90,12 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
   async function plan(key: string, pass: Pass): Promise<Plan> {
     const { signal } = pass;
     active.add(key);
-    const turn = turnOf(key);
+    const turn = beginTurn(key);
     const reportAgain = options.reportUnmanaged(key);
-    const { policy, error } = policyOf(key);
+    const { policy, error } = tryReadPolicy(key);
     const shootInfo = policy.window === 'shoot' ? await readShootInfo(signal) : undefined;
     const { now, evictions, ...facts } = pass.facts();
-    const objects = snapshotOf(caches, key, {
+    const objects = buildPoolSnapshot(caches, key, {
       evictions,
       kubernetesVersion,
       isMachineControllerRunning: options.isMachineControllerRunning(),
@@ -108,17 +108,17 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
       return withoutPolicy(readSnapshot({ ...objects, ...facts }), now, error);
     }
     const secret = needsChecksum(objects) ? agentSecretOf(objects) : undefined;
-    const checksum = secret && (await agentSecrets.checksumOf(secret, signal));
+    const checksum = secret && (await agentSecrets.readChecksum(secret, signal));
     const pool = readSnapshot({
       ...objects,
       shootInfo,
       ...facts,
       ...(checksum !== undefined && { expected: { checksum } }),
     });
-    return planOf(pool, { ...pass, key, policy, reportAgain, turn });
+    return buildPlan(pool, { ...pass, key, policy, reportAgain, turn });
   }
 
-  async function planOf(pool: CheckedSnapshot, pass: PoolPass): Promise<Plan> {
+  async function buildPlan(pool: CheckedSnapshot, pass: PoolPass): Promise<Plan> {
     const { key, policy } = pass;
     const { now } = pass.facts();
     const { snapshot } = pool;
@@ -142,12 +142,12 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
       const names = new Set(own.map(nameOf));
       const nodes = all.filter((node) => names.has(nameOf(node)));
       const otherNodes = all.filter((node) => !names.has(nameOf(node)));
-      return planOf(readSnapshot({ ...snapshot, nodes, otherNodes, ...pods }), pass);
+      return buildPlan(readSnapshot({ ...snapshot, nodes, otherNodes, ...pods }), pass);
     };
-    const stepOf = (decision: Decision): Step => ({
+    const buildStep = (decision: Decision): Step => ({
       ...decision,
       isRecord: writesDeployment(decision),
-      regarding: () => subjectOf(decision, snapshot),
+      regarding: () => findSubject(decision, snapshot),
       onApplied() {
         statusPace.written(decision);
         options.onDecision?.(key, decision);
@@ -163,7 +163,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
         key === orphanedSetsKey
           ? undefined
           : () => ({
-              ...viewOf(snapshot, statusOfPool(complete, policy, now), decisions),
+              ...buildMachinePoolView(snapshot, statusOfPool(complete, policy, now), decisions),
               warnings: [...deletionWarnings(policy), ...namespaceWarnings(loop.caches, policy)],
             }),
       // Their target is a hash, which `describeTarget` replaces.
@@ -175,7 +175,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
         const claims = due.filter((decision) => claimsControlPlane(decision, snapshot.nodes));
         isPostponed = claims.length > 0 && !pass.turn.take();
         return (isPostponed ? due.filter((decision) => !claims.includes(decision)) : due).map(
-          stepOf,
+          buildStep,
         );
       },
       end({ applied, isRefused }) {
@@ -193,19 +193,19 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     };
   }
 
-  const objectsOf = (key: string) =>
-    snapshotOf(caches, key, { evictions: {}, isMachineControllerRunning: false });
+  const readPoolObjects = (key: string) =>
+    buildPoolSnapshot(caches, key, { evictions: {}, isMachineControllerRunning: false });
 
   /**
    * Only the agents' Secret names the versions. A check that asked about any other name would match
    * nothing, and pass.
    */
   async function describeTarget(key: string): Promise<string | undefined> {
-    const objects = objectsOf(key);
+    const objects = readPoolObjects(key);
     const secret = objects && agentSecretOf(objects);
     return (
       secret &&
-      agentSecrets.versionsOf(secret, readSnapshot(objects).snapshot.nodes).catch(() => undefined)
+      agentSecrets.readVersions(secret, readSnapshot(objects).snapshot.nodes).catch(() => undefined)
     );
   }
 
@@ -213,7 +213,7 @@ export function createMachineDriver(loop: Loop, options: MachineOptions): LoopDr
     plan,
     describeTarget,
     interrupted(key) {
-      const objects = objectsOf(key);
+      const objects = readPoolObjects(key);
       const regarding = objects && readSnapshot(objects).snapshot.deployments[0];
       return regarding && { regarding };
     },
@@ -240,7 +240,7 @@ const writesDeployment = ({ writes }: Decision): boolean =>
       !write.subresource,
   );
 
-function subjectOf(
+function findSubject(
   { subject }: Decision,
   { deployments, machineSets, machines }: PoolSnapshot,
 ): KubeObject | undefined {
@@ -251,7 +251,7 @@ function subjectOf(
   return deployments.find(hasName);
 }
 
-const viewOf = (
+const buildMachinePoolView = (
   { deployments }: PoolSnapshot,
   status: PoolStatus,
   decisions: readonly Decision[],
@@ -275,7 +275,7 @@ function withoutPolicy(pool: CheckedSnapshot, now: Date, error: unknown): Plan {
   return {
     ...nothingToDo(),
     view: () =>
-      viewOf(
+      buildMachinePoolView(
         pool.snapshot,
         { ...statusOfPool(pool, {}, now), state: 'stopped', blocker, needsPerson: blocker },
         [],

@@ -36,7 +36,7 @@ export type PoolObjects = Exclude<SnapshotInput, CheckedSnapshot>;
 /**
  * One pool as the caches show it; undefined if the controller manages no deployment of that pool.
  */
-export function snapshotOf(
+export function buildPoolSnapshot(
   caches: Caches,
   key: string,
   { evictions, kubernetesVersion, isMachineControllerRunning }: SnapshotFacts,
@@ -60,9 +60,9 @@ export function snapshotOf(
   const adoptable = adoptableBy(caches, valuesOf(deployments), valuesOf(machineSets));
   // A node whose machine left the pool is known by the record, or by its label.
   const names = new Set([
-    ...machines.map(nodeOf),
+    ...machines.map(machineNodeOf),
     ...recordedNodes(deployments),
-    ...orphanedNodesOf(caches, key),
+    ...findOrphanedNodes(caches, key),
   ]);
   const nodes = [...names].flatMap((name) => caches.nodes.get(name) ?? []);
   const podsOf = (node: string): readonly CheckedObject<Pod>[] => podsOn(caches, node);
@@ -71,7 +71,7 @@ export function snapshotOf(
     poolRecordOf(deployments)?.progress !== undefined ||
     nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
   const awayElsewhere = findUnavailableNodes(caches).filter((name) => !names.has(name));
-  const siblings = isRolling() ? siblingsOf(caches, pods, deployments) : [];
+  const siblings = isRolling() ? findSiblingPods(caches, pods, deployments) : [];
   const guarding = isRolling() ? valuesOf(caches.budgets.list()) : [];
   const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
   const elsewhere = [
@@ -144,7 +144,7 @@ function adoptableBy(
  * Other pods of the same, of evicted or of failed workloads. A scan, because an index would cost
  * memory under every policy.
  */
-function siblingsOf(
+function findSiblingPods(
   caches: Caches,
   pods: readonly CheckedObject<Pod>[],
   deployments: PoolObjects['deployments'],
@@ -181,7 +181,7 @@ const findUnavailableNodes = (caches: Caches): readonly string[] =>
     .map(({ metadata }) => metadata.name ?? '');
 
 /** Nodes that have the pool's label but no Machine. */
-const orphanedNodesOf = (caches: Caches, key: string): readonly string[] =>
+const findOrphanedNodes = (caches: Caches, key: string): readonly string[] =>
   nodesOfPool(caches, key.slice(key.indexOf('/') + 1))
     .map(({ metadata }) => metadata.name ?? '')
     .filter((name) => isOrphaned(caches, name));
@@ -189,5 +189,5 @@ const orphanedNodesOf = (caches: Caches, key: string): readonly string[] =>
 export const isOrphaned = (caches: Caches, node: string): boolean =>
   caches.machines.byIndex(index.node, node).length === 0;
 
-const nodeOf = (machine: CheckedObject<Machine>): string =>
+const machineNodeOf = (machine: CheckedObject<Machine>): string =>
   machine.metadata.labels?.[marks.machineNode] ?? '';

@@ -50,7 +50,7 @@ const longestPauseMilliseconds = 4 * 60_000;
 interface Standby {
   /** The target of the replica in charge, as last seen. */
   activeTarget: string;
-  readonly silenceOf: ReturnType<typeof measureSilence>;
+  readonly observeSilence: ReturnType<typeof measureSilence>;
   pause: number;
   askAt: number;
   /** This replica's target when it last asked. */
@@ -94,10 +94,10 @@ export function createCompetingTargets(
   let remembered: readonly string[] = [];
 
   function beginStandby(activeTarget: string): Standby {
-    const silenceOf = measureSilence(clock, answerMilliseconds);
+    const observeSilence = measureSilence(clock, answerMilliseconds);
     return {
       activeTarget,
-      silenceOf,
+      observeSilence,
       pause: shortestPauseMilliseconds,
       askAt: clock.monotonic(),
       hasWarned: false,
@@ -202,7 +202,7 @@ export function createCompetingTargets(
       standby.activeTarget = stored ?? standby.activeTarget;
       // A replica in charge would create a missing Lease again, so that is a question too.
       const isAwaited = question !== undefined || stored === undefined;
-      const silence = isAwaited ? standby.silenceOf(resourceVersion) : 0;
+      const silence = isAwaited ? standby.observeSilence(resourceVersion) : 0;
       const isGone = silence >= chooseSilenceTimeout(leaseState, own);
       const takesOver = isGone && announcedTarget !== own;
       if (takesOver && !isInCharge && standby.hasWarned) {

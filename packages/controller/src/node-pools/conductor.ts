@@ -204,7 +204,7 @@ function manualPool(
   unused: UnusedMarks,
 ): NodePoolKind<ConductorPlan, ConductorSnapshot> {
   /** The limit holds only if the conductor stops at its first failed write. */
-  function stepOf(write: ConductorWrite | (Write & { readonly purpose: 'drain' })): Step {
+  function buildStep(write: ConductorWrite | (Write & { readonly purpose: 'drain' })): Step {
     const step = {
       subject: `${write.resource.kind}/${write.object.name}`,
       writes: [write],
@@ -293,7 +293,7 @@ function manualPool(
       return {
         plan,
         snapshot,
-        steps: writes.map(stepOf),
+        steps: writes.map(buildStep),
         requeueAt,
         stored: () => storedIn(objects),
         isReleasedByOthers: true,

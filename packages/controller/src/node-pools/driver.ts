@@ -132,7 +132,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
       otherNodes: reader.otherNodes,
     };
 
-    const planOf = (
+    const buildPlan = (
       { plan, snapshot, steps, requeueAt, ...view }: Planned<P, S>,
       isLive: boolean,
     ): Plan => ({
@@ -191,15 +191,15 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
       return { ...nothingToDo(0), work: workOf(plan.poolStatus) };
     }
     const preview = isAfterGap ? undefined : await kind.plan(cached, given);
-    if (preview?.steps.length === 0 && !isFinal(preview.plan)) return planOf(preview, false);
+    if (preview?.steps.length === 0 && !isFinal(preview.plan)) return buildPlan(preview, false);
     const objects = await reader.withLiveNodes(cached, signal);
     const listed = await kind.plan(objects, given);
     return {
-      ...planOf(listed, true),
+      ...buildPlan(listed, true),
       reliesOn: {
         nodes: listed.plan.reliesOn ?? [],
         replan: async (live) =>
-          planOf(
+          buildPlan(
             await kind.plan({ ...objects, pods: (await live.pods(objects.pods)).pods }, given),
             true,
           ),

@@ -175,7 +175,7 @@ function labelledPool(
   const settings = () => ({
     target: typeof options.target === 'function' ? options.target() : options.target,
     setAside: options.setAside?.(),
-    updateStrategy: strategyOf(options),
+    updateStrategy: resolveStrategy(options),
   });
   return {
     pool: address.name,
@@ -286,7 +286,7 @@ function labelledPool(
 }
 
 /** A function that returns undefined must not turn a manual pool into an automatic one. */
-function strategyOf({ updateStrategy }: NodeRolloutOptions): NodesOptions['updateStrategy'] {
+function resolveStrategy({ updateStrategy }: NodeRolloutOptions): NodesOptions['updateStrategy'] {
   if (typeof updateStrategy !== 'function') return updateStrategy;
   const strategy: NodesOptions['updateStrategy'] = updateStrategy();
   if (strategy === undefined) {

@@ -24,7 +24,7 @@ import { readShootInfo, type ShootInfo } from '../loop/shoot-info.js';
 import {
   belongsTo,
   namespaceOf,
-  objectsOf,
+  collectWorkloadObjects,
   type StoredRollout,
   workloadsAround,
 } from '../loop/workloads.js';
@@ -187,15 +187,15 @@ export function drainCheckObjects(
   nodeNames: readonly string[],
 ): Required<NodeObjects> {
   const own = nodeNames.flatMap((name) => podsOn(caches, name));
-  const families = new Set(own.map(familyOf));
+  const families = new Set(own.map(podFamilyKey));
   // A job may span several controllers. The cache keeps `containers` for the pods of jobs, and for
   // few others.
   const mayBeJob = ({ value }: CheckedObject<Pod>): boolean =>
     value?.spec?.containers !== undefined;
   const withJobs = new Set(own.filter(mayBeJob).map(namespaceOf));
   const isRelated = (pod: CheckedObject<Pod>): boolean =>
-    families.has(familyOf(pod)) || (mayBeJob(pod) && withJobs.has(namespaceOf(pod)));
-  const objects = objectsOf(
+    families.has(podFamilyKey(pod)) || (mayBeJob(pod) && withJobs.has(namespaceOf(pod)));
+  const objects = collectWorkloadObjects(
     caches,
     new Set(nodeNames),
     own,
@@ -212,5 +212,5 @@ export const hasLabels = ({ metadata }: KubeObject, labels: NodePoolSource['labe
   Object.entries(labels).every(([key, value]) => metadata?.labels?.[key] === value);
 
 /** The same for all ReplicaSets of a Deployment, whose names differ only in their last part. */
-const familyOf = (pod: CheckedObject<Pod>): string =>
+const podFamilyKey = (pod: CheckedObject<Pod>): string =>
   `${pod.metadata.namespace}/${controllerOf(pod)?.name?.replace(/-[^-]*$/, '')}`;

@@ -65,7 +65,7 @@ const shortestSilenceMilliseconds = 20_000;
  */
 const keyPrefix = 'inplace.gardener.cloud/update-';
 
-const keyOf = (node: string): string =>
+const noteAnnotationKey = (node: string): string =>
   `${keyPrefix}${createHash('sha256').update(node).digest('hex').slice(0, 32)}`;
 const isRunning = (note: Note | undefined): boolean => isRecord(note) && 'runningAt' in note;
 
@@ -99,10 +99,10 @@ export function createSignsOfLife(
   let lastWrite = -Infinity;
 
   async function write(entries: readonly (readonly [string, Note])[]): Promise<void> {
-    const textOf = (note: Note) =>
+    const serializeNote = (note: Note) =>
       note && JSON.stringify(isRunning(note) ? { ...note, runningAt: clock.now() } : note);
     const annotations = Object.fromEntries(
-      entries.map(([node, note]) => [keyOf(node), textOf(note)]),
+      entries.map(([node, note]) => [noteAnnotationKey(node), serializeNote(note)]),
     );
     // A patch that changes nothing succeeds even if the server's store is full.
     const renewTime = new Date(clock.now()).toISOString().replace('Z', '000Z');
@@ -178,7 +178,7 @@ export function createSignsOfLife(
      */
     watch(node: string, timeoutMilliseconds: number, signal: AbortSignal) {
       const ownLimit = Math.max(timeoutMilliseconds, shortestSilenceMilliseconds);
-      const silenceOf = measureSilence(clock, ownLimit);
+      const observeSilence = measureSilence(clock, ownLimit);
       let silence = 0;
       return async (last: string | undefined, isUpdating: boolean): Promise<Finding> => {
         const started = isUpdating ? last : undefined;
@@ -191,11 +191,11 @@ export function createSignsOfLife(
           await write([]);
         }
         const unwritten = notes.get(node);
-        const text = (await read(signal)).metadata?.annotations?.[keyOf(node)];
+        const text = (await read(signal)).metadata?.annotations?.[noteAnnotationKey(node)];
         const note = unwritten === undefined ? parse(text) : unwritten;
         const isSameAttempt = started !== undefined && note?.stopped === started;
         const isOver = started === undefined ? !isRunning(note) : isSameAttempt;
-        silence = silenceOf(`${started} ${text}`);
+        silence = observeSilence(`${started} ${text}`);
         const limit = Math.max(ownLimit, note?.timeout ?? 0);
         const silenceLimit = !isOver && silence >= shortestSilenceMilliseconds ? limit : undefined;
         // The count outlasts the drain between two calls.

@@ -52,7 +52,7 @@ const carriedMilliseconds = 30 * 60_000;
 const mostDeaths = 3;
 const tooLate = 'the update did not finish in time';
 
-const hostOf = ({ status }: Node): string | undefined =>
+const systemUuidOf = ({ status }: Node): string | undefined =>
   (status?.nodeInfo as { readonly systemUUID?: string } | undefined)?.systemUUID;
 const durationText = (milliseconds: number): string =>
   formatDuration(BigInt(Math.round(milliseconds)) * 1_000_000n);
@@ -235,7 +235,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
   function isReregistered(node: Node, { host, uid, until }: Carried): boolean {
     const registered = Date.parse(node.metadata?.creationTimestamp ?? '');
     const isNew = uid !== undefined && uid !== node.metadata?.uid;
-    return host === hostOf(node) && (clock.now() < until || (isNew && registered < until));
+    return host === systemUuidOf(node) && (clock.now() < until || (isNew && registered < until));
   }
 
   async function recordTimeout(run: Run): Promise<void> {
@@ -316,7 +316,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
     const carried = {
       target,
       failure: outcome.failure?.slice(0, 200),
-      host: hostOf(node),
+      host: systemUuidOf(node),
       uid: node.metadata?.uid,
       until,
     };

@@ -31,16 +31,17 @@ const secretKey = /pass|secret|token|key|auth|cookie|credential/i;
  * The message of a thrown value, followed by those of its causes: `fetch failed: connect
  * ECONNREFUSED 127.0.0.1:443`.
  */
-export const describeError = (thrown: unknown): string => joined(chainOf(thrown).map(messageOf));
+export const describeError = (thrown: unknown): string =>
+  joined(listCauseChain(thrown).map(formatMessage));
 
 /**
  * For a Node, which many may read. A cause may quote a command line, so only its code is kept:
  * `fetch failed: ECONNREFUSED`.
  */
 export const summarizeError = (thrown: unknown): string =>
-  joined([messageOf(thrown), ...chainOf(thrown).map(codeOf)]);
+  joined([formatMessage(thrown), ...listCauseChain(thrown).map(codeOf)]);
 
-function chainOf(thrown: unknown): readonly unknown[] {
+function listCauseChain(thrown: unknown): readonly unknown[] {
   const chain = new Set([thrown]);
   for (const error of chain) {
     for (const cause of causesOf(error)) if (chain.size < mostCauses) chain.add(cause);
@@ -66,18 +67,18 @@ function causesOf(thrown: unknown): readonly unknown[] {
   return [...(thrown instanceof AggregateError ? (thrown.errors as unknown[]) : []), cause];
 }
 
-function messageOf(thrown: unknown): string {
+function formatMessage(thrown: unknown): string {
   if (thrown === undefined || thrown === null) return '';
   if (typeof thrown !== 'object') return String(thrown as string);
   const { message, code } = thrown as { readonly message?: unknown; readonly code?: unknown };
-  if (typeof message !== 'string') return fieldsOf(thrown);
+  if (typeof message !== 'string') return formatFields(thrown);
   return typeof code === 'string' && !message.includes(code)
     ? `${message} (${code})`.trim()
     : message;
 }
 
 /** The text is stored on the Node, so it leaves out what may be a credential. */
-function fieldsOf(thrown: object): string {
+function formatFields(thrown: object): string {
   if (thrown instanceof Response) return `HTTP ${thrown.status} ${thrown.statusText}`.trim();
   try {
     const withoutSecrets = (key: string, value: unknown): unknown =>

@@ -1,5 +1,10 @@
 import { describe, expect, it } from '@jest/globals';
-import { bodyOf, environmentOf, headersOf, wordsOf } from '../../src/calls/variables.js';
+import {
+  buildHookBody,
+  buildEnvironment,
+  buildHeaders,
+  expandCommand,
+} from '../../src/calls/variables.js';
 import { checkOf } from './call.js';
 
 describe.each([
@@ -21,11 +26,11 @@ describe.each([
   const text = expect.stringContaining(` to ${shown} is about to start`);
 
   it('is plain text in the default message, and exact in its data', () => {
-    expect(bodyOf(hook())).toMatchObject({ text, target });
+    expect(buildHookBody(hook())).toMatchObject({ text, target });
   });
 
   it('is plain text when a host or a pod has reported it', () => {
-    expect(bodyOf({ ...hook(), cause: target })).toMatchObject({
+    expect(buildHookBody({ ...hook(), cause: target })).toMatchObject({
       text: `Pool gpu needs manual action: ${shown}.`,
     });
   });
@@ -38,7 +43,7 @@ describe.each([
         summary: '$(TEXT)',
         version: '$(TARGET)',
       };
-      expect(bodyOf(hook({ body, notification: true }))).toEqual({
+      expect(buildHookBody(hook({ body, notification: true }))).toEqual({
         [key]: [{ value: `<!here> ${shown}` }],
         summary: text,
         version: target,
@@ -48,20 +53,27 @@ describe.each([
 
   it('is exact in the data for a program', () => {
     const body = { content: '$(TARGET)', inputs: { text: 'os=$(TARGET)' } };
-    expect(bodyOf(hook({ body }))).toEqual({ content: target, inputs: { text: `os=${target}` } });
+    expect(buildHookBody(hook({ body }))).toEqual({
+      content: target,
+      inputs: { text: `os=${target}` },
+    });
   });
 
   it('is plain text in the TEXT of a command, and exact in its TARGET', () => {
-    expect(environmentOf(hook())).toMatchObject({ TEXT: text, TARGET: target });
-    expect(wordsOf(['notify', '$(TEXT)', '$(TARGET)'], hook())).toEqual(['notify', text, target]);
+    expect(buildEnvironment(hook())).toMatchObject({ TEXT: text, TARGET: target });
+    expect(expandCommand(['notify', '$(TEXT)', '$(TARGET)'], hook())).toEqual([
+      'notify',
+      text,
+      target,
+    ]);
   });
 
   it('still fits into a header', () => {
-    expect(headersOf(hook({ headers: { title: '$(TEXT)' } }))['title']).toContain(target);
+    expect(buildHeaders(hook({ headers: { title: '$(TEXT)' } }))['title']).toContain(target);
   });
 });
 
 it('a broken-up mention still passes where it may be read as code', () => {
   const call = checkOf({}, { kind: 'hook', target: 'release @2' });
-  expect(wordsOf(['ssh', 'host', '$(TEXT)'], call).at(-1)).toContain('release @\u200B2');
+  expect(expandCommand(['ssh', 'host', '$(TEXT)'], call).at(-1)).toContain('release @\u200B2');
 });

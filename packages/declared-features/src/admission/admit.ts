@@ -1,10 +1,10 @@
 import { requireOptions, type Input, type Node } from '@gardener-inplace/api';
 import { settle, type Component } from '../component.js';
 import { nodeAllocatableGate } from '../features/dra-node-allocatable-resources.js';
-import { readable, reasonOf } from '../reading.js';
+import { readable, describeThrown } from '../reading.js';
 import { defaultGates } from '../registry/gates.js';
 import { isSince } from '../registry/releases.js';
-import { textOf } from '../text.js';
+import { stringOrEmpty } from '../text.js';
 import { admitPodUpdate } from './pod-update.js';
 import { admitResourceSlice } from './resource-slice.js';
 import { allowed, forbidden, type AdmissionVerdict } from './verdict.js';
@@ -55,9 +55,9 @@ export function admit(
     const resource = readable(() => request.resource);
     const name = readable(() => (request.object as Named).metadata?.name);
     return forbidden(
-      textOf(resource),
+      stringOrEmpty(resource),
       name,
-      `the request could not be checked: ${reasonOf(error)}`,
+      `the request could not be checked: ${describeThrown(error)}`,
     );
   }
 }

@@ -1,5 +1,5 @@
 import type { Input, Node } from '@gardener-inplace/api';
-import { textOf } from '../text.js';
+import { stringOrEmpty } from '../text.js';
 
 interface Requirement {
   readonly key?: string;
@@ -22,9 +22,9 @@ const list = <T>(value: readonly T[] | null | undefined): readonly T[] =>
   Array.isArray(value) ? value.filter((item) => item) : [];
 
 const read = ({ key, operator, values }: Requirement) => ({
-  key: textOf(key),
-  operator: textOf(operator),
-  given: (Array.isArray(values) ? values : []).map(textOf),
+  key: stringOrEmpty(key),
+  operator: stringOrEmpty(operator),
+  given: (Array.isArray(values) ? values : []).map(stringOrEmpty),
 });
 
 const part = '[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?';
@@ -35,7 +35,7 @@ const labelValue = new RegExp(`^(?:${part})?$`);
 const integer = /^[+-]?[0-9]+$/;
 
 /** Go parses these as 64-bit integers and rejects larger ones. */
-const integerOf = (text: string | undefined): bigint | undefined => {
+const parseInt64 = (text: string | undefined): bigint | undefined => {
   if (text === undefined || text.length > 20 || !integer.test(text)) return undefined;
   const value = BigInt(text.replace(/^\+/, ''));
   return BigInt.asIntN(64, value) === value ? value : undefined;
@@ -55,7 +55,7 @@ const problemWithExpression = (requirement: Requirement): string | undefined => 
       break;
     case 'Gt':
     case 'Lt':
-      if (given.length !== 1 || integerOf(given[0]) === undefined) {
+      if (given.length !== 1 || parseInt64(given[0]) === undefined) {
         return `${operator} needs one integer`;
       }
       break;
@@ -94,7 +94,7 @@ const meetsExpression = (
   requirement: Requirement,
 ): boolean => {
   const { key, operator, given } = read(requirement);
-  const value = Object.hasOwn(labels, key) ? textOf(labels[key]) : undefined;
+  const value = Object.hasOwn(labels, key) ? stringOrEmpty(labels[key]) : undefined;
   switch (operator) {
     case 'In':
       return value !== undefined && given.includes(value);
@@ -105,8 +105,8 @@ const meetsExpression = (
     case 'DoesNotExist':
       return value === undefined;
     default: {
-      const own = integerOf(value);
-      const bound = integerOf(given[0]);
+      const own = parseInt64(value);
+      const bound = parseInt64(given[0]);
       if (own === undefined || bound === undefined) return false;
       return operator === 'Gt' ? own > bound : own < bound;
     }
@@ -124,7 +124,7 @@ const meetsTerm = (node: Input<Node>, term: NodeSelectorTerm): boolean => {
       .map(read)
       .every(
         ({ operator, given }) =>
-          given.includes(textOf(node.metadata?.name)) === (operator === 'In'),
+          given.includes(stringOrEmpty(node.metadata?.name)) === (operator === 'In'),
       )
   );
 };

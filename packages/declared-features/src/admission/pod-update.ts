@@ -4,7 +4,7 @@ import { inferForUpdate } from '../inference.js';
 import { match } from '../match.js';
 import { featuresOrWarn, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
-import { textOf } from '../text.js';
+import { stringOrEmpty } from '../text.js';
 import type { AdmissionRequest, AdmissionState } from './request.js';
 import {
   allowed,
@@ -33,7 +33,7 @@ export const admitPodUpdate = (
   if (!isPod(pod)) return badRequest(`expected a pod but got a ${kindOf(pod, 'Pod')}`);
   const mistake = wrongKind(pod, 'Pod');
   if (mistake !== undefined) return badRequest(mistake);
-  const nodeName = textOf(pod.spec?.nodeName);
+  const nodeName = stringOrEmpty(pod.spec?.nodeName);
   if (!nodeName) return allowed;
   if (!isPod(oldPod)) return badRequest(`expected an old pod but got a ${kindOf(oldPod, 'Pod')}`);
   const oldMistake = wrongKind(oldPod, 'Pod');

@@ -6,7 +6,7 @@ import {
 } from '../features/dra-node-allocatable-resources.js';
 import { featuresOrWarn, nameOf, wrongKind } from '../reading.js';
 import { isSince, type Release } from '../registry/releases.js';
-import { textOf } from '../text.js';
+import { stringOrEmpty } from '../text.js';
 import type { AdmissionRequest, AdmissionState, ClusterNodes } from './request.js';
 import { problemWith, selects, type NodeSelector } from './node-selector.js';
 import {
@@ -79,7 +79,7 @@ export const admitResourceSlice = (
     if (!isNonEmpty(device?.nodeAllocatableResources)) continue;
     if (!isReady) return refuse(notReady);
     const verdict = admitDevice(
-      textOf(device.name),
+      stringOrEmpty(device.name),
       spec?.perDeviceNodeSelection === true ? device : (spec ?? {}),
       feature,
       nodes,
@@ -100,7 +100,7 @@ const admitDevice = (
   const declares = (node: Input<Node>): boolean => featuresOrWarn(node).includes(feature);
   const lacks = (name: string): AdmissionVerdict =>
     refuse(`node "${name}" does not support ${feature} feature`);
-  const nodeName = textOf(place.nodeName);
+  const nodeName = stringOrEmpty(place.nodeName);
   const { nodeSelector, allNodes } = place;
   if (nodeName) {
     const node = nodes.get(nodeName);

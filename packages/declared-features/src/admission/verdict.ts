@@ -1,4 +1,4 @@
-import { textOf } from '../text.js';
+import { stringOrEmpty } from '../text.js';
 
 /** The admission plugin's verdict, with the code, reason and message of the API server's Status. */
 export type AdmissionVerdict =
@@ -32,7 +32,7 @@ export const forbidden = (resource: string, name: unknown, message: string): Adm
   allowed: false,
   code: 403,
   reason: 'Forbidden',
-  message: `${resource} "${textOf(name)}" is forbidden: ${message}`,
+  message: `${resource} "${stringOrEmpty(name)}" is forbidden: ${message}`,
 });
 
 /**
@@ -41,7 +41,7 @@ export const forbidden = (resource: string, name: unknown, message: string): Adm
 export const kindOf = (object: unknown, usual: string): string => {
   if (typeof object !== 'object' || object === null) return 'null';
   return 'kind' in object && object.kind !== undefined
-    ? textOf(object.kind) || 'something else'
+    ? stringOrEmpty(object.kind) || 'something else'
     : usual;
 };
 

@@ -103,7 +103,7 @@ export function updatePod(
   const settled = settle(kubelet);
   const arePods = isOrWarn(oldPod, 'Pod') && isOrWarn(newPod, 'Pod');
   if (!arePods || !settled.isOn || !oldPod) return { event: undefined, isDispatched: true };
-  const problemOf = (before: Input<Pod>, after: Input<Pod>): string | undefined => {
+  const describeMissingFeatures = (before: Input<Pod>, after: Input<Pod>): string | undefined => {
     const required = inferForUpdate(before, after, settled);
     const answer = match(required.ok ? required.value : [], kubelet.declaredFeatures);
     return answer.isMatch ? undefined : unavailable(answer.unsatisfied);
@@ -111,8 +111,8 @@ export function updatePod(
   const allocated = isSince(settled.release, '1.38')
     ? readable(() => beforeAllocation(oldPod, newPod))
     : undefined;
-  const message = problemOf(oldPod, allocated ?? newPod);
-  const infeasible = allocated && problemOf(allocated, newPod);
+  const message = describeMissingFeatures(oldPod, allocated ?? newPod);
+  const infeasible = allocated && describeMissingFeatures(allocated, newPod);
   return {
     event:
       message === undefined

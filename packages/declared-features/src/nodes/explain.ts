@@ -1,5 +1,5 @@
 import { byBytes } from '../byte-order.js';
-import { nodesOf, type Group } from './group.js';
+import { iterateNodes, type Group } from './group.js';
 
 /** Nodes that lack the same required features. */
 export interface Shortfall<N> extends Iterable<N> {
@@ -73,7 +73,7 @@ export const explain = <N>(
     .map((entry) => ({
       missing: entry.missing,
       size: entry.size,
-      [Symbol.iterator]: () => nodesOf(entry.groups),
+      [Symbol.iterator]: () => iterateNodes(entry.groups),
     }));
   return {
     total,

@@ -1,4 +1,4 @@
-import { nodesOf, type Group } from './group.js';
+import { iterateNodes, type Group } from './group.js';
 
 /** The nodes that meet a requirement. Nothing is copied until asked for. */
 export interface FeasibleNodes<N> extends Iterable<N> {
@@ -7,13 +7,13 @@ export interface FeasibleNodes<N> extends Iterable<N> {
   toArray(): N[];
 }
 
-const countOf = (groups: readonly Group<unknown>[]): number =>
+const countNodes = (groups: readonly Group<unknown>[]): number =>
   groups.reduce((sum, { size }) => sum + size, 0);
 
 /** Filled by position: with thousands of nodes that is several times faster than pushing. */
 const toArray = <N>(groups: readonly Group<N>[]): N[] => {
   const all: N[] = [];
-  all.length = countOf(groups);
+  all.length = countNodes(groups);
   let next = 0;
   for (const { slots } of groups) {
     for (let slot = 0; slot < slots.length; slot += 1) {
@@ -29,10 +29,10 @@ const toArray = <N>(groups: readonly Group<N>[]): N[] => {
 /** @internal */
 export const feasibleNodes = <N>(groups: readonly Group<N>[]): FeasibleNodes<N> => ({
   get size() {
-    return countOf(groups);
+    return countNodes(groups);
   },
   toArray: () => toArray(groups),
-  [Symbol.iterator]: () => nodesOf(groups),
+  [Symbol.iterator]: () => iterateNodes(groups),
 });
 
 const meets = (group: Group<unknown>, required: readonly string[]): boolean => {

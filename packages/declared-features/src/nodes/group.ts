@@ -57,7 +57,7 @@ export const take = <N>({ group, slot }: Place<N>): void => {
 };
 
 /** @internal */
-export function* nodesOf<N>(groups: Iterable<Group<N>>): Generator<N, void, undefined> {
+export function* iterateNodes<N>(groups: Iterable<Group<N>>): Generator<N, void, undefined> {
   for (const { slots } of groups) {
     const end = slots.length;
     for (let slot = 0; slot < end; slot += 1) {

@@ -1,10 +1,10 @@
 import type { Input, Node } from '@gardener-inplace/api';
 import { sortedNames } from '../byte-order.js';
-import { declaredFeaturesOf, isOrWarn, nameOf, onlyOf } from '../reading.js';
+import { declaredFeaturesOf, isOrWarn, nameOf, filterByKind } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { explain, type Explanation } from './explain.js';
 import { createGroupFinder, feasibleNodes, type FeasibleNodes } from './feasible.js';
-import { createGroup, nodesOf, put, take, type Group, type Place } from './group.js';
+import { createGroup, iterateNodes, put, take, type Group, type Place } from './group.js';
 
 /**
  * Nodes grouped by their declared features, so that a query costs one check per distinct list
@@ -98,7 +98,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
     return true;
   };
 
-  for (const node of onlyOf('Node', nodes)) accept(node);
+  for (const node of filterByKind('Node', nodes)) accept(node);
 
   return {
     get size() {
@@ -120,7 +120,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
       const place = places.get(name);
       return place?.group.slots[place.slot];
     },
-    values: () => ({ [Symbol.iterator]: () => nodesOf([...groups.values()]) }),
+    values: () => ({ [Symbol.iterator]: () => iterateNodes([...groups.values()]) }),
     feasible: (required) => feasibleNodes(finder.find(required)),
     explain: (required) => explain([...groups.values()], required),
   };

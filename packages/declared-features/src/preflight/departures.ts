@@ -1,5 +1,5 @@
 import type { Input, Pod } from '@gardener-inplace/api';
-import { onlyOf, readable } from '../reading.js';
+import { filterByKind, readable } from '../reading.js';
 import type { NodePlan } from './node-plan.js';
 import { missingForKubelet, missingOn, type PodClass, type PodClassifier } from './pod-classes.js';
 import { isTerminal, isTied, referenceTo, type PodReference } from './pods.js';
@@ -27,7 +27,7 @@ export interface Departures {
 }
 
 /** @internal */
-export const departuresOf = (
+export const findDepartures = (
   pods: Iterable<Input<Pod>>,
   plans: ReadonlyMap<string, NodePlan>,
   classifier: PodClassifier,
@@ -36,10 +36,10 @@ export const departuresOf = (
   const ignored: AffectedPod[] = [];
   const departures: Departure[] = [];
   const unreadable: (PodReference & { readonly detail: string })[] = [];
-  for (const pod of onlyOf('Pod', pods)) {
+  for (const pod of filterByKind('Pod', pods)) {
     const plan = plans.get(readable(() => pod.spec?.nodeName) ?? '');
     if (!plan?.isChanging || isTerminal(pod)) continue;
-    const answer = classifier.classOf(pod);
+    const answer = classifier.classify(pod);
     if (!answer.ok) {
       unreadable.push({ ...referenceTo(pod), detail: answer.error.detail });
       continue;

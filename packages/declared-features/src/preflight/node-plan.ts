@@ -1,5 +1,5 @@
 import type { Input, Node } from '@gardener-inplace/api';
-import { nameOf, onlyOf, readable } from '../reading.js';
+import { nameOf, filterByKind, readable } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import {
   outlookAfter,
@@ -44,7 +44,7 @@ const changeFor = (changes: readonly NodeChange[]): ((name: string) => NodeChang
 const lacking = (names: ReadonlySet<string>, among: ReadonlySet<string>): readonly string[] =>
   [...among].filter((name) => !names.has(name));
 
-const prospectOf = (
+const buildProspect = (
   observation: NodeObservation,
   change: NodeChange | undefined,
   registry: Registry | undefined,
@@ -68,7 +68,7 @@ export const planNodes = (
   const changeOf = changeFor(changes);
   const prospects = new Map<NodeChange | undefined, Map<string, Prospect>>();
   const plans = new Map<string, NodePlan>();
-  for (const node of onlyOf('Node', nodes)) {
+  for (const node of filterByKind('Node', nodes)) {
     const name = nameOf(node);
     if (name === undefined) continue;
     const change = changeOf(name);
@@ -76,7 +76,7 @@ export const planNodes = (
     const known = prospects.get(change) ?? new Map<string, Prospect>();
     prospects.set(change, known);
     const key = JSON.stringify([observation.version, observation.list]);
-    const prospect = known.get(key) ?? prospectOf(observation, change, registry);
+    const prospect = known.get(key) ?? buildProspect(observation, change, registry);
     known.set(key, prospect);
     plans.set(name, {
       name,

@@ -33,7 +33,7 @@ const maximumLooks = 20_000_000;
  * @internal
  */
 export const orderOfUpdates = (steps: readonly Step[], coverage: readonly number[]): Order => {
-  const kinds = kindsOf(steps);
+  const kinds = groupIntoKinds(steps);
   const ledger = createLedger(kinds, coverage);
   const best = search(kinds, ledger);
   ledger.undo(0);
@@ -67,10 +67,10 @@ const createNumbering = (): ((list: readonly number[]) => number) => {
   };
 };
 
-const kindsOf = (steps: readonly Step[]): readonly Kind[] => {
+const groupIntoKinds = (steps: readonly Step[]): readonly Kind[] => {
   const numberOf = createNumbering();
   const sets = new Map<readonly number[], ReadonlySet<number>>();
-  const setOf = (list: readonly number[]): ReadonlySet<number> => {
+  const toCachedSet = (list: readonly number[]): ReadonlySet<number> => {
     const set = sets.get(list) ?? new Set(list);
     sets.set(list, set);
     return set;
@@ -80,7 +80,7 @@ const kindsOf = (steps: readonly Step[]): readonly Kind[] => {
   );
   return [...kinds.values()].map((members) => {
     const [{ loses, gains, displaces }] = members;
-    const lost = setOf(loses);
+    const lost = toCachedSet(loses);
     return {
       nodes: members.map(({ node }) => node),
       loses,
@@ -106,7 +106,7 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
   ledger.takeAll(free);
   let best = { moves: [...ledger.moves], total: ledger.total };
   const visited = new Set<string>();
-  const frames = [{ length: ledger.moves.length, choices: choicesOf(exchanges, ledger) }];
+  const frames = [{ length: ledger.moves.length, choices: generateChoices(exchanges, ledger) }];
   while (frames.length > 0 && !isComplete() && ledger.looks < maximumLooks) {
     const frame = frames.at(-1)!;
     ledger.undo(frame.length);
@@ -121,7 +121,7 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
     if (visited.has(state)) continue;
     visited.add(state);
     if (ledger.total > best.total) best = { moves: [...ledger.moves], total: ledger.total };
-    frames.push({ length: ledger.moves.length, choices: choicesOf(exchanges, ledger) });
+    frames.push({ length: ledger.moves.length, choices: generateChoices(exchanges, ledger) });
   }
   return isComplete() ? [...ledger.moves] : best.moves;
 };
@@ -130,7 +130,7 @@ const search = (kinds: readonly Kind[], ledger: Ledger): readonly Move[] => {
  * Tries the larger step first, which usually finishes at once. Restore the ledger before asking for
  * the next one.
  */
-function* choicesOf(
+function* generateChoices(
   exchanges: readonly number[],
   ledger: Ledger,
 ): Generator<Move, void, undefined> {

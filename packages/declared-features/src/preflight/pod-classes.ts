@@ -18,7 +18,7 @@ export type PodClass = readonly (readonly string[])[];
  */
 export interface PodClassifier {
   /** Undefined for a pod that needs nothing; an error where a predicate failed. */
-  classOf(pod: Input<Pod>): Result<PodClass | undefined>;
+  classify(pod: Input<Pod>): Result<PodClass | undefined>;
   /** The kubelet's viewpoint; the scheduler's, 0, for a kubelet of unknown version. */
   viewpointOf(version: string | undefined): number;
 }
@@ -44,7 +44,7 @@ export const createPodClassifier = (
   const classes = new Map<string, PodClass>();
   return {
     viewpointOf: (version) => (version === undefined ? undefined : byVersion.get(version)) ?? 0,
-    classOf: (pod) => {
+    classify: (pod) => {
       const required: (readonly string[])[] = [];
       let isNeedy = false;
       for (const { version, registry } of viewpoints) {

@@ -1,6 +1,6 @@
 import type { Input, Pod } from '@gardener-inplace/api';
 import { nameOf, readable } from '../reading.js';
-import { textOf } from '../text.js';
+import { stringOrEmpty } from '../text.js';
 
 /** Identifies a pod. */
 export interface PodReference {
@@ -10,7 +10,7 @@ export interface PodReference {
 
 /** @internal */
 export const referenceTo = (pod: Input<Pod>): PodReference => ({
-  namespace: textOf(readable(() => pod.metadata?.namespace)),
+  namespace: stringOrEmpty(readable(() => pod.metadata?.namespace)),
   name: nameOf(pod) ?? '',
 });
 

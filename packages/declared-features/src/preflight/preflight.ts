@@ -4,7 +4,7 @@ import type { Registry } from '../registry/registry.js';
 import { warnOfUnknownChange } from '../slips.js';
 import { isLater, readVersion } from '../version.js';
 import { blockedNode, byNode, type BlockedNode } from './blocked.js';
-import { departuresOf, type AffectedPod } from './departures.js';
+import { findDepartures, type AffectedPod } from './departures.js';
 import { planNodes } from './node-plan.js';
 import { orderOfUpdates } from './order.js';
 import type { NodeChange } from './outlook.js';
@@ -100,7 +100,7 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
     registry,
   );
 
-  const { refused, ignored, departures, unreadable } = departuresOf(pods, plans, classifier);
+  const { refused, ignored, departures, unreadable } = findDepartures(pods, plans, classifier);
   const tied = byNode(departures.filter(({ isTied }) => isTied));
   const moving = byNode(departures.filter(({ isTied }) => !isTied));
   const classes = [

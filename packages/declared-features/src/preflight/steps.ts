@@ -29,7 +29,7 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
   const ids = new Map(classes.map((podClass, id) => [podClass, id]));
   const takenIn = createReception(classes, classifier);
   const known = new Map<Prospect, Receptions>();
-  const receptionsOf = (prospect: Prospect): Receptions => {
+  const resolveReceptions = (prospect: Prospect): Receptions => {
     const cached = known.get(prospect);
     if (cached) return cached;
     const before = takenIn(prospect.before);
@@ -51,7 +51,7 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
       }
       const coverage = classes.map(() => 0);
       for (const [prospect, count] of open) {
-        const reception = receptionsOf(prospect)[when];
+        const reception = resolveReceptions(prospect)[when];
         for (let id = 0; id < classes.length; id += 1) {
           if (reception[id] === 1) coverage[id] = (coverage[id] ?? 0) + count;
         }
@@ -64,7 +64,7 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
           departures.get(plan)?.map(({ podClass }) => ids.get(podClass) ?? -1),
         );
         const { loses, gains } = plan.isOpen
-          ? receptionsOf(plan.prospect)
+          ? resolveReceptions(plan.prospect)
           : { loses: nothing, gains: nothing };
         return { node: plan.name, loses, gains, displaces: [...present].sort((a, b) => a - b) };
       }),

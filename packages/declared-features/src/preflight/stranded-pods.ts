@@ -1,7 +1,7 @@
 import { requireOptions, type Input, type Node, type Pod } from '@gardener-inplace/api';
 import { requiredForScheduling } from '../inference.js';
 import { createNodeFeatureIndex } from '../nodes/node-feature-index.js';
-import { nameOf, onlyOf, readable } from '../reading.js';
+import { nameOf, filterByKind, readable } from '../reading.js';
 import { referenceTo } from './pods.js';
 
 /**
@@ -44,7 +44,7 @@ export function strandedPods(
 ): Readonly<Record<string, string>> {
   requireOptions('strandedPods', input, ['nodes', 'allNodes', 'podsOf'], ['kubernetesVersion']);
   const { nodes, allNodes, podsOf, kubernetesVersion } = input;
-  const index = createNodeFeatureIndex(onlyOf('Node', allNodes).filter(canTakePods));
+  const index = createNodeFeatureIndex(filterByKind('Node', allNodes).filter(canTakePods));
   const reasonFor = (name: string): string | undefined => {
     for (const pod of podsOf(name)) {
       const required = requiredForScheduling(pod, kubernetesVersion);
@@ -63,7 +63,7 @@ export function strandedPods(
     return undefined;
   };
   return Object.fromEntries(
-    onlyOf('Node', nodes).flatMap((node) => {
+    filterByKind('Node', nodes).flatMap((node) => {
       const name = nameOf(node) ?? '';
       const reason = reasonFor(name);
       return reason === undefined ? [] : [[name, reason] as const];

@@ -71,7 +71,7 @@ const variants: Readonly<Partial<Record<Minor, readonly Feature[]>>> = {
 };
 
 /** A feature that no pod ever needs takes no code: its gates and runtime flags say it all. */
-const registryOf = (minor: Minor): Registry =>
+const buildReleaseRegistry = (minor: Minor): Registry =>
   createRegistry(
     minors[minor].features.map(({ name, gates, runtimeFlags, maxVersion }) => {
       const feature =
@@ -106,7 +106,7 @@ export function byRelease<T>(
   return { none, ...values, latest: values[newestMinor] };
 }
 
-const registries = byRelease(createRegistry([]), registryOf);
+const registries = byRelease(createRegistry([]), buildReleaseRegistry);
 
 /**
  * The features of a Kubernetes minor. Any other string is parsed as a version, as in `releaseOf`.

@@ -1,7 +1,7 @@
 import { type Input, isRecord, type Node, type Pod } from '@gardener-inplace/api';
 import { kindProblem } from '@gardener-inplace/api/helpers';
-import { nameOf, reasonOf, withoutDates, wrongKind } from '../reading.js';
-import { textOf } from '../text.js';
+import { nameOf, describeThrown, withoutDates, wrongKind } from '../reading.js';
+import { stringOrEmpty } from '../text.js';
 import { filter } from './filter.js';
 import { preFilter } from './pre-filter.js';
 import type { Scheduler } from './scheduler.js';
@@ -63,7 +63,7 @@ export function extenderFilter(
   try {
     return answer(args, scheduler, known);
   } catch (error) {
-    return failure(`the request could not be answered: ${reasonOf(error)}`);
+    return failure(`the request could not be answered: ${describeThrown(error)}`);
   }
 }
 
@@ -95,7 +95,7 @@ const answer = (
 
   const names = field(args, 'NodeNames');
   if (Array.isArray(names)) {
-    const fitting = names.map(textOf).filter((name) => fits(name, known?.get(name)));
+    const fitting = names.map(stringOrEmpty).filter((name) => fits(name, known?.get(name)));
     return {
       ...noFailure,
       NodeNames: fitting,

@@ -1,7 +1,7 @@
 import type { Input, Node, Pod } from '@gardener-inplace/api';
 import { knownNames } from '../known-names.js';
 import { match } from '../match.js';
-import { declaredFeaturesOf, featuresOrWarn, onlyOf, wrongKind } from '../reading.js';
+import { declaredFeaturesOf, featuresOrWarn, filterByKind, wrongKind } from '../reading.js';
 import { isSince } from '../registry/releases.js';
 import { warnOfSlip } from '../slips.js';
 import { preFilter } from './pre-filter.js';
@@ -73,12 +73,12 @@ export function feasibleNodes<N extends Input<Node>>(
   scheduler: Scheduler,
 ): readonly N[] {
   const before = preFilter(pod, scheduler);
-  if (before.status === 'Skip') return onlyOf('Node', nodes);
+  if (before.status === 'Skip') return filterByKind('Node', nodes);
   if (before.status === 'Error') {
     warnOfSlip(`feasibleNodes(pod, nodes, { version }) finds no node: ${before.detail}`);
     return [];
   }
-  return onlyOf('Node', nodes).filter(
+  return filterByKind('Node', nodes).filter(
     (node) => filter(before.required, node, scheduler).status === 'Success',
   );
 }

@@ -88,7 +88,7 @@ export async function missingAccess(
   const end = clock.monotonic() + patienceMilliseconds;
   for (let isConfirming = false; ;) {
     try {
-      const refusals = await refusalsOf(client, accesses, question);
+      const refusals = await findRefusals(client, accesses, question);
       if (refusals.length === 0 || isConfirming || patienceMilliseconds === 0) {
         return together(refusals);
       }
@@ -108,7 +108,7 @@ export async function missingAccess(
   }
 }
 
-async function refusalsOf(
+async function findRefusals(
   client: Pick<KubeClient, 'create'>,
   accesses: readonly SingleAccess[],
   { namespace, ...call }: AccessQuestion,

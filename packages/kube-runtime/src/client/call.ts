@@ -6,10 +6,10 @@ import { KubeError } from './error.js';
 import type { CallOptions } from './port.js';
 import { ProxyError } from './proxy/agent.js';
 import { type Attempt, waitAfterAnswer, waitAfterFailure, withRetries } from './retry.js';
-import { errorOfFailure, errorOfStatus, retryAfterOf } from './status.js';
+import { errorOfFailure, errorOfStatus, parseRetryAfter } from './status.js';
 import type { Transport, WireRequest } from './transport.js';
-import { userAgentOf } from './user-agent.js';
-import { warningsOf } from './warning.js';
+import { formatUserAgent } from './user-agent.js';
+import { parseWarnings } from './warning.js';
 
 /** A finished request, for metrics. Each retry is a request of its own. */
 export interface RequestFacts {
@@ -59,7 +59,8 @@ export interface Caller {
 export const defaultTimeoutMilliseconds = 30_000;
 const defaultMaximumBytes = 256 * 1024 * 1024;
 
-const nameOf = (method: string, path: string): string => `${method} ${path.split('?', 1)[0]}`;
+const describeRequest = (method: string, path: string): string =>
+  `${method} ${path.split('?', 1)[0]}`;
 
 const parse = (answer: Answer, what: string): object => {
   try {
@@ -88,15 +89,15 @@ const serialize = (body: unknown, what: string): string | undefined => {
 };
 
 const errorOfAnswer = (answer: Answer, what: string, now: number): KubeError => {
-  const status = answer.text.startsWith('{') ? statusOf(answer.text) : undefined;
+  const status = answer.text.startsWith('{') ? parseStatus(answer.text) : undefined;
   return errorOfStatus(status, {
     code: answer.code,
     message: `${what} failed with status ${answer.code}`,
-    retryAfterSeconds: retryAfterOf(answer.headers, now),
+    retryAfterSeconds: parseRetryAfter(answer.headers, now),
   });
 };
 
-const statusOf = (text: string): unknown => {
+const parseStatus = (text: string): unknown => {
   try {
     return JSON.parse(text);
   } catch {
@@ -122,7 +123,7 @@ const once = (callback: ((text: string) => void) | undefined): ((text: string) =
 export const createCaller = (transport: Transport, options: CallerOptions): Caller => {
   const { clock, onRequest, maximumResponseBytes = defaultMaximumBytes } = options;
   const warn = once(options.onWarning);
-  const common = { 'User-Agent': userAgentOf(options.userAgent), Accept: 'application/json' };
+  const common = { 'User-Agent': formatUserAgent(options.userAgent), Accept: 'application/json' };
 
   const observed = async (method: string, send: () => Promise<WireAnswer>): Promise<WireAnswer> => {
     const started = clock.monotonic();
@@ -140,7 +141,7 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
     try {
       const response = await send();
       report(response.statusCode ?? 0, response.headers.date);
-      warningsOf(response.headers).forEach(warn);
+      parseWarnings(response.headers).forEach(warn);
       return response;
     } catch (failure) {
       report(0);
@@ -180,13 +181,13 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
       }
       const { statusCode: code = 0, headers } = response;
       if (isWatch ? code === 200 : code >= 200 && code <= 299) return { value: response };
-      const isAsked = retry && retryAfterOf(headers, clock.now()) !== undefined;
+      const isAsked = retry && parseRetryAfter(headers, clock.now()) !== undefined;
       const answer = await readAnswer(response, maximumResponseBytes).catch((failure: unknown) => {
         // An overloaded gateway may not finish its page, and the head says all that a retry needs.
         if (isAsked && !closing.signal.aborted) return { code, headers, text: '' };
         throw failure;
       });
-      const failure = errorOfAnswer(answer, nameOf(method, path), clock.now());
+      const failure = errorOfAnswer(answer, describeRequest(method, path), clock.now());
       return {
         failure,
         waitSeconds: isAsked ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined,
@@ -206,7 +207,7 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
       signal,
       timeoutMilliseconds = defaultTimeoutMilliseconds,
     }) => {
-      const what = nameOf(method, path);
+      const what = describeRequest(method, path);
       const limit = startTimeLimit(clock, timeoutMilliseconds, signal);
       try {
         const text = serialize(body, what);

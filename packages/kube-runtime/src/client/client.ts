@@ -10,7 +10,7 @@ import { lines } from './lines.js';
 import { collectionPath, creationPath, objectPath, withQuery } from './path.js';
 import type { KubeClient, KubeObject, Resource, WriteOptions } from './port.js';
 import { createTransport } from './transport.js';
-import { eventOf, isKubeObject, withKind } from './watch.js';
+import { parseWatchEvent, isKubeObject, withKind } from './watch.js';
 import { patchBody, patchTypes, wholeObject } from './written.js';
 
 /** How `createKubeClient` finds its server and credentials, and the limits of its requests. */
@@ -137,7 +137,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
         accept,
       })) as ListAnswer;
       return {
-        items: itemsOf<T>(resource, items),
+        items: readListItems<T>(resource, items),
         resourceVersion: metadata?.resourceVersion ?? '',
         ...(metadata?.continue && { continue: metadata.continue }),
       };
@@ -163,7 +163,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
         restart();
         for await (const line of lines(response, caller.maximumResponseBytes)) {
           restart();
-          yield eventOf<T>(resource, line);
+          yield parseWatchEvent<T>(resource, line);
         }
       } catch (failure) {
         throw caller.fail(failure, `watch of ${resource.plural}`, limit);
@@ -299,7 +299,7 @@ export const createKubeClient = async (options: KubeClientOptions): Promise<Clos
 };
 
 /** Go writes an empty list as null. */
-const itemsOf = <T extends KubeObject>(resource: Resource, items: unknown): readonly T[] => {
+const readListItems = <T extends KubeObject>(resource: Resource, items: unknown): readonly T[] => {
   if (items === null || items === undefined) return [];
   const list: readonly unknown[] = Array.isArray(items) ? items : [null];
   return list.map((item) => {

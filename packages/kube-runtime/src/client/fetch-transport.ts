@@ -32,7 +32,7 @@ const isStream = (body: unknown): body is AsyncIterable<Uint8Array> =>
   typeof body === 'object' && body !== null && Symbol.asyncIterator in body;
 
 /** Ends when the signal aborts, even if the caller's client ignores it. */
-async function* chunksOf(answer: FetchAnswer, signal: AbortSignal): AsyncGenerator<Buffer> {
+async function* readChunks(answer: FetchAnswer, signal: AbortSignal): AsyncGenerator<Buffer> {
   if (!isStream(answer.body)) return yield Buffer.from(await untilAborted(answer.text(), signal));
   const chunks = answer.body[Symbol.asyncIterator]();
   for (;;) {
@@ -102,7 +102,7 @@ export const transportThrough = (send: KubeFetch | undefined): Transport => {
         ),
         async *[Symbol.asyncIterator]() {
           try {
-            yield* chunksOf(answer, signal);
+            yield* readChunks(answer, signal);
           } catch (failure) {
             fail(failure);
           } finally {

@@ -38,7 +38,7 @@ export const listAll = async <T extends KubeObject>(
   const items: T[] = [];
   let firstVersion: string | undefined;
   try {
-    for await (const page of pagesOf((request) => client.list<T>(resource, request), resource, {
+    for await (const page of readPages((request) => client.list<T>(resource, request), resource, {
       ...options,
       limit,
     })) {
@@ -60,7 +60,7 @@ export const listAll = async <T extends KubeObject>(
  * The pages of one list. An expired token is replaced by the one that the server offers (apiserver,
  * storage/etcd3/errors.go).
  */
-export async function* pagesOf<T extends KubeObject>(
+export async function* readPages<T extends KubeObject>(
   read: (request: ListOptions) => Promise<ListResult<T>>,
   { plural }: Resource,
   first: ListOptions,

@@ -29,13 +29,13 @@ const longestMessage = 2000;
 const longestRetryAfterSeconds = 300;
 
 type Fields = Readonly<Record<string, unknown>>;
-const fieldsOf = (value: unknown): Fields =>
+const asFields = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : {};
-const textOf = (value: unknown): string | undefined =>
+const readBoundedString = (value: unknown): string | undefined =>
   typeof value === 'string' && value !== '' ? value.slice(0, longestMessage) : undefined;
 
-const causeOf = (value: unknown): KubeErrorFacts['causes'][number] => {
-  const { reason, message, field } = fieldsOf(value);
+const readCause = (value: unknown): KubeErrorFacts['causes'][number] => {
+  const { reason, message, field } = asFields(value);
   return {
     ...(typeof reason === 'string' && { reason }),
     ...(typeof message === 'string' && { message }),
@@ -44,7 +44,7 @@ const causeOf = (value: unknown): KubeErrorFacts['causes'][number] => {
 };
 
 /** Seconds from a Retry-After header, which may also be a date. */
-export const retryAfterOf = (headers: IncomingHttpHeaders, now: number): number | undefined => {
+export const parseRetryAfter = (headers: IncomingHttpHeaders, now: number): number | undefined => {
   const header = headers['retry-after'];
   if (header === undefined) return undefined;
   if (/^\d+$/.test(header)) return Number(header);
@@ -62,20 +62,21 @@ export const errorOfStatus = (
     readonly retryAfterSeconds?: number | undefined;
   },
 ): KubeError => {
-  const fields = fieldsOf(status);
+  const fields = asFields(status);
   const isStatus = fields['kind'] === 'Status';
-  const details = fieldsOf(isStatus ? fields['details'] : undefined);
+  const details = asFields(isStatus ? fields['details'] : undefined);
   const code = isStatus && typeof fields['code'] === 'number' ? fields['code'] : fallback.code;
   const seconds = details['retryAfterSeconds'];
   const retryAfterSeconds =
     fallback.retryAfterSeconds ??
     (typeof seconds === 'number' && seconds > 0 ? seconds : undefined);
-  const token = fieldsOf(isStatus ? fields['metadata'] : undefined)['continue'];
+  const token = asFields(isStatus ? fields['metadata'] : undefined)['continue'];
   return new KubeError({
     code,
-    reason: (isStatus ? textOf(fields['reason']) : undefined) ?? reasons[code] ?? 'Unknown',
-    message: (isStatus ? textOf(fields['message']) : undefined) ?? fallback.message,
-    causes: Array.isArray(details['causes']) ? details['causes'].map(causeOf) : [],
+    reason:
+      (isStatus ? readBoundedString(fields['reason']) : undefined) ?? reasons[code] ?? 'Unknown',
+    message: (isStatus ? readBoundedString(fields['message']) : undefined) ?? fallback.message,
+    causes: Array.isArray(details['causes']) ? details['causes'].map(readCause) : [],
     retryAfterSeconds: retryAfterSeconds && Math.min(retryAfterSeconds, longestRetryAfterSeconds),
     continue: typeof token === 'string' && token !== '' ? token : undefined,
   });
@@ -90,7 +91,7 @@ export const errorOfFailure = (failure: unknown, what: string, limit: TimeLimit)
     return new KubeError({ code: 0, reason: 'ClientTimeout', message: `${what} timed out` });
   }
   if (isKubeError(failure)) return failure;
-  const { code, message } = fieldsOf(failure);
-  const detail = textOf(code) ?? textOf(message) ?? 'unknown failure';
+  const { code, message } = asFields(failure);
+  const detail = readBoundedString(code) ?? readBoundedString(message) ?? 'unknown failure';
   return new KubeError({ code: 0, reason: 'ClientNetwork', message: `${what} failed: ${detail}` });
 };

@@ -117,7 +117,7 @@ export const createTransport = (
       path: `${prefix}${wire.path}`,
       headers: {
         ...(!access.disableCompression && { 'Accept-Encoding': 'gzip' }),
-        ...headersOf(credentials),
+        ...encodeHeaders(credentials),
         ...wire.headers,
       },
       agent: wire.isWatch ? watchAgent : callAgent,
@@ -202,7 +202,7 @@ const oneByOne = (bundle: string | Buffer | undefined): string[] | undefined =>
  * Go sends names such as that of an impersonated user as UTF-8, and Node writes every character of
  * a header as one byte.
  */
-const headersOf = ({ headers }: Credentials): Record<string, string[]> =>
+const encodeHeaders = ({ headers }: Credentials): Record<string, string[]> =>
   Object.fromEntries(
     Object.entries(headers).map(([name, value]) => [
       name,

@@ -8,7 +8,7 @@ import type { IncomingHttpHeaders } from 'node:http';
 const warning = /\d{3}\s+\S+\s+"((?:[^"\\]|\\.)*)"/g;
 
 /** The strings of an answer's Warning headers. */
-export const warningsOf = (headers: IncomingHttpHeaders): readonly string[] => {
+export const parseWarnings = (headers: IncomingHttpHeaders): readonly string[] => {
   const header: unknown = headers['warning'];
   const text = Array.isArray(header) ? header.join(', ') : header;
   if (typeof text !== 'string') return [];

@@ -34,7 +34,10 @@ export function withKind<T extends KubeObject>(resource: Resource, object: T): T
 }
 
 /** One line of a watch. An ERROR event is thrown as the error it carries. */
-export const eventOf = <T extends KubeObject>(resource: Resource, line: string): WatchEvent<T> => {
+export const parseWatchEvent = <T extends KubeObject>(
+  resource: Resource,
+  line: string,
+): WatchEvent<T> => {
   const { type, object } = parseLine(line);
   switch (type) {
     case 'ADDED':

@@ -44,7 +44,7 @@ export const createManualClock = (
   const pending: Pending[] = [];
 
   /** Where a timer is, or belongs: thousands of them may wait. */
-  const positionOf = (timer: Pending): number => {
+  const findPosition = (timer: Pending): number => {
     let low = 0;
     let high = pending.length;
     while (low < high) {
@@ -67,10 +67,10 @@ export const createManualClock = (
         callback,
       };
       sequence += 1;
-      pending.splice(positionOf(timer), 0, timer);
+      pending.splice(findPosition(timer), 0, timer);
       return {
         cancel: () => {
-          const position = positionOf(timer);
+          const position = findPosition(timer);
           if (pending[position] === timer) pending.splice(position, 1);
         },
       };

@@ -8,7 +8,7 @@ import { onAbort } from '../clock/on-abort.js';
 import { sleep } from '../clock/sleep.js';
 import {
   type Event,
-  eventOf,
+  buildEvent,
   eventReference,
   events,
   type Occurrence,
@@ -187,7 +187,7 @@ export const createEventRecorder = (options: EventRecorderOptions): EventRecorde
   const begin = (key: string, occurrence: Occurrence) => {
     const { uid, namespace, name, kind } = eventReference(occurrence.regarding);
     if (!isWelcome(uid ?? `${kind}/${namespace ?? ''}/${name}`)) return onDropped?.('spam');
-    const event = eventOf(occurrence, reporter, clock.now());
+    const event = buildEvent(occurrence, reporter, clock.now());
     const oldest = series.keys().next();
     if (series.size >= mostSeries && !oldest.done) closeSeries(oldest.value);
     series.set(key, {

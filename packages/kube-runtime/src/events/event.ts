@@ -77,7 +77,7 @@ export const eventReference = (object: KubeObject | EventReference): EventRefere
  * The Event object for one occurrence. It lies in its object's namespace, or in `default` for
  * objects without one.
  */
-export const eventOf = (
+export const buildEvent = (
   occurrence: Occurrence,
   reporter: { readonly controller: string; readonly instance: string },
   now: number,

@@ -1,4 +1,4 @@
-import { pagesOf } from '../client/list-all.js';
+import { readPages } from '../client/list-all.js';
 import type { KubeClient, KubeObject, ListOptions, ListResult, Resource } from '../client/port.js';
 import { createBackoff } from '../clock/backoff.js';
 import type { Clock } from '../clock/clock.js';
@@ -60,7 +60,7 @@ export const readState = async <T extends KubeObject>(
   let following: Promise<void> | undefined;
   let pages = 0;
   try {
-    for await (const page of pagesOf(read, resource, request)) {
+    for await (const page of readPages(read, resource, request)) {
       if (pages === 0) changes.version = page.resourceVersion;
       if (page.continue !== undefined) {
         following ??= follow(

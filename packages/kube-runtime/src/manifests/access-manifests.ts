@@ -24,7 +24,7 @@ export interface AccessManifestOptions {
 
 const apiGroup = 'rbac.authorization.k8s.io';
 
-export const labelsOf = (program: string): Readonly<Record<string, string>> => ({
+export const programLabels = (program: string): Readonly<Record<string, string>> => ({
   'app.kubernetes.io/name': program,
 });
 
@@ -42,7 +42,10 @@ export function accessManifests(options: AccessManifestOptions): readonly Manife
   const { program, name = program, bindingName = name, namespace, rules, subject } = options;
   if (rules.length === 0) return [];
   const kind = namespace === undefined ? 'ClusterRole' : 'Role';
-  const metadata = { ...(namespace !== undefined && { namespace }), labels: labelsOf(program) };
+  const metadata = {
+    ...(namespace !== undefined && { namespace }),
+    labels: programLabels(program),
+  };
   return [
     { apiVersion: `${apiGroup}/v1`, kind, metadata: { name, ...metadata }, rules },
     {

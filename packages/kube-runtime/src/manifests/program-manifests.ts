@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { labelsOf, type Manifest } from './access-manifests.js';
+import { programLabels, type Manifest } from './access-manifests.js';
 
 /**
  * Pod annotation, set by `kubectl inplace manifests`. The checksum of a program's configuration, so
@@ -106,7 +106,7 @@ export function programManifests(options: ProgramManifestOptions): readonly Mani
   const strategy = hostNetwork && {
     strategy: { type: 'RollingUpdate', rollingUpdate: { maxSurge: 0, maxUnavailable: 1 } },
   };
-  const labels = labelsOf(name);
+  const labels = programLabels(name);
   const metadata = { name, namespace, labels };
   const selector = { matchLabels: labels };
   const service = { selector: labels, ports: [{ name: 'https', port: 443, targetPort: 'https' }] };
@@ -158,7 +158,7 @@ function podTemplate(options: ProgramManifestOptions): object {
   // The way to the API server must not depend on the cluster's DNS, whose pods a drain may have
   // evicted.
   const dnsPolicy = apiServer === undefined ? hostNetwork && 'ClusterFirstWithHostNet' : 'Default';
-  const labels = labelsOf(name);
+  const labels = programLabels(name);
   // Programs read their configuration once, so a change has to replace the pods.
   const checksum =
     configText === undefined ? undefined : createHash('sha256').update(configText).digest('hex');
@@ -193,7 +193,7 @@ function podTemplate(options: ProgramManifestOptions): object {
         runAsGroup: 65532,
         seccompProfile: { type: 'RuntimeDefault' },
       },
-      containers: [containerOf(options)],
+      containers: [buildContainer(options)],
       volumes: [
         ...(configText === undefined ? [] : [{ name: 'config', configMap: { name } }]),
         ...Object.entries(secrets).map(([volume, { secretName }]) => ({
@@ -205,7 +205,7 @@ function podTemplate(options: ProgramManifestOptions): object {
   };
 }
 
-function containerOf(options: ProgramManifestOptions): object {
+function buildContainer(options: ProgramManifestOptions): object {
   const { name, image, configText, memoryMebibytes, probePort, httpsPort, secrets = {} } = options;
   const { container = name, command = [name, '--config', `${configFolder}/config.yaml`] } = options;
   const memory = `${memoryMebibytes}Mi`;

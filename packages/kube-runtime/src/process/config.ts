@@ -85,7 +85,7 @@ export function checkConfig(
     throw new ConfigError('CONFIG_INVALID', { object, detail: 'is not an object', help });
   }
   const schema = {
-    allOf: [schemaOf(fields), ...required.map((path) => requiring(path.split('.')))],
+    allOf: [buildSchema(fields), ...required.map((path) => requiring(path.split('.')))],
   };
   const problems = defineConfig(schema, () => failedChecks(value, fields, '')).problems(value);
   const first = problems.find(({ detail }) => detail !== 'is required') ?? problems[0];
@@ -96,11 +96,11 @@ export function checkConfig(
  * Lists the known fields. Their values are left to the caller's functions, which a schema cannot
  * express.
  */
-const schemaOf = (fields: ConfigFields): ConfigSchema => ({
+const buildSchema = (fields: ConfigFields): ConfigSchema => ({
   properties: Object.fromEntries(
     Object.entries(fields).map(([field, known]) => [
       field,
-      typeof known === 'function' ? {} : schemaOf(known),
+      typeof known === 'function' ? {} : buildSchema(known),
     ]),
   ),
   additionalProperties: false,

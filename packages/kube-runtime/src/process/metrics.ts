@@ -89,65 +89,65 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
   const { program, version, withProcess = true } = options;
   const registry = new Registry();
   const registers = [registry];
-  const counterOf = (name: string, help: string, labelNames: readonly string[] = []) =>
+  const createCounter = (name: string, help: string, labelNames: readonly string[] = []) =>
     new Counter({ name, help, labelNames: [...labelNames], registers });
-  const gaugeOf = (name: string, help: string, labelNames: readonly string[] = []) =>
+  const createGauge = (name: string, help: string, labelNames: readonly string[] = []) =>
     new Gauge({ name, help, labelNames: [...labelNames], registers });
-  const histogramOf = (name: string, help: string, labelNames: readonly string[] = []) =>
+  const createHistogram = (name: string, help: string, labelNames: readonly string[] = []) =>
     new Histogram({ name, help, labelNames: [...labelNames], buckets: durations, registers });
 
   if (withProcess) collectDefaultMetrics({ register: registry });
-  gaugeOf('build_info', 'Always 1. The labels identify the program and its version.', [
+  createGauge('build_info', 'Always 1. The labels identify the program and its version.', [
     'program',
     'version',
     'node_version',
   ]).set({ program, version, node_version: process.version }, 1);
 
-  const requests = counterOf(
+  const requests = createCounter(
     'rest_client_requests_total',
     'Requests to the API server by status code, method and host.',
     ['code', 'method', 'host'],
   );
-  const requestSeconds = histogramOf(
+  const requestSeconds = createHistogram(
     'rest_client_request_duration_seconds',
     'Time until the response headers arrive.',
     ['method', 'host'],
   );
-  const depth = gaugeOf('workqueue_depth', 'Items waiting in the work queue.', ['name']);
-  const adds = counterOf('workqueue_adds_total', 'Items added to the work queue.', ['name']);
-  const retries = counterOf('workqueue_retries_total', 'Items added again after a failure.', [
+  const depth = createGauge('workqueue_depth', 'Items waiting in the work queue.', ['name']);
+  const adds = createCounter('workqueue_adds_total', 'Items added to the work queue.', ['name']);
+  const retries = createCounter('workqueue_retries_total', 'Items added again after a failure.', [
     'name',
   ]);
-  const queueSeconds = histogramOf(
+  const queueSeconds = createHistogram(
     'workqueue_queue_duration_seconds',
     'How long items waited in the work queue.',
     ['name'],
   );
-  const workSeconds = histogramOf(
+  const workSeconds = createHistogram(
     'workqueue_work_duration_seconds',
     'How long items were worked on.',
     ['name'],
   );
-  const reconciles = counterOf('controller_runtime_reconcile_total', 'Reconciles by result.', [
+  const reconciles = createCounter('controller_runtime_reconcile_total', 'Reconciles by result.', [
     'controller',
     'result',
   ]);
-  const reconcileErrors = counterOf(
+  const reconcileErrors = createCounter(
     'controller_runtime_reconcile_errors_total',
     'Reconciles that failed.',
     ['controller'],
   );
-  const terminalErrors = counterOf(
+  const terminalErrors = createCounter(
     'controller_runtime_terminal_reconcile_errors_total',
     'Reconciles that failed with a terminal error.',
     ['controller'],
   );
-  const reconcileSeconds = histogramOf(
+  const reconcileSeconds = createHistogram(
     'controller_runtime_reconcile_time_seconds',
     'Time of one reconcile.',
     ['controller'],
   );
-  const leader = gaugeOf('leader_election_master_status', '1 on the active replica.', ['name']);
+  const leader = createGauge('leader_election_master_status', '1 on the active replica.', ['name']);
 
   const ages = new Map<string, () => readonly number[]>();
   const collected = (
@@ -182,7 +182,11 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
   );
 
   const informers = new Map<string, { health(): InformerHealth }>();
-  const totalOf = (name: string, help: string, read: (health: InformerHealth) => number) =>
+  const registerInformerCounter = (
+    name: string,
+    help: string,
+    read: (health: InformerHealth) => number,
+  ) =>
     new Counter({
       name,
       help,
@@ -195,27 +199,31 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
         }
       },
     });
-  totalOf(
+  registerInformerCounter(
     'reflector_lists_total',
     'List requests that a cache has started.',
     ({ totals }) => totals.lists,
   );
-  totalOf(
+  registerInformerCounter(
     'reflector_watches_total',
     'Watches that a cache has started.',
     ({ totals }) => totals.watches,
   );
-  totalOf(
+  registerInformerCounter(
     'reflector_failures_total',
     'Lists and watches that failed.',
     ({ totals }) => totals.failures,
   );
-  totalOf(
+  registerInformerCounter(
     'reflector_missed_total',
     'Changes that a watch missed and a periodic list found.',
     ({ totals }) => totals.missed,
   );
-  const stateOf = (name: string, help: string, read: (health: InformerHealth) => number) =>
+  const registerInformerGauge = (
+    name: string,
+    help: string,
+    read: (health: InformerHealth) => number,
+  ) =>
     new Gauge({
       name,
       help,
@@ -227,9 +235,11 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
         }
       },
     });
-  stateOf('informer_objects', 'Objects in the cache.', ({ objects }) => objects);
-  stateOf('informer_synced', '1 once the cache is filled.', ({ hasSynced }) => (hasSynced ? 1 : 0));
-  stateOf(
+  registerInformerGauge('informer_objects', 'Objects in the cache.', ({ objects }) => objects);
+  registerInformerGauge('informer_synced', '1 once the cache is filled.', ({ hasSynced }) =>
+    hasSynced ? 1 : 0,
+  );
+  registerInformerGauge(
     'informer_quiet_seconds',
     'Time since the last response from the server.',
     ({ quietMilliseconds }) => quietMilliseconds / 1000,
@@ -271,18 +281,18 @@ export const createMetrics = (options: MetricsOptions): Metrics => {
     },
     setLeader: (lease, isLeader) => leader.set({ name: lease }, isLeader ? 1 : 0),
     counter: (name, help, labels) => {
-      const own = counterOf(name, help, labels);
+      const own = createCounter(name, help, labels);
       return { add: (values = {}, by = 1) => own.inc(values, by) };
     },
     gauge: (name, help, labels) => {
-      const own = gaugeOf(name, help, labels);
+      const own = createGauge(name, help, labels);
       return {
         set: (value, values = {}) => own.set(values, value),
         remove: (values) => own.remove(values),
       };
     },
     histogram: (name, help, labels) => {
-      const own = histogramOf(name, help, labels);
+      const own = createHistogram(name, help, labels);
       return { observe: (seconds, values = {}) => own.observe(values, seconds) };
     },
   };

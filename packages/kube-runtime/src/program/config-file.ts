@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { parseYaml } from '../yaml/parse.js';
-import { syntaxOf, YamlError } from '../yaml/syntax.js';
+import { parseSyntax, YamlError } from '../yaml/syntax.js';
 import { ConfigError } from './config-error.js';
 
 /** The size limit of a ConfigMap. */
@@ -75,7 +75,7 @@ export function parseConfigYaml(
  */
 export function isYamlTooDeep(text: string): boolean {
   try {
-    syntaxOf(text);
+    parseSyntax(text);
     return false;
   } catch (error) {
     return error instanceof YamlError && error.code === 'TOO_DEEP';

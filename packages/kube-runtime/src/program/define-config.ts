@@ -47,7 +47,7 @@ export function defineConfig<Config>(
     );
     const byPath = new Map<string | undefined, ConfigProblem>();
     for (const problem of [
-      ...ordered.flatMap(problemOf),
+      ...ordered.flatMap(describeSchemaError),
       ...(isRecord(value) ? rules(value) : []),
     ]) {
       if (!byPath.has(problem.path)) byPath.set(problem.path, problem);
@@ -62,7 +62,7 @@ export function defineConfig<Config>(
   const parse = (text: string, object: string): Config => {
     const refused = problems(parseConfigYaml(text, object, () => false) ?? {});
     const isString = (steps: readonly string[]): boolean =>
-      refused.some(({ path }) => path !== undefined && isWithin(pathOf(steps), path));
+      refused.some(({ path }) => path !== undefined && isWithin(formatPath(steps), path));
     return check(parseConfigYaml(text, object, isString) ?? {}, object);
   };
   return { problems, check, parse };
@@ -83,7 +83,7 @@ const compile = (schema: ConfigSchema): ValidateFunction =>
     formats: { uri: (text) => URL.canParse(text) },
   }).compile(schema as object);
 
-function problemOf({
+function describeSchemaError({
   keyword,
   instancePath,
   params,
@@ -100,7 +100,7 @@ function problemOf({
     const name = String(params['missingProperty']);
     return [
       {
-        path: pathOf([...steps, name]),
+        path: formatPath([...steps, name]),
         detail: 'is required',
         help: schema.properties?.[name]?.description ?? 'add this field',
       },
@@ -110,7 +110,7 @@ function problemOf({
     const name = String(params['additionalProperty']);
     if (isRecord(data) && data[name] === undefined) return [];
     const help = `known fields: ${Object.keys(schema.properties ?? {}).join(', ')}`;
-    return [{ path: pathOf([...steps, name]), detail: 'is not a known field', help }];
+    return [{ path: formatPath([...steps, name]), detail: 'is not a known field', help }];
   }
   const expected =
     schema.title ??
@@ -121,7 +121,7 @@ function problemOf({
     schema.type === 'string' && typeof data === 'number'
       ? 'put the value in quotes'
       : (schema.description ?? 'correct the value');
-  return [{ ...(steps.length > 0 && { path: pathOf(steps) }), detail, help }];
+  return [{ ...(steps.length > 0 && { path: formatPath(steps) }), detail, help }];
 }
 
 const typeNames: Readonly<Record<string, string>> = {
@@ -131,7 +131,7 @@ const typeNames: Readonly<Record<string, string>> = {
   boolean: 'true or false',
 };
 
-const pathOf = (steps: readonly string[]): string =>
+const formatPath = (steps: readonly string[]): string =>
   steps
     .map((step) => {
       if (/^\d{1,9}$/.test(step)) return `[${step}]`;

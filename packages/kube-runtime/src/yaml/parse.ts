@@ -1,5 +1,5 @@
 import { EVENT_ID, getScalarValue } from 'js-yaml/browser';
-import { type Syntax, syntaxOf, YamlError } from './syntax.js';
+import { type Syntax, parseSyntax, YamlError } from './syntax.js';
 import { DocumentBuilder, startOf, type YamlOptions } from './values.js';
 
 /** One document of a YAML text. It holds on to the text. */
@@ -24,14 +24,17 @@ export function parseYamlDocuments(
   text: string,
   options: YamlOptions = {},
 ): readonly YamlDocument[] {
-  const syntax = syntaxOf(text);
-  const linesOf = locator(syntax.text);
+  const syntax = parseSyntax(text);
+  const createLineLookup = locator(syntax.text);
   const documents: YamlDocument[] = [];
   // A document's value lies between an event that opens it and one that closes it.
   for (let next = 0; next < syntax.events.length;) {
     const first = next + 1;
     const builder = new DocumentBuilder(syntax, first, options);
-    documents.push({ value: builder.value(), line: linesOf(first, startOf(syntax.events[first])) });
+    documents.push({
+      value: builder.value(),
+      line: createLineLookup(first, startOf(syntax.events[first])),
+    });
     next = builder.next + 1;
   }
   return documents;
@@ -68,9 +71,9 @@ function locator(text: string): (firstEvent: number, start: number) => YamlDocum
     let root: Place | undefined;
     return (path) => {
       if (path.length === 0) return lineAt(start);
-      syntax ??= syntaxOf(text);
+      syntax ??= parseSyntax(text);
       root ??= placesFrom(syntax, firstEvent);
-      return lineAt(offsetOf(root, path));
+      return lineAt(findOffset(root, path));
     };
   };
 }
@@ -111,7 +114,7 @@ function placesFrom({ text, events }: Syntax, first: number): Place {
   return place();
 }
 
-function offsetOf(root: Place, path: readonly string[]): number {
+function findOffset(root: Place, path: readonly string[]): number {
   let place = root;
   for (const step of path) {
     const member = place.members?.get(step);

@@ -48,7 +48,7 @@ const maxDepth = 200;
 const maxRepeated = 50_000_000;
 
 /** @throws YamlError */
-export function syntaxOf(given: string): Syntax {
+export function parseSyntax(given: string): Syntax {
   // A carriage return alone ends a line too.
   let text = given.includes('\r') ? given.replaceAll(/\r(?!\n)/g, '\n') : given;
   for (let repeated = 0; ; repeated += text.length) {

@@ -20,7 +20,7 @@ const attempts = 5;
  */
 export async function acquireAgentLock(root: string): Promise<AgentLock> {
   const path = await belowRoot(root, paths.lock, 'itself');
-  const own = `${process.pid} ${await identityOf(process.pid)}`;
+  const own = `${process.pid} ${await readProcessIdentity(process.pid)}`;
   const lock = await take(path, own);
   if (lock.isHeld) await removeLeftovers(path);
   return lock;
@@ -37,8 +37,8 @@ async function take(path: string, own: string): Promise<AgentLock> {
       if (await link(draft, path).then(() => true, unlessCode('EEXIST'))) {
         return { isHeld: true, release: () => release(path, own) };
       }
-      const other = await textOf(path);
-      const pid = await holderOf(other);
+      const other = await readOrEmpty(path);
+      const pid = await findLiveHolder(other);
       if (pid !== undefined) return { isHeld: false, pid };
       await removeStale(path, other);
     }
@@ -48,9 +48,9 @@ async function take(path: string, own: string): Promise<AgentLock> {
   }
 }
 
-async function holderOf(content: string): Promise<number | undefined> {
+async function findLiveHolder(content: string): Promise<number | undefined> {
   const pid = Number(content.split(' ')[0]);
-  const identity = await identityOf(pid);
+  const identity = await readProcessIdentity(pid);
   return identity !== undefined && content === `${pid} ${identity}` ? pid : undefined;
 }
 
@@ -59,7 +59,7 @@ async function removeLeftovers(lock: string): Promise<void> {
   for (const name of await readdir(dirname(lock))) {
     const isDeadDraft =
       name.startsWith(`${basename(lock)}.`) &&
-      (await identityOf(Number(name.split('.').at(-1)))) === undefined;
+      (await readProcessIdentity(Number(name.split('.').at(-1)))) === undefined;
     if (isDeadDraft || name.endsWith(temporarySuffix)) {
       await succeeds(rm(join(dirname(lock), name)));
     }
@@ -70,23 +70,25 @@ async function removeLeftovers(lock: string): Promise<void> {
 async function removeStale(path: string, stale: string): Promise<void> {
   const aside = `${path}.stale.${process.pid}`;
   if (!(await succeeds(rename(path, aside)))) return;
-  if ((await textOf(aside)) !== stale) await succeeds(link(aside, path));
+  if ((await readOrEmpty(aside)) !== stale) await succeeds(link(aside, path));
   await rm(aside, { force: true });
 }
 
 async function release(path: string, own: string): Promise<void> {
-  if ((await textOf(path)) === own) await rm(path, { force: true }).catch(unlessCode('EROFS'));
+  if ((await readOrEmpty(path)) === own) await rm(path, { force: true }).catch(unlessCode('EROFS'));
 }
 
 /** Boot id and start time of a process. Undefined if it is dead or a zombie. */
-async function identityOf(pid: number): Promise<string | undefined> {
-  const [state, ...fields] = (await textOf(`/proc/${pid}/stat`)).replace(/^.*\) /s, '').split(' ');
+async function readProcessIdentity(pid: number): Promise<string | undefined> {
+  const [state, ...fields] = (await readOrEmpty(`/proc/${pid}/stat`))
+    .replace(/^.*\) /s, '')
+    .split(' ');
   const started = fields[18];
   // Without /proc, as for a simulated machine on macOS, the id alone has to do.
   if (started === undefined) return exists(pid) ? 'running' : undefined;
   return state === 'Z'
     ? undefined
-    : `${(await textOf('/proc/sys/kernel/random/boot_id')).trim()} ${started}`;
+    : `${(await readOrEmpty('/proc/sys/kernel/random/boot_id')).trim()} ${started}`;
 }
 
 function exists(pid: number): boolean {
@@ -97,7 +99,7 @@ function exists(pid: number): boolean {
   }
 }
 
-const textOf = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
+const readOrEmpty = (path: string): Promise<string> => readFile(path, 'utf8').catch(() => '');
 
 const succeeds = (action: Promise<unknown>): Promise<boolean> =>
   action.then(

@@ -27,7 +27,9 @@ export async function belowRoot(
     }
     const isLast = pending.length === 0;
     const target =
-      isLast && last === 'itself' ? undefined : await targetOf(join(root, ...resolvedParts, name));
+      isLast && last === 'itself'
+        ? undefined
+        : await readLinkTarget(join(root, ...resolvedParts, name));
     if (target === undefined) {
       resolvedParts.push(name);
       continue;
@@ -40,7 +42,7 @@ export async function belowRoot(
 }
 
 /** Undefined for what is no link, or is not there. */
-const targetOf = (path: string): Promise<string | undefined> =>
+const readLinkTarget = (path: string): Promise<string | undefined> =>
   readlink(path).catch(() => undefined);
 
 const isName = (part: string): boolean => part !== '' && part !== '.';

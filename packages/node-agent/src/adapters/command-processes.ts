@@ -16,7 +16,7 @@ interface Process {
   readonly hasAttempt: boolean;
 }
 
-const textOf = (pid: string, file: string): Promise<string> =>
+const readProcFile = (pid: string, file: string): Promise<string> =>
   readFile(`/proc/${pid}/${file}`, 'utf8').catch(() => '');
 
 async function liveProcesses(attempt: string): Promise<readonly Process[]> {
@@ -26,10 +26,10 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
   const processes: Process[] = [];
   // One at a time: a node has more processes than the agent may open files.
   for (const pid of pids) {
-    const stat = await textOf(pid, 'stat');
+    const stat = await readProcFile(pid, 'stat');
     const [state, parent, , session, ...more] = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     if (session === undefined || state === 'Z') continue;
-    const hasAttempt = (await textOf(pid, 'environ'))
+    const hasAttempt = (await readProcFile(pid, 'environ'))
       .split('\0')
       .includes(`INPLACE_ATTEMPT=${attempt}`);
     processes.push({
@@ -51,7 +51,7 @@ async function liveProcesses(attempt: string): Promise<readonly Process[]> {
  *   environment counts
  * @param known the identities of earlier members, which may have lost their parent since
  */
-export async function processesOf(
+export async function findCommandProcesses(
   attempt: string,
   session: number | undefined,
   known?: ReadonlySet<string>,
@@ -78,7 +78,7 @@ export async function stopProcesses(attempt: string, session: number | undefined
   let kills = 0;
   // A process that waits for a dead disk outlasts SIGKILL.
   while (kills < 10) {
-    const remaining = await processesOf(attempt, session, known);
+    const remaining = await findCommandProcesses(attempt, session, known);
     if (remaining.length === 0) return;
     for (const { identity } of remaining) known.add(identity);
     if (performance.now() >= end) kills += 1;

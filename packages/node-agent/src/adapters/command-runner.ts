@@ -5,7 +5,7 @@ import { type CommandResult, type CommandRunner, paths } from '@gardener-inplace
 import { longestTimer } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
 import { createRelay, cutBack, endOfOutput } from './command-output.js';
-import { processesOf, stopProcesses } from './command-processes.js';
+import { findCommandProcesses, stopProcesses } from './command-processes.js';
 import {
   canSupervise,
   notSynced,
@@ -80,22 +80,24 @@ export function createRunnerWith(
   { root, prefix, supervise, isQuestion, onLine }: RunnerOptions,
 ): CommandRunner {
   const relay = onLine && createRelay(onLine);
-  const pathOf = (file: string): Promise<string> => belowRoot(root, file, 'itself');
+  const pathBelowRoot = (file: string): Promise<string> => belowRoot(root, file, 'itself');
   const sessionFile = `/run/gardener-inplace-node-agent/${basename(files.commandOutput, '.log')}.session`;
   async function noteSession(pid: number | undefined, attempt: string): Promise<void> {
     if (pid === undefined) return;
-    await mkdir(dirname(await pathOf(sessionFile)), { recursive: true });
-    await writeFile(await pathOf(sessionFile), `${pid} ${attempt}`, { mode: 0o600 });
+    await mkdir(dirname(await pathBelowRoot(sessionFile)), { recursive: true });
+    await writeFile(await pathBelowRoot(sessionFile), `${pid} ${attempt}`, { mode: 0o600 });
   }
-  async function sessionOf(attempt: string): Promise<number | undefined> {
+  async function readSession(attempt: string): Promise<number | undefined> {
     const [, session, owner] =
-      /^(\d+) (.*)$/s.exec(await readFile(await pathOf(sessionFile), 'utf8').catch(() => '')) ?? [];
+      /^(\d+) (.*)$/s.exec(
+        await readFile(await pathBelowRoot(sessionFile), 'utf8').catch(() => ''),
+      ) ?? [];
     return owner === attempt ? Number(session) : undefined;
   }
   const isRunning = async (attempt: string): Promise<boolean> =>
-    (await processesOf(attempt, await sessionOf(attempt))).length > 0;
-  async function outputOf(attempt: string): Promise<string> {
-    const file = await pathOf(files.commandOutput);
+    (await findCommandProcesses(attempt, await readSession(attempt))).length > 0;
+  async function collectOutput(attempt: string): Promise<string> {
+    const file = await pathBelowRoot(files.commandOutput);
     await relay?.(file, attempt, true);
     const { bytes } = await endOfOutput(file);
     return bytes.length < outputBytes.kept
@@ -114,8 +116,8 @@ export function createRunnerWith(
   return {
     run: async ({ command, args, deadlineMilliseconds, attempt, environment }, signal) => {
       signal.throwIfAborted();
-      const outputFile = await pathOf(files.commandOutput);
-      const traceFile = await pathOf(files.commandTrace);
+      const outputFile = await pathBelowRoot(files.commandOutput);
+      const traceFile = await pathBelowRoot(files.commandTrace);
       const located = await locate(root, command);
       await makeDirectory(dirname(outputFile));
       await rm(outputFile, { force: true });
@@ -139,7 +141,7 @@ export function createRunnerWith(
           stdio: ['ignore', output.fd, output.fd],
           env: { ...process.env, ...environment, INPLACE_ROOT: root, INPLACE_ATTEMPT: attempt },
         });
-        const ending = endOf(child, deadlineMilliseconds, signal);
+        const ending = waitForExit(child, deadlineMilliseconds, signal);
         await Promise.allSettled([ending, noteSession(child.pid, attempt)]);
         const end = await ending;
         if (end !== undefined) {
@@ -153,7 +155,7 @@ export function createRunnerWith(
       try {
         let end = await runBehind(
           supervise
-            ? await supervised(await pathOf(files.commandSupervisor), traceFile)
+            ? await supervised(await pathBelowRoot(files.commandSupervisor), traceFile)
             : await unsupervised(traceFile, attempt),
         );
         // The prefix may enter a namespace without this Node.js. If there is no trace, the command
@@ -165,7 +167,7 @@ export function createRunnerWith(
         const tracedResult = end.problem?.startsWith('stopped')
           ? undefined
           : (await readTrace(traceFile, attempt))?.result;
-        return { ...(tracedResult ?? end), output: await outputOf(attempt) };
+        return { ...(tracedResult ?? end), output: await collectOutput(attempt) };
       } finally {
         for (const timer of timers) clearInterval(timer);
         await output.close();
@@ -173,18 +175,20 @@ export function createRunnerWith(
     },
     isRunning,
     stop: async (attempt) => {
-      await stopProcesses(attempt, await sessionOf(attempt));
-      await recordKill(await pathOf(files.commandTrace), attempt);
+      await stopProcesses(attempt, await readSession(attempt));
+      await recordKill(await pathBelowRoot(files.commandTrace), attempt);
     },
     traceOf: async (attempt) => {
-      const traceFile = await pathOf(files.commandTrace);
+      const traceFile = await pathBelowRoot(files.commandTrace);
       const isAlive = await isRunning(attempt);
       if (!isAlive) await removeTraceDraft(traceFile);
       const trace = await readTrace(traceFile, attempt);
       if (trace?.result !== undefined) {
-        return { result: { ...trace.result, output: await outputOf(attempt) } };
+        return { result: { ...trace.result, output: await collectOutput(attempt) } };
       }
-      if (trace !== undefined) await relay?.(await pathOf(files.commandOutput), attempt, !isAlive);
+      if (trace !== undefined) {
+        await relay?.(await pathBelowRoot(files.commandOutput), attempt, !isAlive);
+      }
       return trace;
     },
   };
@@ -203,7 +207,7 @@ const locate = async (root: string, command: string): Promise<string> => {
 };
 
 /** Resolves to undefined at the deadline. */
-function endOf(
+function waitForExit(
   child: ChildProcess,
   deadlineMilliseconds: number,
   signal: AbortSignal,

@@ -40,13 +40,13 @@ export function createPoolList(
       if (
         from === 'cache' &&
         last !== undefined &&
-        generationsOf(await list(from, true)) === last.generations
+        fingerprintGenerations(await list(from, true)) === last.generations
       ) {
         return last.pools;
       }
       const items = await list(from, false);
       const pools = readPools(items);
-      const generations = generationsOf(items);
+      const generations = fingerprintGenerations(items);
       last = generations === undefined ? undefined : { pools, generations };
       return pools;
     } catch (error) {
@@ -65,7 +65,7 @@ export function createPoolList(
  * Changes when a pool is created, deleted or gets another spec. Undefined if a pool lacks its UID
  * or generation.
  */
-function generationsOf(items: readonly KubeObject[]): string | undefined {
+function fingerprintGenerations(items: readonly KubeObject[]): string | undefined {
   const marks = items.map(({ metadata }) => [metadata?.uid, metadata?.generation]);
   return marks.flat().includes(undefined) ? undefined : JSON.stringify(marks);
 }

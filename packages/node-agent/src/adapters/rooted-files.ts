@@ -35,13 +35,13 @@ export const createRootedFiles = (root: string): FileSystem => {
     }
     return place;
   };
-  const placeOf = async (path: string): Promise<string> => {
+  const locateFile = async (path: string): Promise<string> => {
     const place = await belowRoot(root, path, 'itself');
     if (place === join(root)) throw new Error(`${JSON.stringify(path)} names no file`);
     return settle(place);
   };
   const removeWith = (remove: (place: string) => Promise<void>) => async (path: string) => {
-    const place = await placeOf(path);
+    const place = await locateFile(path);
     await remove(place);
     // EINVAL: a read-only file system that cannot sync, where nothing was removed either.
     await syncDirectory(dirname(place)).catch(unlessCode('ENOENT', 'ENOTDIR', 'EINVAL'));
@@ -67,10 +67,10 @@ export const createRootedFiles = (root: string): FileSystem => {
     makeDirectory: async (path) =>
       makeDirectory(await settle(await belowRoot(root, path, 'followed'))),
     write: async (path, content, mode) =>
-      replaceFile(await placeOf(path), mode, (file) => file.writeFile(content)),
+      replaceFile(await locateFile(path), mode, (file) => file.writeFile(content)),
     copy: async (from, to, mode) => {
       const source = await belowRoot(root, from, 'itself');
-      await replaceFile(await placeOf(to), mode, (file) => copyInto(file, source));
+      await replaceFile(await locateFile(to), mode, (file) => copyInto(file, source));
     },
     space: async (path) => {
       const usage = await statfs(await belowRoot(root, path, 'followed')).catch(
@@ -79,7 +79,9 @@ export const createRootedFiles = (root: string): FileSystem => {
       return usage && { free: usage.bavail * usage.bsize, total: usage.blocks * usage.bsize };
     },
     remove: removeWith(async (place) => {
-      await rm(temporaryOf(place), { force: true }).catch(unlessCode('ENAMETOOLONG', 'ENOTDIR'));
+      await rm(temporaryPathFor(place), { force: true }).catch(
+        unlessCode('ENAMETOOLONG', 'ENOTDIR'),
+      );
       await rm(place, { force: true }).catch(
         unlessCode('ENAMETOOLONG', 'ENOTDIR', 'ERR_FS_EISDIR'),
       );
@@ -100,7 +102,9 @@ export function createAgentFiles(root: string): FileSystem {
   const files = createRootedFiles(root);
   const cleaned = new Map<string, Promise<void>>();
   const clean = async (path: string): Promise<void> => {
-    if ((await files.exists?.(temporaryOf(path))) === true) await files.remove(temporaryOf(path));
+    if ((await files.exists?.(temporaryPathFor(path))) === true) {
+      await files.remove(temporaryPathFor(path));
+    }
   };
   // Writes wait for it too, so it never removes a temporary file that is in use.
   const cleanOnce = (path: string): Promise<void> => {
@@ -119,7 +123,7 @@ export function createAgentFiles(root: string): FileSystem {
 export const temporarySuffix = '.inplace-new';
 
 /** The name is fixed, so the next write or removal of the file finds what a killed process left. */
-const temporaryOf = (path: string): string =>
+const temporaryPathFor = (path: string): string =>
   join(dirname(path), `.${basename(path)}${temporarySuffix}`);
 
 /** The directories that lead to `path`, from its parent up to `top`. */
@@ -148,7 +152,7 @@ export async function replaceFile(
 ): Promise<void> {
   const directory = dirname(path);
   await makeDirectory(directory);
-  const temporary = temporaryOf(path);
+  const temporary = temporaryPathFor(path);
   // Removed rather than truncated, in case it is a symbolic link.
   await rm(temporary, { force: true });
   try {

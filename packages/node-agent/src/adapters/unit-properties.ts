@@ -34,7 +34,7 @@ export function timeSpanMilliseconds(text: string): number | undefined {
  * of a stand-in may not.
  */
 export function unitProcessFrom(output: string): UnitProcess | undefined {
-  const properties = propertiesOf(output);
+  const properties = parseProperties(output);
   const mainPID = properties.get('MainPID') ?? '';
   const pause = timeSpanMilliseconds(properties.get('RestartUSec') ?? '');
   if (!/^\d{1,10}$/u.test(mainPID) || pause === undefined) return undefined;
@@ -69,7 +69,7 @@ export function unitStatesFrom(
   units: readonly string[],
   output: string,
 ): readonly UnitState[] | undefined {
-  const blocks = output.trim().split('\n\n').map(propertiesOf);
+  const blocks = output.trim().split('\n\n').map(parseProperties);
   if (blocks.length !== units.length || !blocks.every((block) => block.has('ActiveState'))) {
     return undefined;
   }
@@ -101,7 +101,7 @@ export function unitStatesFrom(
   });
 }
 
-const propertiesOf = (output: string): ReadonlyMap<string, string> =>
+const parseProperties = (output: string): ReadonlyMap<string, string> =>
   new Map(
     output
       .split('\n')

@@ -16,7 +16,10 @@ const usual = [
 ];
 
 /** The default path means any of the usual locations. Any other path is used as it is. */
-export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly string[] => {
+export const listKubeconfigPaths = ({
+  kubeconfig,
+  inPlacePools,
+}: AgentConfig): readonly string[] => {
   if (inPlacePools === true && kubeconfig === kubeadmKubeconfig) return usual;
   return kubeconfig === undefined ? [] : [kubeconfig];
 };
@@ -27,7 +30,7 @@ export const placesOf = ({ kubeconfig, inPlacePools }: AgentConfig): readonly st
  */
 export async function withKubeconfig(config: AgentConfig): Promise<AgentConfig | undefined> {
   const files = createRootedFiles(config.root);
-  for (const kubeconfig of placesOf(config)) {
+  for (const kubeconfig of listKubeconfigPaths(config)) {
     if (await exists(files, kubeconfig)) return { ...config, kubeconfig };
   }
   return config.kubeconfig === undefined ? config : undefined;

@@ -197,7 +197,7 @@ function* durationProblems(
 ): Generator<ConfigProblem> {
   for (const name of names) {
     const value = isRecord(section) ? section[name] : undefined;
-    const milliseconds = millisecondsOf(value);
+    const milliseconds = toMilliseconds(value);
     if (value !== undefined && !(milliseconds >= 1 && milliseconds <= longestTimer)) {
       yield {
         path: `${path}.${name}`,
@@ -252,7 +252,7 @@ function* furtherProblems({
   }
 }
 
-function millisecondsOf(value: unknown): number {
+function toMilliseconds(value: unknown): number {
   if (typeof value === 'number') return value * 1000;
   return (typeof value === 'string' ? readDuration(value) : undefined) ?? Number.NaN;
 }
@@ -261,11 +261,11 @@ const inMilliseconds = (section: Section): object =>
   Object.fromEntries(
     Object.entries(section)
       .filter(([, value]) => value !== undefined)
-      .map(([name, value]) => [name, typeof value === 'boolean' ? value : millisecondsOf(value)]),
+      .map(([name, value]) => [name, typeof value === 'boolean' ? value : toMilliseconds(value)]),
   );
 
 /** As in systemd, a name without a suffix means a service. A config may use either spelling. */
-const spellingsOf = (unit: string): readonly string[] =>
+const listUnitSpellings = (unit: string): readonly string[] =>
   unit.includes('.') ? [unit] : [unit, `${unit}.service`];
 
 const withDefaults = ({
@@ -283,7 +283,7 @@ const withDefaults = ({
   root,
   tokens,
   timeouts: inMilliseconds(timeouts),
-  ...(file.unmanagedUnits && { unmanagedUnits: file.unmanagedUnits.flatMap(spellingsOf) }),
+  ...(file.unmanagedUnits && { unmanagedUnits: file.unmanagedUnits.flatMap(listUnitSpellings) }),
   ...(health && { health: inMilliseconds(health) }),
 });
 

@@ -24,7 +24,7 @@ import type { AgentConfig } from './agent-config.js';
 import { readGardenerConfig } from './gardener-config.js';
 import { awaitClient, obeyPools } from './pool-mode.js';
 import { openClient, portsFromConfig, portsWithoutClient } from './ports-from-config.js';
-import { settingsOf } from './settings-of.js';
+import { buildSettings } from './settings-of.js';
 import { type RunningProgram, startPeriodicTasks, startReporting } from './start-periodic-tasks.js';
 
 /** Runs the agent until the signal aborts, or until it asks to be restarted. */
@@ -79,7 +79,7 @@ async function applyConfigs({ config, ports, signal }: RunningProgram): Promise<
         'cannot remove the image mounts of an earlier process',
       ),
   );
-  await runNodeAgent({ ports, ...settingsOf(config), timeouts: config.timeouts, signal });
+  await runNodeAgent({ ports, ...buildSettings(config), timeouts: config.timeouts, signal });
 }
 
 /**
@@ -102,7 +102,7 @@ async function bootstrap({
   if (config.kubeconfig === undefined) return config;
   const settings = {
     ...defaultSettings,
-    ...settingsOf({ ...config, apiServer: own.apiServer ?? gardeners?.apiServer }),
+    ...buildSettings({ ...config, apiServer: own.apiServer ?? gardeners?.apiServer }),
     timeouts: { ...defaultTimeouts, ...config.timeouts },
   };
   await writeFirstKubeconfig({ ports: portsWithoutClient(config, log), settings, signal });

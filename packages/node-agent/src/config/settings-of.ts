@@ -2,7 +2,7 @@ import type { Settings } from '@gardener-inplace/node-update';
 import type { AgentConfig } from './agent-config.js';
 
 /** What the config file says of the agent's settings; what it leaves out has its default. */
-export const settingsOf = ({
+export const buildSettings = ({
   nodeName,
   secretName,
   ownUnit,

@@ -12,7 +12,7 @@ import { checkDisk } from '../adapters/disk-check.js';
 import { conditionWriter, heartbeat, heartbeatInterval } from '../adapters/health-reports.js';
 import { type AgentConfig, defaultHealth } from './agent-config.js';
 import type { ProgramPorts } from './ports-from-config.js';
-import { settingsOf } from './settings-of.js';
+import { buildSettings } from './settings-of.js';
 
 export interface RunningProgram {
   readonly config: AgentConfig;
@@ -48,7 +48,7 @@ export function startPeriodicTasks(
     containerd: root === '/' || ctr !== undefined ? createContainerdProbe(root, ctr) : undefined,
   };
   return runPeriodicTasks({
-    ...settingsOf(config),
+    ...buildSettings(config),
     ports: {
       ...ports,
       probes,

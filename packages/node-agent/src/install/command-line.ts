@@ -9,9 +9,13 @@ import { createContainerdImages, removeImageMounts } from '../adapters/container
 import { execute } from '../adapters/execute.js';
 import { createSystemctl } from '../adapters/systemctl.js';
 import type { AgentConfig } from '../config/agent-config.js';
-import { kubeadmKubeconfig, placesOf, withKubeconfig } from '../config/kubelet-kubeconfig.js';
+import {
+  kubeadmKubeconfig,
+  listKubeconfigPaths,
+  withKubeconfig,
+} from '../config/kubelet-kubeconfig.js';
 import { parseAgentConfig, readAgentConfigFile } from '../config/read-agent-config.js';
-import { childOf } from './child-process.js';
+import { findChildName } from './child-process.js';
 import { createDisk, type Disk } from './disk.js';
 import { install, notInstalled, uninstall, update } from './installer.js';
 import { layout, poolService, unitName } from './layout.js';
@@ -72,7 +76,7 @@ export async function runInstaller(
     const config = await (given
       ? parseAgentConfig(given.text, given.file)
       : installedConfig(command, disk));
-    const target = targetOf(root, disk, config);
+    const target = createInstallTarget(root, disk, config);
     const release = { executable, config: given?.text };
     const hasPoolUnit = await disk.has(poolService.unit);
     if (config?.inPlacePools !== true && hasPoolUnit && command !== 'uninstall') {
@@ -116,7 +120,7 @@ async function requireKubeconfig(config: AgentConfig, disk: Disk): Promise<void>
   }
   throw new StartError('KUBECONFIG_NOT_FOUND', {
     where: 'kubeconfig',
-    detail: `nothing was installed, because there is no kubeconfig at ${placesOf(config).join(', ')}`,
+    detail: `nothing was installed, because there is no kubeconfig at ${listKubeconfigPaths(config).join(', ')}`,
     help: "set kubeconfig in the agent's config, or agent.kubeconfig in the chart, to the file of the kubelet's flag --kubeconfig",
   });
 }
@@ -141,7 +145,7 @@ const relabel = (): Promise<unknown> =>
  * Below another root, this machine's systemd and containerd are never used: only the replacements
  * that a config for that root names.
  */
-function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Target {
+function createInstallTarget(root: string, disk: Disk, config: AgentConfig | undefined): Target {
   const configured = resolve(config?.root ?? '/');
   if (configured !== '/' && configured !== root) {
     throw badArguments(
@@ -158,7 +162,7 @@ function targetOf(root: string, disk: Disk, config: AgentConfig | undefined): Ta
   return {
     disk,
     sleep,
-    childOf: root === '/' ? childOf : undefined,
+    findChildName: root === '/' ? findChildName : undefined,
     relabel: root === '/' ? relabel : undefined,
     leaveNode: isRunning ? () => leaveNode(config) : undefined,
     services: isRunning

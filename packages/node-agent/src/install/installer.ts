@@ -149,10 +149,10 @@ export const stateOfUnit = ({ services, service }: Target): string =>
 /**
  * gardener-node-agent runs the OS update command as its child, and leaves no sign of that on disk.
  */
-async function requireOriginalIdle({ disk, services, childOf }: Target): Promise<void> {
+async function requireOriginalIdle({ disk, services, findChildName }: Target): Promise<void> {
   if (!(await disk.has(layout.entry)) || (await isInCharge(disk))) return;
   const pid = (await services?.process?.(unitName))?.mainPID;
-  const command = pid ? await childOf?.(pid) : undefined;
+  const command = pid ? await findChildName?.(pid) : undefined;
   if (command !== undefined) {
     throw new StartError('UPDATE_IN_PROGRESS', {
       where: unitName,

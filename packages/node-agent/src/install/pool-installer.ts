@@ -30,7 +30,7 @@ export async function installForPools(target: Target, release: Release): Promise
       return `${layout.executable} is up to date. ${stateOfUnit(target)}`;
     }
   }
-  const { run, command } = await journalOf(disk);
+  const { run, command } = await readPoolJournal(disk);
   // A result that waits for the API server may be waiting for a corrected config.
   if (!isSame && (command !== undefined || (run !== undefined && run.step !== 'report'))) {
     throw updateRuns('');
@@ -52,7 +52,7 @@ export async function installForPools(target: Target, release: Release): Promise
 /** With `force`, a command that is running goes on unattended. */
 export async function uninstallForPools(target: Target, force: boolean): Promise<string> {
   const { disk } = target;
-  const { run, command } = force ? {} : await journalOf(disk);
+  const { run, command } = force ? {} : await readPoolJournal(disk);
   if (run !== undefined || command !== undefined) throw updateRuns(', or add --force');
   await removeTemporaries(disk, poolService);
   await removeUnit(target);
@@ -78,7 +78,7 @@ const updateRuns = (alternative: string): StartError =>
     help: `try again when it has finished${alternative}`,
   });
 
-async function journalOf(disk: Disk): Promise<PoolJournal> {
+async function readPoolJournal(disk: Disk): Promise<PoolJournal> {
   const text = await disk.text(paths.journal);
   // The agent replaces a damaged journal, and fails the run that it had.
   return parsePoolJournal(text === undefined ? undefined : Buffer.from(text))?.pool ?? {};
@@ -95,11 +95,11 @@ async function isInstalled(disk: Disk, { executable, config }: Release): Promise
   }
   return (
     (await disk.has(layout.executable)) &&
-    (await digestOf(executable)) === (await digestOf(await disk.locate(layout.executable)))
+    (await hashFile(executable)) === (await hashFile(await disk.locate(layout.executable)))
   );
 }
 
-async function digestOf(path: string): Promise<string> {
+async function hashFile(path: string): Promise<string> {
   const hash = createHash('sha256');
   for await (const chunk of createReadStream(path)) hash.update(chunk as Buffer);
   return hash.digest('hex');

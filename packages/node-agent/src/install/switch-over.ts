@@ -19,7 +19,7 @@ export interface Target {
   /** Gives the executable its SELinux label. */
   readonly relabel?: (() => Promise<unknown>) | undefined;
   /** The name of a child of that process. Absent if the machine's processes cannot be seen. */
-  readonly childOf?: ((pid: number) => Promise<string | undefined>) | undefined;
+  readonly findChildName?: ((pid: number) => Promise<string | undefined>) | undefined;
   readonly sleep: (milliseconds: number) => Promise<void>;
 }
 

@@ -1,7 +1,7 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { expect, it } from '@jest/globals';
-import { childOf } from '../../src/install/child-process.js';
+import { findChildName } from '../../src/install/child-process.js';
 import { describeOnLinux } from '../linux.js';
 
 describeOnLinux('on Linux', () => {
@@ -12,7 +12,7 @@ describeOnLinux('on Linux', () => {
     const shell = spawn('sh', ['-c', script]);
     shell.stdin.write('started');
     await once(shell.stdout, 'data');
-    const childName = await childOf(shell.pid!);
+    const childName = await findChildName(shell.pid!);
     shell.stdin.end();
     await once(shell, 'exit');
     expect(childName).toBe(name);

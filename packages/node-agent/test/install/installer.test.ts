@@ -83,7 +83,7 @@ describe('install', () => {
 
   it('does not cut off a command of gardener-node-agent', async () => {
     const machine = createMachine(shootNode('v1'));
-    const busy = { ...machine.target, childOf: async () => 'inplace-update' };
+    const busy = { ...machine.target, findChildName: async () => 'inplace-update' };
     await expectRefusal(machine, 'UPDATE_IN_PROGRESS', () =>
       install(busy, machine.release('ours 2')),
     );

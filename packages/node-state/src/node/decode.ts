@@ -14,20 +14,25 @@ export interface NodeState {
  * The phase of a node. Every combination of marks maps to exactly one phase; `lint` reports the
  * inconsistent ones.
  */
-export const decodeNode = (node: Node): NodeState => stateOf(readMarks(node));
+export const decodeNode = (node: Node): NodeState => toNodeState(readMarks(node));
 
 /** A node as machine-controller-manager sees it, which ignores our claims. */
 export function decodeUnclaimed(node: Node): NodeState {
   const nodeMarks = readMarks(node);
-  return stateOf({ ...nodeMarks, claim: undefined, readyFor: undefined, readySince: undefined });
+  return toNodeState({
+    ...nodeMarks,
+    claim: undefined,
+    readyFor: undefined,
+    readySince: undefined,
+  });
 }
 
-const stateOf = (nodeMarks: NodeMarks): NodeState => ({
-  phase: phaseOf(nodeMarks),
+const toNodeState = (nodeMarks: NodeMarks): NodeState => ({
+  phase: derivePhase(nodeMarks),
   marks: nodeMarks,
 });
 
-export function phaseOf(nodeMarks: NodeMarks): Phase {
+export function derivePhase(nodeMarks: NodeMarks): Phase {
   const isClaimed = nodeMarks.claim !== undefined && !isClaimOver(nodeMarks);
   const takenUp = isClaimed || (nodeMarks.candidate && nodeMarks.selected);
   if (takenUp && nodeMarks.results.length > 0) {

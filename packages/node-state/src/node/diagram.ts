@@ -27,7 +27,7 @@ export function dotDiagram(): string {
 const columnWidth = 150;
 const rowHeight = 34;
 const top = 40;
-const xOf = (phase: Phase): number => columnWidth * (phases.indexOf(phase) + 0.5);
+const columnCenter = (phase: Phase): number => columnWidth * (phases.indexOf(phase) + 0.5);
 
 /**
  * The transition table as an SVG picture, with a line for each phase and an arrow for each
@@ -39,7 +39,7 @@ export function svgDiagram(): string {
   const width = columnWidth * phases.length;
   const height = top + rowHeight * (transitions.length + 1);
   const lines = phases.map((phase) => {
-    const x = xOf(phase);
+    const x = columnCenter(phase);
     return `<text x="${x}" y="24" font-weight="bold">${phase}</text><path d="M${x} 32V${height}" stroke="#bbb"/>`;
   });
   const marker =
@@ -56,8 +56,8 @@ export function svgDiagram(): string {
 
 function arrow({ from, on, by, to }: Transition, index: number): string {
   const y = top + rowHeight * (index + 1);
-  const x = xOf(from);
-  const end = xOf(to);
+  const x = columnCenter(from);
+  const end = columnCenter(to);
   const way = from === to ? `M${x} ${y - 8}h30v8H${x}` : `M${x} ${y}H${end}`;
   const middle = from === to ? x + columnWidth / 2 + 30 : (x + end) / 2;
   return `<path d="${way}" fill="none" stroke="#000" marker-end="url(#to)"/><text x="${middle}" y="${y - 5}">${on} (${by})</text>`;

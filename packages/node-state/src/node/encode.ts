@@ -4,7 +4,7 @@ import { isCordonOfMachineController } from './decode.js';
 import { conductorPrefix, drainNoteOf, type Obstacle } from './drain-note.js';
 import { exclusionRemoval } from './load-balancers.js';
 import { type Claim, claimId, hasRetryRequest, type NodeMarks } from './marks.js';
-import { type Draft, type NodePatch, patchOf } from './patch.js';
+import { type Draft, type NodePatch, buildPatch } from './patch.js';
 import {
   hasSoftTaint,
   hasTaintOfRollout,
@@ -75,7 +75,7 @@ export function encodeEffects(
     condition: undefined,
   };
   for (const effect of effects) writers[effect](draft, before, context, node);
-  const patch = patchOf(node, draft);
+  const patch = buildPatch(node, draft);
   const isReleased = draft.unschedulable === false || draft.taints !== undefined;
   // The other marks stay until the cordon can go with them. After a crash, the node is then still
   // in the phase that has this event.

@@ -1,6 +1,6 @@
 import { marks, type Node } from '@gardener-inplace/api';
 import { annotationsOf } from '@gardener-inplace/api/helpers';
-import { isReadyMarkCurrent, phaseOf } from './decode.js';
+import { isReadyMarkCurrent, derivePhase } from './decode.js';
 import { conductorPrefix, wayBackOwner } from './drain-note.js';
 import { hasOwnExclusion } from './load-balancers.js';
 import { labelsOf, type NodeMarks, readMarks } from './marks.js';
@@ -230,7 +230,7 @@ const checks: readonly Check[] = [
     // gardenlet cordons a node and marks it ready without any label, and it records no last update.
     isPresent: (state) =>
       state.ready &&
-      !holdsSlot(phaseOf(state)) &&
+      !holdsSlot(derivePhase(state)) &&
       (!state.cordoned || state.lastUpdate !== undefined),
   },
   {
@@ -245,7 +245,7 @@ const checks: readonly Check[] = [
       state.cordoned &&
       state.cordonOwner !== wayBackOwner &&
       state.cordonOwner?.startsWith(conductorPrefix) === false &&
-      phaseOf(state) === 'Idle',
+      derivePhase(state) === 'Idle',
   },
   {
     finding: {

@@ -47,7 +47,7 @@ export interface Claim {
 /** A claim goes into the pool record, and a kubelet can write an annotation of any length. */
 export const longestTarget = 200;
 
-const momentOf = (text: unknown): string | undefined =>
+const readTimestamp = (text: unknown): string | undefined =>
   typeof text === 'string' && isMoment(text) ? text : undefined;
 
 /**
@@ -120,7 +120,7 @@ export function readMarks(node: Node): NodeMarks {
     readyFor: own(annotations, marks.readyFor),
     readySince: own(annotations, marks.readySince),
     reason: condition?.reason,
-    reasonSince: momentOf(condition?.lastTransitionTime),
+    reasonSince: readTimestamp(condition?.lastTransitionTime),
     attempt: parseAttempt(own(annotations, marks.attempt)),
     results: readResults(labels),
     failureMessage:

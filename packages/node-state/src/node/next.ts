@@ -165,7 +165,7 @@ function renewedClaim(nodeMarks: NodeMarks, now: string): Claim | undefined {
   return { target: claim.target, since: Date.parse(ended) > Date.parse(now) ? ended : now };
 }
 
-function effectsOf({ on, then }: Transition, nodeMarks: NodeMarks): (Effect | TaintEffect)[] {
+function listEffects({ on, then }: Transition, nodeMarks: NodeMarks): (Effect | TaintEffect)[] {
   // A planner also notes an update that was canceled, to close its own record of it. A caller would
   // mistake that note for a success.
   const effects = then.filter((effect) => effect !== 'remember update' || on === 'move-seen');
@@ -184,11 +184,11 @@ function markPatches(
 ): readonly NodePatch[] {
   const renewed = row.on === 'drained' ? renewedClaim(before, context.now) : undefined;
   const nodeMarks = renewed === undefined ? before : { ...before, claim: renewed };
-  const effects = effectsOf(row, before);
+  const effects = listEffects(row, before);
   if (renewed !== undefined) effects.push('claim');
   const values: EncodeContext = {
     ...context,
-    ...(effects.includes('claim') && { claim: renewed ?? claimOf(nodeMarks, row.on, context) }),
+    ...(effects.includes('claim') && { claim: renewed ?? chooseClaim(nodeMarks, row.on, context) }),
     keepsSelection: row.from === 'Selected' || row.on === 'result-removed',
   };
   const first = encodeEffects(node, nodeMarks, effects, values);
@@ -210,7 +210,7 @@ function withoutVersion(node: Node): Node {
   return { ...node, metadata };
 }
 
-function claimOf(
+function chooseClaim(
   nodeMarks: NodeMarks,
   event: NodeEvent,
   { now, target = nodeMarks.claim?.target }: Context,
@@ -253,7 +253,7 @@ function agentPatch(
     return { subresource: undefined, body: attemptPatch(node, begun) };
   }
   const result = event === 'update-failed' ? 'failed' : 'successful';
-  const attempt = { ...begun, ended: endOf(target, nodeMarks.claim, now) };
+  const attempt = { ...begun, ended: chooseEndTime(target, nodeMarks.claim, now) };
   return {
     subresource: undefined,
     body: resultPatch(node, vocabulary, { result, attempt, message }),
@@ -264,7 +264,7 @@ function agentPatch(
  * A late result ends after the new claim, also by a slow clock. Otherwise it could pass for that of
  * the last update.
  */
-function endOf(target: string | undefined, claim: Claim | undefined, now: string): string {
+function chooseEndTime(target: string | undefined, claim: Claim | undefined, now: string): string {
   if (claim === undefined || target === claim.target || Date.parse(now) > Date.parse(claim.since)) {
     return now;
   }

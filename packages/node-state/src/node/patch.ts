@@ -21,8 +21,8 @@ export interface Draft {
 }
 
 /** The patch for the changes that the node does not have yet. Undefined if there are none. */
-export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
-  const spec = specOf(node, draft);
+export function buildPatch(node: Node, draft: Draft): NodePatch | undefined {
+  const spec = buildSpecPatch(node, draft);
   const hasSpec = spec !== undefined;
   // A merge would change only the first of two conditions, and the request would stay for ever.
   const removal =
@@ -61,7 +61,7 @@ export function patchOf(node: Node, draft: Draft): NodePatch | undefined {
   return { subresource: undefined, body: hasSpec ? { metadata, spec } : { metadata } };
 }
 
-function specOf({ spec }: Node, { unschedulable, taints }: Draft): object | undefined {
+function buildSpecPatch({ spec }: Node, { unschedulable, taints }: Draft): object | undefined {
   const hasCordon = unschedulable !== undefined && unschedulable !== (spec?.unschedulable ?? false);
   if (!hasCordon && taints === undefined) return undefined;
   return {

@@ -17,7 +17,7 @@ const hasSuffix = (key: string): boolean =>
 export const suffixedKeys = (node: Node): readonly string[] =>
   Object.keys(annotationsOf(node)).filter(hasSuffix);
 
-const suffixOf = (pool: string): string =>
+const buildPoolSuffix = (pool: string): string =>
   pool.length > longestSuffix ? `${pool.slice(0, 39)}-${fnv32a(pool).toString(36)}` : pool;
 
 /**
@@ -48,7 +48,7 @@ export function poolView(
   const node = hasDates(given) ? toPlain<Node>(given) : (given as Node);
   const existing = annotationsOf(node);
   const suffixed = suffixedKeys(node);
-  const ownKey = (mark: string): string => `${mark}.${suffixOf(pool)}`;
+  const ownKey = (mark: string): string => `${mark}.${buildPoolSuffix(pool)}`;
   const keyOf = (isShared ?? suffixed.length > 0) ? ownKey : (mark: string): string => mark;
   const keys = [...notes.filter((note) => note in existing), ...suffixed];
   if (suffixed.length === 0 && isShared !== true) return { node, keyOf, keys };

@@ -76,7 +76,7 @@ export const limit = scalar(
 /** JSON without cycles and of bounded size, which is safe to compare and copy. */
 export const data = scalar(
   'JSON of a bounded size',
-  (value) => sizeOf(value, maximumValues, maximumDepth) <= maximumValues,
+  (value) => countValues(value, maximumValues, maximumDepth) <= maximumValues,
 );
 /** A time that is only passed on. A Date is converted; no other value is an error. */
 export const time: Shape = {
@@ -202,7 +202,7 @@ const maximumValues = 100_000;
  * Counts the values in a JSON value. Infinity if it is not JSON, is too deep, or has more than
  * `most`.
  */
-function sizeOf(value: unknown, most: number, depth: number): number {
+function countValues(value: unknown, most: number, depth: number): number {
   if (most <= 0 || depth === 0) return Infinity;
   if (typeof value !== 'object' || value === null) {
     return isAbsent(value) ||
@@ -214,7 +214,7 @@ function sizeOf(value: unknown, most: number, depth: number): number {
   }
   if (timeOf(value) !== undefined) return Infinity;
   let size = 1;
-  for (const entry of Object.values(value)) size += sizeOf(entry, most - size, depth - 1);
+  for (const entry of Object.values(value)) size += countValues(entry, most - size, depth - 1);
   return size;
 }
 

@@ -14,7 +14,7 @@ import { monotonic } from '../monotonic.js';
 import { precondition } from '../notes.js';
 import { paths } from '../paths.js';
 import { mergeLeftovers } from '../plan/leftovers.js';
-import { disruptionsOf, emptyPlan, type Plan } from '../plan/plan.js';
+import { describeDisruptions, emptyPlan, type Plan } from '../plan/plan.js';
 import { isBadConfig } from '../plan/read-config.js';
 import type { Ports } from '../ports.js';
 import { nextStaging } from '../staging/stage.js';
@@ -79,7 +79,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       return { then: 'again', secretName };
     case 'report-applied': {
       // The config's kubelet updates the Node as soon as it runs, which wakes the agent.
-      const [kubelet] = otherKubeletOf(observation);
+      const [kubelet] = findKubeletMismatch(observation);
       if (kubelet !== undefined) return { then: 'wait', waitsFor: `node: ${kubelet}`, secretName };
       return {
         then: (await reportApplied(observation, ports)) ? 'again' : 'again-soon',
@@ -115,9 +115,18 @@ async function wait(
   const { report, work, ...timer } = await nextStaging(next, observation, agent);
   const isShown =
     next.for === 'retry' ||
-    (await showHeldBack(reasonOf(next, observation.osHint), observation, agent.ports, report));
+    (await showHeldBack(
+      describeHeldBack(next, observation.osHint),
+      observation,
+      agent.ports,
+      report,
+    ));
   if (work === undefined) {
-    return { then: 'wait', waitsFor: [next.for, reasonOf(next) ?? []].flat().join(': '), ...timer };
+    return {
+      then: 'wait',
+      waitsFor: [next.for, describeHeldBack(next) ?? []].flat().join(': '),
+      ...timer,
+    };
   }
   if (isShown) await work();
   return { then: isShown ? 'again' : 'again-soon', waitsFor: 'staging' };
@@ -126,11 +135,11 @@ async function wait(
 type Waiting = Extract<Next, { readonly do: 'wait' }>;
 
 /** Why a config is held back, for operators. Undefined if none is. */
-function reasonOf({ plan, problem }: Waiting, osHint = ''): string | undefined {
+function describeHeldBack({ plan, problem }: Waiting, osHint = ''): string | undefined {
   if (problem !== undefined) return `${problem.code}: ${problem.detail}`;
   return plan === undefined
     ? undefined
-    : disruptionsOf(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
+    : describeDisruptions(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
 }
 
 /** Returns false after a conflict. The change to the Node triggers another reconciliation. */
@@ -170,7 +179,7 @@ async function start(
   // attempt.
   if (order === undefined) await showHeldBack(undefined, observation, ports);
   ports.logger.info(
-    { checksum, inPlace: disruptionsOf(plan.flags), ordered: order !== undefined },
+    { checksum, inPlace: describeDisruptions(plan.flags), ordered: order !== undefined },
     'applying a config',
   );
   forgetContainerdFault(ports);
@@ -263,7 +272,7 @@ async function inProgressConfig({ files }: Ports): Promise<OperatingSystemConfig
   return config;
 }
 
-function otherKubeletOf({ node, config }: Observation): readonly string[] {
+function findKubeletMismatch({ node, config }: Observation): readonly string[] {
   if (node === undefined || config === undefined || isBadConfig(config)) return [];
   return otherKubelet(node, inPlaceSpecOf(config).value?.kubelet ?? '');
 }

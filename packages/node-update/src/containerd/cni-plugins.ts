@@ -1,7 +1,7 @@
 import { exists } from '../journal/files.js';
 import type { FileSystem } from '../ports.js';
 import { containerdPaths } from './settings.js';
-import { listOf, type Table, tableOf, valueAt } from './table.js';
+import { asList, type Table, asTable, valueAt } from './table.js';
 import { criPlugin, runtimePlugin } from './versions.js';
 
 /** For ports that cannot list a directory. */
@@ -19,12 +19,12 @@ const standardPlugins = [
 ];
 
 /** The directories in which a config.toml looks for CNI plugins. */
-export const cniFoldersOf = (config: Table): readonly unknown[] =>
+export const listCniFolders = (config: Table): readonly unknown[] =>
   ['cri', criPlugin, runtimePlugin].flatMap((plugin) => {
-    const { bin_dir: one, bin_dirs: several } = tableOf(
+    const { bin_dir: one, bin_dirs: several } = asTable(
       valueAt(config, ['plugins', plugin, 'cni']),
     );
-    return [one, ...listOf(several)];
+    return [one, ...asList(several)];
   });
 
 /**

@@ -5,11 +5,11 @@ import { containerdPaths, type ContainerdSettings } from './settings.js';
 import {
   type Edit,
   edited,
-  listOf,
+  asList,
   type Path,
   readToml,
   type Table,
-  tableOf,
+  asTable,
   valueAt,
   writeToml,
 } from './table.js';
@@ -20,7 +20,7 @@ import {
   isAtLeast,
   runtimePlugin,
   upgraded,
-  versionOf,
+  readConfigVersion,
 } from './versions.js';
 
 /**
@@ -64,7 +64,7 @@ export function withSettings(
   isThorough: boolean,
 ): Table {
   const { sandboxImage, cgroupDriver, plugins = [], registries = [] } = settings;
-  const isSplit = versionOf(config, release) >= 3;
+  const isSplit = readConfigVersion(config, release) >= 3;
   const images = isSplit ? imagesPlugin : criPlugin;
   const runtime = isSplit ? runtimePlugin : criPlugin;
   const isSystemd = cgroupDriver ? cgroupDriver === 'systemd' : undefined;
@@ -72,7 +72,7 @@ export function withSettings(
   const edits: readonly Edit[] = [
     [
       ['disabled_plugins'],
-      (present) => present && listOf(present).filter((name) => !criNames.includes(name)),
+      (present) => present && asList(present).filter((name) => !criNames.includes(name)),
     ],
     ...(sandboxImage
       ? [
@@ -106,10 +106,10 @@ const set = (path: Path, value: unknown): Edit => [['plugins', ...path], () => v
  * settings.
  */
 function registryEdits(config: Table, plugin: string, hasRegistries: boolean): readonly Edit[] {
-  const { mirrors, configs } = tableOf(valueAt(config, ['plugins', plugin, 'registry']));
+  const { mirrors, configs } = asTable(valueAt(config, ['plugins', plugin, 'registry']));
   const isInline =
-    Object.keys(tableOf(mirrors)).length > 0 ||
-    Object.values(tableOf(configs)).some((host) => 'tls' in tableOf(host));
+    Object.keys(asTable(mirrors)).length > 0 ||
+    Object.values(asTable(configs)).some((host) => 'tls' in asTable(host));
   if (isInline && hasRegistries) {
     throw new Error(
       "registry.mirrors and registry.configs.*.tls cannot be combined with the pool's registries",
@@ -130,7 +130,7 @@ function registryEdits(config: Table, plugin: string, hasRegistries: boolean): r
 function folderEdits(config: Table, release: string | undefined): readonly Edit[] {
   const { imports, registries, cniPlugins } = containerdPaths;
   const pattern = `${imports}/*.toml`;
-  const isSplit = versionOf(config, release) >= 3;
+  const isSplit = readConfigVersion(config, release) >= 3;
   const cni = [isSplit ? runtimePlugin : criPlugin, 'cni'];
   // From containerd 2.2 on, the list `bin_dirs` replaces `bin_dir`. 2.1 reads either, and refuses
   // both.
@@ -140,7 +140,7 @@ function folderEdits(config: Table, release: string | undefined): readonly Edit[
   return [
     [
       ['imports'],
-      (present) => (listOf(present).includes(pattern) ? present : [...listOf(present), pattern]),
+      (present) => (asList(present).includes(pattern) ? present : [...asList(present), pattern]),
     ],
     set([isSplit ? imagesPlugin : criPlugin, 'registry', 'config_path'], registries),
     set([...cni, 'bin_dir'], takesList ? undefined : cniPlugins),
@@ -158,7 +158,7 @@ function pluginEdit(
   return [
     ['plugins', isRuntime ? runtime : fullName(name), ...rest],
     (present) =>
-      op === 'remove' ? undefined : { ...tableOf(present), ...tableOf(fromJson(values)) },
+      op === 'remove' ? undefined : { ...asTable(present), ...asTable(fromJson(values)) },
   ];
 }
 

@@ -5,11 +5,11 @@ import { checkDefaultRuntime } from './runtimes.js';
 import { containerdPaths, type ContainerdSettings } from './settings.js';
 import {
   firstDifference,
-  listOf,
+  asList,
   merged,
   readToml,
   type Table,
-  tableOf,
+  asTable,
   valueAt,
 } from './table.js';
 import {
@@ -20,7 +20,7 @@ import {
   mayBeRelease1,
   runtimePlugin,
   upgraded,
-  versionOf,
+  readConfigVersion,
 } from './versions.js';
 
 /** The files as containerd finds them. */
@@ -68,16 +68,16 @@ async function loadFiles(files: ConfigFiles): Promise<readonly LoadedFile[]> {
     if (text === undefined) continue;
     const config = inFile(path, () => readToml(text));
     loaded.push({ path, config });
-    for (const entry of listOf(config['imports'])) {
+    for (const entry of asList(config['imports'])) {
       const pattern = posix.resolve(posix.dirname(path), String(entry));
       if (!pattern.includes('*')) isRequired.set(pattern, true);
-      else for (const match of await matchesOf(pattern, files)) isRequired.set(match, false);
+      else for (const match of await expandGlob(pattern, files)) isRequired.set(match, false);
     }
   }
   return loaded;
 }
 
-async function matchesOf(pattern: string, files: ConfigFiles): Promise<readonly string[]> {
+async function expandGlob(pattern: string, files: ConfigFiles): Promise<readonly string[]> {
   const { dir, base } = posix.parse(pattern);
   const shape = new RegExp(`^${base.replace(/[^\w*]/g, '\\$&').replace(/\*+/g, '.*')}$`);
   return (await files.list(dir))
@@ -145,7 +145,7 @@ async function checkInEffect(
 }
 
 function check(config: Table, settings: ContainerdSettings, release: string | undefined): void {
-  if (versionOf(config, release) < 2) throw new Error('version must be 2 or later');
+  if (readConfigVersion(config, release) < 2) throw new Error('version must be 2 or later');
   if (isAtLeast(release, 2, 0) === false) checkPluginNames(config);
   const differenceTo = (isThorough: boolean) =>
     firstDifference(config, withSettings(config, settings, release, isThorough));
@@ -158,17 +158,17 @@ function check(config: Table, settings: ContainerdSettings, release: string | un
 
 /** @source containerd, `LoadConfig` and `mergeConfig` */
 function withImport(all: Table, file: Table, release: string | undefined): Table {
-  const before = versionOf(all, release);
-  const own = versionOf(file, release);
+  const before = readConfigVersion(all, release);
+  const own = readConfigVersion(file, release);
   const disabled = {
-    disabled_plugins: [all, file].flatMap((each) => listOf(each['disabled_plugins'])),
+    disabled_plugins: [all, file].flatMap((each) => asList(each['disabled_plugins'])),
   };
   if (mayBeRelease1(all, release) && own < 3) {
     return {
       ...all,
       ...file,
       ...disabled,
-      plugins: { ...tableOf(all['plugins']), ...tableOf(file['plugins']) },
+      plugins: { ...asTable(all['plugins']), ...asTable(file['plugins']) },
     };
   }
   const over = upgraded(file, release);
@@ -185,7 +185,7 @@ function split(config: Table): Table {
     sandbox_image: sandbox,
     registry = {},
     containerd = {},
-  } = tableOf(valueAt(config, ['plugins', criPlugin]));
+  } = asTable(valueAt(config, ['plugins', criPlugin]));
   const images = { registry, pinned_images: sandbox === undefined ? {} : { sandbox } };
   return merged(config, { plugins: { [imagesPlugin]: images, [runtimePlugin]: { containerd } } });
 }

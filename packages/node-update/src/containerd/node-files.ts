@@ -21,7 +21,7 @@ export function filesAfter(
       const file = written.find((each) => each.path === path);
       return removed.includes(path)
         ? undefined
-        : ((file && (await textOf(file, ports))) ?? readText(ports.files, path));
+        : ((file && (await readFileContent(file, ports))) ?? readText(ports.files, path));
     },
     list: async (directory) => [
       ...((await ports.files.list?.(directory)) ?? []),
@@ -42,7 +42,7 @@ export const withConfigToml = (files: ConfigFiles, text: string): ConfigFiles =>
  * Undefined for a file from an image, or from a Secret that is missing. The step that writes it
  * reports the latter.
  */
-async function textOf(
+async function readFileContent(
   { content: { inline, secretRef } }: File,
   { api }: Ports,
 ): Promise<string | undefined> {

@@ -1,5 +1,5 @@
-import { type Edit, type Path, type Table, tableOf, valueAt } from './table.js';
-import { criPlugin, mayBeRelease1, runtimePlugin, versionOf } from './versions.js';
+import { type Edit, type Path, type Table, asTable, valueAt } from './table.js';
+import { criPlugin, mayBeRelease1, runtimePlugin, readConfigVersion } from './versions.js';
 
 export const runcType = 'io.containerd.runc.v2';
 const legacyType = 'io.containerd.runtime.v1.linux';
@@ -16,21 +16,21 @@ interface Runtimes {
   readonly hasBuiltInRunc: boolean;
 }
 
-function runtimesOf(config: Table, release: string | undefined): Runtimes {
-  const place = ['plugins', versionOf(config, release) < 3 ? criPlugin : runtimePlugin];
-  const { default_runtime_name: name, runtimes } = tableOf(
+function readRuntimes(config: Table, release: string | undefined): Runtimes {
+  const place = ['plugins', readConfigVersion(config, release) < 3 ? criPlugin : runtimePlugin];
+  const { default_runtime_name: name, runtimes } = asTable(
     valueAt(config, [...place, 'containerd']),
   );
   const hasBuiltInRunc = runtimes === undefined || !mayBeRelease1(config, release);
   return {
     place,
     defaultName: typeof name === 'string' ? name : 'runc',
-    tables: tableOf(runtimes),
+    tables: asTable(runtimes),
     hasBuiltInRunc,
   };
 }
 
-const typeOf = ({ tables, hasBuiltInRunc }: Runtimes, name: string): unknown =>
+const runtimeTypeOf = ({ tables, hasBuiltInRunc }: Runtimes, name: string): unknown =>
   valueAt(tables, [name, 'runtime_type']) ??
   (name === 'runc' && hasBuiltInRunc ? runcType : undefined);
 
@@ -53,7 +53,7 @@ export function runtimeEdits(
   needs: RuntimeNeeds,
 ): readonly Edit[] {
   const { isSystemd, explicit, isThorough } = needs;
-  const runtimes = runtimesOf(config, release);
+  const runtimes = readRuntimes(config, release);
   const { place, defaultName, tables } = runtimes;
   const isUsed = (name: string): boolean => isThorough || name === defaultName || name === 'runc';
   const names = new Set([
@@ -62,7 +62,7 @@ export function runtimeEdits(
   ]);
   const edits = [...names].filter(isUsed).flatMap((name): readonly Edit[] => {
     const path = [...place, 'containerd', 'runtimes', name];
-    const type = typeOf(runtimes, name);
+    const type = runtimeTypeOf(runtimes, name);
     const isRunc = type
       ? type === runcType || type === 'io.containerd.runc.v1'
       : name === 'runc' || valueAt(tables, [name, 'options', 'BinaryName']) !== undefined;
@@ -82,7 +82,7 @@ export function runtimeEdits(
   if (!mayBeRelease1(config, release)) return edits;
   // Only the legacy runtime reads this key. With any other, the CRI plugin of 1.x does not start if
   // it is true.
-  const isLegacy = typeOf(runtimes, defaultName) === legacyType;
+  const isLegacy = runtimeTypeOf(runtimes, defaultName) === legacyType;
   return [
     ...edits,
     [
@@ -94,8 +94,8 @@ export function runtimeEdits(
 
 /** @throws Error if no pod can start with the default runtime */
 export function checkDefaultRuntime(config: Table, release: string | undefined): void {
-  const runtimes = runtimesOf(config, release);
-  if (!typeOf(runtimes, runtimes.defaultName)) {
+  const runtimes = readRuntimes(config, release);
+  if (!runtimeTypeOf(runtimes, runtimes.defaultName)) {
     throw new Error(
       `the default runtime "${runtimes.defaultName}" has no table with a runtime_type`,
     );

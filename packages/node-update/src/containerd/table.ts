@@ -24,8 +24,8 @@ export function readToml(text: string): Table {
 export const writeToml = (table: Table): string =>
   `${stringify(table, { numbersAsFloat: true }).trimEnd()}\n`;
 
-export const tableOf = (value: unknown): Table => (isRecord(value) ? value : {});
-export const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+export const asTable = (value: unknown): Table => (isRecord(value) ? value : {});
+export const asList = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
 
 export const valueAt = (table: Table, path: Path): unknown =>
   path.reduce<unknown>(
@@ -40,7 +40,7 @@ export function edited(table: Table, [[key = '', ...rest], change]: Edit): Table
   if (present !== undefined && !isRecord(present)) {
     throw new Error(`cannot set ${rest.join('.')}, because ${key} is not a table`);
   }
-  return { ...table, [key]: edited(tableOf(present), [rest, change]) };
+  return { ...table, [key]: edited(asTable(present), [rest, change]) };
 }
 
 /** Merges tables at every depth. The values of `over` win. */
@@ -48,7 +48,7 @@ export const merged = (under: Table, over: Table): Table =>
   Object.entries(over).reduce(
     (table, [key, value]) => ({
       ...table,
-      [key]: isRecord(value) ? merged(tableOf(table[key]), value) : value,
+      [key]: isRecord(value) ? merged(asTable(table[key]), value) : value,
     }),
     under,
   );
@@ -61,8 +61,8 @@ export function firstDifference(one: unknown, other: unknown): Path | undefined 
   if (!isRecord(one) && !isRecord(other)) {
     return isDeepStrictEqual(plain(one), plain(other)) ? undefined : [];
   }
-  for (const key of Object.keys({ ...tableOf(one), ...tableOf(other) })) {
-    const rest = firstDifference(tableOf(one)[key], tableOf(other)[key]);
+  for (const key of Object.keys({ ...asTable(one), ...asTable(other) })) {
+    const rest = firstDifference(asTable(one)[key], asTable(other)[key]);
     if (rest !== undefined) return [key, ...rest];
   }
   return undefined;

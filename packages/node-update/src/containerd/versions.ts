@@ -1,4 +1,4 @@
-import { listOf, merged, type Table, tableOf } from './table.js';
+import { asList, merged, type Table, asTable } from './table.js';
 
 export const criPlugin = 'io.containerd.grpc.v1.cri';
 // Version 3 of the file splits that plugin in two.
@@ -24,7 +24,7 @@ export function isAtLeast(
  * @throws Error if the installed containerd does not know the file's version. It would not start,
  *   or ignore the settings.
  */
-export function versionOf(config: Table, release: string | undefined): number {
+export function readConfigVersion(config: Table, release: string | undefined): number {
   const version = config['version'] ?? 1n;
   if (typeof version !== 'bigint' || version < 1n || version > 4n) {
     throw new Error('version must be 1, 2, 3 or 4');
@@ -40,7 +40,7 @@ export function versionOf(config: Table, release: string | undefined): number {
 
 /** An unknown release counts as 1.x if that could read the file, because 1.x fills in less. */
 export const mayBeRelease1 = (config: Table, release: string | undefined): boolean =>
-  versionOf(config, release) < 3 && isAtLeast(release, 2, 0) !== true;
+  readConfigVersion(config, release) < 3 && isAtLeast(release, 2, 0) !== true;
 
 /** The plugins that version 1 files configure or disable, by their type. */
 const pluginsByType: Readonly<Record<string, readonly string[]>> = {
@@ -70,14 +70,14 @@ const pluginLists = ['disabled_plugins', 'required_plugins'];
  * either name.
  */
 export function upgraded(config: Table, release: string | undefined): Table {
-  if (versionOf(config, release) > 2) return config;
-  const plugins = Object.entries(tableOf(config['plugins']))
+  if (readConfigVersion(config, release) > 2) return config;
+  const plugins = Object.entries(asTable(config['plugins']))
     // If a plugin has both names, the short one was in effect.
     .sort(([a], [b]) => Number(b.includes('.')) - Number(a.includes('.')))
     .reduce<Table>((all, [name, values]) => merged(all, { [fullName(name)]: values }), {});
   const lists = pluginLists
     .filter((key) => key in config)
-    .map((key) => [key, listOf(config[key]).map(String).map(fullName)] as const);
+    .map((key) => [key, asList(config[key]).map(String).map(fullName)] as const);
   return {
     ...config,
     ...Object.fromEntries(lists),
@@ -89,8 +89,8 @@ export function upgraded(config: Table, release: string | undefined): Table {
 /** @throws Error if the file has a short plugin name, with which containerd 1.x does not start */
 export function checkPluginNames(config: Table): void {
   const names = [
-    ...Object.keys(tableOf(config['plugins'])),
-    ...pluginLists.flatMap((key) => listOf(config[key]).map(String)),
+    ...Object.keys(asTable(config['plugins'])),
+    ...pluginLists.flatMap((key) => asList(config[key]).map(String)),
   ];
   const short = names.find((name) => name.split('.').length < 4);
   if (short !== undefined) {

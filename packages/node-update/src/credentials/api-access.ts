@@ -3,7 +3,7 @@ import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
 import type { CertificateSubject, FileSystem, Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
-import { type Authorities, type Fields, targetOf } from './kubeconfig.js';
+import { type Authorities, type Fields, parseKubeconfigTarget } from './kubeconfig.js';
 
 /** What it takes to look after credentials; an agent has it all. */
 export interface CredentialContext {
@@ -26,7 +26,7 @@ export interface Destination {
  * on the node leads elsewhere for an agent that sees the node below another root. `undefined` where
  * neither the settings nor a kubeconfig of the agent or the kubelet name one.
  */
-export async function destinationOf({
+export async function resolveDestination({
   ports,
   settings,
 }: Omit<CredentialContext, 'signal'>): Promise<Destination | undefined> {
@@ -57,7 +57,7 @@ export const presentAuthorities = async ({
 async function knownCluster(files: FileSystem, kubeconfigs: readonly string[]) {
   for (const path of kubeconfigs) {
     const text = await files.read(path);
-    const target = text && (await targetOf(text));
+    const target = text && (await parseKubeconfigTarget(text));
     if (target !== undefined) return { cluster: target.cluster, path };
   }
   return undefined;

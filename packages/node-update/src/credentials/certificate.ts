@@ -14,7 +14,7 @@ export interface Validity {
  * How long the first certificate of a PEM text is good for; `undefined` where there is none that
  * can be read.
  */
-export function validityOf(pem: Uint8Array | string): Validity | undefined {
+export function parseValidity(pem: Uint8Array | string): Validity | undefined {
   const text = typeof pem === 'string' ? pem : new TextDecoder().decode(pem);
   const block = /-----BEGIN CERTIFICATE-----[^-]+-----END CERTIFICATE-----/.exec(text)?.[0];
   if (block === undefined) return undefined;

@@ -2,7 +2,7 @@ import type { Logger } from '@gardener-inplace/kube-runtime';
 import { paths } from '../paths.js';
 import type { Clock } from '../ports.js';
 import type { CredentialContext } from './api-access.js';
-import { targetOf } from './kubeconfig.js';
+import { parseKubeconfigTarget } from './kubeconfig.js';
 import { newAgentKubeconfig, requestByAnyMeans } from './renewal.js';
 
 /**
@@ -14,7 +14,7 @@ export async function writeFirstKubeconfig(context: CredentialContext): Promise<
   const { files, logger } = context.ports;
   const path = context.settings.agentKubeconfig;
   const present = await files.read(path);
-  if (present !== undefined && (await targetOf(present)) !== undefined) return;
+  if (present !== undefined && (await parseKubeconfigTarget(present)) !== undefined) return;
   if (
     (await files.read(paths.bootstrapToken)) === undefined &&
     (await files.read(paths.kubeletClientCertificate)) === undefined

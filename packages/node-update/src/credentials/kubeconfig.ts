@@ -34,7 +34,7 @@ export const renderKubeconfig = (
 ): string =>
   render({
     cluster: authorities === undefined ? cluster : withAuthorities(cluster, authorities),
-    user: userOf(identity),
+    user: buildUser(identity),
   });
 
 function render({ cluster, user }: KubeconfigTarget): string {
@@ -58,7 +58,7 @@ export async function withOtherAuthorities(
   data: Uint8Array,
 ): Promise<string | undefined> {
   const text = new TextDecoder().decode(kubeconfig);
-  const target = await targetOf(text);
+  const target = await parseKubeconfigTarget(text);
   if (
     target === undefined ||
     render(target) !== text ||
@@ -79,7 +79,7 @@ function withAuthorities(cluster: Fields, authorities: Authorities): Fields {
     : { ...rest, 'certificate-authority-data': base64(authorities.data) };
 }
 
-const userOf = (identity: Identity): Fields =>
+const buildUser = (identity: Identity): Fields =>
   'token' in identity
     ? { token: identity.token }
     : {
@@ -88,7 +88,7 @@ const userOf = (identity: Identity): Fields =>
       };
 
 /** `undefined` if the text is no kubeconfig or its context names no server. */
-export async function targetOf(
+export async function parseKubeconfigTarget(
   kubeconfig: Uint8Array | string,
 ): Promise<KubeconfigTarget | undefined> {
   let value: unknown;
@@ -100,25 +100,30 @@ export async function targetOf(
   } catch {
     return undefined;
   }
-  const context = field(entryOf(value, 'contexts', field(value, 'current-context')), 'context');
-  const cluster = fieldsOf(field(entryOf(value, 'clusters', field(context, 'cluster')), 'cluster'));
-  const user = fieldsOf(field(entryOf(value, 'users', field(context, 'user')), 'user'));
+  const context = field(
+    findNamedEntry(value, 'contexts', field(value, 'current-context')),
+    'context',
+  );
+  const cluster = asFields(
+    field(findNamedEntry(value, 'clusters', field(context, 'cluster')), 'cluster'),
+  );
+  const user = asFields(field(findNamedEntry(value, 'users', field(context, 'user')), 'user'));
   return typeof cluster['server'] === 'string' && cluster['server'] !== ''
     ? { cluster, user }
     : undefined;
 }
 
 /** The entry of that name; the first one where none has it. */
-function entryOf(value: unknown, list: string, name: unknown): unknown {
+function findNamedEntry(value: unknown, list: string, name: unknown): unknown {
   const entries = field(value, list);
   return Array.isArray(entries)
     ? (entries.find((entry) => field(entry, 'name') === name) ?? entries[0])
     : undefined;
 }
 
-const fieldsOf = (value: unknown): Fields =>
+const asFields = (value: unknown): Fields =>
   typeof value === 'object' && value !== null ? (value as Fields) : {};
-const field = (value: unknown, key: string): unknown => fieldsOf(value)[key];
+const field = (value: unknown, key: string): unknown => asFields(value)[key];
 
 const base64 = (bytes: string | Uint8Array): string =>
   Buffer.from(bytes as Uint8Array).toString('base64');

@@ -1,7 +1,7 @@
 import { paths } from '../paths.js';
-import { type CredentialContext, type Destination, destinationOf } from './api-access.js';
-import { validityOf } from './certificate.js';
-import { type Identity, renderKubeconfig, targetOf } from './kubeconfig.js';
+import { type CredentialContext, type Destination, resolveDestination } from './api-access.js';
+import { parseValidity } from './certificate.js';
+import { type Identity, renderKubeconfig, parseKubeconfigTarget } from './kubeconfig.js';
 
 /**
  * Why the kubelet still needs what it was bootstrapped with; `undefined` once it has succeeded with
@@ -15,14 +15,14 @@ export async function kubeletLacks({
   const { files, clock, access } = ports;
   const certificate = await files.read(paths.kubeletClientCertificate);
   if (certificate === undefined) return `${paths.kubeletClientCertificate} is not there`;
-  const validity = validityOf(certificate);
+  const validity = parseValidity(certificate);
   if (validity !== undefined && validity.to <= clock.now()) {
     return `${paths.kubeletClientCertificate} has expired`;
   }
   const kubeconfig = await files.read(paths.kubeletKubeconfig);
   if (kubeconfig === undefined) return `${paths.kubeletKubeconfig} is not there`;
   if (access === undefined) return undefined;
-  const target = await targetOf(kubeconfig);
+  const target = await parseKubeconfigTarget(kubeconfig);
   if (target === undefined) return `${paths.kubeletKubeconfig} names no API server`;
   const refusal = await access.refusalOf(
     renderKubeconfig(target.cluster, undefined, { certificate, key: certificate }),
@@ -95,7 +95,7 @@ export async function bootstrapKubelet(agent: CredentialContext): Promise<void> 
   const { files, logger } = agent.ports;
   const token = await files.read(paths.bootstrapToken);
   if (token === undefined || !(await isWithoutCertificate(agent))) return;
-  const destination = await destinationOf(agent);
+  const destination = await resolveDestination(agent);
   if (destination === undefined) return;
   const wanted = await kubeletKubeconfig(agent, destination, {
     token: new TextDecoder().decode(token).trim(),
@@ -134,6 +134,6 @@ async function isWithoutCertificate({
   ports: { files, clock },
 }: CredentialContext): Promise<boolean> {
   const certificate = await files.read(paths.kubeletClientCertificate);
-  const validity = certificate && validityOf(certificate);
+  const validity = certificate && parseValidity(certificate);
   return certificate === undefined || (validity !== undefined && validity.to <= clock.now());
 }

@@ -2,7 +2,7 @@ import { type CredentialContext, presentAuthorities } from './api-access.js';
 import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
 import { ProblemError } from '../problems/problem.js';
-import { targetOf, withOtherAuthorities } from './kubeconfig.js';
+import { parseKubeconfigTarget, withOtherAuthorities } from './kubeconfig.js';
 import { bootstrapKubelet, forgetBootstrapCredentials } from './kubelet.js';
 import { isDue, newAgentKubeconfig, requestByAnyMeans, validityIn } from './renewal.js';
 
@@ -76,7 +76,7 @@ export function createCredentialManager(
   const isReplaced = async (kubeconfig: Uint8Array): Promise<boolean> => {
     loaded ??= kubeconfig;
     if (Buffer.compare(kubeconfig, loaded) !== 0) {
-      const refusal = await refusalOf(agent, kubeconfig);
+      const refusal = await whyUnusable(agent, kubeconfig);
       logOnce(refusal, 'the kubeconfig of the agent was replaced by one that cannot be used');
       return refusal === undefined;
     }
@@ -169,10 +169,10 @@ const withOptionalAuthorities = ({ ports, ...context }: CredentialContext): Cred
   ports: { ...ports, authorities: async () => ports.authorities?.().catch(() => undefined) },
 });
 
-async function refusalOf(
+async function whyUnusable(
   { ports: { access }, signal }: CredentialContext,
   kubeconfig: Uint8Array,
 ): Promise<string | undefined> {
-  if ((await targetOf(kubeconfig)) === undefined) return 'it names no API server';
+  if ((await parseKubeconfigTarget(kubeconfig)) === undefined) return 'it names no API server';
   return access?.refusalOf(new TextDecoder().decode(kubeconfig), signal);
 }

@@ -5,11 +5,11 @@ import {
   agentSubject,
   type CredentialContext,
   type Destination,
-  destinationOf,
+  resolveDestination,
   tryKubeconfigs,
 } from './api-access.js';
-import { renderKubeconfig, targetOf } from './kubeconfig.js';
-import { renewalTime, type Validity, validityOf } from './certificate.js';
+import { renderKubeconfig, parseKubeconfigTarget } from './kubeconfig.js';
+import { renewalTime, type Validity, parseValidity } from './certificate.js';
 
 export type NewKubeconfig = { readonly text: string } | { readonly problem: string };
 
@@ -21,7 +21,7 @@ export async function newAgentKubeconfig(
   agent: CredentialContext,
   request: (subject: CertificateSubject, destination: Destination) => Promise<ClientCertificate>,
 ): Promise<NewKubeconfig> {
-  const destination = await destinationOf(agent);
+  const destination = await resolveDestination(agent);
   if (destination === undefined) {
     return { problem: `${agent.settings.agentKubeconfig} names no API server` };
   }
@@ -43,10 +43,10 @@ export async function validityIn(
   kubeconfig: Uint8Array,
 ): Promise<Validity | undefined> {
   const { 'client-certificate-data': data, 'client-certificate': file } =
-    (await targetOf(kubeconfig))?.user ?? {};
-  if (typeof data === 'string') return validityOf(Buffer.from(data, 'base64'));
+    (await parseKubeconfigTarget(kubeconfig))?.user ?? {};
+  if (typeof data === 'string') return parseValidity(Buffer.from(data, 'base64'));
   const bytes = typeof file === 'string' ? await files.read(file) : undefined;
-  return bytes && validityOf(bytes);
+  return bytes && parseValidity(bytes);
 }
 
 export const isDue = (validity: Validity | undefined, now: number): boolean =>

@@ -48,7 +48,7 @@ export function decideOsUpdate(
 ): OsUpdateDecision {
   const { record } = facts;
   if (record === undefined) return facts.isWanted ? { do: 'finish' } : { do: 'run' };
-  const elapsed = ageOf(record, 'since', facts);
+  const elapsed = millisecondsSince(record, 'since', facts);
   const hasRebooted = record.bootID !== facts.bootID;
   const finalFailure = record.state === 'retriable' ? undefined : record.failure;
   if (record.state === 'running' && !hasRebooted && facts.isCommandAlive) {
@@ -107,7 +107,7 @@ export function decideOsUpdate(
           `the OS update command was interrupted ${interruptedRuns} times`,
         );
   }
-  if (ageOf(record, 'firstRun', facts) < timeouts.osRetryWindow) return { do: 'run' };
+  if (millisecondsSince(record, 'firstRun', facts) < timeouts.osRetryWindow) return { do: 'run' };
   const lastRun = record.failure === undefined ? '' : `; in the last run, ${record.failure.detail}`;
   return fail(
     'OS_UPDATE_RETRIES_EXHAUSTED',
@@ -126,7 +126,7 @@ const isUnfinished = ({ state }: OsUpdateRecord, { hasBegun }: OsUpdateFacts): b
  * Milliseconds since a recorded time. If the clock was set back and that time is in the future, the
  * age is 0.
  */
-const ageOf = (
+const millisecondsSince = (
   record: OsUpdateRecord,
   moment: 'since' | 'firstRun',
   { now, monotonic }: OsUpdateFacts,

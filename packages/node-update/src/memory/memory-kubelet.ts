@@ -1,4 +1,4 @@
-import { targetOf } from '../credentials/kubeconfig.js';
+import { parseKubeconfigTarget } from '../credentials/kubeconfig.js';
 import { paths } from '../paths.js';
 import type { MemoryFile } from './memory-files.js';
 
@@ -14,7 +14,9 @@ export async function startMemoryKubelet(
   if (bootstrap === undefined || files.has(paths.kubeletClientCertificate)) return;
   const certificate = paths.kubeletClientCertificate;
   const kubeconfig = {
-    clusters: [{ name: 'cluster', cluster: (await targetOf(bootstrap.content))?.cluster ?? {} }],
+    clusters: [
+      { name: 'cluster', cluster: (await parseKubeconfigTarget(bootstrap.content))?.cluster ?? {} },
+    ],
     users: [
       { name: 'kubelet', user: { 'client-certificate': certificate, 'client-key': certificate } },
     ],

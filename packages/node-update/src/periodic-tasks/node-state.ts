@@ -35,14 +35,14 @@ export function createNodeState(files: FileSystem): NodeState {
       if (known?.key === key) return known.units;
       const config = await readApplied(files);
       if (config === undefined || 'code' in config) return undefined;
-      const units = expectedUnitsOf(config);
+      const units = deriveExpectedUnits(config);
       known = { key, units };
       return units;
     },
   };
 }
 
-export function expectedUnitsOf(config: OperatingSystemConfig): ExpectedUnits {
+export function deriveExpectedUnits(config: OperatingSystemConfig): ExpectedUnits {
   const units = new Map<string, boolean>(
     config.spec?.criConfig?.name === 'containerd' ? [['containerd.service', true]] : [],
   );

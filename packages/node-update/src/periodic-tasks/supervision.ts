@@ -2,7 +2,7 @@ import { isBusy } from '../decide/unit-job.js';
 import { monotonic } from '../monotonic.js';
 import type { Clock, KubeletProbe, ServiceManager } from '../ports.js';
 import { UnitBusy, unitProblem } from '../problems/problem.js';
-import { stateOf } from '../steps/unit-jobs.js';
+import { readUnitState } from '../steps/unit-jobs.js';
 import type { PeriodicTask, PeriodicTaskContext } from './task.js';
 import type { NodeState } from './node-state.js';
 
@@ -77,7 +77,7 @@ export function supervise(
       return;
     }
     // A restart would cut off a start that is under way. systemd has its own time limit for that.
-    const state = await stateOf(services, unit);
+    const state = await readUnitState(services, unit);
     const isStarting = state !== undefined && isBusy(state);
     // One failure is normal just after a boot or a restart.
     if (failingSince === undefined) {

@@ -62,7 +62,7 @@ export function judgeUnit(state: UnitState, shouldRun: boolean, now: number): Fi
   return state.runsOnDemand ? undefined : finding('unhealthy', 'not running');
 }
 
-export function conditionOf(
+export function buildUnitsCondition(
   findings: readonly Finding[],
 ): Required<Pick<Condition, 'status' | 'reason' | 'message'>> {
   const list = (...kinds: readonly Finding['is'][]): string =>
@@ -131,7 +131,7 @@ async function writeCondition(
   const node = await currentNode(ports);
   const name = node?.metadata?.name;
   const before = findCondition(node, type);
-  const { status, reason, message } = conditionOf(findings);
+  const { status, reason, message } = buildUnitsCondition(findings);
   if (
     name === undefined ||
     (before?.status === status && before.reason === reason && before.message === message)

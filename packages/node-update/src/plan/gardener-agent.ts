@@ -30,7 +30,7 @@ const startsGardenerAgent = (config: OperatingSystemConfig): boolean =>
  * A config whose unit of that name starts another program deploys this agent, so by default the
  * unit is applied.
  */
-export function unmanagedUnitsOf(
+export function listUnmanagedUnits(
   config: OperatingSystemConfig,
   { ownUnit, unmanagedUnits }: Unmanaged,
 ): readonly string[] {
@@ -44,7 +44,7 @@ export function withoutUnmanaged(
   config: OperatingSystemConfig,
   settings: Unmanaged,
 ): Plan {
-  const names = unmanagedUnitsOf(config, settings);
+  const names = listUnmanagedUnits(config, settings);
   const isManaged = (path: string): boolean =>
     path !== binary && !settings.unmanagedFiles?.includes(path);
   const { files, units, containerd } = plan;
@@ -86,7 +86,7 @@ export const gardenerSettingsText = (config: OperatingSystemConfig): string =>
  * Pools that are rolled have no in-place section. Their version is only in gardener-node-agent's
  * settings.
  */
-export const kubernetesVersionOf = (config: OperatingSystemConfig): string | undefined =>
+export const findKubernetesVersion = (config: OperatingSystemConfig): string | undefined =>
   inPlaceSpecOf(config).value?.kubelet ||
   /\bkubernetesVersion"?: *["']?v?(\d[\w.-]{0,61}\w)/.exec(gardenerSettingsText(config))?.[1];
 
@@ -94,7 +94,7 @@ export const kubernetesVersionOf = (config: OperatingSystemConfig): string | und
  * Only on Gardener's nodes: elsewhere the agent may use the kubelet's identity, which is not
  * allowed to set a role.
  */
-export function roleLabelsOf(config: OperatingSystemConfig): Readonly<Record<string, string>> {
+export function buildRoleLabels(config: OperatingSystemConfig): Readonly<Record<string, string>> {
   if (!startsGardenerAgent(config)) return {};
   const hasApiServer = config.spec.files?.some(
     ({ path }) => path === '/etc/kubernetes/manifests/kube-apiserver.yaml',

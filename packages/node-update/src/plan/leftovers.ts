@@ -32,7 +32,7 @@ export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan
   const rewritten = wanted.units.filter(({ name }) => due.has(name));
   const commanded = new Set(plan.units.commands.map(({ unit }) => unit));
   return {
-    flags: eitherOf(plan.flags, leftovers.flags),
+    flags: mergeFlags(plan.flags, leftovers.flags),
     files: {
       changed: union(plan.files.changed, files.wanted),
       removed: union(plan.files.removed, files.unwanted),
@@ -51,7 +51,7 @@ export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan
         ),
       ],
     },
-    ...containerdOf(plan, leftovers),
+    ...mergeContainerdPlans(plan, leftovers),
     restartsAgent: plan.restartsAgent || leftovers.restartsAgent,
   };
 }
@@ -61,7 +61,7 @@ export const mergeLeftovers = (older: Plan | undefined, newer: Plan): Plan =>
   older === undefined
     ? newer
     : {
-        flags: eitherOf(older.flags, newer.flags),
+        flags: mergeFlags(older.flags, newer.flags),
         files: {
           changed: union(older.files.changed, newer.files.changed),
           removed: union(older.files.removed, newer.files.removed),
@@ -72,11 +72,11 @@ export const mergeLeftovers = (older: Plan | undefined, newer: Plan): Plan =>
           removedDropIns: distinct([...older.units.removedDropIns, ...newer.units.removedDropIns]),
           commands: distinct([...older.units.commands, ...newer.units.commands]),
         },
-        ...containerdOf(older, newer),
+        ...mergeContainerdPlans(older, newer),
         restartsAgent: older.restartsAgent || newer.restartsAgent,
       };
 
-const containerdOf = (
+const mergeContainerdPlans = (
   { containerd: one }: Plan,
   { containerd: other }: Plan,
 ): Pick<Plan, 'containerd'> =>
@@ -174,7 +174,7 @@ function byName(units: readonly TouchedUnit[]): readonly TouchedUnit[] {
  * The operating system is compared with the running one, so an abandoned update leaves nothing to
  * remember.
  */
-const eitherOf = (plan: InPlaceFlags, leftovers: InPlaceFlags): InPlaceFlags => ({
+const mergeFlags = (plan: InPlaceFlags, leftovers: InPlaceFlags): InPlaceFlags => ({
   operatingSystem: plan.operatingSystem,
   kubelet: {
     minorVersion: plan.kubelet.minorVersion || leftovers.kubelet.minorVersion,

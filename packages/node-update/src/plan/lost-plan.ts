@@ -3,7 +3,7 @@ import { collectFiles, mergeUnits } from '@gardener-inplace/worker-pool';
 import { exists } from '../journal/files.js';
 import type { FileSystem, Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
-import { unmanagedUnitsOf } from './gardener-agent.js';
+import { listUnmanagedUnits } from './gardener-agent.js';
 import type { Plan } from './plan.js';
 import { withEverything } from './plan-change.js';
 import { pathsOfUnit } from './wanted-paths.js';
@@ -59,5 +59,5 @@ export async function hasLostUnits(
 
 const unitPaths = (config: OperatingSystemConfig, settings: Settings): readonly string[] =>
   mergeUnits(config)
-    .filter(({ name }) => !unmanagedUnitsOf(config, settings).includes(name))
+    .filter(({ name }) => !listUnmanagedUnits(config, settings).includes(name))
     .flatMap(pathsOfUnit);

@@ -50,16 +50,19 @@ export function runningOs(
   const other = { version, isWanted: false };
   if (id === undefined || named === undefined) return other;
   // Parts that a field lacks count as 0, so 15.6 can show 15.6.0.
-  const parts = numbersOf(wanted).findLastIndex((part) => part !== 0n) + 1;
+  const parts = parseVersionNumbers(wanted).findLastIndex((part) => part !== 0n) + 1;
   if (!isExactlyInLine(id, wanted)) {
-    return [named, id].every((each) => numbersOf(each).length < parts) ? { ...other, hint } : other;
+    return [named, id].every((each) => parseVersionNumbers(each).length < parts)
+      ? { ...other, hint }
+      : other;
   }
   if (previous === '' || previous === wanted) return { version: id, isWanted: true };
   // The old system may have had this VERSION_ID too, as in an update from 24.04.2 to 24.04.0.
   if (isInLine(version, previous) || isInLine(previous, id)) return other;
   // Beside an unrelated name, it counts only if the last config was numbered like it: 4.15 before
   // 4.16, which is named 416.94.
-  const isCounted = refines(version, id) || numbersOf(previous)[0] === numbersOf(id)[0];
+  const isCounted =
+    refines(version, id) || parseVersionNumbers(previous)[0] === parseVersionNumbers(id)[0];
   return isCounted ? { version: id, isWanted: true } : { ...other, hint };
 }
 
@@ -87,15 +90,15 @@ export function versionIn(osRelease: string, field: string): string | undefined 
 }
 
 /** Whether a version has numbers, with any number of parts, or wildcards. */
-export const isComparable = (wanted: string): boolean => lineOf(wanted) !== undefined;
+export const isComparable = (wanted: string): boolean => parseVersionLine(wanted) !== undefined;
 
 /**
  * Whether the version begins with the wanted numbers, as 24.04.2 does with 24.04. Parts that the
  * version lacks are 0.
  */
 export function isInLine(version: string, wanted: string): boolean {
-  const numbers = numbersOf(version);
-  const line = lineOf(wanted);
+  const numbers = parseVersionNumbers(version);
+  const line = parseVersionLine(wanted);
   return numbers.length > 0 && line?.every((part, at) => part === (numbers[at] ?? 0n)) === true;
 }
 
@@ -108,7 +111,7 @@ export const isSameLine = (one: string, other: string): boolean =>
  */
 function isExactlyInLine(version: string, wanted: string): boolean {
   if (version === wanted) return true;
-  const isWholeLine = (lineOf(wanted)?.length ?? 0) < numbersOf(version).length;
+  const isWholeLine = (parseVersionLine(wanted)?.length ?? 0) < parseVersionNumbers(version).length;
   return (
     isInLine(version, wanted) &&
     (suffixOf(version) === suffixOf(wanted) || (isWholeLine && !/[-+~]/u.test(wanted)))
@@ -116,20 +119,20 @@ function isExactlyInLine(version: string, wanted: string): boolean {
 }
 
 function refines(version: string, shorter: string): boolean {
-  const numbers = numbersOf(version);
-  const fewer = numbersOf(shorter);
+  const numbers = parseVersionNumbers(version);
+  const fewer = parseVersionNumbers(shorter);
   return numbers.length > fewer.length && fewer.every((part, at) => part === numbers[at]);
 }
 
-const numbersOf = (version: string): readonly bigint[] =>
+const parseVersionNumbers = (version: string): readonly bigint[] =>
   /^v?(\d+(?:\.\d+)*)/u.exec(version)?.[1]?.split('.').map(BigInt) ?? [];
 
 const suffixOf = (version: string): string => version.replace(/^v?\d+(?:\.\d+)*(?:\.[xX*])*/u, '');
 
 /** The numbers before the first wildcard. */
-function lineOf(wanted: string): readonly bigint[] | undefined {
+function parseVersionLine(wanted: string): readonly bigint[] | undefined {
   const text = normalizeVersion(wanted).trim();
   return text.split('.').every((part) => /^(?:\d+|[xX*])$/u.test(part))
-    ? numbersOf(text)
+    ? parseVersionNumbers(text)
     : undefined;
 }

@@ -66,7 +66,11 @@ export function planChange(
   });
   if (!changes.ok) return changes.error;
   const flags = { ...changes.value.flags, operatingSystem };
-  const plan = withContainerd(planOf({ ...changes.value, flags }, facts.ownUnit), applied, desired);
+  const plan = withContainerd(
+    buildPlan({ ...changes.value, flags }, facts.ownUnit),
+    applied,
+    desired,
+  );
   if (plan.flags.operatingSystem && !osUpdateOf(desired).value?.command) {
     return {
       code: 'OS_COMMAND_MISSING',
@@ -157,7 +161,7 @@ export function withContainerdRestart(plan: Plan, config: OperatingSystemConfig)
   return { ...plan, units: { ...plan.units, commands: [...commands, ...added] } };
 }
 
-function planOf({ flags, files, units }: OperatingSystemConfigChanges, ownUnit: string): Plan {
+function buildPlan({ flags, files, units }: OperatingSystemConfigChanges, ownUnit: string): Plan {
   return {
     flags,
     files: {

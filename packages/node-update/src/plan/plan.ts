@@ -46,7 +46,7 @@ export const emptyPlan: Plan = {
 };
 
 /** The changes that need a drained node, in words for logs and users. */
-export const disruptionsOf = ({
+export const describeDisruptions = ({
   operatingSystem,
   kubelet,
   certificateAuthoritiesRotation: ca,

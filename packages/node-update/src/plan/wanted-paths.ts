@@ -15,7 +15,7 @@ export const pathsOfUnit = ({ name, content, dropIns = [] }: Unit): readonly str
   ...dropIns.map((dropIn) => `${paths.units}/${name}.d/${dropIn.name}`),
 ];
 
-const pathsOf = (config: OperatingSystemConfig, hostName: string): readonly string[] => [
+const listWantedPaths = (config: OperatingSystemConfig, hostName: string): readonly string[] => [
   ...collectFiles(config, hostName).map(({ path }) => path),
   ...mergeUnits(config).flatMap(pathsOfUnit),
   ...registriesOf(config).map(({ upstream }) => hostsPath(upstream)),
@@ -34,7 +34,7 @@ export async function removerFor(
   { files, host }: Ports,
 ): Promise<Remove> {
   const hostName = await host.hostname();
-  const wanted = configs.flatMap((config) => pathsOf(config, hostName));
+  const wanted = configs.flatMap((config) => listWantedPaths(config, hostName));
   const locate = async (path: string): Promise<string> =>
     (await files.locate?.(path)) ?? posix.normalize(path);
   return async (path) => {

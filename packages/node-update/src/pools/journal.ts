@@ -43,13 +43,14 @@ export function journalFor(
   obeyed: readonly string[],
 ): PoolJournal {
   const all = [journal, ...others];
-  const heirOf = (owner = ''): string | undefined => (obeyed.includes(owner) ? owner : pool);
+  const findResponsiblePool = (owner = ''): string | undefined =>
+    obeyed.includes(owner) ? owner : pool;
   const collectEntries = (name: string): PoolEntries => ({
     staged: all.map(({ staged }) => staged).find((each) => each && poolOf(each) === name),
     success: all.map(({ success }) => success).find((each) => each && poolOf(each) === name),
     unfinished: all
       .map(({ unfinished }) => unfinished)
-      .find((each) => each && heirOf(each.pool) === name),
+      .find((each) => each && findResponsiblePool(each.pool) === name),
   });
   const kept = obeyed
     .flatMap((name) => (name === pool ? [] : collectEntries(name)))

@@ -53,7 +53,7 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
   );
   if (unasked !== undefined) return { do: 'ask', work: unasked.work };
   const pools = duties.map((obeyedPool) =>
-    stateOf(
+    assessPool(
       factsFor(obeyedPool.work),
       poolView(node, poolOf(obeyedPool.work), duties.length > 1).node,
       obeyedPool,
@@ -79,7 +79,11 @@ export function decidePoolAction(given: PoolFacts): PoolAction {
  * The host's state for one pool whose `upToDate` check has a result. Times are in milliseconds from
  * now.
  */
-function stateOf(facts: PoolFacts, node: Node, { work, isPaused, isClaimed, request }: ObeyedPool) {
+function assessPool(
+  facts: PoolFacts,
+  node: Node,
+  { work, isPaused, isClaimed, request }: ObeyedPool,
+) {
   const answer = facts.answers.get(poolOf(work))!;
   const report = shownReport(facts, answer.report, request);
   // The pool that has claimed the node must not wait for the downloads of another.

@@ -8,7 +8,7 @@ import { type Problem, ProblemError } from '../problems/problem.js';
 import { type KubeletSigns, looksAtNode, needsNode, type PoolFacts } from './facts.js';
 import type { Command, PoolJournal } from './journal.js';
 import { isJudged, wasKilled } from './run.js';
-import { minute, workOf } from './work.js';
+import { minute, buildWork } from './work.js';
 
 export interface PoolList {
   /** An unreadable pool is here with its name and selector only. */
@@ -160,7 +160,7 @@ async function readCluster(
   const duties = (problem?.code === 'POOL_UNREADABLE' ? [] : obeyed).map((pool) => {
     const { revision = '', isClaimed, isClaimedOnRequest } = assignmentOf(node, [pool]);
     return {
-      work: workOf(pool, revision, nodeName),
+      work: buildWork(pool, revision, nodeName),
       isClaimed,
       isClaimedOnRequest,
       isPaused: pool.spec.paused === true,

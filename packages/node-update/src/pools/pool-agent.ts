@@ -10,7 +10,7 @@ import { type OpenJournal, openPoolJournal, type PoolJournal } from './journal.j
 import { decidePoolAction } from './next.js';
 import { observe, type PoolAgent, type PoolMemory } from './observe.js';
 import { isUnanswered } from './run.js';
-import { poolOf, quoted, reportOf, requestOf } from './work.js';
+import { poolOf, quoted, buildHostReport, buildCommandRequest } from './work.js';
 
 /**
  * Obeys the InPlacePools that select the node, until the signal aborts. After a crash it resumes
@@ -80,10 +80,10 @@ async function carryOut(
     case 'ask': {
       const result = await run(
         ports.questions,
-        requestOf(action.work, 'upToDate', questionId(agent)),
+        buildCommandRequest(action.work, 'upToDate', questionId(agent)),
         agent,
       );
-      const report = reportOf(action.work, result, ports.clock.now());
+      const report = buildHostReport(action.work, result, ports.clock.now());
       if (report.state !== memory.answers.get(poolOf(action.work))?.report.state) {
         ports.logger.info({ ...report }, 'asked the host');
       }
@@ -171,7 +171,11 @@ async function afterSave(
   }
   if (command === undefined) return;
   logger.info({ command: command.name, revision: command.work.revision }, 'running a command');
-  memory.ended = await run(commands, requestOf(command.work, command.name, command.id), agent);
+  memory.ended = await run(
+    commands,
+    buildCommandRequest(command.work, command.name, command.id),
+    agent,
+  );
 }
 
 /** A command that cannot be started, for example on a full disk, has failed. */

@@ -351,7 +351,7 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   const { order, report, failure } = run;
   const { due, endPatch } = orderView(node, order);
   const silence =
-    failure === undefined && due === 'result' ? silenceOf(facts, run, node) : undefined;
+    failure === undefined && due === 'result' ? whyKubeletIsNotAlive(facts, run, node) : undefined;
   if (silence !== undefined) {
     const { kubeletHealth = defaultTimeouts.kubeletHealth, poll } = facts.timeouts;
     if (facts.since - facts.kubelet!.since < kubeletHealth) return wait(poll);
@@ -379,7 +379,7 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
  * Why the kubelet does not count as alive; undefined if it does. Ready proves nothing: a silent
  * node keeps it for 50 seconds.
  */
-function silenceOf(
+function whyKubeletIsNotAlive(
   { kubelet, bootID, since, timeouts }: PoolFacts,
   run: PoolRun,
   node: Node,

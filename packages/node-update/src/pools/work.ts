@@ -30,8 +30,8 @@ export interface Work {
 }
 
 /**
- * Raise it when `workOf` starts to read another policy key, and give that key's row in rollout the
- * new level.
+ * Raise it when `buildWork` starts to read another policy key, and give that key's row in rollout
+ * the new level.
  */
 export const agentLevel = 5;
 
@@ -47,7 +47,11 @@ const basics = {
   HOME: '/root',
 };
 
-export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeName: string): Work {
+export function buildWork(
+  { metadata, spec }: InPlacePool,
+  revision: string,
+  nodeName: string,
+): Work {
   const {
     target = '',
     kubernetesVersion = '',
@@ -81,7 +85,7 @@ export function workOf({ metadata, spec }: InPlacePool, revision: string, nodeNa
   };
 }
 
-export function requestOf(
+export function buildCommandRequest(
   work: Work,
   name: 'upToDate' | 'prepare' | 'apply',
   attempt: string,
@@ -105,7 +109,11 @@ export function requestOf(
  * Only the exit codes 0 and 1 are valid check results. A missing program must not look like a host
  * that needs a reboot.
  */
-export function reportOf({ revision }: Work, result: CommandResult, now: number): HostReport {
+export function buildHostReport(
+  { revision }: Work,
+  result: CommandResult,
+  now: number,
+): HostReport {
   const at = new Date(now).toISOString();
   if (result.exitCode === 0 || result.exitCode === 1) {
     return { revision, state: result.exitCode === 0 ? 'up-to-date' : 'outdated', at };
@@ -115,7 +123,7 @@ export function reportOf({ revision }: Work, result: CommandResult, now: number)
 
 const longestOutput = 700;
 
-const lineOf = (text: string): string =>
+const toSingleLine = (text: string): string =>
   errorDetail(text)
     .replaceAll(/[\p{Cc}\s]+/gu, ' ')
     .trim();
@@ -125,8 +133,8 @@ const lineOf = (text: string): string =>
  * these words.
  */
 export const quoted = ({ output }: CommandResult): string =>
-  lineOf(output) === '' ? '' : `, output: ${lineOf(output).slice(-longestOutput)}`;
+  toSingleLine(output) === '' ? '' : `, output: ${toSingleLine(output).slice(-longestOutput)}`;
 
 /** One bounded line for the Node. */
 export const describeEnd = (name: string, result: CommandResult): string =>
-  `${name}: ${lineOf(result.problem ?? `exit status ${result.exitCode}`).slice(0, 200)}${quoted(result)}`;
+  `${name}: ${toSingleLine(result.problem ?? `exit status ${result.exitCode}`).slice(0, 200)}${quoted(result)}`;

@@ -1,7 +1,7 @@
 import { monotonic } from '../monotonic.js';
 import type { Clock, ProblemReporter } from '../ports.js';
 import { errorDetail } from './error-detail.js';
-import { type Problem, problemOf } from './problem.js';
+import { type Problem, classifyError } from './problem.js';
 
 export interface ListedProblem extends Problem {
   /** When this process first saw it, in RFC 3339. */
@@ -30,7 +30,7 @@ const keepDetailFor = 5 * 60_000;
 export function createProblemList(clock: Clock, changed: () => void): ProblemList {
   const bySource = new Map<string, readonly Entry[]>();
   const entries = (): readonly Entry[] => [...bySource.values()].flat();
-  const entryOf = ({ code, place, detail, help }: Problem): Entry => {
+  const toEntry = ({ code, place, detail, help }: Problem): Entry => {
     const problem = { code, place: shorten(place), detail: shorten(detail), help: shorten(help) };
     const known = entries().find((entry) => isSame(entry.problem, problem));
     if (known !== undefined && monotonic(clock) - known.described < keepDetailFor) return known;
@@ -42,9 +42,9 @@ export function createProblemList(clock: Clock, changed: () => void): ProblemLis
   return {
     report: (source, error) => {
       const errors: readonly unknown[] = error instanceof AggregateError ? error.errors : [error];
-      const problems = errors.flatMap((each) => problemOf(each, source) ?? []);
+      const problems = errors.flatMap((each) => classifyError(each, source) ?? []);
       if (problems.length === 0) return;
-      bySource.set(source, problems.slice(0, maximumProblems).map(entryOf));
+      bySource.set(source, problems.slice(0, maximumProblems).map(toEntry));
       changed();
     },
     clear: (source) => {

@@ -164,8 +164,8 @@ export const missingSecret = (name: string, detail: string): ProblemError =>
  * Classifies an error by its innermost known cause. An API server that is unavailable is not a
  * problem of the node.
  */
-export function problemOf(error: unknown, source: string): Problem | undefined {
-  const causes = causesOf(error);
+export function classifyError(error: unknown, source: string): Problem | undefined {
+  const causes = listCauses(error);
   const known = causes.map(knownProblem).findLast((problem) => problem !== undefined);
   if (known !== undefined || causes.some(isApiUnavailable)) return known;
   return {
@@ -200,9 +200,9 @@ function knownProblem(error: unknown): Problem | undefined {
   return { code: 'ACCESS_MISSING', place: 'API server', detail: messageOf(error), help };
 }
 
-function causesOf(error: unknown, depth = 5): readonly unknown[] {
+function listCauses(error: unknown, depth = 5): readonly unknown[] {
   const cause = error instanceof Error ? error.cause : undefined;
-  return cause === undefined || depth === 0 ? [error] : [error, ...causesOf(cause, depth - 1)];
+  return cause === undefined || depth === 0 ? [error] : [error, ...listCauses(cause, depth - 1)];
 }
 
 function fieldOf(error: unknown, name: string): string | undefined {

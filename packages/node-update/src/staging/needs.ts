@@ -21,7 +21,7 @@ export interface Needs {
 const sandboxImageOf = (config: OperatingSystemConfig | undefined): string | undefined =>
   containerdSettingsOf(config)?.sandboxImage || undefined;
 
-export function needsOf(
+export function findStagingNeeds(
   plan: Plan,
   applied: OperatingSystemConfig | undefined,
   desired: OperatingSystemConfig,
@@ -42,7 +42,7 @@ export function needsOf(
 }
 
 /** Every image that a config names. */
-export const imagesOf = (
+export const listImages = (
   config: OperatingSystemConfig | undefined,
   hostName: string,
 ): readonly string[] =>

@@ -19,9 +19,9 @@ import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
 import type { FileSystem } from '../ports.js';
 import { errorDetail } from '../problems/error-detail.js';
-import { problemOf } from '../problems/problem.js';
+import { classifyError } from '../problems/problem.js';
 import { fetchFile, fetchSandboxImage, stageOs } from './fetch.js';
-import { imagesOf, type Needs, needsOf } from './needs.js';
+import { listImages, type Needs, findStagingNeeds } from './needs.js';
 import { discardAll, discardOthers, type FileInImage, type Staged, stagedPath } from './store.js';
 
 export interface StagingStep {
@@ -48,7 +48,7 @@ export async function nextStaging(
   const hostName = await ports.host.hostname();
   const applied = next.for === 'change' ? desired : usable(await readApplied(ports.files));
   // What was staged for the last update is in use now.
-  const images = [...imagesOf(desired, hostName), ...imagesOf(applied, hostName)];
+  const images = [...listImages(desired, hostName), ...listImages(applied, hostName)];
   const isHeldBack =
     next.for === 'ready' && next.plan !== undefined && desired !== undefined && node !== undefined;
   if (!isHeldBack || checksum !== memory.staging?.checksum) {
@@ -59,7 +59,7 @@ export async function nextStaging(
     if (isOver(next, observation)) await discardAll(ports, images);
     return {};
   }
-  const needs = needsOf(next.plan, applied, desired, hostName);
+  const needs = findStagingNeeds(next.plan, applied, desired, hostName);
   const staged = await discardOthers(ports, {
     files: needs.files.map(stagedPath),
     images,
@@ -79,13 +79,13 @@ export async function nextStaging(
     ports.images?.pull === undefined || staged.sandboxImage === needs.sandboxImage
       ? undefined
       : needs.sandboxImage;
-  const os = osStateOf(needs, staged, settings.osStageCommand);
+  const os = classifyOsStaging(needs, staged, settings.osStageCommand);
   const { seenAt, lastFailure } = remembered;
   const missed =
     needs.sandboxImage !== undefined && sandboxImage === undefined
       ? staged.sandboxFailure
       : undefined;
-  const shortage = await shortageOf(ports.files);
+  const shortage = await findDiskShortage(ports.files);
   const facts = {
     node,
     checksum,
@@ -155,7 +155,7 @@ async function missingFile(
   return undefined;
 }
 
-function osStateOf(
+function classifyOsStaging(
   { osVersion }: Needs,
   { os }: Staged,
   command: readonly string[] | undefined,
@@ -175,7 +175,7 @@ function describeOsProgress(
   return os === 'wanted' && next !== 'os' ? 'wanted' : 'begun';
 }
 
-async function shortageOf(files: FileSystem): Promise<string | undefined> {
+async function findDiskShortage(files: FileSystem): Promise<string | undefined> {
   for (const path of [posix.dirname(paths.journal), '/var/lib/containerd']) {
     const space = await files.space?.(path);
     const shortage = space && diskShortage(path, space);
@@ -235,7 +235,10 @@ function toStagingFailure(
   const retryAt = now + stagingBackoff(failures);
   // A drain frees space, and the update brings the new registries. Without it the node would wait
   // forever.
-  if (problemOf(error, 'staging')?.code === 'DISK_FULL' || /no space left on device/iu.test(said)) {
+  if (
+    classifyError(error, 'staging')?.code === 'DISK_FULL' ||
+    /no space left on device/iu.test(said)
+  ) {
     return { state: 'skipped', detail: `the disk is full: ${detail}`, retryAt };
   }
   if (mayFail) {

@@ -10,8 +10,8 @@ import { touchesKubelet, type Plan, type UnitCommand } from '../plan/plan.js';
 import { parseText } from '../plan/read-config.js';
 import { findNeedlessRestarts, forgetRestartedUnits } from './started-units.js';
 import { done, type Step, type StepContext } from './step.js';
-import { type ConfigContext, definitionsOf, isOnDisk } from './unit-definitions.js';
-import { runJobs, stateOf } from './unit-jobs.js';
+import { type ConfigContext, collectUnitDefinitions, isOnDisk } from './unit-definitions.js';
+import { runJobs, readUnitState } from './unit-jobs.js';
 
 /** Restarts and stops the units of the plan, and waits for them. */
 export const commandUnits: Step = {
@@ -23,8 +23,8 @@ export const commandUnits: Step = {
     // arrived.
     const round = restores === true && before.includes('rewrite-files') ? '/again' : '';
     const skipped = [...commanded, ...(await findNeedlessRestarts(context))];
-    const definitions = await definitionsOf(context);
-    const requests = commandsOf(plan)
+    const definitions = await collectUnitDefinitions(context);
+    const requests = listUnitCommands(plan)
       .filter(({ unit }) => !skipped.includes(unit))
       .map((command) => ({
         ...command,
@@ -47,7 +47,7 @@ export const commandUnits: Step = {
  * A change of the kubelet's config counts only after its restart, whether or not the unit names the
  * file.
  */
-const commandsOf = (plan: Plan): readonly UnitCommand[] =>
+const listUnitCommands = (plan: Plan): readonly UnitCommand[] =>
   touchesKubelet(plan) && !plan.units.commands.some(({ unit }) => unit === kubeletUnit)
     ? [...plan.units.commands, { unit: kubeletUnit, command: 'restart' }]
     : plan.units.commands;
@@ -60,7 +60,7 @@ export async function unchangedJobs(
   jobs: readonly UnitJob[],
   context: ConfigContext,
 ): Promise<readonly UnitJob[]> {
-  const definitions = await definitionsOf(context);
+  const definitions = await collectUnitDefinitions(context);
   return jobs.filter(({ unit, key }) => definitions.get(unit)?.key === key);
 }
 
@@ -74,7 +74,7 @@ export async function jobsOfBoot(
 ): Promise<readonly UnitJob[]> {
   const { ports, run } = context;
   const { osUpdate, jobs = [] } = run();
-  const definitions = await definitionsOf(context);
+  const definitions = await collectUnitDefinitions(context);
   const started: UnitJob[] = [];
   for (const [name, definition] of definitions) {
     // Its config.toml may still be that of the new system.
@@ -82,7 +82,7 @@ export async function jobsOfBoot(
     // Before the OS update, only a job shows that a unit's files were written.
     const state =
       osUpdate !== undefined || jobs.some(({ unit }) => unit === name)
-        ? await stateOf(ports.services, name)
+        ? await readUnitState(ports.services, name)
         : undefined;
     if (state !== undefined && isBusy(state) && (await isOnDisk(definition, ports.files))) {
       started.push({

@@ -1,6 +1,6 @@
 import type { RegistryConfig } from '@gardener-inplace/api';
 import { collectFiles } from '@gardener-inplace/worker-pool';
-import { cniFoldersOf, forwardCniPlugins } from '../containerd/cni-plugins.js';
+import { listCniFolders, forwardCniPlugins } from '../containerd/cni-plugins.js';
 import { minimalConfig, patchConfigToml } from '../containerd/config-toml.js';
 import { findFault, inFile, invalidFile } from '../containerd/in-effect.js';
 import { filesAfter, withConfigToml } from '../containerd/node-files.js';
@@ -79,7 +79,7 @@ async function writeConfigToml(settings: ContainerdSettings, context: StepContex
   const fault = await findFault(withConfigToml(coming, wanted), settings, release);
   if (fault?.stopsPods === true) throw fault.error;
   await forwardCniPlugins(
-    cniFoldersOf(readToml(base)),
+    listCniFolders(readToml(base)),
     ports.files,
     context.settings.unmanagedFiles,
   );

@@ -1,14 +1,14 @@
 import { marks, type Node, type OperatingSystemConfig } from '@gardener-inplace/api';
 import type { StagingReport } from '@gardener-inplace/node-state/agent';
 import { changedNotes, notesPatch, withNotes } from '../notes.js';
-import { kubernetesVersionOf, roleLabelsOf } from '../plan/gardener-agent.js';
+import { findKubernetesVersion, buildRoleLabels } from '../plan/gardener-agent.js';
 
 /** What the orchestrator and gardenlet wait for: the checksum, and the version of the kubelet. */
 export function withApplied(body: object, checksum: string, config: OperatingSystemConfig): object {
-  const kubernetesVersion = kubernetesVersionOf(config);
+  const kubernetesVersion = findKubernetesVersion(config);
   const labels = {
     ...(kubernetesVersion && { [marks.kubernetesVersion]: kubernetesVersion }),
-    ...roleLabelsOf(config),
+    ...buildRoleLabels(config),
   };
   return withNotes(
     body,

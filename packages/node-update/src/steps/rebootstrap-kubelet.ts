@@ -1,5 +1,5 @@
-import { destinationOf, tryKubeconfigs } from '../credentials/api-access.js';
-import { targetOf } from '../credentials/kubeconfig.js';
+import { resolveDestination, tryKubeconfigs } from '../credentials/api-access.js';
+import { parseKubeconfigTarget } from '../credentials/kubeconfig.js';
 import {
   kubeletKubeconfig,
   kubeletLacks,
@@ -82,7 +82,9 @@ async function fromPresentCertificate(context: StepContext): Promise<string | un
   const kubeconfig = await ports.files.read(paths.kubeletKubeconfig);
   const certificate = await ports.files.read(paths.kubeletClientCertificate);
   if (kubeconfig === undefined || certificate === undefined) return undefined;
-  const cluster = (await targetOf(kubeconfig))?.cluster ?? (await destinationOf(context))?.cluster;
+  const cluster =
+    (await parseKubeconfigTarget(kubeconfig))?.cluster ??
+    (await resolveDestination(context))?.cluster;
   if (cluster === undefined) return undefined;
   const server = settings.apiServer ?? cluster['server'];
   const data = (await ports.files.read(settings.clusterCA)) ?? (await ports.authorities?.());

@@ -11,8 +11,8 @@ import { readText } from '../journal/files.js';
 import { paths } from '../paths.js';
 import type { FileSystem } from '../ports.js';
 import type { StepContext } from './step.js';
-import { definitionsOf } from './unit-definitions.js';
-import { isPending, stateOf } from './unit-jobs.js';
+import { collectUnitDefinitions } from './unit-definitions.js';
+import { isPending, readUnitState } from './unit-jobs.js';
 
 /**
  * The disk alone cannot tell, because an earlier run may have written a unit's files and then
@@ -43,7 +43,7 @@ export async function recordStartedUnits(context: StepContext): Promise<readonly
   const before = await readStartedUnits(context, bootID);
   const after = before.filter(({ unit }) => !units.includes(unit));
   for (const unit of units) {
-    const state = await stateOf(services, unit);
+    const state = await readUnitState(services, unit);
     if (state?.activeState === 'inactive' || state?.activeState === 'failed') continue;
     const known = before.find((started) => started.unit === unit);
     const invocation = state?.invocation;
@@ -87,7 +87,7 @@ export async function findNeedlessRestarts(context: StepContext): Promise<readon
   for (const { unit, hashes } of await recordStartedUnits(context)) {
     const isFollowed = run().jobs?.some((job) => job.unit === unit && isPending(job)) ?? false;
     if (isFollowed || !units.includes(unit)) continue;
-    const state = await stateOf(ports.services, unit);
+    const state = await readUnitState(ports.services, unit);
     const onDisk = await hashFiles(unit, context);
     const isUnchanged = Object.entries(onDisk).every(([path, hash]) => hash === hashes[path]);
     if (state?.activeState === 'active' && isUnchanged) needless.push(unit);
@@ -116,7 +116,7 @@ async function readStartedUnits(
  */
 async function hashFiles(name: string, context: StepContext): Promise<FileHashes> {
   const { config, ports, run } = context;
-  const definition = (await definitionsOf(context)).get(name);
+  const definition = (await collectUnitDefinitions(context)).get(name);
   const configFiles = collectFiles(config, await ports.host.hostname());
   const unitPath = `${paths.units}/${name}`;
   const dropInFolder = `${unitPath}.d/`;

@@ -21,7 +21,7 @@ interface Definition {
 export type ConfigContext = Pick<StepContext, 'config' | 'ports'>;
 
 /** The kubelet is left out, because it also reads files that its unit does not name. */
-export async function definitionsOf({
+export async function collectUnitDefinitions({
   config,
   ports,
 }: ConfigContext): Promise<ReadonlyMap<string, Definition>> {

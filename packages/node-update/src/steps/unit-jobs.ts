@@ -35,7 +35,7 @@ export function slowJobs(jobs: readonly UnitJob[] = []): readonly UnitJob[] | un
  * `undefined` if the init system does not say. Units are asked for one by one, because one bad name
  * fails the whole call.
  */
-export const stateOf = async (
+export const readUnitState = async (
   services: ServiceManager,
   unit: string,
 ): Promise<UnitState | undefined> => (await services.states?.([unit]).catch(() => undefined))?.[0];
@@ -77,7 +77,7 @@ export async function runJobs(
   if (due.length > 0) await prepare?.(due);
   const sent = await Promise.all(
     due.map(async (job) =>
-      newJob(job, bootID, await stateOf(ports.services, job.unit), recorded(job)?.failure),
+      newJob(job, bootID, await readUnitState(ports.services, job.unit), recorded(job)?.failure),
     ),
   );
   await save(...sent);
@@ -101,7 +101,7 @@ export async function runJobs(
 
   const pending = requests.flatMap((request) => recorded(request) ?? []).filter(isPending);
   if (pending.length === 0) ports.problems?.clear('jobs');
-  else ports.problems?.report('jobs', new AggregateError(pending.flatMap(problemsOf)));
+  else ports.problems?.report('jobs', new AggregateError(pending.flatMap(listJobProblems)));
   if (errors.length > 0) throw errors[0];
   if (pending.length > 0) throw new JobsPending(pending.map(describe).join('; '));
 }
@@ -119,7 +119,7 @@ async function currentJob(
   // A slow job may be from an earlier run, and its unit may have failed since.
   if (job.phase === 'done') {
     return job.isSlow === true &&
-      (await stateOf(ports.services, job.unit))?.activeState === 'failed'
+      (await readUnitState(ports.services, job.unit))?.activeState === 'failed'
       ? undefined
       : job;
   }
@@ -174,7 +174,7 @@ const describe = ({ unit, command }: UnitJob): string =>
   `${unit} is still ${command === 'stop' ? 'stopping' : 'starting'}`;
 
 /** A failure stays on the Node while the next attempt runs. */
-const problemsOf = (job: UnitJob): readonly Error[] => [
+const listJobProblems = (job: UnitJob): readonly Error[] => [
   ...(job.failure === undefined ? [] : [unitProblem('UNIT_FAILED', job.unit, job.failure)]),
   unitProblem('UNIT_STARTING', job.unit, describe(job)),
 ];

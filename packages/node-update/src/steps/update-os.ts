@@ -91,7 +91,7 @@ async function lookAtCommand(
     return { isCommandAlive: isAlive, hasBegun: isAlive || trace !== undefined };
   }
   // What it left running may be the reboot.
-  await note(context, record.bootID, endOf(trace.result));
+  await note(context, record.bootID, interpretCommandResult(trace.result));
   return { isCommandAlive: false };
 }
 
@@ -135,7 +135,7 @@ async function runCommand(
   );
   ports.logger.info({ ...redacted(result) }, 'the OS update command ended');
   // The boot stays that of the start: one that the command itself brought about is another.
-  await note(context, bootID, endOf(result));
+  await note(context, bootID, interpretCommandResult(result));
   return undefined;
 }
 
@@ -162,7 +162,7 @@ async function hasLostOrder({
 
 type Moment = Pick<OsUpdateRecord, 'state' | 'failure' | 'knownRuns'>;
 
-function endOf(result: CommandResult): Moment {
+function interpretCommandResult(result: CommandResult): Moment {
   const verdict = classifyCommand(result);
   if (verdict === 'installed') return { state: verdict };
   const failure: Failure = {

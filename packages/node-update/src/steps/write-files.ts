@@ -123,11 +123,15 @@ const isPermanent = (error: unknown): boolean =>
   error instanceof GoneError || (isKubeError(error) && error.code === 403);
 
 async function writeFile(file: File, context: StepContext): Promise<void> {
-  const content = await withContainerdSettings(file.path, await contentOf(file, context), context);
+  const content = await withContainerdSettings(
+    file.path,
+    await resolveFileContent(file, context),
+    context,
+  );
   await context.ports.files.write(file.path, content, file.permissions ?? defaultMode);
 }
 
-async function contentOf(
+async function resolveFileContent(
   { path, content }: File,
   { ports }: StepContext,
 ): Promise<Uint8Array | string> {

@@ -2,7 +2,7 @@ import { describe, expect, it } from '@jest/globals';
 import { marks, type OperatingSystemConfig } from '@gardener-inplace/api';
 import type { MemoryNode } from '../../src/index.js';
 import { createProblemList } from '../../src/problems/problem-list.js';
-import { problemOf } from '../../src/problems/problem.js';
+import { classifyError } from '../../src/problems/problem.js';
 import { annotationsOf, checksumOf, labelsOf, makeReady, textFile } from '../fixture.js';
 import { apply, newNode, settle, textOf, withContainerd, withPorts } from '../shoot/shoot-node.js';
 
@@ -25,7 +25,7 @@ function nodeWith(
 ) {
   const reported: string[] = [];
   const report = (source: string, error: unknown): void => {
-    const problem = problemOf(error, source);
+    const problem = classifyError(error, source);
     reported.push(`${problem?.code} ${problem?.place}: ${problem?.detail}`);
   };
   const containerd = { version: async () => release, defaultConfig: async () => 'version = 2' };

@@ -1,5 +1,5 @@
 import { expect, it } from '@jest/globals';
-import { targetOf } from '../../src/credentials/kubeconfig.js';
+import { parseKubeconfigTarget } from '../../src/credentials/kubeconfig.js';
 
 const text = `clusters:
 - cluster: {server: "https://api.test", proxy-url: "socks5://proxy.test", insecure-skip-tls-verify: no}
@@ -10,7 +10,7 @@ kind: Config
 `;
 
 it('the agent reads the first document of a kubeconfig, as the kubelet does', async () => {
-  expect(await targetOf(text)).toEqual({
+  expect(await parseKubeconfigTarget(text)).toEqual({
     cluster: {
       server: 'https://api.test',
       'proxy-url': 'socks5://proxy.test',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import { marks } from '@gardener-inplace/api';
 import { type MemoryNode, paths } from '../../src/index.js';
-import { problemOf } from '../../src/problems/problem.js';
+import { classifyError } from '../../src/problems/problem.js';
 import { annotationsOf, config, makeReady, secretOf, settledNode, textFile } from '../fixture.js';
 import {
   apply,
@@ -25,7 +25,7 @@ async function recover(
   const reported = new Set<unknown>();
   const left = new Map<string, unknown>();
   const report = (source: string, error: unknown): void => {
-    left.set(source, problemOf(error, source)?.code);
+    left.set(source, classifyError(error, source)?.code);
     reported.add(left.get(source));
   };
   await settle(

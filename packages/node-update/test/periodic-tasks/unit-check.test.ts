@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { unitStatesFrom } from '../../../node-agent/src/adapters/unit-properties.js';
-import { createNodeState, expectedUnitsOf } from '../../src/periodic-tasks/node-state.js';
-import { conditionOf, judgeUnit, unitCheck } from '../../src/periodic-tasks/unit-check.js';
+import { createNodeState, deriveExpectedUnits } from '../../src/periodic-tasks/node-state.js';
+import { buildUnitsCondition, judgeUnit, unitCheck } from '../../src/periodic-tasks/unit-check.js';
 import { createMemoryNode, paths } from '../../src/index.js';
 
 it.each([
@@ -52,7 +52,7 @@ it.each([
     `ActiveState=${properties.replaceAll(' ', '\n')}\n`,
   )!;
   const findings = states.flatMap((state) => judgeUnit(state, shouldRun, 600_000) ?? []);
-  expect([findings[0]?.detail, conditionOf(findings).reason]).toEqual([detail, reason]);
+  expect([findings[0]?.detail, buildUnitsCondition(findings).reason]).toEqual([detail, reason]);
 });
 
 it.each(['', 'ActiveState=active\n', 'MainPID=1\n\nMainPID=2\n'])(
@@ -72,7 +72,7 @@ it('a config expects the units to run that it enables or configures, and its con
     { name: 'template@.service', content: '[Unit]' },
   ] as const;
   expect(
-    Object.fromEntries(expectedUnitsOf({ spec: { criConfig: { name: 'containerd' }, units } })),
+    Object.fromEntries(deriveExpectedUnits({ spec: { criConfig: { name: 'containerd' }, units } })),
   ).toEqual({
     'containerd.service': true,
     'enabled.service': true,

@@ -16,7 +16,7 @@ import { dirname, join } from 'node:path';
 import { afterAll, describe, expect, it } from '@jest/globals';
 import type { InPlacePool } from '@gardener-inplace/api';
 import { parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
-import { workOf } from '../../src/pools/work.js';
+import { buildWork } from '../../src/pools/work.js';
 
 const scratch = mkdtempSync(join(tmpdir(), 'inplace-examples-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
@@ -51,7 +51,7 @@ function createHost(
     run(name: 'upToDate' | 'prepare' | 'apply'): number | null {
       const [command = '', ...args] = pool.spec[name]!.map(below);
       const env = {
-        ...workOf(pool, '', 'node-1').environment,
+        ...buildWork(pool, '', 'node-1').environment,
         PATH: `${root}/bin:/usr/bin:/bin`,
         ROOT: root,
       };

@@ -2,7 +2,7 @@ import { type InPlacePool, marks, type Node } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 import { transitionNode } from '@gardener-inplace/node-state';
 import { assignmentOf } from '@gardener-inplace/node-state/agent';
-import { workOf } from '../../src/pools/work.js';
+import { buildWork } from '../../src/pools/work.js';
 
 export const plain: Node = {
   apiVersion: 'v1',
@@ -23,7 +23,7 @@ export const pool = (spec: Partial<InPlacePool['spec']> = {}, name = 'workers'):
   },
 });
 
-export const usualWork = workOf(pool(), 'revision', 'node-1');
+export const usualWork = buildWork(pool(), 'revision', 'node-1');
 
 export const revisionOf = (one: InPlacePool): string => assignmentOf(plain, [one]).revision!;
 

@@ -3,7 +3,7 @@ import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import {
   type DisruptionFacts,
   type Disruptions,
-  disruptionsOf,
+  indexDisruptions,
   indexPods,
 } from '../drain/disruptions.js';
 import { hasDrainLimit, isFailing } from '../drain/force.js';
@@ -14,12 +14,12 @@ import { lazy, memoized, nameOf, own } from '../objects/helpers.js';
 import type { Decision, Write } from '../objects/write.js';
 import { withRecorded } from '../policy/actions.js';
 import { type PoolPolicy, type ResolvedPolicy, withoutIgnored } from '../policy/policy.js';
-import { rulesOf } from '../policy/rules.js';
+import { resolveRules } from '../policy/rules.js';
 import { mayTry, updatesAround } from './gates/budgets.js';
 import { recordedActions } from './gates/calls.js';
-import { candidatesOf, startsOf } from './gates/candidates.js';
-import { controlPlaneOf } from './gates/control-plane.js';
-import { obstacleOf, poolBlocker } from './gates/gates.js';
+import { findCandidates, planStarts } from './gates/candidates.js';
+import { observeControlPlane } from './gates/control-plane.js';
+import { findNodeObstacle, poolBlocker } from './gates/gates.js';
 import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
 import { findUnavailableNodes } from './gates/neighbours.js';
 import { listCanceledDrains } from './gates/canceled-drains.js';
@@ -42,14 +42,14 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
     driver,
     policy,
     now,
-    rules: lazy(() => rulesOf(scheduleOf(rollout))),
+    rules: lazy(() => resolveRules(resolveEffectivePolicy(rollout))),
     targets: lazy(() => driver.followTargets(rollout.rules())),
     isMeltdown: isMeltdown(pool.nodes, driver.limit),
     silenceOn: silenceIn(pool),
     disruptions: driver.disruptions,
     away: lazy(() => findUnavailableNodes(rollout)),
     controlPlane: lazy(() =>
-      controlPlaneOf(
+      observeControlPlane(
         pool.nodes,
         pool.cluster,
         pool.slots.keys(),
@@ -58,7 +58,7 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
       ),
     ),
     updatesAround: lazy(() => updatesAround(pool)),
-    obstacleOf: memoized((each) => obstacleOf(rollout, each)),
+    obstacleOf: memoized((each) => findNodeObstacle(rollout, each)),
     mayTry: lazy(() => mayTry(rollout)),
     canceledDrains: lazy(() => listCanceledDrains(rollout)),
     unplaced: lazy(() =>
@@ -68,14 +68,21 @@ export function createRollout<N extends RolloutNode, D extends Driver<N>>(
         ),
       ),
     ),
-    candidates: lazy(() => candidatesOf(rollout)),
+    candidates: lazy(() => findCandidates(rollout)),
     selectionBlocker: lazy(() => poolBlocker(rollout, automatic(rollout.candidates()))),
-    starts: lazy(() => startsOf(rollout)),
+    starts: lazy(() => planStarts(rollout)),
   };
   return rollout;
 }
 
-function scheduleOf({ policy, isAuto, size, record, cluster, driver }: RolloutContext): PoolPolicy {
+function resolveEffectivePolicy({
+  policy,
+  isAuto,
+  size,
+  record,
+  cluster,
+  driver,
+}: RolloutContext): PoolPolicy {
   // A caller that makes no calls, such as a report, cannot lift the checks that the record names.
   const configured =
     cluster.answers === undefined && !driver.recordsAll
@@ -107,7 +114,7 @@ export function disruptionsOfPool(
   const draining = [...members.values()].filter(
     (each) => hasSlot(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase),
   );
-  return disruptionsOf({
+  return indexDisruptions({
     nodes,
     otherNodes: otherNodes && (() => otherNodes),
     podsOn: (name) =>

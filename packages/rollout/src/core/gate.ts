@@ -1,6 +1,6 @@
 // What a gate is, and how a list of them is applied.
 import { isRecord, type Node, type Pod, requireTimestamp } from '@gardener-inplace/api';
-import { type Blocker, blockerOf, type Cause } from '../objects/blocker.js';
+import { type Blocker, createBlocker, type Cause } from '../objects/blocker.js';
 import { nameOf } from '../objects/helpers.js';
 
 /**
@@ -42,7 +42,7 @@ export function callerBlocker(
   node: Node,
   facts: GateFacts,
 ): Blocker | undefined {
-  const returned: unknown = firstOf(gates, node, facts);
+  const returned: unknown = findFirstBlocker(gates, node, facts);
   if (returned === undefined) return undefined;
   const { code, cause, help, until } = isRecord(returned) ? returned : {};
   if (
@@ -54,7 +54,7 @@ export function callerBlocker(
       `A gate must return undefined or { code, cause }, and must not be async. One did not for node ${nameOf(node)}.`,
     );
   }
-  return blockerOf({
+  return createBlocker({
     code,
     cause,
     help,
@@ -62,7 +62,7 @@ export function callerBlocker(
   });
 }
 
-export function firstOf<Arguments extends unknown[], Result>(
+export function findFirstBlocker<Arguments extends unknown[], Result>(
   gates: readonly ((...given: Arguments) => Result | undefined)[],
   ...given: Arguments
 ): Result | undefined {

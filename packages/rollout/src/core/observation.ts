@@ -3,19 +3,19 @@ import { parseRequestTarget } from '@gardener-inplace/node-state/internal';
 import { skippedDelay } from '../node/load-balancers.js';
 import { nameOf } from '../objects/helpers.js';
 import { inOrder } from '../objects/read.js';
-import { timeOf, timestamp } from '../objects/time.js';
+import { parseTime, timestamp } from '../objects/time.js';
 import { awaitsVersion, nodeInState, type RolloutNode } from './node.js';
 import { faultsInNewRollout } from './observe/past-faults.js';
 import { knownVersions } from './observe/known-versions.js';
 import { followProof } from './proof/canaries.js';
-import { type ProofFacts, rolesOf } from './proof/state.js';
+import { type ProofFacts, deriveProofRoles } from './proof/state.js';
 import {
   noProgress,
   packTracks,
   type PoolMemory,
   type RolloutProgress,
   type Track,
-  tracksOf,
+  unpackTracks,
 } from './record/progress.js';
 import { isLeftOut } from './record/set-aside.js';
 import type { StartContext } from './types.js';
@@ -65,7 +65,13 @@ export function observe(given: StartContext): Observation {
   const failed = storedWorkloads(given, stored);
   const carried = {
     ...(isNew
-      ? { ...noProgress, ...memoryOf(given, stored), workloads, workloadFacts, unseenSince: since }
+      ? {
+          ...noProgress,
+          ...extractMemory(given, stored),
+          workloads,
+          workloadFacts,
+          unseenSince: since,
+        }
       : stored),
     durations,
     netDurations,
@@ -74,9 +80,9 @@ export function observe(given: StartContext): Observation {
     harms: isNew ? faultsInNewRollout(given, stored) : stored.harms,
     unproven: undefined,
   };
-  const roles = rolesOf(carried, rules);
+  const roles = deriveProofRoles(carried, rules);
   const base = { ...carried, proven: provenWorkloads(given, carried, roles.soaking) };
-  const earlier = isNew ? withoutUnreleasedSlots(given, stored) : tracksOf(stored);
+  const earlier = isNew ? withoutUnreleasedSlots(given, stored) : unpackTracks(stored);
   const workloadHealth = createWorkloadHealth(given, base, knownVersions(given, base, earlier));
   const tracking = trackNodes(given, base, earlier, { workloadHealth, roles });
   const context = withUnreleasedSlots(given, tracking, base.zone);
@@ -138,7 +144,7 @@ function unplacedPod(
 }
 
 /** What outlasts a new target, and the end of a rollout. */
-export function memoryOf(
+export function extractMemory(
   { isRecurring }: Pick<StartContext, 'isRecurring'>,
   progress: RolloutProgress,
 ): PoolMemory {
@@ -179,7 +185,7 @@ const withoutUnreleasedSlots = (
   { nodeNamed }: StartContext,
   progress: RolloutProgress,
 ): readonly Track[] =>
-  tracksOf(progress).flatMap((track) => {
+  unpackTracks(progress).flatMap((track) => {
     const member = nodeNamed(track.name);
     // No version brings back the vote of a lost control plane node.
     if (member === undefined && track.isControlPlane === true) return track;
@@ -232,7 +238,7 @@ function observeNodes(
   const finished = progress.running.flatMap(({ name, since, grace = 0 }) => {
     const member = nodeNamed(name);
     if (member?.state !== 'done') return [];
-    const ended = Math.min(time, timeOf(member.endedAt) ?? time);
+    const ended = Math.min(time, parseTime(member.endedAt) ?? time);
     // A requested update has nothing to install, or was withdrawn.
     const duration =
       since === undefined || member.isOnRequest === true
@@ -262,7 +268,7 @@ function observeNodes(
       -rememberedNodes,
     ),
     lastEndedAt: timestamp(
-      Math.max(timeOf(progress.lastEndedAt) ?? 0, ...finished.map(({ ended }) => ended)),
+      Math.max(parseTime(progress.lastEndedAt) ?? 0, ...finished.map(({ ended }) => ended)),
     ),
     durations,
     netDurations: netDurations.join() === durations.join() ? undefined : netDurations,

@@ -113,8 +113,8 @@ export interface Driver<N extends RolloutNode = RolloutNode> extends Pick<
    * of the former target.
    */
   appliedConfiguration?(node: N): 'wanted' | 'stale' | 'doubtful' | undefined;
-  readonly removalOf: NonNullable<StartInput['removalOf']>;
-  readonly deadlineOf: NonNullable<StartInput['deadlineOf']>;
+  readonly classifyRemoval: NonNullable<StartInput['classifyRemoval']>;
+  readonly lostNodeDeadline: NonNullable<StartInput['lostNodeDeadline']>;
 }
 
 /** The stored progress, as far as it applies to the current target. */
@@ -316,14 +316,14 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
    */
   readonly isTargetKnown?: boolean | undefined;
   /** Default: a node that was healthy when it was last seen was removed on purpose. */
-  readonly removalOf?: ((name: string, uid: string) => Removal | undefined) | undefined;
+  readonly classifyRemoval?: ((name: string, uid: string) => Removal | undefined) | undefined;
   /** How many missing nodes the caller counts against the limit already. Default: 0. */
   readonly missingCount?: number | undefined;
   /**
    * When a node that disappeared during its update counts as failed, in milliseconds. Default: as
    * for a degraded node.
    */
-  readonly deadlineOf?: ((startedAt: string, missingSince: string) => number) | undefined;
+  readonly lostNodeDeadline?: ((startedAt: string, missingSince: string) => number) | undefined;
   /**
    * Makes nodes stage before they start, with the checksum of the pool's config if it is known. A
    * forecast leaves it out.

@@ -7,7 +7,7 @@ import {
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { memoized, podName } from '../objects/helpers.js';
 import { countPodsHelp, openingHelp } from './budget-help.js';
-import { matcherOf } from './matcher.js';
+import { createLabelMatcher } from './matcher.js';
 import { staysBecause } from './pods.js';
 
 /** A pod that the API server refuses to evict, and why. */
@@ -37,7 +37,7 @@ export const operators = {
     ) === true,
 };
 
-export const causeOf = ({ pod, detail, budgets }: DrainBlocker): string =>
+export const describeDrainBlocker = ({ pod, detail, budgets }: DrainBlocker): string =>
   `pod ${pod}: ${detail} (${budgets.join(', ')})`;
 
 /**
@@ -174,16 +174,17 @@ export const budgetName = ({ metadata }: PodDisruptionBudget): string =>
 export function indexBudgets(
   budgets: readonly PodDisruptionBudget[],
 ): (pod: Pod) => readonly PodDisruptionBudget[] {
-  const keyOf = (namespace = '', [key, value] = ['', '']): string => `${namespace} ${key}=${value}`;
+  const labelKey = (namespace = '', [key, value] = ['', '']): string =>
+    `${namespace} ${key}=${value}`;
   const filed = groupBy([...budgets.entries()], ([, { metadata, spec }]) =>
-    keyOf(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]),
+    labelKey(metadata?.namespace, Object.entries(spec?.selector?.matchLabels ?? {})[0]),
   );
-  const coverage = memoized(coverageOf);
+  const coverage = memoized(createCoverageTest);
   return (pod) => {
     const { namespace, labels = {} } = pod.metadata ?? {};
     const keys = new Set([
-      keyOf(namespace),
-      ...Object.entries(labels).map((label) => keyOf(namespace, label)),
+      labelKey(namespace),
+      ...Object.entries(labels).map((label) => labelKey(namespace, label)),
     ]);
     const covering = [...keys]
       .flatMap((key) => filed.get(key) ?? [])
@@ -202,8 +203,8 @@ export const covers = (budget: PodDisruptionBudget, pod: Pod): boolean =>
   matches(budget.spec.selector, pod.metadata?.labels ?? {});
 
 /** `covers` for many pods. */
-function coverageOf(budget: PodDisruptionBudget): (pod: Pod) => boolean {
-  const selects = budget.spec?.selector && matcherOf(budget.spec.selector);
+function createCoverageTest(budget: PodDisruptionBudget): (pod: Pod) => boolean {
+  const selects = budget.spec?.selector && createLabelMatcher(budget.spec.selector);
   return (pod) => sharesNamespace(budget, pod) && selects?.(pod.metadata?.labels ?? {}) === true;
 }
 
@@ -273,7 +274,7 @@ export function isImpossible({ metadata, status }: PodDisruptionBudget): boolean
 export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): PodDisruptionBudget {
   if (allowedBy(budget) !== undefined) return budget;
   const { minAvailable, maxUnavailable } = budget.spec ?? {};
-  const covered = pods.filter(coverageOf(budget)).filter(isExpected);
+  const covered = pods.filter(createCoverageTest(budget)).filter(isExpected);
   const limit = resolveIntOrPercent(maxUnavailable ?? minAvailable ?? '', covered.length, 'up');
   if (!limit.ok) return budget;
   const desiredHealthy =

@@ -90,7 +90,7 @@ export function checkDrain(
     throw new TypeError(`checkDrain: node ${JSON.stringify(unknown)} is not among the nodes.`);
   }
   const facts = drainFacts(cluster, options);
-  const podsByNode = groupBy(cluster.pods, nodeOf);
+  const podsByNode = groupBy(cluster.pods, podNodeName);
   const names = new Set(options.nodeNames);
   const drains = new Map(
     [...names].map((name) => [
@@ -99,19 +99,19 @@ export function checkDrain(
     ]),
   );
   return [
-    ...[...drains.values()].flatMap((pods) => risksOf(pods, facts)),
+    ...[...drains.values()].flatMap((pods) => findPodRisks(pods, facts)),
     ...roomRisks({ ...cluster, drains, requiredFeatures, onNote }, facts),
     ...jobRisks(given.pods, names, facts.now),
   ];
 }
 
 /** The risks of pods that have to leave their node. */
-export const risksOf = (pods: readonly Pod[], facts: DrainFacts): readonly DrainRisk[] =>
+export const findPodRisks = (pods: readonly Pod[], facts: DrainFacts): readonly DrainRisk[] =>
   pods.flatMap((pod) =>
     checksFor(pod)
       .map((check) => check(pod, facts))
       .filter((risk) => risk !== undefined)
-      .map((risk) => ({ node: nodeOf(pod), pod: podName(pod), ...risk })),
+      .map((risk) => ({ node: podNodeName(pod), pod: podName(pod), ...risk })),
   );
 
 export function drainFacts(
@@ -128,7 +128,7 @@ export function drainFacts(
     policy,
   }: Omit<DrainCheckOptions, 'nodeNames'> = {},
 ): DrainFacts {
-  const podsByNode = groupBy(pods, nodeOf);
+  const podsByNode = groupBy(pods, podNodeName);
   const evictions = indexEvictions({
     nodes,
     // A single node may be all that the caller has saved of a cluster.
@@ -138,7 +138,7 @@ export function drainFacts(
     budgets,
     volumes,
   });
-  const evictionOf = (pod: Pod) => evictions.on(nodeOf(pod)).find((each) => each.pod === pod);
+  const evictionOf = (pod: Pod) => evictions.on(podNodeName(pod)).find((each) => each.pod === pod);
   const override = { budgets: overriddenBudgets(policy ?? {}) };
   return {
     drainTimeoutMilliseconds:
@@ -154,12 +154,15 @@ export function drainFacts(
   };
 }
 
-const nodeOf = ({ spec }: Pod): string => spec?.nodeName ?? '';
+const podNodeName = ({ spec }: Pod): string => spec?.nodeName ?? '';
 
 function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
   const workloads = [...groupBy(pods.filter(isServing), replicatedBy)];
   const replicas = new Map(
-    workloads.map(([key, own]) => [key, { count: own.length, nodes: new Set(own.map(nodeOf)) }]),
+    workloads.map(([key, own]) => [
+      key,
+      { count: own.length, nodes: new Set(own.map(podNodeName)) },
+    ]),
   );
   return (pod) => (isServing(pod) ? replicas.get(replicatedBy(pod) ?? '') : undefined);
 }
@@ -192,12 +195,12 @@ function indexFeatures(
         required.every((name) => status?.declaredFeatures?.includes(name)),
       );
     hostsByFeatures.set(key, hosts);
-    return hosts.some(({ metadata }) => metadata?.name !== nodeOf(pod)) ? [] : required;
+    return hosts.some(({ metadata }) => metadata?.name !== podNodeName(pod)) ? [] : required;
   };
 }
 
 /** One sentence for each kind of risk, about the first pod that has it. */
-export const notesOf = (risks: readonly DrainRisk[]): readonly string[] =>
+export const summarizeRisks = (risks: readonly DrainRisk[]): readonly string[] =>
   [...groupBy(risks, ({ kind, help }) => kind + help).values()].flatMap(([first, ...others]) =>
     first
       ? [

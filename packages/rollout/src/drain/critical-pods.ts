@@ -15,10 +15,10 @@ const systemPriorities: ReadonlyMap<string | undefined, number> = new Map([
 ]);
 
 /** The API server fills in the priority, so a pod from a manifest has only its class. */
-export const priorityOf = ({ spec }: Pod): number | undefined =>
+export const podPriority = ({ spec }: Pod): number | undefined =>
   spec?.priority ?? systemPriorities.get(spec?.priorityClassName);
 
-export const isCritical = (pod: Pod): boolean => (priorityOf(pod) ?? 0) >= criticalPriority;
+export const isCritical = (pod: Pod): boolean => (podPriority(pod) ?? 0) >= criticalPriority;
 
 /** How long after its grace period a pod that has stopped may take to unmount its volumes. */
 const unmountMilliseconds = 2 * minute;

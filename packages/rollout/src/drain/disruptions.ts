@@ -37,7 +37,7 @@ export interface Disruptions extends Evictions {
   readonly reservations: () => Reservations;
 }
 
-export function disruptionsOf(facts: DisruptionFacts): Disruptions {
+export function indexDisruptions(facts: DisruptionFacts): Disruptions {
   const { draining, override, canGiveBack } = facts;
   const evictions = indexEvictions(facts);
   const reserving = canGiveBack

@@ -2,7 +2,7 @@ import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import {
   controllerOf,
-  countOf,
+  countWhere,
   isTerminating,
   memoized,
   nameOf,
@@ -23,7 +23,7 @@ import { indexTiedClaims, type PersistentVolume } from './local-volumes.js';
 import { indexHosts } from './placement.js';
 import { selectedPods } from '../policy/pod-selector.js';
 import { staysBecause, toleratesCordon } from './pods.js';
-import { claimsOf } from './volumes.js';
+import { volumeClaimsOf } from './volumes.js';
 
 /** A pod that a drain evicts and that a disruption budget protects. */
 export interface Eviction {
@@ -109,7 +109,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
         nodes.reduce((sum, node) => sum + (coveredOn(nameOf(node)).get(budget)?.length ?? 0), 0),
   );
 
-  function evictionOf(name: string, pod: Pod, own: readonly PodDisruptionBudget[]): Eviction {
+  function assessEviction(name: string, pod: Pod, own: readonly PodDisruptionBudget[]): Eviction {
     const [budget] = own as [PodDisruptionBudget];
     const eviction = {
       pod,
@@ -129,7 +129,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
       ) &&
       !hasUnseenHosts(budget);
     const isTied = (sibling: Pod): boolean =>
-      claimsOf(sibling).some((claim) => tiedClaims(node).has(claim));
+      volumeClaimsOf(sibling).some((claim) => tiedClaims(node).has(claim));
     const isStranded = (sibling: Pod, unavailableNodes?: ReadonlySet<string>): boolean =>
       isReplaced(sibling) &&
       (isTied(sibling) || (hasLimit?.(name) !== true && lacksHost(sibling, unavailableNodes)));
@@ -161,14 +161,14 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     const isLate = at !== undefined && hasLimit?.(name) !== true;
     if ((siblings.length === 1 || isLate) && !wasDeadlocked) return eviction;
     const isDeadlocked =
-      isStranded(pod) && (wasDeadlocked || countOf(siblings, (each) => isStranded(each)) > most);
+      isStranded(pod) && (wasDeadlocked || countWhere(siblings, (each) => isStranded(each)) > most);
     const needed = (unavailableNodes: ReadonlySet<string>): number =>
       isStranded(pod, unavailableNodes)
-        ? countOf(siblings, (each) => asks(each, own) && isStranded(each, unavailableNodes))
+        ? countWhere(siblings, (each) => asks(each, own) && isStranded(each, unavailableNodes))
         : 1;
     if (!isDeadlocked) return { ...eviction, room: needed };
     const detail = `its disruption budget lets ${most} of its pods be unavailable, but more than that fit on no other node`;
-    const stranded = countOf(siblings, (each) => isStranded(each));
+    const stranded = countWhere(siblings, (each) => isStranded(each));
     const relax = `let the PodDisruptionBudget allow ${Math.max(stranded, most + 1)} unavailable pods`;
     return {
       ...eviction,
@@ -182,7 +182,7 @@ export function indexEvictions(facts: EvictionFacts): Evictions {
     coveredOn,
     on: memoized((name: string) =>
       leaving(name).flatMap(({ pod, budgets: own }) =>
-        asks(pod, own) ? evictionOf(name, pod, own) : [],
+        asks(pod, own) ? assessEviction(name, pod, own) : [],
       ),
     ),
   };

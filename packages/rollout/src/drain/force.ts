@@ -1,5 +1,5 @@
 import type { Node } from '@gardener-inplace/api';
-import { isTimeoutConfigured, timeoutOf } from '../objects/time.js';
+import { isTimeoutConfigured, parseTimeout } from '../objects/time.js';
 import type { ResolvedPolicy } from '../policy/policy.js';
 
 /** Why pods are deleted instead of evicted. */
@@ -61,17 +61,18 @@ export function forceReason({
     moment === undefined ? 0 : Date.parse(now) - Date.parse(moment);
   if (elapsed(since) > timeoutMilliseconds) return 'deadline';
   if (isMeltdown) return undefined;
-  return failuresOf(node).find((failure) => elapsed(failure.since) > unhealthyMilliseconds)?.reason;
+  return findForceConditions(node).find((failure) => elapsed(failure.since) > unhealthyMilliseconds)
+    ?.reason;
 }
 
 /** Whether the node's health ends its drain by force, if it stays as it is. */
-export const isFailing = (node: Node): boolean => failuresOf(node).length > 0;
+export const isFailing = (node: Node): boolean => findForceConditions(node).length > 0;
 
 /**
  * The conditions that lead to force once they have lasted. `Ready=Unknown` counts only for a node
  * that is marked out of service.
  */
-function failuresOf(
+function findForceConditions(
   node: Node,
 ): readonly { readonly reason: ForceReason; readonly since: string | undefined }[] {
   if (isUnreachable(node)) return [];
@@ -145,5 +146,5 @@ export const longestGrace = (
   configured: ConfiguredDrainLimits = {},
 ): number =>
   policy.onDrainTimeout === 'force' || hasDrainLimit(policy, configured)
-    ? timeoutOf(configured.drainTimeout, policy.drainTimeoutMilliseconds)
+    ? parseTimeout(configured.drainTimeout, policy.drainTimeoutMilliseconds)
     : Infinity;

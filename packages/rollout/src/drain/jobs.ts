@@ -48,7 +48,7 @@ export interface JobOfPod {
 }
 
 /** Undefined for a pod that is simply replaced. */
-export function jobOf(pod: Pod): JobOfPod | undefined {
+export function identifyJob(pod: Pod): JobOfPod | undefined {
   const { labels = {}, annotations = {} } = pod.metadata ?? {};
   const group = groupLabels.find(([, key]) => labels[key!]);
   if (group !== undefined) {
@@ -111,7 +111,7 @@ export function deviceFields({ spec }: Pod): Required<DeviceFields> {
 }
 
 /** Such as `32 nvidia.com/gpu`. A claim that several pods share counts once. */
-function devicesOf(pods: readonly Pod[]): readonly string[] {
+function describeDevices(pods: readonly Pod[]): readonly string[] {
   const fields = pods.map(deviceFields);
   const sums = new Map<string, number>();
   for (const [name, amount] of fields.flatMap(({ containers }) =>
@@ -137,14 +137,14 @@ function devicesOf(pods: readonly Pod[]): readonly string[] {
  */
 const youngMilliseconds = 60 * minute;
 
-const startOf = ({ metadata, status }: Pod): number =>
+const podStartTime = ({ metadata, status }: Pod): number =>
   Date.parse(status?.startTime ?? metadata?.creationTimestamp ?? '') || Infinity;
 
 /**
  * A job by the name that its owner knows: that of the controller of its pods, unless a set of
  * several spans them.
  */
-function titleOf({ kind, name }: JobOfPod, pods: readonly Pod[]): string {
+function formatJobTitle({ kind, name }: JobOfPod, pods: readonly Pod[]): string {
   const owners = pods.map(controllerOf);
   const isOwned = kind === 'pod group' && owners.every((each) => each?.name === owners[0]?.name);
   const namedOwner =
@@ -163,20 +163,20 @@ export function jobRisks(
   nodeNames: ReadonlySet<string>,
   now: string | undefined,
 ): readonly DrainRisk[] {
-  const keyOf = (pod: Pod): string | undefined => {
-    const job = pod.spec?.nodeName && isRunning(pod) ? jobOf(pod) : undefined;
+  const jobKey = (pod: Pod): string | undefined => {
+    const job = pod.spec?.nodeName && isRunning(pod) ? identifyJob(pod) : undefined;
     return job && `${pod.metadata?.namespace ?? ''}/${job.kind}/${job.name}`;
   };
-  const risks = [...groupBy(pods, keyOf).values()].flatMap((all): DrainRisk | [] => {
+  const risks = [...groupBy(pods, jobKey).values()].flatMap((all): DrainRisk | [] => {
     const members = all.toSorted((a, b) => (podName(a) < podName(b) ? -1 : 1));
     const first = members.find(({ spec }) => nodeNames.has(spec!.nodeName!));
     if (first === undefined) return [];
-    const name = titleOf(jobOf(first)!, members);
+    const name = formatJobTitle(identifyJob(first)!, members);
     const nodes = [...new Set(members.map(({ spec }) => spec!.nodeName!))].sort();
-    const devices = devicesOf(members);
+    const devices = describeDevices(members);
     const age =
       Date.parse(now ?? '') -
-      members.reduce((start, pod) => Math.min(start, startOf(pod)), Infinity);
+      members.reduce((start, pod) => Math.min(start, podStartTime(pod)), Infinity);
     const facts = [
       Number.isFinite(age) ? `has been running for ${durationText(age)}` : 'is running',
       ...(nodes.length > 1 ? [`on ${nodes.length} nodes (${listed(nodes, 4)})`] : []),

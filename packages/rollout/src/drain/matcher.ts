@@ -8,7 +8,7 @@ interface Demand {
   readonly forbidden: Set<string>;
 }
 
-function demandsOf({
+function collectDemands({
   matchLabels = {},
   matchExpressions = [],
 }: LabelSelector): ReadonlyMap<string, Demand> {
@@ -44,10 +44,10 @@ function demandsOf({
  * `matches` for many pods. A call takes no longer for a selector of a megabyte, which any tenant
  * can write, than for a short one.
  */
-export function matcherOf(
+export function createLabelMatcher(
   selector: LabelSelector,
 ): (labels: Readonly<Record<string, string>>) => boolean {
-  const demands = demandsOf(selector);
+  const demands = collectDemands(selector);
   const required = [...demands.values()].filter(({ isRequired }) => isRequired).length;
   return (labels) => {
     let present = 0;

@@ -9,7 +9,7 @@ import {
   type Taint,
 } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
-import { poolNodeOf } from '../node/pool-node.js';
+import { readPoolNode } from '../node/pool-node.js';
 import { startingTaint } from '../node/taints.js';
 import { findCondition, lazy, nameOf } from '../objects/helpers.js';
 import { replacementSelector } from './kueue.js';
@@ -58,7 +58,10 @@ export const selects = (
   matchFields.every((each) => meets(each, { 'metadata.name': nameOf(node) }));
 
 /** All that `isSelectedBy` reads of a pod, as a key for replicas that share a search. */
-export const selectionOf = (pod: Pod): unknown => [replacementSelector(pod), requiredAffinity(pod)];
+export const nodeSelectionKey = (pod: Pod): unknown => [
+  replacementSelector(pod),
+  requiredAffinity(pod),
+];
 
 /**
  * Whether a node matches the node selector and the required node affinity of the pod's replacement.
@@ -86,7 +89,7 @@ export function permanentTaints(node: Node): readonly Taint[] {
       effect !== 'PreferNoSchedule' && key !== marks.closed && key !== startingTaint(node),
   );
   const isUpdating =
-    hard.length > 0 && ['updating', 'selected'].includes(poolNodeOf(node).away ?? '');
+    hard.length > 0 && ['updating', 'selected'].includes(readPoolNode(node).away ?? '');
   return isUpdating ? hard.filter(({ key }) => !key?.startsWith('node.kubernetes.io/')) : hard;
 }
 
@@ -97,7 +100,7 @@ export function indexHosts(nodes: () => readonly Node[]): (pod: Pod) => readonly
   return (pod) => {
     const fits = ({ node, taints }: ReturnType<typeof all>[number]): boolean =>
       isSelectedBy(pod, node) && toleratesAll(pod, taints);
-    const key = JSON.stringify([selectionOf(pod), pod.spec?.tolerations]);
+    const key = JSON.stringify([nodeSelectionKey(pod), pod.spec?.tolerations]);
     const hosts = known.get(key) ?? all().flatMap((each) => (fits(each) ? nameOf(each.node) : []));
     known.set(key, hosts);
     return hosts;

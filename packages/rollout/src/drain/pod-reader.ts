@@ -1,7 +1,7 @@
 import type { Input, Pod } from '@gardener-inplace/api';
 import type { CheckedObject } from '@gardener-inplace/node-state';
 import { plainList, readObject } from '../objects/read.js';
-import { deviceFields, groupAnnotation, jobOf } from './jobs.js';
+import { deviceFields, groupAnnotation, identifyJob } from './jobs.js';
 import { schedulingFailure } from './placement.js';
 import { safeToEvict } from './risks.js';
 import { placementFields } from './room/needs.js';
@@ -56,7 +56,7 @@ type Annotations = Readonly<Record<string, string>> | undefined;
 type Volumes = NonNullable<Pod['spec']>['volumes'];
 
 /** Of volumes whose data a drain loses or leaves behind, only the name, the type and the medium. */
-const localVolumesOf = ({ spec }: Pod) =>
+const trimLocalVolumes = ({ spec }: Pod) =>
   (spec?.volumes ?? []).flatMap((volume) =>
     ['emptyDir', 'ephemeral', 'hostPath']
       .filter((type) => volume[type] !== undefined)
@@ -91,7 +91,7 @@ export function createPodReader(
   const shared = createInterner();
   const sharedNodeName = createInterner();
   const withLocalVolumes = (kept: Volumes, pod: Pod = {}): Volumes => {
-    const local = keepsLocalVolumes ? localVolumesOf(pod) : [];
+    const local = keepsLocalVolumes ? trimLocalVolumes(pod) : [];
     if (local.length === 0) return kept;
     const names = new Set(local.map(({ name }) => name));
     const others = kept?.filter(({ name }) => !names.has(name)) ?? [];
@@ -113,7 +113,7 @@ export function createPodReader(
       ? pod.status?.extraNodeAllocatableResources
       : undefined;
     const job =
-      keepsLocalVolumes && checked.value && jobOf(checked.value) ? checked.value : undefined;
+      keepsLocalVolumes && checked.value && identifyJob(checked.value) ? checked.value : undefined;
     const value = {
       metadata: {
         ...metadata,

@@ -6,11 +6,11 @@ import {
   isDown,
   isRejected,
   landedAt,
-  lastCrashOf,
+  lastRepeatedCrashTime,
   rejectionPrefix,
 } from '../objects/pod-status.js';
 import { readablePod } from '../objects/read.js';
-import { priorityOf } from './critical-pods.js';
+import { podPriority } from './critical-pods.js';
 import { kueueAnnotations } from './kueue.js';
 import { requiredAffinity } from './placement.js';
 import { doNotDisturbMark, evictionInProgress, mirrorAnnotation, staysBecause } from './pods.js';
@@ -48,7 +48,7 @@ export function trimPod(pod: ObjectInput<Pod>): Pod {
     },
     spec: {
       nodeName: spec?.nodeName,
-      priority: spec && priorityOf({ spec }),
+      priority: spec && podPriority({ spec }),
       restartPolicy: spec?.restartPolicy === 'Always' ? undefined : spec?.restartPolicy,
       terminationGracePeriodSeconds: spec?.terminationGracePeriodSeconds,
       tolerations: moves?.tolerations,
@@ -118,7 +118,7 @@ const trimProblemStatuses = (
   statuses: readonly ContainerStatus[] | undefined,
   isKept: (status: ContainerStatus) => boolean,
 ) =>
-  only(statuses, (status) => isKept(status) || lastCrashOf(status) !== undefined)?.map(
+  only(statuses, (status) => isKept(status) || lastRepeatedCrashTime(status) !== undefined)?.map(
     ({ ready, state, restartCount, lastState }) => ({
       ready,
       state: state && {

@@ -2,7 +2,7 @@ import type { Node, Pod } from '@gardener-inplace/api';
 import { own, podName } from '../objects/helpers.js';
 
 /** A pod may mount a claim under several names. */
-export const claimsOf = (pod: Pod): readonly string[] => [
+export const volumeClaimsOf = (pod: Pod): readonly string[] => [
   ...new Set(
     (pod.spec?.volumes ?? []).flatMap(({ persistentVolumeClaim }) =>
       persistentVolumeClaim === undefined
@@ -21,11 +21,12 @@ export const claimsOf = (pod: Pod): readonly string[] => [
  */
 export function exclusiveClaims(pods: readonly Pod[]): ReadonlyMap<string, readonly string[]> {
   const users = new Map<string, number>();
-  for (const claim of pods.flatMap(claimsOf)) users.set(claim, (users.get(claim) ?? 0) + 1);
+  for (const claim of pods.flatMap(volumeClaimsOf)) users.set(claim, (users.get(claim) ?? 0) + 1);
   return new Map(
     pods
       .map(
-        (pod) => [podName(pod), claimsOf(pod).filter((claim) => users.get(claim) === 1)] as const,
+        (pod) =>
+          [podName(pod), volumeClaimsOf(pod).filter((claim) => users.get(claim) === 1)] as const,
       )
       .filter(([, claims]) => claims.length > 0),
   );
@@ -40,7 +41,7 @@ export function leftAttached(
   pods: readonly Pod[],
   attachedNames: Readonly<Record<string, string>>,
 ): readonly string[] {
-  const used = new Set(pods.flatMap(claimsOf).map((claim) => own(attachedNames, claim)));
+  const used = new Set(pods.flatMap(volumeClaimsOf).map((claim) => own(attachedNames, claim)));
   const known = new Set(Object.values(attachedNames));
   return (node.status?.volumesAttached ?? [])
     .map(({ name }) => name)

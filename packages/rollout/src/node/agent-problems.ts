@@ -25,7 +25,7 @@ const checkLog = 'check the log of the node agent';
  * Reads the report of our agent. Without one, it reads the condition `SystemdUnitsReady`, which
  * Gardener's agent also writes.
  */
-export function agentProblemsOf({ metadata, status }: Node): readonly AgentProblem[] {
+export function readAgentProblems({ metadata, status }: Node): readonly AgentProblem[] {
   const report = metadata?.annotations?.[marks.agentProblems];
   if (report !== undefined) return parseReport(report).slice(0, maxProblems).map(bounded);
   const units = status?.conditions?.find(

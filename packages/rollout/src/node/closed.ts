@@ -7,7 +7,7 @@ const isClosing = ({ key, effect }: Taint): boolean =>
   key === marks.closed && effect === 'NoSchedule';
 
 /** The value of a taint has the syntax of a label's value. */
-const valueOf = (owner: string): string =>
+const formatTaintValue = (owner: string): string =>
   owner
     .replace(/[^\w.-]/g, '-')
     .slice(0, 63)
@@ -21,7 +21,7 @@ export function closedBy({ spec }: Node): string | undefined {
 
 export const isClosedBy = (node: Node, owner: string): boolean => {
   const taintValue = closedBy(node);
-  return taintValue !== undefined && taintValue === valueOf(owner);
+  return taintValue !== undefined && taintValue === formatTaintValue(owner);
 };
 
 /**
@@ -32,7 +32,7 @@ export const closingPatch = (node: Node, owner: string): object | undefined =>
   closedBy(node) === undefined
     ? taintsPatch(node, [
         ...(node.spec?.taints ?? []),
-        { key: marks.closed, value: valueOf(owner), effect: 'NoSchedule' },
+        { key: marks.closed, value: formatTaintValue(owner), effect: 'NoSchedule' },
       ])
     : undefined;
 

@@ -89,7 +89,7 @@ const longestPauseMilliseconds = 8 * 60 * 60_000;
  * Parses the annotation `drain-refused`: a time, then the text of `formatRefusal`. Undefined if it
  * is missing or malformed.
  */
-export function refusalOf(node: Node | undefined): Refusal | undefined {
+export function parseDrainRefusal(node: Node | undefined): Refusal | undefined {
   const [at = '', ...words] = (node?.metadata?.annotations?.[marks.drainRefused] ?? '').split(' ');
   if (!isMoment(at)) return undefined;
   const text = words.join(' ');

@@ -43,7 +43,7 @@ export interface PoolNode {
   readonly hasStraySelection: boolean;
 }
 
-export function poolNodeOf(node: Node, pods: readonly Pod[] = []): PoolNode {
+export function readPoolNode(node: Node, pods: readonly Pod[] = []): PoolNode {
   const { phase: labelled, marks: nodeMarks } = decodeNode(node);
   const phase = holdsSlot(labelled) ? labelled : (phaseByOthers(node, nodeMarks) ?? labelled);
   const unavailableReason = findUnavailableReason(node, phase, nodeMarks);

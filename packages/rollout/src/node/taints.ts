@@ -84,18 +84,18 @@ const usualProblems: readonly string[] = [
  * The conditions that make a node unhealthy when they are true, from a list that is separated by
  * commas.
  */
-export const problemConditionsOf = (configured: string | undefined): readonly string[] =>
+export const parseProblemConditions = (configured: string | undefined): readonly string[] =>
   configured?.split(',').map((type) => type.trim()) ?? usualProblems;
 
 export const isHealthyNode = (node: Node, problemConditions: string | undefined): boolean =>
   !isTerminating(node) &&
   isReady(node) &&
-  problemConditionsOf(problemConditions).every(
+  parseProblemConditions(problemConditions).every(
     (type) => (findCondition(node, type)?.status ?? 'False') === 'False',
   );
 
 /** Why a node that holds no slot takes no pods. */
-export function outageOf(node: Node): string {
+export function describeNodeOutage(node: Node): string {
   if (isTerminating(node)) return 'being deleted';
   if (!isReady(node)) return 'not ready';
   return node.spec?.unschedulable ? 'cordoned' : `tainted ${startingTaint(node) ?? ''}`;

@@ -69,7 +69,7 @@ export interface Cause<Code extends string = BlockerCode> {
   readonly action?: BlockerAction | undefined;
 }
 
-export const blockerOf = <Code extends string>({
+export const createBlocker = <Code extends string>({
   code,
   shownAs,
   cause,
@@ -92,7 +92,7 @@ export const blocked = <Code extends BlockerCode>(
   code: Code,
   cause: string,
   more?: Omit<Cause, 'code' | 'cause'>,
-): Blocker<Code> => blockerOf({ ...more, code, cause });
+): Blocker<Code> => createBlocker({ ...more, code, cause });
 
 /** A blocker that follows from another one, and keeps its advice. */
 export const because = <Code extends BlockerCode>(
@@ -100,7 +100,13 @@ export const because = <Code extends BlockerCode>(
   cause: string,
   { shownAs, cause: originalCause, help, detail, action }: Blocker,
 ): Blocker<Code> =>
-  blockerOf({ code, shownAs, cause, help: detail === originalCause ? undefined : help, action });
+  createBlocker({
+    code,
+    shownAs,
+    cause,
+    help: detail === originalCause ? undefined : help,
+    action,
+  });
 
 /** The blocker with more to say about its cause. */
 export function withFacts<Code extends string>(
@@ -113,7 +119,7 @@ export function withFacts<Code extends string>(
 }
 
 /** Cause and help in one sentence. */
-export const sentenceOf = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
+export const formatCauseAndHelp = ({ cause, help }: Blocker): string => `${cause}; ${help}`;
 
 export const needsManualAction = ({ code }: Blocker): boolean =>
   own<BlockerCodeEntry>(blockerCodes, code)?.needs === 'person';

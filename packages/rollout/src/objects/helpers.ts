@@ -36,7 +36,7 @@ export function compareStrings(a: string, b: string): number {
 export const counted = (count: number, noun: string): string =>
   `${count} ${noun}${count === 1 ? '' : 's'}`;
 
-export function countOf<T>(items: readonly T[], isCounted: (item: T) => boolean): number {
+export function countWhere<T>(items: readonly T[], isCounted: (item: T) => boolean): number {
   let count = 0;
   for (const item of items) if (isCounted(item)) count += 1;
   return count;

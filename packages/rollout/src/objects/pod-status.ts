@@ -1,5 +1,5 @@
 import type { Pod } from '@gardener-inplace/api';
-import { minute, timeOf } from './time.js';
+import { minute, parseTime } from './time.js';
 
 type ApiStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses']>[number];
 
@@ -28,8 +28,8 @@ export const wasEndedByReboot = ({ exitCode, reason = 'Unknown' }: Exit = {}): b
  * `startTime`.
  */
 export function landedAt({ metadata, status }: Pod): number | undefined {
-  const created = timeOf(metadata?.creationTimestamp);
-  const started = timeOf(status?.startTime);
+  const created = parseTime(metadata?.creationTimestamp);
+  const started = parseTime(status?.startTime);
   if (created === undefined || started === undefined) return created;
   return started - created > minute ? started : created;
 }
@@ -38,7 +38,10 @@ export function landedAt({ metadata, status }: Pod): number | undefined {
  * When a container last crashed, if it has been restarted repeatedly. The kubelet backs off from
  * the second restart on.
  */
-export const lastCrashOf = ({ restartCount = 0, lastState }: ContainerStatus): string | undefined =>
+export const lastRepeatedCrashTime = ({
+  restartCount = 0,
+  lastState,
+}: ContainerStatus): string | undefined =>
   restartCount > 1 && lastState?.terminated?.exitCode !== 0
     ? lastState?.terminated?.finishedAt
     : undefined;

@@ -18,7 +18,7 @@ export const timestamp = (time: number): string =>
   new Date(time).toISOString().replace('.000Z', 'Z');
 
 /** Milliseconds. Undefined if the time is absent or malformed. */
-export function timeOf(text: string | undefined): number | undefined {
+export function parseTime(text: string | undefined): number | undefined {
   const time = Date.parse(text ?? '');
   return Number.isNaN(time) ? undefined : time;
 }
@@ -43,7 +43,7 @@ export const isTimeoutConfigured = (configured: string | undefined): boolean =>
   configured !== undefined && durationMilliseconds(configured).ok;
 
 /** A duration in milliseconds, or the fallback if it is missing or malformed. */
-export const timeoutOf = (configured: string | undefined, fallback: number): number => {
+export const parseTimeout = (configured: string | undefined, fallback: number): number => {
   const parsed = configured === undefined ? undefined : durationMilliseconds(configured);
   return parsed?.ok ? parsed.value : fallback;
 };

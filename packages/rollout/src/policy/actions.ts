@@ -55,9 +55,11 @@ export const isCallable = ({
  */
 export function withoutDefinitions<Policy extends Actions>(policy: Policy): Policy {
   // A run that lacks a notification does not wait for it.
-  const bareOf = ({ name, when, notification }: Check) =>
+  const stripDefinition = ({ name, when, notification }: Check) =>
     notification === true ? [] : { name, ...(when && { when }) };
-  const bare = lists.flatMap((key) => (policy[key] ? [[key, policy[key].flatMap(bareOf)]] : []));
+  const bare = lists.flatMap((key) =>
+    policy[key] ? [[key, policy[key].flatMap(stripDefinition)]] : [],
+  );
   return bare.length === 0 ? policy : { ...policy, ...Object.fromEntries(bare) };
 }
 

@@ -11,9 +11,9 @@ import {
   flag,
   flagOr,
   hookList,
-  listOf,
+  listValue,
   matching,
-  oneOf,
+  enumValue,
   orComparator,
   share,
   windows,
@@ -112,7 +112,7 @@ export const scheduleKeys = {
     default: '30m',
   },
   mayChange: {
-    value: listOf(
+    value: listValue(
       100,
       'names',
       matching(
@@ -124,7 +124,7 @@ export const scheduleKeys = {
     otherwise: 'none',
   },
   workloadNamespaces: {
-    value: listOf(
+    value: listValue(
       100,
       'namespaces',
       matching(
@@ -152,7 +152,7 @@ export const scheduleKeys = {
 export const policyKeys = {
   ...scheduleKeys,
   order: {
-    value: orComparator(oneOf('zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods')),
+    value: orComparator(enumValue('zone-balanced', 'zone-by-zone', 'oldest', 'fewest-pods')),
     help: 'Order in which nodes are updated. Names break ties.',
     default: 'zone-balanced',
     isResolved: true,
@@ -185,7 +185,7 @@ export const policyKeys = {
     ignoredBy: { nodes: 'the pool is automatic' },
   },
   vocabulary: {
-    value: oneOf('gep', 'shipped'),
+    value: enumValue('gep', 'shipped'),
     help: 'Which labels and conditions are written on nodes: those of the proposal GEP-0031 (`gep`), or those that Gardener uses (`shipped`). Do not use `gep` beside dependency-watchdog, which would not see that a node is being updated.',
     default: 'shipped',
     otherwise: 'in an InPlacePool `gep`, elsewhere `shipped`',
@@ -214,7 +214,7 @@ export const policyKeys = {
   },
   drainDespiteImpossibleBudgets: {
     value: flagOr(
-      listOf(
+      listValue(
         100,
         'disruption budgets as namespace/name',
         matching('^[a-z0-9-]{1,63}/[^/\\s*]{1,253}$', 'a disruption budget as namespace/name'),
@@ -259,7 +259,7 @@ export const policyKeys = {
     otherwise: 'not set, and a drain times out after two hours without progress',
   },
   onDrainTimeout: {
-    value: oneOf('give-back', 'wait', 'force'),
+    value: enumValue('give-back', 'wait', 'force'),
     help: 'What happens at the drain timeout. `give-back` uncordons the node without updating it. `wait` keeps draining. `force` deletes the remaining pods, whatever protects them.',
     otherwise:
       'not set, and the node is uncordoned unless a setting such as `drainTimeout` or `drainDespiteImpossibleBudgets` deletes its pods',

@@ -48,7 +48,7 @@ const scheduleNames = [
   'loadBalancerDelay',
 ] as readonly KeyName[];
 
-function matcherOf(patterns: readonly string[]) {
+function createNameMatcher(patterns: readonly string[]) {
   return (name = ''): boolean => patterns.some((each) => matchesEntry(each, name));
 }
 
@@ -56,7 +56,7 @@ function matcherOf(patterns: readonly string[]) {
  * @throws TypeError if the schedule is invalid: ignoring a misspelt window would update nodes at
  *   the wrong time.
  */
-export function rulesOf(written: PoolPolicy): Rules {
+export function resolveRules(written: PoolPolicy): Rules {
   const configured = scheduleNames.filter((key) => written[key] !== undefined);
   const checked =
     configured.length === 0
@@ -85,8 +85,8 @@ export function rulesOf(written: PoolPolicy): Rules {
     hasWaves: pause > 0 || settingOf(policy, 'waitForPods'),
     isCompared: settingOf(policy, 'compareWithBaseline'),
     recovery: Math.ceil(millisecondsOf(policy, 'recoveryTimeout')),
-    mayChange: matcherOf(policy.mayChange ?? []),
-    countsWorkloadsIn: matcherOf(policy.workloadNamespaces ?? ['*']),
+    mayChange: createNameMatcher(policy.mayChange ?? []),
+    countsWorkloadsIn: createNameMatcher(policy.workloadNamespaces ?? ['*']),
     hasCalls: Boolean(policy.checks?.length || policy.hooks?.length),
   };
 }

@@ -8,7 +8,7 @@ const defaultText = (key: Key): string | undefined =>
 export const helpText = (key: Key): string =>
   defaultText(key) === undefined ? key.help : `${key.help} Default: ${defaultText(key)}.`;
 
-const propertyOf = (key: Key): object => ({
+const buildPropertySchema = (key: Key): object => ({
   ...key.value.schema,
   ...key.value.spelled,
   description: helpText(key),
@@ -39,6 +39,6 @@ export const policySchema: {
   title: 'an object',
   additionalProperties: false,
   properties: Object.fromEntries(
-    keyRows.map(([name, key]) => [name, propertyOf(key)]),
+    keyRows.map(([name, key]) => [name, buildPropertySchema(key)]),
   ) as Properties,
 };

@@ -94,11 +94,11 @@ export function zoneAdvice(name: string): string {
 function offsetsIn(timeZone: string): (time: number) => number {
   if (timeZone === 'UTC') return () => 0;
   const format = new Intl.DateTimeFormat('en-US', { timeZone, timeZoneName: 'longOffset' });
-  return (time) => offsetOf(format.format(time));
+  return (time) => parseOffset(format.format(time));
 }
 
 /** The offset in a string that ends like `GMT+01:00` or `220000+0100`. */
-export function offsetOf(text: string): number {
+export function parseOffset(text: string): number {
   const [, sign, hours = 0, minutes = 0] = /([+-])(\d\d):?(\d\d)/.exec(text) ?? [];
   return (sign === '-' ? -1 : 1) * (Number(hours) * 60 + Number(minutes)) * minute;
 }

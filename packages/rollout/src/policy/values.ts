@@ -132,12 +132,12 @@ export const duration: Value = {
   },
 };
 
-export const oneOf = (...names: readonly string[]): Value => ({
+export const enumValue = (...names: readonly string[]): Value => ({
   type: names.map((name) => `'${name}'`).join(' | '),
   schema: { enum: names, title: `one of ${names.join(', ')}` },
 });
 
-export const listOf = (maxItems: number, noun: string, item: Value): Value => ({
+export const listValue = (maxItems: number, noun: string, item: Value): Value => ({
   type: `readonly ${item.type}[]`,
   schema: {
     type: 'array',
@@ -178,7 +178,7 @@ const hookFields = {
     'The name that is shown in reports.',
   ),
   when: field(
-    oneOf('before', 'after', 'both'),
+    enumValue('before', 'after', 'both'),
     'Whether it runs before the update of a node, after it, or both. Default: `both`.',
   ),
   url: field(
@@ -196,7 +196,7 @@ const hookFields = {
     description: 'More headers of the request. Credentials belong in `secret`.',
   },
   command: {
-    ...listOf(100, 'strings', matching('^[^\\0]{1,10000}$', 'a non-empty string')).schema,
+    ...listValue(100, 'strings', matching('^[^\\0]{1,10000}$', 'a non-empty string')).schema,
     minItems: 1,
     title: 'a program and its arguments as a list, such as [ceph, health]',
     description:
@@ -217,7 +217,7 @@ const hookFields = {
 };
 
 const actions = (type: string, properties: object): Value =>
-  listOf(maximumActions, `${type.toLowerCase()}s`, {
+  listValue(maximumActions, `${type.toLowerCase()}s`, {
     type,
     schema: {
       type: 'object',
@@ -257,7 +257,7 @@ export const days = matching(
 );
 
 export const dayList: Value = {
-  ...listOf(1000, 'dates', days),
+  ...listValue(1000, 'dates', days),
   spelled: {
     type: ['array', 'string'],
     items: { ...days.schema, pattern: `^${date}(.+${date})?$` },
@@ -279,7 +279,7 @@ const timeWindow = {
       type: 'array',
       minItems: 1,
       maxItems: 7,
-      items: oneOf(...weekdays).schema,
+      items: enumValue(...weekdays).schema,
       title: 'a list of 1 to 7 days such as [Sat, Sun]',
       description: 'Days on which the window opens. Default: every day.',
     },

@@ -4,10 +4,10 @@ import { blocked, type Blocker } from '../objects/blocker.js';
 import { day, type Interval, minute, timestamp } from '../objects/time.js';
 import { dayRange, joinSpans, type Span, subtractSpans } from './calendar.js';
 import { type RolloutSchedule, settingOf } from './policy.js';
-import { type Rules, rulesOf } from './rules.js';
+import { type Rules, resolveRules } from './rules.js';
 import {
   isAmbiguousZone,
-  offsetOf,
+  parseOffset,
   timestampAt,
   timeText,
   type TimeZone,
@@ -58,7 +58,7 @@ export function windowIntervals(
       `windowIntervals: policy.timeZone ${zone} is ambiguous; ${zoneAdvice(zone)}`,
     );
   }
-  return openIntervals(rulesOf(policy), range, shootInfo);
+  return openIntervals(resolveRules(policy), range, shootInfo);
 }
 
 /** The same for a policy that is in use. Empty if its time zone is ambiguous. */
@@ -85,7 +85,7 @@ interface Calendar {
 /** A time as messages about windows give it. */
 export const windowTime = ({ rules: { policy }, shootInfo }: Calendar, at: number): string =>
   policy.window === 'shoot' && policy.timeZone === undefined
-    ? timestampAt(at, offsetOf(shootInfo?.['maintenanceBegin'] ?? ''))
+    ? timestampAt(at, parseOffset(shootInfo?.['maintenanceBegin'] ?? ''))
     : timeText(new Date(at), settingOf(policy, 'timeZone'));
 
 /** The open spans between two offsets from now. Undefined if the windows are unknown. */

@@ -25,7 +25,7 @@ import { readableBudget, readableMachine, readablePod } from '../objects/read.js
 type Pods = readonly ObjectInput<Pod>[];
 type Budget = ObjectInput<PodDisruptionBudget>;
 
-function timestampOf(time: string | Date | undefined): string | undefined {
+function toTimestamp(time: string | Date | undefined): string | undefined {
   const plain = toPlain<unknown>(time);
   return typeof plain === 'string' ? plain : undefined;
 }
@@ -39,7 +39,7 @@ export const staysBecause = (
   pod: ObjectInput<Pod>,
   cordonedSince?: string | Date,
 ): podRules.StayReason | undefined =>
-  podRules.staysBecause(readablePod(pod), timestampOf(cordonedSince));
+  podRules.staysBecause(readablePod(pod), toTimestamp(cordonedSince));
 
 /**
  * The pods that must leave a node before its update, including terminating ones. Highest priority
@@ -56,7 +56,7 @@ export const podsToDrain = (
 ): readonly Pod[] =>
   podRules.podsToDrain(
     selectedPods(pods.map(readablePod), typeof podSelector === 'string' ? podSelector : undefined),
-    timestampOf(cordonedSince),
+    toTimestamp(cordonedSince),
   );
 
 /**
@@ -101,7 +101,7 @@ export function forceReason(input: Input<ForceInput>): force.ForceReason | undef
     ['machine', 'node', 'since'],
   );
   const now = requireTimestamp(input.now, 'forceReason: now');
-  const since = timestampOf(input.since) ?? now;
+  const since = toTimestamp(input.since) ?? now;
   return force.forceReason({
     ...input,
     isRequested: isDrainForced(readableMachine(input.machine)),

@@ -14,7 +14,7 @@ import { rolloutOfNodes } from '../drivers/nodes/driver.js';
 import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { readableBudget } from '../objects/read.js';
-import { timeoutOf } from '../objects/time.js';
+import { parseTimeout } from '../objects/time.js';
 import {
   type CanonicalPolicy,
   type PoolPolicy,
@@ -106,7 +106,7 @@ export function forecastPool(
   });
   const budgets = (view.snapshot.budgets ?? []).map((budget) => withStatus(budget, pods));
   const drainTimeout = (policy: PoolPolicy): number =>
-    timeoutOf(
+    parseTimeout(
       view.members[0]?.machine.spec.drainTimeout,
       resolvePolicy(policy).drainTimeoutMilliseconds,
     );
@@ -137,7 +137,7 @@ export function forecastPool(
     isConducted: false,
     policy,
     drainTimeoutMilliseconds: drainTimeout(policy),
-    caveats: caveatsOf(view, policy, options),
+    caveats: listCaveats(view, policy, options),
   };
 }
 
@@ -195,7 +195,7 @@ function ofNodes(
   };
 }
 
-function caveatsOf(
+function listCaveats(
   view: PoolView,
   policy: PoolPolicy,
   options: ForecastPoolOptions,

@@ -9,11 +9,11 @@ import { type ConductedUpdate, readConductorRecord } from '../drivers/conductor/
 import { planInPlacePool } from '../drivers/nodes/plan-pool.js';
 import { rolloutOfInPlacePool } from '../drivers/nodes/pool.js';
 import type { InPlacePoolSnapshot } from '../drivers/nodes/types.js';
-import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
+import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { byName, nameOf } from '../objects/helpers.js';
 import { type Interval, isoTime } from '../objects/time.js';
 import type { PoolPolicy } from '../policy/policy.js';
-import { rulesOf } from '../policy/rules.js';
+import { resolveRules } from '../policy/rules.js';
 import { isAmbiguousZone } from '../policy/time-zones.js';
 import { openIntervals } from '../policy/windows.js';
 import { parseProgress, type RolloutProgress } from '../core/record/progress.js';
@@ -47,19 +47,19 @@ export function rolloutHistory(
 
   const reports = new Map(facts.reports.map((report) => [report.node, report]));
   const nodes = facts.members.map((member) => {
-    const row = rowOf(member, reports.get(member.name), updates.get(member.name), now);
+    const row = buildTimelineRow(member, reports.get(member.name), updates.get(member.name), now);
     return progress?.canaries.includes(member.name) ? { ...row, isCanary: true } : row;
   });
-  const canaries = extentOf(
+  const canaries = findEnclosingInterval(
     nodes.filter(({ isCanary }) => isCanary).flatMap(({ phases }) => phases),
   );
   const soak = progress && spanOfSoak(progress, now);
   const soaks = soak === undefined ? [] : [soak];
-  const whole = extentOf([...nodes.flatMap(({ phases }) => phases), ...soaks]);
+  const whole = findEnclosingInterval([...nodes.flatMap(({ phases }) => phases), ...soaks]);
   const bands = [
     ...labelled(
       'window',
-      whole.flatMap((range) => openIntervals(rulesOf(policy), range, options.shootInfo)),
+      whole.flatMap((range) => openIntervals(resolveRules(policy), range, options.shootInfo)),
     ),
     ...labelled('canary', canaries),
     ...labelled('soak', soaks),
@@ -114,7 +114,7 @@ function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
   const { rollout, leftAlone, record, policy = {} } = rolloutOfInPlacePool(snapshot, now);
   const { nodes, budget, versions } = planInPlacePool(snapshot, now);
   const members = [...rollout.nodes.map(({ node }) => node), ...leftAlone]
-    .map((node) => poolNodeOf(node))
+    .map((node) => readPoolNode(node))
     .sort(byName);
   return {
     members,
@@ -144,7 +144,7 @@ function withMachines(
 
 function pastNode({ node, machine, phase }: Member): PastNode | [] {
   if (node === undefined) return [];
-  const poolNode = poolNodeOf(node);
+  const poolNode = readPoolNode(node);
   return phase === 'Failed' && !poolNode.isFailed
     ? { ...poolNode, phase, timedOutAt: machine.status?.currentStatus?.lastUpdateTime }
     : poolNode;
@@ -171,7 +171,7 @@ const labelled = (
   intervals: readonly Interval[],
 ): Timeline['bands'] => intervals.map((interval) => ({ kind, ...interval }));
 
-function extentOf(intervals: readonly Interval[]): readonly Interval[] {
+function findEnclosingInterval(intervals: readonly Interval[]): readonly Interval[] {
   if (intervals.length === 0) return [];
   const first = intervals.reduce(
     (earliest, { from }) => Math.min(earliest, Date.parse(from)),
@@ -181,7 +181,7 @@ function extentOf(intervals: readonly Interval[]): readonly Interval[] {
   return [{ from: isoTime(first), to: isoTime(last) }];
 }
 
-function rowOf(
+function buildTimelineRow(
   member: PastNode,
   report: NodeReport | undefined,
   update: ConductedUpdate | undefined,
@@ -207,14 +207,14 @@ function runningPhases(
   const start = claim?.since ?? update?.startedAt ?? since('SelectedForUpdate', 'DrainSuccessful');
   const ready = marks.readySince ?? since('ReadyForUpdate');
   if (phase === 'Selected' || phase === 'Draining') {
-    return phasesOf([['Draining', start ?? now]], now);
+    return chainPhases([['Draining', start ?? now]], now);
   }
   const own = isAfter(attempt?.started, start ?? ready) ? attempt : undefined;
   const result =
     timedOutAt ??
     own?.ended ??
     (phase === 'Failed' ? (since('UpdateFailed') ?? update?.failedAt) : since('UpdateSuccessful'));
-  return phasesOf(
+  return chainPhases(
     [
       [(ready ?? own) ? 'Draining' : 'Away', start],
       // Gardener's agent does not report that it has begun.
@@ -234,7 +234,7 @@ function finishedPhases(
   const start = update?.startedAt ?? marks.lastUpdate?.split('@').at(-1);
   const begun = isAfter(marks.attempt?.started, start) ? marks.attempt?.started : undefined;
   const failed = isAfter(update?.failedAt, begun) ? undefined : update?.failedAt;
-  return phasesOf(
+  return chainPhases(
     [
       [begun && !failed ? 'Draining' : 'Away', start],
       ['Failed', failed],
@@ -251,7 +251,7 @@ const isAfter = (time = '', other = ''): boolean => Date.parse(time) >= Date.par
  * Each phase lasts until the next one starts. The times come from different clocks, so none may
  * precede the one before it.
  */
-function phasesOf(
+function chainPhases(
   starts: readonly (readonly [TimelinePhase['phase'], string | undefined])[],
   end: string,
 ): readonly TimelinePhase[] {

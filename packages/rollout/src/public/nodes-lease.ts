@@ -66,7 +66,7 @@ const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
 /** The API server allows 256 KiB of annotations, and the record takes up to 200 kB. */
 const maximumBytes = 24_000;
 
-const hashOf = (nodes: readonly Node[]): number => fnv32a(nodes.map(nameOf).sort().join());
+const hashNodeNames = (nodes: readonly Node[]): number => fnv32a(nodes.map(nameOf).sort().join());
 
 /** A program makes every outdated node a candidate. */
 function looksUpdated(node: Node, target: string): boolean {
@@ -109,7 +109,7 @@ export function describeNodesLease(
       return { code, cause, help, until, nodes: same.map(([name]) => name) };
     },
   );
-  const answers = { asked: nodes && hashOf(nodes), outdated: outdated?.sort(), refusals };
+  const answers = { asked: nodes && hashNodeNames(nodes), outdated: outdated?.sort(), refusals };
   const isManual = options.updateStrategy === 'ManualInPlaceUpdate' || undefined;
   const least = { labels, target, isSteered: pool.steering && true, isManual };
   const whole = JSON.stringify({
@@ -124,7 +124,7 @@ export function describeNodesLease(
   const stored = readableMetadata(lease);
   if (
     stored.labels?.[marks.nodesPool] !== undefined &&
-    gistOf(stored.annotations?.[marks.nodesPool]) === gistOf(text)
+    normalizeDescription(stored.annotations?.[marks.nodesPool]) === normalizeDescription(text)
   ) {
     return undefined;
   }
@@ -135,7 +135,7 @@ export function describeNodesLease(
  * The description without the wording of its refusals. A gate may word a refusal differently each
  * time, which is no reason for a write.
  */
-function gistOf(text: string | undefined): string | undefined {
+function normalizeDescription(text: string | undefined): string | undefined {
   const description = parseJson(text ?? '');
   if (!isDescription(description)) return undefined;
   const refusals = description.refusals
@@ -217,7 +217,7 @@ export function readNodesLease(
     );
   });
   const policy = checkPolicyInUse(description.policy ?? {});
-  const isAnswered = asked === hashOf(nodes) && description.target === target;
+  const isAnswered = asked === hashNodeNames(nodes) && description.target === target;
   const refused = new Map(
     refusals.flatMap(({ nodes: names, ...refusal }) =>
       names.map((each) => [each, refusal] as const),

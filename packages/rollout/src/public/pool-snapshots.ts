@@ -89,8 +89,8 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const podsByWorkload = byKeys(pods, ({ workload }) => workload ?? []);
   const shootInfo = objects.shootInfo as PoolObjects['shootInfo'];
   const volumes = objects.volumes as PoolObjects['volumes'];
-  const named = new Set(machines.map(nodeNameOf));
-  const machinesByNode = byKeys(machines, nodeNameOf);
+  const named = new Set(machines.map(readMachineNodeName));
+  const machinesByNode = byKeys(machines, readMachineNodeName);
   const updatingNodes = nodes
     .filter((node) => isAwayForUpdate(node, machinesByNode.get(nameOf(node))?.[0]))
     .map(nameOf);
@@ -104,7 +104,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
   const namespacesWithBudgets = new Set(
     budgets.map((budget) => readableMetadata(budget).namespace),
   );
-  const twinOf = indexTwins(nodes.map(readableNode));
+  const findTwin = indexTwins(nodes.map(readableNode));
   const pools = byKeys(
     deployments.filter((deployment) => deployment?.spec?.strategy?.type === 'InPlaceUpdate'),
     (deployment) => [`${readableMetadata(deployment).namespace ?? ''}/${poolNameOf(deployment)}`],
@@ -120,7 +120,7 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
         (set) => machinesByOwner.get(readableMetadata(set).uid ?? '') ?? [],
       );
       const names = new Set([
-        ...ownMachines.map(nodeNameOf),
+        ...ownMachines.map(readMachineNodeName),
         ...recordedNodes(own),
         ...(orphansByPool.get(name) ?? []).map(nameOf),
       ]);
@@ -128,9 +128,9 @@ export function poolSnapshots(objects: Input<PoolObjects>): readonly NamedPool[]
       // A machine that comes back under another name may lack the pool's label. `explain` names
       // that node.
       const twins = ownMachines.flatMap((machine) => {
-        const name = nodeNameOf(machine);
+        const name = readMachineNodeName(machine);
         const { providerID = '' } = readableMachine(machine).spec;
-        const twin = twinOf(
+        const twin = findTwin(
           readableNode(nodesByName.get(name)?.[0] ?? { metadata: { name }, spec: { providerID } }),
         );
         const other = twin && nameOf(twin.node);
@@ -216,7 +216,7 @@ const isUnowned = (object: Machine | MachineSet): boolean =>
 const nameOf = (object: { readonly metadata?: ObjectMeta }): string =>
   readableMetadata(object).name ?? '';
 
-const nodeNameOf = (machine: Machine): string =>
+const readMachineNodeName = (machine: Machine): string =>
   readableMetadata(machine).labels?.[marks.machineNode] ?? '';
 
 function byKeys<T>(

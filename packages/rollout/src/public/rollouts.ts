@@ -13,16 +13,16 @@ import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableMetadata, readableNode } from '@gardener-inplace/node-state/internal';
 import { followedNodes } from '../core/record/record.js';
 import { readSnapshot, type SnapshotInput } from '../drivers/machines/snapshot.js';
-import { nodeNameOf, viewPool } from '../drivers/machines/view.js';
+import { memberNodeName, viewPool } from '../drivers/machines/view.js';
 import { deploymentPatch } from '../drivers/machines/writes.js';
 import type { NodePool } from '../drivers/conductor/node-pools.js';
 import { readConductorRecord } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { leaseWrite } from '../drivers/conductor/writes.js';
 import { parseNodesRecord } from '../drivers/nodes/driver.js';
-import { isNodeOf, setAsideOf } from '../drivers/nodes/sharing.js';
+import { isNodeOfPool, readSetAsideNodes } from '../drivers/nodes/sharing.js';
 import type { InPlacePoolSnapshot, NodesSnapshot } from '../drivers/nodes/types.js';
-import { poolNodeOf } from '../node/pool-node.js';
+import { readPoolNode } from '../node/pool-node.js';
 import { isReady, nameOf } from '../objects/helpers.js';
 import { readablePod } from '../objects/read.js';
 import { timestamp } from '../objects/time.js';
@@ -156,14 +156,17 @@ const decidedOn = (
  * A manual pool with Machines has two places: the Lease for a conductor, and then a
  * MachineDeployment for our controller.
  */
-function placesOf(
+function findGardenerPlaces(
   pool: NamedPool | NodePool,
   name: string,
   lease: ConductorSnapshot['lease'],
 ): readonly Place[] {
   const view = 'snapshot' in pool ? viewPool(pool.snapshot) : undefined;
   const nodes = 'snapshot' in pool ? view!.snapshot.nodes : pool.members.map(({ node }) => node);
-  const known = { nodes, names: [...nodes.map(nameOf), ...(view?.members.map(nodeNameOf) ?? [])] };
+  const known = {
+    nodes,
+    names: [...nodes.map(nameOf), ...(view?.members.map(memberNodeName) ?? [])],
+  };
   const metadata = lease && readableMetadata(lease);
   const ofLease: Place = {
     ...known,
@@ -193,7 +196,7 @@ function placeOfInPlacePool({ pool, nodes: given }: InPlacePoolSnapshot): Place 
   const record = parseNodesRecord(pool.status?.record ?? '');
   const progress = record?.progress ?? record?.memory;
   const all = given.map(readableNode);
-  const nodes = all.filter((node) => isNodeOf(pool, progress, node));
+  const nodes = all.filter((node) => isNodeOfPool(pool, progress, node));
   const { uid, resourceVersion } = pool.metadata ?? {};
   const write: Place['write'] = (annotations) => ({
     store: 'target',
@@ -201,7 +204,13 @@ function placeOfInPlacePool({ pool, nodes: given }: InPlacePoolSnapshot): Place 
     object: { name: nameOf(pool) },
     ...annotating({ uid, resourceVersion }, annotations),
   });
-  return { nodes, names: nodes.map(nameOf), entries: setAsideOf(pool, all), progress, write };
+  return {
+    nodes,
+    names: nodes.map(nameOf),
+    entries: readSetAsideNodes(pool, all),
+    progress,
+    write,
+  };
 }
 
 function placeOfLeasedPool(
@@ -293,7 +302,7 @@ function findPlaces(
 ): readonly Place[] {
   if ('review' in pool) return [placeOfInPlacePool(pool)];
   if ('labels' in pool) return [placeOfLeasedPool(pool, lease)];
-  return placesOf(pool, name, lease);
+  return findGardenerPlaces(pool, name, lease);
 }
 
 function acceptAt(
@@ -365,7 +374,7 @@ function writeAt(
   if (before?.as === decision?.as && before?.reason === reason) {
     return { ok: true, value: undefined };
   }
-  const poolNode = node && poolNodeOf(node);
+  const poolNode = node && readPoolNode(node);
   if (decision?.as === 'accepted' && (poolNode?.phase !== 'Idle' || poolNode.away !== undefined)) {
     return refused(
       'NOT_IN_SERVICE',

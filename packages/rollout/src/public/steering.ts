@@ -20,7 +20,7 @@ import type { NodePatch } from '@gardener-inplace/node-state/marks';
 import { strategyMistakes } from '../drivers/nodes/input.js';
 import type { NodesOptions } from '../drivers/nodes/types.js';
 import { holdOf } from '../node/hold.js';
-import { poolNodeOf } from '../node/pool-node.js';
+import { readPoolNode } from '../node/pool-node.js';
 import { nameOf } from '../objects/helpers.js';
 
 interface SteeringOptions {
@@ -60,7 +60,7 @@ function readArguments(caller: string, given: ObjectInput<Node>, options: Steeri
     ...strategyMistakes(options.updateStrategy),
   ];
   if (mistake !== undefined) throw new TypeError(`${caller}: ${mistake}`);
-  const { node, name, phase, marks: nodeMarks } = poolNodeOf(readableNode(given));
+  const { node, name, phase, marks: nodeMarks } = readPoolNode(readableNode(given));
   if (name === '') throw new TypeError(`${caller}: the first argument must be a Node with a name`);
   const isAuto = options.updateStrategy === 'AutoInPlaceUpdate';
   return {
@@ -77,7 +77,7 @@ const refusal = (node: Node, code: string, detail: string): Result<never> => ({
   error: { code, value: nameOf(node), detail },
 });
 
-const writeOf = (node: Node, patch?: NodePatch): Result<PatchWrite | undefined> => ({
+const toWriteResult = (node: Node, patch?: NodePatch): Result<PatchWrite | undefined> => ({
   ok: true,
   value: patch && nodePatch(node, patch),
 });
@@ -109,14 +109,14 @@ export function selectWrite(
   // A conductor drains a node before it selects it.
   const isWaiting =
     phase === 'Candidate' || (phase === 'Draining' && labels[marks.selected] === undefined);
-  if (!isRedirected && !isWaiting) return writeOf(node);
+  if (!isRedirected && !isWaiting) return toWriteResult(node);
   // machine-controller-manager knows nothing of holds, and would drain the node.
   const hold = holdOf(node, now);
   if (hold !== undefined) {
     return refusal(node, 'HELD', `the node is held${hold.reason ? `: ${hold.reason}` : ''}`);
   }
   if (pool === undefined) {
-    return writeOf(
+    return toWriteResult(
       node,
       encodeEffects(node, nodeMarks, ['add selected'], { vocabulary: 'shipped', now, owner: '' }),
     );
@@ -126,7 +126,7 @@ export function selectWrite(
     labels: { [marks.selected]: 'true' },
     annotations: { [marks.selectedFor]: pool },
   };
-  return writeOf(node, { subresource: undefined, body: { metadata } });
+  return toWriteResult(node, { subresource: undefined, body: { metadata } });
 }
 
 /**
@@ -169,7 +169,7 @@ export function retryWrite(
       keepsSelection: isManaged || !isAuto || nodeMarks.claim === undefined,
     },
   );
-  return writeOf(
+  return toWriteResult(
     node,
     patch && isGardenlets(node, nodeMarks) ? withDrainRequest(patch, nodeMarks, now) : patch,
   );

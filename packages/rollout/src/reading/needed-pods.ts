@@ -13,20 +13,20 @@ import { followedNodes } from '../core/record/record.js';
 import { evictionBlocker, indexBudgets } from '../drain/budgets.js';
 import { indexPods } from '../drain/disruptions.js';
 import { doNotDisturbMark, staysBecause } from '../drain/pods.js';
-import { lastUpdateTimes, refusalOf } from '../node/history.js';
+import { lastUpdateTimes, parseDrainRefusal } from '../node/history.js';
 import { holdBlocker } from '../node/hold.js';
-import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
+import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { plainList, readableBudget } from '../objects/read.js';
 import { day } from '../objects/time.js';
 import { crashedWithin, diagnosePod } from '../core/observe/pods.js';
-import { ownerOf } from '../core/observe/workloads.js';
+import { formatOwner } from '../core/observe/workloads.js';
 import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
-import { type Objects, type Pool, poolsOf } from './pools.js';
+import { type Objects, type Pool, listPools } from './pools.js';
 import {
-  readBudgetsOf,
+  readBudgetPods,
   readEvicted,
   readFailing,
-  readReplicasOf,
+  readReplicasElsewhere,
   readUnevictable,
   readUnplaced,
   readWorkloads,
@@ -77,10 +77,10 @@ export async function readNeededPods(
   const { about, subject } = question;
   const now = requireTimestamp(question.now, 'readNeededPods: now');
   if (about === 'drains') return plainList<Pod>('Pod', await source.list({}));
-  const nodes = objects.nodes.map((node) => poolNodeOf(readableNode(node)));
+  const nodes = objects.nodes.map((node) => readPoolNode(readableNode(node)));
   const budgets = (objects.budgets ?? []).map(readableBudget);
   const lists = new PodLists(source, nodes.length);
-  const pools = poolsOf(objects, nodes, now);
+  const pools = listPools(objects, nodes, now);
   const named = pools.filter(({ name }) => name === (subject ?? name));
   const node = named.length > 0 ? undefined : nodes.find(({ name }) => name === subject);
   const shown =
@@ -89,7 +89,7 @@ export async function readNeededPods(
       : pools.filter(({ members }) => members.some(({ name }) => name === subject));
   const members = node === undefined ? shown.flatMap((pool) => pool.members) : [node];
   const podsOn = (some: readonly PoolNode[]): readonly Pod[] =>
-    lists.isComplete ? [] : namesOf(some).flatMap(indexPods(lists.pods));
+    lists.isComplete ? [] : nodeNames(some).flatMap(indexPods(lists.pods));
 
   const needsReplicas = about === 'reports' && shown.some(({ isDriven }) => !isDriven);
   if (needsReplicas) await lists.expectListsFor(members.length);
@@ -112,28 +112,28 @@ export async function readNeededPods(
   // Whether the obstacle of a node that was given back has changed depends on the pods of the whole
   // pool.
   const setBack = rolling.flatMap((pool) =>
-    pool.members.some((each) => refusalOf(each.node)) ? pool.members : [],
+    pool.members.some((each) => parseDrainRefusal(each.node)) ? pool.members : [],
   );
   await lists.readNodes([
-    ...namesOf([...described, ...updating, ...proving, ...peers, ...setBack]),
+    ...nodeNames([...described, ...updating, ...proving, ...peers, ...setBack]),
     ...progress.flatMap(followedNodes),
   ]);
   // A pod with a problem is compared with the others of its workload in the pool, and a canary gets
   // its trial from the first node that has pods.
   const isCompared = (pod: Pod): boolean =>
     diagnosePod(pod, 0, undefined) !== undefined || crashedWithin(pod, Infinity, 0);
-  const judged = new Set([...namesOf(proving), ...progress.flatMap(followedNodes)]);
+  const judged = new Set([...nodeNames(proving), ...progress.flatMap(followedNodes)]);
   const isTrialDue = progress.some(
     (each) => each.failedWorkloads !== undefined || untriedCanaries(each).length > 0,
   );
   if (isTrialDue || podsOn(nodes.filter(({ name }) => judged.has(name))).some(isCompared)) {
-    await lists.readNodes(namesOf(rolling.flatMap((pool) => pool.members)));
+    await lists.readNodes(nodeNames(rolling.flatMap((pool) => pool.members)));
   }
   await readWorkloads(
     lists,
     podsOn(nodes.filter(({ name }) => judged.has(name)))
       .filter((pod) => isCompared(pod) && !staysBecause(pod))
-      .map(ownerOf),
+      .map(formatOwner),
   );
   for (const poolProgress of progress) await readEvicted(lists, poolProgress);
   // A rollout does not end while a pod that it has moved waits for the scheduler.
@@ -154,22 +154,22 @@ export async function readNeededPods(
   // during a rollout.
   const unseen = members.filter(({ name }) => !lists.hasNode(name));
   if (unseen.length > 0 && shown.some((pool) => pool.isDriven || pool.pending.length === 0)) {
-    await readUnevictable(lists, unseen.map(nodeOf), budgets);
+    await readUnevictable(lists, unseen.map(nodeObjectOf), budgets);
   }
-  await readBudgetsOf(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets);
-  if (needsReplicas) await readReplicasOf(lists, podsOn(members));
+  await readBudgetPods(lists, podsOn(nodes.filter(({ name }) => lists.hasNode(name))), budgets);
+  if (needsReplicas) await readReplicasElsewhere(lists, podsOn(members));
   await readFailing(
     lists,
-    namesOf(
+    nodeNames(
       (node === undefined ? members : proving).filter((each) => updateEnd(each) !== undefined),
     ),
   );
   return lists.pods;
 }
 
-const namesOf = (nodes: readonly { readonly name: string }[]): readonly string[] =>
+const nodeNames = (nodes: readonly { readonly name: string }[]): readonly string[] =>
   nodes.map(({ name }) => name);
-const nodeOf = ({ node }: PoolNode): Node => node;
+const nodeObjectOf = ({ node }: PoolNode): Node => node;
 
 const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
   updatedAt === undefined
@@ -217,7 +217,7 @@ async function readUntilOneIsFree(
   const waiting = pending.filter(
     ({ phase }) => phase === 'Idle' || phase === 'Candidate' || phase === 'Selected',
   );
-  if (!namesOf(waiting).includes(subject.name)) return;
+  if (!nodeNames(waiting).includes(subject.name)) return;
   const ordered = [
     subject,
     ...waiting.filter(isAlike),
@@ -225,7 +225,7 @@ async function readUntilOneIsFree(
   ];
   for (let count = 1; !lists.isComplete && count < 2 * ordered.length; count = 2 * count + 1) {
     const some = ordered.slice(0, count);
-    await lists.readNodes(namesOf(some));
+    await lists.readNodes(nodeNames(some));
     const on = indexPods(lists.pods);
     if (some.some((each) => (each === subject || isAlike(each)) && !on(each.name).some(resists))) {
       return;

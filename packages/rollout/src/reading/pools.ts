@@ -9,7 +9,7 @@ import { conductorLease } from '../drivers/conductor/record.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
 import { parseNodesRecord } from '../drivers/nodes/driver.js';
 import { judgeHostReport } from '../drivers/nodes/reports.js';
-import { type PoolNode, poolNodeOf } from '../node/pool-node.js';
+import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { nameOf } from '../objects/helpers.js';
 import { readNodesLease } from '../public/nodes-lease.js';
 import { type PoolObjects, poolSnapshots } from '../public/pool-snapshots.js';
@@ -38,7 +38,7 @@ export interface Pool {
   readonly progress: readonly RolloutProgress[];
 }
 
-export const poolsOf = (
+export const listPools = (
   objects: Objects,
   nodes: readonly PoolNode[],
   now: string,
@@ -109,7 +109,7 @@ function gardenerPools(objects: Objects): readonly Pool[] {
   }
   return poolSnapshots({ ...objects, pods: [] }).map(({ name, snapshot }) => {
     const view = viewPool(snapshot);
-    const members = snapshot.nodes.map((node) => poolNodeOf(readableNode(node)));
+    const members = snapshot.nodes.map((node) => readPoolNode(readableNode(node)));
     const outdated = new Set(
       view.members.filter(({ isUpdated }) => !isUpdated).map(({ node }) => node?.metadata?.name),
     );

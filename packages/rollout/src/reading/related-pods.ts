@@ -7,7 +7,7 @@ import { staysBecause } from '../drain/pods.js';
 import { runsToCompletion } from '../drain/risks.js';
 import { groupBy, own } from '../objects/helpers.js';
 import { nothingStarts } from '../core/observe/pods.js';
-import { ownerOf, workloadNamed } from '../core/observe/workloads.js';
+import { formatOwner, workloadNamed } from '../core/observe/workloads.js';
 import type { RolloutProgress } from '../core/record/progress.js';
 import { longList, type PodLists, type PodQuery, selected } from './pod-lists.js';
 
@@ -32,8 +32,8 @@ const withoutVarying = ({ matchLabels = {}, ...rest }: LabelSelector): LabelSele
 });
 
 /**
- * The pods of these workloads, named as by `ownerOf`. Where the selector cannot be read, the whole
- * namespace is listed.
+ * The pods of these workloads, named as by `formatOwner`. Where the selector cannot be read, the
+ * whole namespace is listed.
  *
  * @param fields by workload, a field selector for the pods that are still needed
  */
@@ -60,7 +60,7 @@ export async function readWorkloads(
  * For each of these pods, a ready replica on another node if there is one. A few pods with the same
  * labels nearly always include one.
  */
-export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Promise<void> {
+export async function readReplicasElsewhere(lists: PodLists, pods: readonly Pod[]): Promise<void> {
   const replicated = pods.filter(
     (pod) => isServing(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod),
   );
@@ -84,8 +84,8 @@ export async function readReplicasOf(lists: PodLists, pods: readonly Pod[]): Pro
   for (const limit of [1, usualReplicas]) await lists.read(alone().map((pod) => alike(pod, limit)));
   await readWorkloads(
     lists,
-    alone().map(ownerOf),
-    new Map(alone().map((pod) => [ownerOf(pod), elsewhere(pod)])),
+    alone().map(formatOwner),
+    new Map(alone().map((pod) => [formatOwner(pod), elsewhere(pod)])),
   );
 }
 
@@ -115,7 +115,7 @@ export async function readEvicted(
   const ownersWithPods = new Set(
     lists.pods
       .filter(({ metadata }) => hashes.includes(metadata?.labels?.[templateHash] ?? ''))
-      .map(ownerOf),
+      .map(formatOwner),
   );
   await readWorkloads(
     lists,
@@ -129,7 +129,7 @@ export async function readEvicted(
  */
 export async function readUnplaced(lists: PodLists): Promise<void> {
   await lists.read([{ fieldSelector: 'status.phase=Pending,spec.nodeName=' }]);
-  await readWorkloads(lists, lists.pods.filter(({ spec }) => !spec?.nodeName).map(ownerOf));
+  await readWorkloads(lists, lists.pods.filter(({ spec }) => !spec?.nodeName).map(formatOwner));
 }
 
 /**
@@ -145,7 +145,7 @@ export async function readFailing(lists: PodLists, updated: readonly string[]): 
   await lists.readNodes(updated.filter((name) => nothingStarts(on(name), 1)));
 }
 
-const podsOf = (...budgets: readonly PodDisruptionBudget[]): PodQuery =>
+const buildBudgetQuery = (...budgets: readonly PodDisruptionBudget[]): PodQuery =>
   selected(
     budgets[0]?.metadata?.namespace ?? '',
     ...budgets.map(({ spec }) => spec?.selector ?? {}),
@@ -167,7 +167,7 @@ function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[
       0,
     );
     if (keys.length === 0 || some.length === 1 || expected < longList) {
-      return some.map((budget) => podsOf(budget));
+      return some.map((budget) => buildBudgetQuery(budget));
     }
     const matchExpressions = keys.map((key) => ({
       key,
@@ -182,7 +182,7 @@ function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[
  * The pods of budgets that cover these: to compute a status that is not current, and to name the
  * unhealthy ones.
  */
-export function readBudgetsOf(
+export function readBudgetPods(
   lists: PodLists,
   pods: readonly Pod[],
   budgets: readonly PodDisruptionBudget[],
@@ -232,7 +232,7 @@ export async function readUnevictable(
     podsOfEach([...budgets.filter(isSuspect), ...(isFew ? [] : pairs.flat())]),
     usualReplicas,
   );
-  await lists.read(isFew ? pairs.map((pair) => podsOf(...pair)) : [], 0);
+  await lists.read(isFew ? pairs.map((pair) => buildBudgetQuery(...pair)) : [], 0);
 }
 
 const mayOverlap = (

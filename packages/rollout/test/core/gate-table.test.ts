@@ -5,11 +5,11 @@ import { blockerFor, type Purpose, purposes } from '../../src/core/gates/table.j
 import { nodeInState, type RolloutNode } from '../../src/core/node.js';
 import { observe } from '../../src/core/observation.js';
 import { templateKey } from '../../src/core/observe/workload-health.js';
-import { namedWorkloadOf } from '../../src/core/observe/workload-names.js';
+import { identifyWorkload } from '../../src/core/observe/workload-names.js';
 import type { FailedWorkload } from '../../src/core/record/failed-workload.js';
 import { noProgress, type RolloutProgress } from '../../src/core/record/progress.js';
 import type { PoolPolicy } from '../../src/policy/policy.js';
-import { rulesOf } from '../../src/policy/rules.js';
+import { resolveRules } from '../../src/policy/rules.js';
 import { node, pod, since } from '../support/builders.js';
 
 const now = '2026-12-01T14:00:00Z';
@@ -35,7 +35,7 @@ const crashing = (nodeName: string, creationTimestamp: string): Pod =>
   });
 
 const web: FailedWorkload = {
-  ...namedWorkloadOf(ready('a')),
+  ...identifyWorkload(ready('a')),
   lastingName: 'shop/web',
   witness: templateKey(ready('a')),
   trouble: 'fails',
@@ -202,7 +202,7 @@ test.each(cases)('exactly the listed purposes are blocked when $when', (given) =
     nodes,
     members: nodes,
     pods,
-    rules: rulesOf(policy),
+    rules: resolveRules(policy),
     progress: { ...noProgress, ...progress },
     freeSlots: 1,
     now,

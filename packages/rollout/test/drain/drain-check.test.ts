@@ -6,7 +6,7 @@ import {
   type NodeObjects,
   type PoolPolicy,
 } from '../../src/index.js';
-import { rulesOf } from '../../src/policy/rules.js';
+import { resolveRules } from '../../src/policy/rules.js';
 import { modelBudgets } from '../../src/core/forecast/budgets.js';
 import { nodeInState } from '../../src/core/node.js';
 import { budget, node, type NodeTraits, ownedBy, pod, since } from '../support/builders.js';
@@ -224,7 +224,7 @@ describe('checkDrain', () => {
       nodes: [nodeInState(node('a'), 'waiting')],
       pods: [pod('a')],
       budgets,
-      rules: rulesOf({}),
+      rules: resolveRules({}),
       maxUnavailable: 1,
     });
     expect(model.impossible('a')?.cause).toContain('no scale subresource');

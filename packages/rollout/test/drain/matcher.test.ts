@@ -2,7 +2,7 @@ import type { LabelSelector } from '@gardener-inplace/api';
 import { matches } from '@gardener-inplace/api/helpers';
 import { expect, it } from '@jest/globals';
 import fc from 'fast-check';
-import { matcherOf } from '../../src/drain/matcher.js';
+import { createLabelMatcher } from '../../src/drain/matcher.js';
 
 const key = fc.constantFrom('app', 'tier', 'toString');
 const value = fc.constantFrom('a', 'b', '');
@@ -19,13 +19,13 @@ const selector = fc.record(
 
 it('a matcher selects exactly what `matches` selects', () => {
   const agree = fc.property(selector, labels, (given, pod) =>
-    expect(matcherOf(given)(pod)).toBe(matches(given, pod)),
+    expect(createLabelMatcher(given)(pod)).toBe(matches(given, pod)),
   );
   fc.assert(agree, { numRuns: 1000, seed: 1 });
 });
 
 it('an unknown operator selects nothing', () => {
-  const selects = matcherOf(
+  const selects = createLabelMatcher(
     JSON.parse(
       '{ "matchExpressions": [{ "key": "app", "operator": "Like", "values": ["a"] }] }',
     ) as LabelSelector,

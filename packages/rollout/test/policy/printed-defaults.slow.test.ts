@@ -8,7 +8,7 @@ import type { PoolPolicy } from '../../src/index.js';
 import { agentNeeds } from '../../src/drivers/nodes/reports.js';
 import { policySchema, resolvePolicy } from '../../src/policy.js';
 import { timeoutOfAction } from '../../src/policy/actions.js';
-import { rulesOf } from '../../src/policy/rules.js';
+import { resolveRules } from '../../src/policy/rules.js';
 import { Caller, url } from '../core/calls/caller.js';
 import { kinds } from '../stories/kinds.js';
 import { InPlace } from '../stories/plain-pools.js';
@@ -157,7 +157,7 @@ function settingsOf(policy: PoolPolicy) {
   const resolved = resolvePolicy(policy);
   return {
     rules: {
-      ...rulesOf(policy),
+      ...resolveRules(policy),
       policy: undefined,
       mayChange: undefined,
       countsWorkloadsIn: undefined,

@@ -1,7 +1,7 @@
 import { expect, it } from '@jest/globals';
 import { checkPolicy, type PoolPolicy } from '../../src/index.js';
 import { timeText, windowIntervals } from '../../src/policy.js';
-import { rulesOf } from '../../src/policy/rules.js';
+import { resolveRules } from '../../src/policy/rules.js';
 import { windowBlocker } from '../../src/policy/windows.js';
 
 const window = { start: '22:00', end: '04:00' };
@@ -77,7 +77,7 @@ it.each([
 
 const shootInfo = { maintenanceBegin: '220000+0200', maintenanceEnd: '230000+0200' };
 const blockerAt = (now: string, policy: PoolPolicy) =>
-  windowBlocker({ rules: rulesOf(policy), shootInfo, now }, 600_000);
+  windowBlocker({ rules: resolveRules(policy), shootInfo, now }, 600_000);
 
 it.each<[PoolPolicy, string]>([
   [{ window, timeZone: 'Europe/Berlin' }, '2026-07-01T22:00:00+02:00 (Europe/Berlin)'],

@@ -2,7 +2,7 @@
 // name. It is 12:00.
 import { poolGates } from '../../src/core/gates/gates.js';
 import type { RolloutContext } from '../../src/core/types.js';
-import { blockerOf } from '../../src/objects/blocker.js';
+import { createBlocker } from '../../src/objects/blocker.js';
 import { changes, inTurn, minutesPass, type Story } from './story.js';
 import { type Rollout, third } from './world.js';
 
@@ -25,7 +25,7 @@ const gate =
     const isOver = until !== undefined && Date.parse(now) >= Date.parse(until);
     return Date.parse(now) < Date.parse(from) || isOver
       ? undefined
-      : blockerOf({ code, cause: 'the pool must not change', until });
+      : createBlocker({ code, cause: 'the pool must not change', until });
   };
 
 /** It spares the nodes that users select. */

@@ -35,7 +35,7 @@ export function createStager(
     const name = node.metadata?.name ?? '';
     if (wanted?.checksum !== downloads.get(name)?.checksum) downloads.delete(name);
     if (wanted === undefined) {
-      return { body: patchOf(node, undefined), againAfterMilliseconds: undefined };
+      return { body: buildReportPatch(node, undefined), againAfterMilliseconds: undefined };
     }
     const { checksum, milliseconds, hasOs = false, failure } = wanted;
     const mayBegin =
@@ -52,7 +52,7 @@ export function createStager(
       detail: state === 'failed' ? failure : undefined,
       os: hasOs ? osState : undefined,
     };
-    const body = patchOf(node, report);
+    const body = buildReportPatch(node, report);
     if (state === 'failed') return { body, againAfterMilliseconds: retryMilliseconds };
     return { body, againAfterMilliseconds: state === 'staging' ? left : undefined };
   };
@@ -67,7 +67,10 @@ function decideState(
   return failure === undefined ? 'staged' : 'failed';
 }
 
-function patchOf({ metadata }: Node, report: StagingReport | undefined): object | undefined {
+function buildReportPatch(
+  { metadata }: Node,
+  report: StagingReport | undefined,
+): object | undefined {
   const text = report && JSON.stringify(report);
   if (metadata?.annotations?.[marks.staging] === text) return undefined;
   return {

@@ -9,7 +9,7 @@ import {
 import { asInformers, startActor, type SimulationOptions, unlessGone } from '../actor/actor.js';
 import { judge, signers } from './approval.js';
 import type { CertificateAuthority } from './authority.js';
-import { factsOf } from './certificate-facts.js';
+import { parseCertificateRequest } from './certificate-facts.js';
 import { demandGiven, isClient, isLog } from '../actor/demand-given.js';
 
 /**
@@ -67,7 +67,7 @@ export function startCertificateApprover(
 
   const decide = async (request: SigningRequest, abort: AbortSignal): Promise<void> => {
     const { signerName, username, groups, usages } = request.spec ?? {};
-    const facts = await factsOf(pemOf(request));
+    const facts = await parseCertificateRequest(decodeRequestPem(request));
     if (facts === undefined) return;
     const question = {
       signerName: textOf(signerName),
@@ -101,13 +101,13 @@ export function startCertificateApprover(
     const { signerName, expirationSeconds: asked } = request.spec ?? {};
     const expirationSeconds = asked ?? longestSeconds;
     const usages = textsOf(request.spec?.usages);
-    const pem = pemOf(request);
+    const pem = decodeRequestPem(request);
     // A request that a user approved may be for another signer, or impossible to sign.
     if (
       !isOurs(signerName) ||
       usages.length === 0 ||
       !Number.isFinite(expirationSeconds) ||
-      (await factsOf(pem)) === undefined
+      (await parseCertificateRequest(pem)) === undefined
     ) {
       return;
     }
@@ -150,5 +150,5 @@ const nameOf = ({ metadata }: SigningRequest) => ({ name: metadata?.name ?? '' }
 const precondition = ({ metadata }: SigningRequest) => ({
   resourceVersion: metadata?.resourceVersion,
 });
-const pemOf = ({ spec }: SigningRequest): string =>
+const decodeRequestPem = ({ spec }: SigningRequest): string =>
   Buffer.from(textOf(spec?.request), 'base64').toString('utf8');

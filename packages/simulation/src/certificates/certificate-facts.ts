@@ -13,7 +13,7 @@ export interface CertificateFacts {
 }
 
 /** Reads a PKCS#10 request; undefined when it is none, or is not signed by its own key. */
-export async function factsOf(pem: string): Promise<CertificateFacts | undefined> {
+export async function parseCertificateRequest(pem: string): Promise<CertificateFacts | undefined> {
   try {
     const request = new Pkcs10CertificateRequest(pem);
     if (!(await request.verify())) return undefined;

@@ -71,7 +71,7 @@ async function applyOperatingSystem(
   { control, target, technicalID, operatingSystem }: GardenletOptions,
   signal: AbortSignal,
 ): Promise<void> {
-  const osc = valueOf(buildOperatingSystemConfig({ shoot, pool, namespace: technicalID }));
+  const osc = valueOrThrow(buildOperatingSystemConfig({ shoot, pool, namespace: technicalID }));
   const applied = await apply(control, resources.operatingSystemConfigs, osc, signal);
   const status = operatingSystem(osc, pool, shoot);
   const at = { namespace: technicalID, name: osc.metadata?.name ?? '' };
@@ -102,7 +102,7 @@ async function applyMachines(
   };
   const applied: MachineDeployment[] = [];
   for (const pool of worker.spec.pools) {
-    const { machineClasses, machineDeployments } = valueOf(
+    const { machineClasses, machineDeployments } = valueOrThrow(
       buildMachineDeployments({
         worker,
         pool,
@@ -153,7 +153,7 @@ async function removePools(
  * Numbers and versions were checked when the Shoot was admitted; what is left is a mistake of the
  * stand-in's user.
  */
-function valueOf<T>(result: Result<T>): T {
+function valueOrThrow<T>(result: Result<T>): T {
   if (!result.ok) throw new TypeError(`${result.error.code}: ${result.error.detail}`);
   return result.value;
 }

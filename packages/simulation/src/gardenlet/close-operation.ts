@@ -34,7 +34,7 @@ export async function closeOperation(
 ): Promise<boolean> {
   const { shoot, worker, machineDeployments } = applied;
   const { control, log, clock = systemClock } = options;
-  const state = await stateOf(applied, options, signal);
+  const state = await decideOperationState(applied, options, signal);
   const now = new Date(clock.now()).toISOString();
   if (state !== 'Succeeded') {
     await writeShootStatus(control, shoot, withOperation(constrained(shoot, now), state), signal);
@@ -73,14 +73,14 @@ export async function closeOperation(
 
 type State = 'Processing' | 'Succeeded' | 'Failed';
 
-async function stateOf(
+async function decideOperationState(
   { shoot, machineDeployments, isRemovingPools }: Applied,
   options: GardenletOptions,
   signal: AbortSignal,
 ): Promise<State> {
   if (isRemovingPools) return 'Processing';
   if (wantsHibernation(shoot)) return hibernationState(machineDeployments, options, signal);
-  const { done } = rolloutAnswer(await rolloutsOf(machineDeployments, options, signal));
+  const { done } = rolloutAnswer(await listDeploymentRollouts(machineDeployments, options, signal));
   return done ? 'Succeeded' : 'Processing';
 }
 
@@ -167,7 +167,7 @@ const workerWaitMilliseconds = 5 * 60_000;
 const createdAt = (object: KubeObject | undefined): number =>
   Date.parse(object?.metadata?.creationTimestamp ?? '');
 
-async function rolloutsOf(
+async function listDeploymentRollouts(
   deployments: readonly MachineDeployment[],
   { control, technicalID: namespace, clock = systemClock }: GardenletOptions,
   signal: AbortSignal,

@@ -98,7 +98,9 @@ export function startNodeLifecycle(
     const name = node.metadata?.name ?? '';
     if (readinessOf(node) !== 'Unknown') {
       const body = {
-        status: { conditions: [conditionOf('Unknown', 'NodeStatusUnknown', clock.now())] },
+        status: {
+          conditions: [buildNotReadyCondition('Unknown', 'NodeStatusUnknown', clock.now())],
+        },
       };
       await unlessGone(
         client.patch(
@@ -114,7 +116,9 @@ export function startNodeLifecycle(
     for (const pod of pods.byIndex('node', name)) {
       if (!isReady(pod)) continue;
       const at = { namespace: pod.metadata?.namespace, name: pod.metadata?.name ?? '' };
-      const body = { status: { conditions: [conditionOf('False', 'NodeNotReady', clock.now())] } };
+      const body = {
+        status: { conditions: [buildNotReadyCondition('False', 'NodeNotReady', clock.now())] },
+      };
       await unlessGone(
         client.patch(
           resources.pods,
@@ -168,7 +172,7 @@ const readyTimeOf = (node: Node | undefined): string | undefined =>
 
 const readinessOf = (node: Node): string | undefined => findCondition(node, 'Ready')?.status;
 
-const conditionOf = (status: 'Unknown' | 'False', reason: string, now: number) => ({
+const buildNotReadyCondition = (status: 'Unknown' | 'False', reason: string, now: number) => ({
   type: 'Ready',
   status,
   reason,

@@ -22,7 +22,7 @@ export const registration = ({ metadata, spec }: Node, facts: HostFacts): Node =
   kind: 'Node',
   ...(metadata === undefined ? {} : { metadata }),
   ...(spec === undefined ? {} : { spec }),
-  status: { nodeInfo: nodeInfoOf(facts) },
+  status: { nodeInfo: buildNodeInfo(facts) },
 });
 
 export interface Moment {
@@ -58,7 +58,7 @@ export function nodeStatus(
   const declared = facts.isUp
     ? declaredBy(facts, before.declaredFeatures)
     : before.declaredFeatures;
-  const info = nodeInfoOf(facts);
+  const info = buildNodeInfo(facts);
   const { capacity, addresses } = manifest.status ?? {};
   const allocatable = facts.allocatable
     ? { ...manifest.status?.allocatable, ...facts.allocatable }
@@ -139,7 +139,7 @@ const problemConditions = ({ conditions = {} }: HostFacts): readonly Condition[]
     reason: isTrue ? type : `No${type}`,
   }));
 
-const nodeInfoOf = ({ bootID, osImage, kubeletVersion }: HostFacts) => ({
+const buildNodeInfo = ({ bootID, osImage, kubeletVersion }: HostFacts) => ({
   bootID,
   osImage,
   kubeletVersion: `v${kubeletVersion.replace(/^v/, '')}`,

@@ -13,7 +13,7 @@ interface Exits {
 /**
  * The kubelet's back-off grows to five minutes, and is forgotten once a container has run for ten.
  */
-const exitsOf: Readonly<Partial<Record<Behavior, Exits>>> = {
+const exitsByBehavior: Readonly<Partial<Record<Behavior, Exits>>> = {
   'crash-looping': { everyMilliseconds: 300_000, exitCode: 1, reason: 'Error' },
   completing: { everyMilliseconds: 600_000, exitCode: 0, reason: 'Completed' },
 };
@@ -58,7 +58,7 @@ export function runningStatus(
 ): { readonly status?: object; readonly dueMilliseconds?: number } {
   const wantsReady = behavior === 'healthy' || behavior === 'completing';
   const isLooping = behavior === 'crash-looping';
-  const exits = exitsOf[behavior];
+  const exits = exitsByBehavior[behavior];
   const last: ContainerStatus | undefined = pod.status?.containerStatuses?.[0];
   const lastExit = Date.parse(last?.lastState?.terminated?.finishedAt ?? '') || -Infinity;
   const due = exits === undefined ? Infinity : lastExit + exits.everyMilliseconds - now;

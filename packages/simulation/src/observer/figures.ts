@@ -80,7 +80,7 @@ const nowhere = '';
 
 export function createFigures(world: World): FigureKeeper {
   const tallies = new Map<string, Tally>();
-  const tallyOf = (pool: string): Tally => {
+  const ensureTally = (pool: string): Tally => {
     const tally = tallies.get(pool) ?? emptyTally();
     tallies.set(pool, tally);
     return tally;
@@ -97,7 +97,7 @@ export function createFigures(world: World): FigureKeeper {
   return {
     see: (write) => {
       const pool = poolOfWrite(write, world) ?? nowhere;
-      const tally = tallyOf(pool);
+      const tally = ensureTally(pool);
       const program = programOf(write.userAgent);
       tally.writes.set(program, (tally.writes.get(program) ?? 0) + 1);
       const before = write.before as Observed | undefined;
@@ -132,7 +132,7 @@ export function createFigures(world: World): FigureKeeper {
         writes,
         evicted,
         originals,
-      } = tallyOf(pool);
+      } = ensureTally(pool);
       const pods = [...evicted].filter((uid) => originals?.has(uid)).length;
       return {
         nodes: nodes.size,
@@ -147,7 +147,7 @@ export function createFigures(world: World): FigureKeeper {
         writes: Object.fromEntries(writes),
       };
     },
-    outsidePools: () => Object.fromEntries(tallyOf(nowhere).writes),
+    outsidePools: () => Object.fromEntries(ensureTally(nowhere).writes),
   };
 }
 

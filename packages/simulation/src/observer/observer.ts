@@ -1,5 +1,5 @@
 import { createFigures, type PoolFigures } from './figures.js';
-import { complaintsOf, invariants } from './invariants/invariants.js';
+import { findViolations, invariants } from './invariants/invariants.js';
 import { progressTitle, unfinished } from './invariants/progress.js';
 import { createRestartJudge, restartTitle } from './invariants/restart.js';
 import { type JudgedPrograms, programsNamed } from './programs.js';
@@ -98,7 +98,7 @@ export function createObserver(
       const sight = { write, before, after, world, pools, programs };
       const repeated = isRepeated(sight);
       violations.push(
-        ...complaintsOf(sight),
+        ...findViolations(sight),
         ...(repeated === undefined
           ? []
           : [{ invariant: 10, at: write.at, object: `${plural}/${write.name}`, detail: repeated }]),

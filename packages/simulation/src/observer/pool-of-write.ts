@@ -14,7 +14,7 @@ const plurals: Readonly<Record<string, string>> = {
  */
 export function poolOfWrite({ after, before }: ObservedWrite, world: World): string | undefined {
   const object = (after ?? before) as Observed | undefined;
-  return poolOfObject(object, world) ?? poolOfObject(subjectOf(object, world), world);
+  return poolOfObject(object, world) ?? poolOfObject(findEventSubject(object, world), world);
 }
 
 function poolOfObject(object: Observed | undefined, world: World): string | undefined {
@@ -30,7 +30,7 @@ function poolOfObject(object: Observed | undefined, world: World): string | unde
   );
 }
 
-function subjectOf(object: Observed | undefined, world: World): Observed | undefined {
+function findEventSubject(object: Observed | undefined, world: World): Observed | undefined {
   const { kind = '', name = '' } = object?.regarding ?? object?.involvedObject ?? {};
   return world.get(plurals[kind] ?? '', name);
 }

@@ -137,11 +137,13 @@ export function claimOf(
 }
 
 /** The slots that a deployment's pool record grants, by node. */
-export function slotsOf(
+export function parseSlots(
   deployment: Observed | undefined,
 ): Readonly<Record<string, { readonly uid?: string; readonly since?: string }>> {
   const text = annotation(deployment, `${prefix}/pool-record`);
-  const { selected } = (parsed(text) ?? {}) as { readonly selected?: ReturnType<typeof slotsOf> };
+  const { selected } = (parsed(text) ?? {}) as {
+    readonly selected?: ReturnType<typeof parseSlots>;
+  };
   // An annotation may hold anything.
   return Object.fromEntries(
     Object.entries(selected ?? {}).filter(([, slot]) => typeof slot === 'object' && slot !== null),
@@ -166,7 +168,7 @@ export function hasApplied(world: World, node: Observed | undefined): boolean | 
 }
 
 /** The agent's record of its current or last run. */
-export const attemptOf = (node: Observed | undefined): ObservedAttempt | undefined =>
+export const parseAttempt = (node: Observed | undefined): ObservedAttempt | undefined =>
   parsed(annotation(node, `${prefix}/attempt`)) as ObservedAttempt | undefined;
 
 function parsed(text: string | undefined): object | undefined {

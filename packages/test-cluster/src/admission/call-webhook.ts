@@ -15,7 +15,7 @@ export async function callWebhook(
   uid: string,
   services: WebhookServices,
 ): Promise<JsonObject> {
-  const url = urlOf(hook.clientConfig, services);
+  const url = resolveWebhookUrl(hook.clientConfig, services);
   url.searchParams.set('timeout', `${hook.timeoutSeconds}s`);
   const bundle = stringAt(hook.clientConfig, 'caBundle');
   const text = await post(url, JSON.stringify(review), {
@@ -39,7 +39,7 @@ export async function callWebhook(
   return response;
 }
 
-function urlOf(clientConfig: JsonObject, services: WebhookServices): URL {
+function resolveWebhookUrl(clientConfig: JsonObject, services: WebhookServices): URL {
   const url = stringAt(clientConfig, 'url');
   if (url !== undefined) return new URL(url);
   const service = objectAt(clientConfig, 'service');

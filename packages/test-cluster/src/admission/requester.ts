@@ -16,7 +16,7 @@ export const everyone: Requester = {
  * Whom a request impersonates, which everyone may; else everyone. Node joins repeated headers by a
  * comma.
  */
-export function requesterOf({
+export function identifyRequester({
   'impersonate-user': user,
   'impersonate-group': groups,
 }: IncomingHttpHeaders): Requester {

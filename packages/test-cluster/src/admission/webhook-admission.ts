@@ -7,7 +7,7 @@ import type { ServedResources } from '../served/served-resources.js';
 import type { StoreEngine } from '../store/store.js';
 import type { AdmissionSubject, Admit } from './admission.js';
 import { callWebhook, type WebhookServices } from './call-webhook.js';
-import { labelsOf, wants, webhooksOf, type Webhook } from './webhook-rules.js';
+import { labelsOf, wants, parseWebhooks, type Webhook } from './webhook-rules.js';
 
 /**
  * Asks the validating webhooks that are configured in the store, all at once; the first refusal in
@@ -54,7 +54,7 @@ export function webhookAdmission(
     if (configured.length === 0 || subject.resource === configurations) return undefined;
     const labels = namespaceLabels(subject);
     const hooks = configured
-      .flatMap(({ object }) => webhooksOf(object))
+      .flatMap(({ object }) => parseWebhooks(object))
       .filter((hook) => wants(hook, subject, labels));
     return hooks.length === 0 ? undefined : askAll(hooks, subject, services);
   };
@@ -87,7 +87,7 @@ async function ask(
       {
         kind: 'AdmissionReview',
         apiVersion: 'admission.k8s.io/v1',
-        request: requestOf(subject, uid),
+        request: buildAdmissionRequest(subject, uid),
       },
       uid,
       services,
@@ -109,7 +109,7 @@ const optionsKind = {
   CONNECT: 'ConnectOptions',
 } as const;
 
-function requestOf(subject: AdmissionSubject, uid: string): object {
+function buildAdmissionRequest(subject: AdmissionSubject, uid: string): object {
   const {
     resource,
     subresource,

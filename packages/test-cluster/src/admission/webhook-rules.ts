@@ -1,5 +1,5 @@
 import { arrayAt, isJsonObject, objectAt, stringAt, type JsonObject } from '../json/json-object.js';
-import { labelSelectorOf, type Labels } from '../selectors/label-selector.js';
+import { compileLabelSelector, type Labels } from '../selectors/label-selector.js';
 import type { AdmissionSubject } from './admission.js';
 
 /** One entry of `webhooks` in a ValidatingWebhookConfiguration, defaults filled in. */
@@ -14,7 +14,7 @@ export interface Webhook {
   readonly objectSelector: unknown;
 }
 
-export const webhooksOf = (configuration: JsonObject): readonly Webhook[] =>
+export const parseWebhooks = (configuration: JsonObject): readonly Webhook[] =>
   arrayAt(configuration, 'webhooks')
     .filter(isJsonObject)
     .map((hook) => ({
@@ -38,9 +38,10 @@ export const wants = (
   namespaceLabels: Labels | undefined,
 ): boolean =>
   hook.rules.some((rule) => ruleMatches(rule, subject)) &&
-  (namespaceLabels === undefined || labelSelectorOf(hook.namespaceSelector)(namespaceLabels)) &&
+  (namespaceLabels === undefined ||
+    compileLabelSelector(hook.namespaceSelector)(namespaceLabels)) &&
   [subject.object, subject.before].some(
-    (object) => isJsonObject(object) && labelSelectorOf(hook.objectSelector)(labelsOf(object)),
+    (object) => isJsonObject(object) && compileLabelSelector(hook.objectSelector)(labelsOf(object)),
   );
 
 export const labelsOf = (object: JsonObject): Labels =>

@@ -13,7 +13,7 @@ import {
   isJsonObject,
   objectAt,
   stringAt,
-  textOf,
+  toText,
   type JsonObject,
 } from '../json/json-object.js';
 import type { Metadata } from '../kube-object.js';
@@ -31,7 +31,7 @@ export function bindPod(context: ServerContext, request: ApiRequest): Answer {
   const name = nameOf(request);
   const binding = parseBody(request);
   demandAbout(binding, request, { kind: 'Binding', apiVersions: ['v1'] });
-  const node = targetOf(binding);
+  const node = parseBindingTarget(binding);
   const before = context.store.entry(resource, { namespace, name })?.object;
   if (!before) throw notFound(resource, name);
   context.namespaces.demandStaying(namespace ?? '', { resource, name });
@@ -84,7 +84,7 @@ export function bindPod(context: ServerContext, request: ApiRequest): Answer {
  * The node that the binding names. What is wrong with it breaks the real server's answer (500)
  * where it could be a 422.
  */
-function targetOf(binding: JsonObject): string {
+function parseBindingTarget(binding: JsonObject): string {
   const cannot = 'Binding in version "v1" cannot be handled as a Binding';
   demandTypes(binding, { target: isObject }, '', cannot);
   const target = objectAt(binding, 'target');
@@ -96,7 +96,7 @@ function targetOf(binding: JsonObject): string {
     throw refusal(notSupportedValue('target.kind', kind, ['Node', '<empty>']));
   }
   if (!name) throw refusal(requiredValue('target.name'));
-  return textOf(name);
+  return toText(name);
 }
 
 /** The pod that the scheduler decided on may be gone, with another of its name in its place. */
@@ -111,7 +111,7 @@ function demandSame(resource: ResourceType, pod: Metadata, wanted: JsonObject): 
     throw conflict(
       resource,
       pod.name,
-      `Precondition failed: ${word} in precondition: ${textOf(asked)}, ${word} in object meta: ${own}`,
+      `Precondition failed: ${word} in precondition: ${toText(asked)}, ${word} in object meta: ${own}`,
     );
   }
 }

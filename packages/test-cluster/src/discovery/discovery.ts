@@ -22,12 +22,14 @@ export function discover(served: ServedResources, path: string): object | undefi
       return {
         kind: 'APIGroupList',
         apiVersion: 'v1',
-        groups: groupsOf(served).map((group) => groupOf(served, group)),
+        groups: listApiGroups(served).map((group) => buildApiGroup(served, group)),
       };
   }
   const [root, ...rest] = steps;
   if (root === 'apis' && rest.length === 1) {
-    return groupsOf(served).includes(rest[0] ?? '') ? apiGroup(served, rest[0] ?? '') : undefined;
+    return listApiGroups(served).includes(rest[0] ?? '')
+      ? apiGroup(served, rest[0] ?? '')
+      : undefined;
   }
   const isList = (root === 'api' && rest.length === 1) || (root === 'apis' && rest.length === 2);
   if (!isList) return undefined;
@@ -43,16 +45,16 @@ export function discover(served: ServedResources, path: string): object | undefi
     : undefined;
 }
 
-const groupsOf = (served: ServedResources): readonly string[] =>
+const listApiGroups = (served: ServedResources): readonly string[] =>
   [...new Set(served.all.map(({ group }) => group))].filter((group) => group !== '');
 
 const apiGroup = (served: ServedResources, group: string): object => ({
   kind: 'APIGroup',
   apiVersion: 'v1',
-  ...groupOf(served, group),
+  ...buildApiGroup(served, group),
 });
 
-function groupOf(served: ServedResources, name: string): object {
+function buildApiGroup(served: ServedResources, name: string): object {
   const groupVersions = [
     ...new Set(served.all.filter(({ group }) => group === name).map(apiVersionOf)),
   ];

@@ -1,6 +1,6 @@
 import type { Answer } from '../http/api-request.js';
 import { objectAt } from '../json/json-object.js';
-import { definedVersionOf } from '../served/custom-resource-definitions.js';
+import { findDefinedVersion } from '../served/custom-resource-definitions.js';
 import { apiVersionOf, type ResourceDefinition } from '../served/resource-definition.js';
 import type { ServedResources } from '../served/served-resources.js';
 import type { ServerContext } from '../server-context.js';
@@ -16,7 +16,7 @@ const root = '/openapi/v3';
  */
 export function openApi({ served, store }: ServerContext, path: string): object | undefined {
   if (path === root) {
-    const groupVersions = [...new Set(served.all.map(pathOf))];
+    const groupVersions = [...new Set(served.all.map(groupVersionPath))];
     return {
       paths: Object.fromEntries(
         groupVersions.map((each) => [each, { serverRelativeURL: `${root}/${each}` }]),
@@ -25,26 +25,29 @@ export function openApi({ served, store }: ServerContext, path: string): object 
   }
   const resources = resourcesAt(served, path);
   if (resources.length === 0) return undefined;
-  const schemas = resources.flatMap((resource) => namedSchemaOf(store, resource));
+  const schemas = resources.flatMap((resource) => buildNamedSchema(store, resource));
   return {
     openapi: '3.0.0',
     info: { title: 'Kubernetes', version: 'v1.37.0' },
     paths: Object.fromEntries(
-      resources.map((resource) => [urlOf(resource), { patch: patchOperation(resource) }]),
+      resources.map((resource) => [
+        objectPathTemplate(resource),
+        { patch: patchOperation(resource) },
+      ]),
     ),
     components: { schemas: Object.fromEntries(schemas) },
   };
 }
 
 const resourcesAt = (served: ServedResources, path: string): readonly ResourceDefinition[] =>
-  served.all.filter((resource) => path === `${root}/${pathOf(resource)}`);
+  served.all.filter((resource) => path === `${root}/${groupVersionPath(resource)}`);
 
 /** Whether the path is that of a document which describes none of its kinds. */
 export function hasNoSchemas({ served, store }: ServerContext, path: string): boolean {
   const resources = resourcesAt(served, path);
   return (
     resources.length > 0 &&
-    resources.every((resource) => namedSchemaOf(store, resource).length === 0)
+    resources.every((resource) => buildNamedSchema(store, resource).length === 0)
   );
 }
 
@@ -59,22 +62,25 @@ export const noSchemas: Answer = {
 };
 
 /** Nothing for a kind whose fields are not described. */
-function namedSchemaOf(
+function buildNamedSchema(
   store: Store,
   resource: ResourceDefinition,
 ): readonly (readonly [name: string, schema: object])[] {
   const { group, version, kind } = resource;
-  const schema = objectAt(objectAt(definedVersionOf(store, resource), 'schema'), 'openAPIV3Schema');
+  const schema = objectAt(
+    objectAt(findDefinedVersion(store, resource), 'schema'),
+    'openAPIV3Schema',
+  );
   if (schema['properties'] === undefined) return [];
   const name = [...group.split('.').reverse(), version, kind].join('.');
   return [[name, { ...schema, 'x-kubernetes-group-version-kind': [{ group, version, kind }] }]];
 }
 
-const pathOf = (resource: ResourceDefinition): string =>
+const groupVersionPath = (resource: ResourceDefinition): string =>
   `${resource.group ? 'apis' : 'api'}/${apiVersionOf(resource)}`;
 
-const urlOf = (resource: ResourceDefinition): string =>
-  `/${pathOf(resource)}/${resource.namespaced ? 'namespaces/{namespace}/' : ''}${resource.plural}/{name}`;
+const objectPathTemplate = (resource: ResourceDefinition): string =>
+  `/${groupVersionPath(resource)}/${resource.namespaced ? 'namespaces/{namespace}/' : ''}${resource.plural}/{name}`;
 
 const patchOperation = ({ group, version, kind }: ResourceDefinition): object => ({
   parameters: ['dryRun', 'fieldManager', 'fieldValidation'].map((name) => ({

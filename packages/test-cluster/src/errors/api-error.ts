@@ -29,7 +29,7 @@ const refuse = (
   details?: StatusDetails,
 ): ApiError => new ApiError(failure(code, reason, message, details));
 
-const detailsOf = (resource: ResourceType, name: string): StatusDetails => ({
+const buildStatusDetails = (resource: ResourceType, name: string): StatusDetails => ({
   ...(name && { name }),
   ...(resource.group && { group: resource.group }),
   kind: resource.plural,
@@ -40,7 +40,7 @@ export const notFound = (resource: ResourceType, name: string): ApiError =>
     404,
     'NotFound',
     `${groupResource(resource)} "${name}" not found`,
-    detailsOf(resource, name),
+    buildStatusDetails(resource, name),
   );
 
 export const noSuchPath = (): ApiError =>
@@ -52,7 +52,7 @@ export const alreadyExists = (resource: ResourceType, name: string, isLeaving: b
     409,
     'AlreadyExists',
     `${isLeaving ? 'object is being deleted: ' : ''}${groupResource(resource)} "${name}" already exists`,
-    detailsOf(resource, name),
+    buildStatusDetails(resource, name),
   );
 
 export const conflict = (resource: ResourceType, name: string, why: string): ApiError =>
@@ -60,7 +60,7 @@ export const conflict = (resource: ResourceType, name: string, why: string): Api
     409,
     'Conflict',
     `Operation cannot be fulfilled on ${groupResource(resource)} "${name}": ${why}`,
-    detailsOf(resource, name),
+    buildStatusDetails(resource, name),
   );
 
 export const staleObject = (resource: ResourceType, name: string): ApiError =>
@@ -79,7 +79,7 @@ export const forbidden = (
   causes: readonly StatusCause[] = [],
 ): ApiError =>
   refuse(403, 'Forbidden', `${groupResource(resource)} "${name}" is forbidden: ${why}`, {
-    ...detailsOf(resource, name),
+    ...buildStatusDetails(resource, name),
     ...(causes.length > 0 && { causes }),
   });
 

@@ -1,7 +1,7 @@
 import { deepEqual } from '../json/deep-equal.js';
 import { objectAt } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
-import { labelSelectorOf } from '../selectors/label-selector.js';
+import { compileLabelSelector } from '../selectors/label-selector.js';
 import { storageKeyOf, type ResourceDefinition } from '../served/resource-definition.js';
 import type { ServedResources } from '../served/served-resources.js';
 import type { Change } from '../store/history.js';
@@ -17,7 +17,7 @@ const affecting: ReadonlySet<string> = new Set([
 ]);
 
 /** The budgets of a pod. */
-export const budgetsOf = (
+export const findMatchingBudgets = (
   store: StoreEngine,
   budgets: ResourceDefinition,
   { metadata }: KubeObject,
@@ -27,10 +27,11 @@ export const budgetsOf = (
     .map(({ object }) => object)
     .filter((budget) => selectorOf(budget)(metadata.labels ?? {}));
 
-const selectors = new WeakMap<KubeObject, ReturnType<typeof labelSelectorOf>>();
+const selectors = new WeakMap<KubeObject, ReturnType<typeof compileLabelSelector>>();
 
 function selectorOf(budget: KubeObject) {
-  const selector = selectors.get(budget) ?? labelSelectorOf(objectAt(budget, 'spec')['selector']);
+  const selector =
+    selectors.get(budget) ?? compileLabelSelector(objectAt(budget, 'spec')['selector']);
   selectors.set(budget, selector);
   return selector;
 }
@@ -58,7 +59,7 @@ export function runDisruptionController(
     kind: 'PodDisruptionBudget',
     namespaced: true,
   });
-  const scaleOf = expectedScaleFrom(served, store);
+  const countExpectedPods = expectedScaleFrom(served, store);
   /** Budgets to look at again, as `namespace/name`. */
   const dirty = new Set<string>();
   let scheduled: NodeJS.Immediate | undefined;
@@ -71,7 +72,7 @@ export function runDisruptionController(
       .entries(pods, namespace)
       .map(({ object }) => object)
       .filter((pod) => matches(pod.metadata.labels ?? {}));
-    const status = budgetStatus(budget, selected, scaleOf, now());
+    const status = budgetStatus(budget, selected, countExpectedPods, now());
     if (!deepEqual(status, budget['status'])) store.write(budgets, { ...budget, status });
   };
 
@@ -93,7 +94,7 @@ export function runDisruptionController(
       if (change.type !== 'DELETED') mark(change.after.object);
     } else if (key === '/pods') {
       for (const pod of [change.before?.object, change.after.object]) {
-        if (pod) budgetsOf(store, budgets, pod).forEach(mark);
+        if (pod) findMatchingBudgets(store, budgets, pod).forEach(mark);
       }
     } else if (affecting.has(key)) {
       store

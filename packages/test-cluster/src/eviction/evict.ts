@@ -18,7 +18,7 @@ import { timestamp, type ServerContext } from '../server-context.js';
 import { answerStatus } from '../verbs/answers.js';
 import { checkPreconditions, removeWith } from '../verbs/delete.js';
 import { readDeleteOptions, wantsDryRun } from '../verbs/delete-options.js';
-import { budgetsOf } from './disruption-controller.js';
+import { findMatchingBudgets } from './disruption-controller.js';
 
 const mostDisruptedPods = 2000;
 const secondsToWaitForStatus = 10;
@@ -81,7 +81,7 @@ function isFree(pod: KubeObject): boolean {
 }
 
 function budgetFor({ served, store }: ServerContext, pod: KubeObject): KubeObject | undefined {
-  const [budget, ...more] = budgetsOf(store, budgetResource(served), pod);
+  const [budget, ...more] = findMatchingBudgets(store, budgetResource(served), pod);
   if (more.length === 0) return budget;
   const message =
     'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';

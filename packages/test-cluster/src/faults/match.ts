@@ -4,7 +4,7 @@ const reads: readonly Verb[] = ['get', 'list'];
 const writes: readonly Verb[] = ['create', 'update', 'patch', 'delete', 'deletecollection'];
 
 /** What an effect can happen to; undefined where it can happen to everything. */
-function verbsOf(effect: FaultEffect): readonly Verb[] | undefined {
+function applicableVerbs(effect: FaultEffect): readonly Verb[] | undefined {
   if ('afterWrite' in effect && effect.afterWrite) return writes;
   if (effect.type === 'watch' || effect.type === 'lag') return ['watch'];
   if (effect.type === 'stale') return reads;
@@ -17,9 +17,9 @@ const wantedVerbs = ({ verb }: FaultMatch): readonly Verb[] | undefined =>
 
 /** A fault that can hit nothing, or cannot be carried out, is a mistake in the test. */
 export function checkFault({ match = {}, effect }: Fault): void {
-  const lack = lackOf(effect);
+  const lack = findUnmetRequirement(effect);
   if (lack) throw new TypeError(`a fault of type ${effect.type} needs ${lack}`);
-  const possible = verbsOf(effect);
+  const possible = applicableVerbs(effect);
   const wanted = wantedVerbs(match);
   if (
     possible === undefined ||
@@ -34,7 +34,7 @@ export function checkFault({ match = {}, effect }: Fault): void {
   );
 }
 
-function lackOf(effect: FaultEffect): string | undefined {
+function findUnmetRequirement(effect: FaultEffect): string | undefined {
   if (
     effect.type === 'error' &&
     !(Number.isInteger(effect.code) && effect.code >= 200 && effect.code <= 599)
@@ -57,7 +57,7 @@ export function matches(match: FaultMatch, effect: FaultEffect, request: Request
   const isHit = (verbs: readonly Verb[] | undefined): boolean =>
     verbs === undefined || verbs.includes(request.verb);
   return (
-    isHit(verbsOf(effect)) &&
+    isHit(applicableVerbs(effect)) &&
     isHit(wantedVerbs(match)) &&
     (match.resource === undefined || match.resource === request.resource) &&
     (match.subresource === undefined || match.subresource === (request.subresource ?? '')) &&

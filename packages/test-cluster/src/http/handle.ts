@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { setTimeout as delay } from 'node:timers/promises';
-import { requesterOf } from '../admission/requester.js';
+import { identifyRequester } from '../admission/requester.js';
 import { discover } from '../discovery/discovery.js';
 import { hasNoSchemas, noSchemas, openApi } from '../discovery/open-api.js';
 import {
@@ -14,7 +14,7 @@ import { failure } from '../errors/status.js';
 import type { FaultEngine } from '../faults/faults.js';
 import type { FaultEffect, RequestFacts } from '../faults/fault.js';
 import type { ServerContext } from '../server-context.js';
-import { tableViewOf } from '../tables/table.js';
+import { createTableView } from '../tables/table.js';
 import { answerObject, answerStatus } from '../verbs/answers.js';
 import { dispatch } from '../verbs/dispatch.js';
 import { openWatch } from '../watch/open-watch.js';
@@ -25,7 +25,7 @@ import { coreEventsView, storedEventsUrl } from './core-events.js';
 import { withMetadataOnly } from './metadata-only.js';
 import { readBody } from './read-body.js';
 import { dripAnswer, resetConnection, sendAnswer, watchSink } from './respond.js';
-import { isServedVersion, targetOf, verbOf } from './route.js';
+import { isServedVersion, parseResourcePath, resolveVerb } from './route.js';
 import { answerThrough, sinkThrough, type View } from './view.js';
 
 export interface HandlerParts {
@@ -76,10 +76,10 @@ async function answerTo(
   const url = eventsUrl ?? asked;
   const userAgent = message.headers['user-agent'] ?? '';
   const body = await readBody(message);
-  const target = targetOf(parts.context.served, url.pathname);
+  const target = parseResourcePath(parts.context.served, url.pathname);
   const facts: RequestFacts = target
     ? {
-        verb: verbOf(message.method ?? 'GET', target, url.searchParams),
+        verb: resolveVerb(message.method ?? 'GET', target, url.searchParams),
         ...target,
         resource: target.resource.plural,
         userAgent,
@@ -98,7 +98,7 @@ async function answerTo(
     ...facts,
     resource: target.resource,
     query: url.searchParams,
-    requester: requesterOf(message.headers),
+    requester: identifyRequester(message.headers),
     contentType: mediaType(message),
     body,
   };
@@ -106,7 +106,7 @@ async function answerTo(
     if (!request) return discoveryAnswer(parts.context, url.pathname, message);
     const view = eventsUrl
       ? coreEventsView
-      : tableViewOf(parts.context, request, message.headers.accept ?? '');
+      : createTableView(parts.context, request, message.headers.accept ?? '');
     return resourceAnswer(parts, request, response, fault, view);
   });
 }

@@ -13,8 +13,8 @@ export interface Target {
 }
 
 /** Reads `/api/v1/…` and `/apis/GROUP/VERSION/…`; undefined when no served resource is there. */
-export function targetOf(served: ServedResources, path: string): Target | undefined {
-  const [root, ...steps] = stepsOf(path);
+export function parseResourcePath(served: ServedResources, path: string): Target | undefined {
+  const [root, ...steps] = splitPath(path);
   if (root !== 'api' && root !== 'apis') return undefined;
   const [group, version, ...rest] = addCoreGroup(root, steps);
   if (group === undefined || version === undefined) return undefined;
@@ -39,7 +39,7 @@ export function targetOf(served: ServedResources, path: string): Target | undefi
 
 /** Whether a path lies in a version of a group that is served. */
 export function isServedVersion(served: ServedResources, path: string): boolean {
-  const [root, ...steps] = stepsOf(path);
+  const [root, ...steps] = splitPath(path);
   const [group, version] = addCoreGroup(root, steps);
   return served.all.some((resource) => resource.group === group && resource.version === version);
 }
@@ -49,7 +49,7 @@ function addCoreGroup(root: string | undefined, steps: readonly string[]): reado
   return root === 'api' ? ['', ...steps] : steps;
 }
 
-function stepsOf(path: string): readonly string[] {
+function splitPath(path: string): readonly string[] {
   try {
     // A slash is one, however it is written.
     return decodeURIComponent(path).split('/').filter(Boolean);
@@ -59,7 +59,7 @@ function stepsOf(path: string): readonly string[] {
 }
 
 /** What is asked of it. */
-export function verbOf(
+export function resolveVerb(
   method: string,
   { resource, namespace, name, subresource }: Target,
   query: URLSearchParams,

@@ -25,7 +25,7 @@ export const stringAt = (object: JsonObject | undefined, field: string): string 
 };
 
 /** A value as text: a string as it is, everything else as JSON. */
-export const textOf = (value: unknown): string =>
+export const toText = (value: unknown): string =>
   typeof value === 'string' ? value : (JSON.stringify(value) ?? '');
 
 /** A copy without the named fields; the object itself when it has none of them. */

@@ -4,7 +4,7 @@ import {
   isJsonObject,
   objectAt,
   stringAt,
-  textOf,
+  toText,
   withField,
   without,
   type JsonObject,
@@ -44,7 +44,7 @@ export const certificateSigningRequestRules: KindRules = {
     const status = objectAt(subresource === 'status' ? after : before, 'status');
     const conditions = conditionsOf(after).map((condition) => {
       const given =
-        verdicts.includes(textOf(condition['type'])) &&
+        verdicts.includes(toText(condition['type'])) &&
         conditionsOf(before).find(({ type }) => type === condition['type']);
       return given || condition;
     });

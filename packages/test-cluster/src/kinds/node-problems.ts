@@ -13,7 +13,7 @@ import {
   isJsonObject,
   objectAt,
   stringAt,
-  textOf,
+  toText,
   type JsonObject,
 } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
@@ -125,7 +125,7 @@ const featureProblems = (features: readonly unknown[]): readonly FieldProblem[] 
             ),
           ]),
       ...(next === name ? [duplicateValue(at(index + 1), next)] : []),
-      ...(next !== undefined && textOf(name) > textOf(next)
+      ...(next !== undefined && toText(name) > toText(next)
         ? [invalidValue(at(index + 1), next, 'list must be sorted alphabetically')]
         : []),
     ];

@@ -5,7 +5,7 @@ import {
   requiredValue,
   type FieldProblem,
 } from '../errors/api-error.js';
-import { arrayAt, isJsonObject, objectAt, textOf, type JsonObject } from '../json/json-object.js';
+import { arrayAt, isJsonObject, objectAt, toText, type JsonObject } from '../json/json-object.js';
 import { labelProblems } from '../objects/metadata-problems.js';
 import { labelValueProblems, qualifiedNameProblems } from '../objects/names.js';
 import { demandTypes, isObject, isText, isWhole, listOf, mapOf } from '../objects/type-checks.js';
@@ -49,7 +49,7 @@ export const podDisruptionBudgetRules: KindRules = {
         shareProblems(`spec.${field}`, spec[field]),
       ),
       ...selectorProblems(objectAt(spec, 'selector')),
-      ...(policy === undefined || policies.includes(textOf(policy))
+      ...(policy === undefined || policies.includes(toText(policy))
         ? []
         : [notSupportedValue('spec.unhealthyPodEvictionPolicy', policy, policies)]),
     ];
@@ -61,7 +61,7 @@ function shareProblems(field: string, value: unknown): readonly FieldProblem[] {
     return value < 0 ? [invalidValue(field, value, 'must be greater than or equal to 0')] : [];
   }
   if (value === undefined) return [];
-  const percent = /^(\d+)%$/.exec(textOf(value))?.[1];
+  const percent = /^(\d+)%$/.exec(toText(value))?.[1];
   if (percent === undefined) {
     return [
       invalidValue(
@@ -85,10 +85,10 @@ const selectorProblems = (selector: JsonObject): readonly FieldProblem[] => [
 
 function expressionProblems(at: string, expression: JsonObject): readonly FieldProblem[] {
   const { key = '', operator } = expression;
-  const values = arrayAt(expression, 'values').map(textOf);
+  const values = arrayAt(expression, 'values').map(toText);
   return [
     ...operatorProblems(at, operator, values),
-    ...qualifiedNameProblems(textOf(key)).map((why) => invalidValue(`${at}.key`, key, why)),
+    ...qualifiedNameProblems(toText(key)).map((why) => invalidValue(`${at}.key`, key, why)),
     ...values.flatMap((value, index) =>
       labelValueProblems(value).map((why) => invalidValue(`${at}.values[${index}]`, value, why)),
     ),

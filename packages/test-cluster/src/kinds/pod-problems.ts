@@ -7,7 +7,7 @@ import {
   requiredValue,
   type FieldProblem,
 } from '../errors/api-error.js';
-import { arrayAt, isJsonObject, objectAt, textOf, type JsonObject } from '../json/json-object.js';
+import { arrayAt, isJsonObject, objectAt, toText, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { dnsLabelProblems } from '../objects/names.js';
 
@@ -17,7 +17,7 @@ const restartPolicies = ['Always', 'OnFailure', 'Never'];
 export function podProblems(pod: KubeObject): readonly FieldProblem[] {
   const spec = objectAt(pod, 'spec');
   const containersOf = (field: string) => arrayAt(spec, field).filter(isJsonObject);
-  const policy = textOf(spec['restartPolicy']);
+  const policy = toText(spec['restartPolicy']);
   const names = containersOf('containers').map(({ name }) => name);
   return [
     ...containerProblems('initContainers', containersOf('initContainers'), names),
@@ -60,7 +60,7 @@ const containerProblems = (
     ].includes(name);
     return [
       ...(name
-        ? dnsLabelProblems(textOf(name)).map((why) => invalidValue(`${at}.name`, name, why))
+        ? dnsLabelProblems(toText(name)).map((why) => invalidValue(`${at}.name`, name, why))
         : [requiredValue(`${at}.name`)]),
       ...(name && isTaken ? [duplicateValue(`${at}.name`, name)] : []),
       ...(image ? [] : [requiredValue(`${at}.image`)]),
@@ -78,7 +78,7 @@ function requestProblems(at: string, resources: JsonObject): readonly FieldProbl
           invalidValue(
             `${at}.resources.requests`,
             request,
-            `must be less than or equal to ${name} limit of ${textOf(limits[name])}`,
+            `must be less than or equal to ${name} limit of ${toText(limits[name])}`,
           ),
         ]
       : [];

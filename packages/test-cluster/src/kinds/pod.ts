@@ -9,7 +9,7 @@ import {
 } from '../json/json-object.js';
 import type { KubeObject, Metadata } from '../kube-object.js';
 import { timestamp } from '../server-context.js';
-import { qosClassOf } from './qos-class.js';
+import { decideQosClass } from './qos-class.js';
 import {
   demandTypes,
   isObject,
@@ -60,7 +60,7 @@ export const podRules: KindRules = {
   },
   complete: (pod, now) => ({
     ...pod,
-    status: { phase: 'Pending', ...gated(pod, now), qosClass: qosClassOf(pod) },
+    status: { phase: 'Pending', ...gated(pod, now), qosClass: decideQosClass(pod) },
   }),
   /** Its class is settled from the start, and its owners are not the kubelet's business. */
   keep: (before, after, subresource) => {

@@ -6,7 +6,7 @@ import type { KubeObject } from '../kube-object.js';
  * Guaranteed: every container limits cpu and memory and asks for no less. BestEffort: none asks for
  * anything.
  */
-export function qosClassOf(pod: KubeObject): string {
+export function decideQosClass(pod: KubeObject): string {
   const spec = objectAt(pod, 'spec');
   const containers = [...arrayAt(spec, 'containers'), ...arrayAt(spec, 'initContainers')].filter(
     isJsonObject,

@@ -1,5 +1,5 @@
 import { invalidValue, requiredValue, type FieldProblem } from '../errors/api-error.js';
-import { isJsonObject, objectAt, textOf } from '../json/json-object.js';
+import { isJsonObject, objectAt, toText } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
 import { demandTypes, isBytes, isFlag, isText, mapOf } from '../objects/type-checks.js';
 import { dataProblems, frozenProblems, settledMaps } from './data-maps.js';
@@ -9,7 +9,7 @@ const encoded = (texts: unknown): object =>
   Object.fromEntries(
     Object.entries(isJsonObject(texts) ? texts : {}).map(([key, value]) => [
       key,
-      Buffer.from(textOf(value)).toString('base64'),
+      Buffer.from(toText(value)).toString('base64'),
     ]),
   );
 
@@ -58,7 +58,7 @@ const needed: Readonly<Record<string, readonly string[]>> = {
 const anyWillDo = 'kubernetes.io/basic-auth';
 
 function missing(secret: KubeObject): readonly FieldProblem[] {
-  const type = textOf(secret['type']);
+  const type = toText(secret['type']);
   const account = 'kubernetes.io/service-account.name';
   if (type === 'kubernetes.io/service-account-token') {
     return objectAt(secret.metadata, 'annotations')[account]

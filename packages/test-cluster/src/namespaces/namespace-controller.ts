@@ -1,6 +1,6 @@
 import { forbidden, notFound } from '../errors/api-error.js';
 import { prepareCreate } from '../objects/prepare-create.js';
-import { deletionOf } from '../objects/deletion.js';
+import { planDeletion } from '../objects/deletion.js';
 import { referenceOf } from '../kube-object.js';
 import type { ServedResources } from '../served/served-resources.js';
 import type { StoreEngine } from '../store/store.js';
@@ -63,7 +63,7 @@ export function runNamespaceController(
       return;
     }
     for (const { resource, object } of contents(name)) {
-      const deletion = deletionOf(resource, object, noOptions, now());
+      const deletion = planDeletion(resource, object, noOptions, now());
       if (deletion.type === 'gone' || namespace === undefined) {
         store.erase(resource, referenceOf(object));
       } else if (deletion.type === 'marked') {

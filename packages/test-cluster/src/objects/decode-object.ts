@@ -1,5 +1,5 @@
 import { badRequest, invalid, invalidValue, unsupportedMediaType } from '../errors/api-error.js';
-import { isJsonObject, objectAt, textOf, type JsonObject } from '../json/json-object.js';
+import { isJsonObject, objectAt, toText, type JsonObject } from '../json/json-object.js';
 import { withoutNulls } from '../json/without-nulls.js';
 import { rulesOf } from '../kinds/rules-of-kinds.js';
 import { decodeMetadata, withEmptyTexts } from './decode-metadata.js';
@@ -49,18 +49,18 @@ export function decodeObject(resource: ResourceDefinition, value: JsonObject): J
   }
   if (apiVersion && apiVersion !== expected) {
     throw badRequest(
-      `the API version in the data (${textOf(apiVersion)}) does not match the expected API version (${expected})`,
+      `the API version in the data (${toText(apiVersion)}) does not match the expected API version (${expected})`,
     );
   }
   if (kind && kind !== resource.kind && !resource.isBuiltIn) {
-    const name = isJsonObject(metadata) ? textOf(metadata['name'] ?? '') : '';
-    throw invalid({ ...resource, kind: textOf(kind) }, name, [
+    const name = isJsonObject(metadata) ? toText(metadata['name'] ?? '') : '';
+    throw invalid({ ...resource, kind: toText(kind) }, name, [
       invalidValue('kind', kind, `must be ${resource.kind}`),
     ]);
   }
   if (kind && kind !== resource.kind) {
     throw badRequest(
-      `${textOf(kind)} in version "${resource.version}" cannot be handled as a ${resource.kind}: no kind "${textOf(kind)}" is registered here`,
+      `${toText(kind)} in version "${resource.version}" cannot be handled as a ${resource.kind}: no kind "${toText(kind)}" is registered here`,
     );
   }
   const cannot = `${resource.kind} in version "${resource.version}" cannot be handled as a ${resource.kind}`;
@@ -72,12 +72,12 @@ export function decodeObject(resource: ResourceDefinition, value: JsonObject): J
   rules.decode?.(value, cannot);
   // Into a typed object null decodes as nothing; a custom resource keeps what it was given.
   const content = resource.isBuiltIn
-    ? withoutNulls({ ...value, ...textsOf(value, rules.textMaps ?? []) })
+    ? withoutNulls({ ...value, ...decodeTextMaps(value, rules.textMaps ?? []) })
     : value;
   return { ...content, apiVersion: expected, kind: resource.kind, metadata: decoded };
 }
 
-const textsOf = (value: JsonObject, maps: readonly string[]): JsonObject =>
+const decodeTextMaps = (value: JsonObject, maps: readonly string[]): JsonObject =>
   Object.fromEntries(
     maps
       .filter((field) => isJsonObject(value[field]))

@@ -28,7 +28,7 @@ export type Deletion =
   | { readonly type: 'marked'; readonly object: KubeObject }
   | { readonly type: 'unchanged' };
 
-export function deletionOf(
+export function planDeletion(
   resource: ResourceDefinition,
   object: KubeObject,
   options: DeleteOptions,

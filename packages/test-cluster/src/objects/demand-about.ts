@@ -1,6 +1,6 @@
 import { badRequest } from '../errors/api-error.js';
 import { nameOf, type ApiRequest } from '../http/api-request.js';
-import { objectAt, textOf, type JsonObject } from '../json/json-object.js';
+import { objectAt, toText, type JsonObject } from '../json/json-object.js';
 import { demandNamespace } from './demand-namespace.js';
 import { metadataTypes } from './metadata-types.js';
 import { demandTypes } from './type-checks.js';
@@ -16,11 +16,11 @@ export function demandAbout(
 ): void {
   const metadata = objectAt(body, 'metadata');
   if (body['kind'] && body['kind'] !== kind) {
-    throw badRequest(`${textOf(body['kind'])} cannot be handled as a ${kind}`);
+    throw badRequest(`${toText(body['kind'])} cannot be handled as a ${kind}`);
   }
-  if (body['apiVersion'] && !apiVersions.includes(textOf(body['apiVersion']))) {
+  if (body['apiVersion'] && !apiVersions.includes(toText(body['apiVersion']))) {
     throw badRequest(
-      `the API version in the data (${textOf(body['apiVersion'])}) does not match the expected API version (${apiVersions[0] ?? ''})`,
+      `the API version in the data (${toText(body['apiVersion'])}) does not match the expected API version (${apiVersions[0] ?? ''})`,
     );
   }
   demandTypes(metadata, metadataTypes, 'metadata.', `${kind} cannot be handled as a ${kind}`);

@@ -4,7 +4,7 @@ import {
   tooLongValue,
   type FieldProblem,
 } from '../errors/api-error.js';
-import { isJsonObject, textOf } from '../json/json-object.js';
+import { isJsonObject, toText } from '../json/json-object.js';
 import type { Metadata } from '../kube-object.js';
 import type { ResourceDefinition } from '../served/resource-definition.js';
 import { labelValueProblems, qualifiedNameProblems, subdomainProblems } from './names.js';
@@ -62,13 +62,13 @@ const entriesOf = (map: unknown): readonly (readonly [string, unknown])[] =>
 export const labelProblems = (field: string, labels: unknown): readonly FieldProblem[] =>
   entriesOf(labels).flatMap(([key, value]) => [
     ...because(field, key, qualifiedNameProblems(key)),
-    ...because(field, value, labelValueProblems(textOf(value))),
+    ...because(field, value, labelValueProblems(toText(value))),
   ]);
 
 function annotationProblems({ annotations }: Metadata): readonly FieldProblem[] {
   const entries = entriesOf(annotations);
   const size = entries.reduce(
-    (sum, [key, value]) => sum + Buffer.byteLength(key) + Buffer.byteLength(textOf(value)),
+    (sum, [key, value]) => sum + Buffer.byteLength(key) + Buffer.byteLength(toText(value)),
     0,
   );
   return [

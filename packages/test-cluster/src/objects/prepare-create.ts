@@ -5,7 +5,7 @@ import { failure } from '../errors/status.js';
 import { stringAt, without, type JsonObject } from '../json/json-object.js';
 import type { KubeObject, Metadata } from '../kube-object.js';
 import { rulesOf } from '../kinds/rules-of-kinds.js';
-import { internalKindOf, type ResourceDefinition } from '../served/resource-definition.js';
+import { toInternalKind, type ResourceDefinition } from '../served/resource-definition.js';
 import { timestamp } from '../server-context.js';
 import { demandNamespace } from './demand-namespace.js';
 import { metadataProblems } from './metadata-problems.js';
@@ -58,7 +58,7 @@ export function prepareCreate(
     ...(rules.validate?.(object) ?? []),
     ...(rules.validateCreate?.(object) ?? []),
   ];
-  if (problems.length > 0) throw invalid(internalKindOf(resource), object.metadata.name, problems);
+  if (problems.length > 0) throw invalid(toInternalKind(resource), object.metadata.name, problems);
   return object;
 }
 

@@ -10,10 +10,10 @@ import {
 } from '../errors/api-error.js';
 import { failure } from '../errors/status.js';
 import { deepEqual } from '../json/deep-equal.js';
-import { textOf, withField, without, type JsonObject } from '../json/json-object.js';
+import { toText, withField, without, type JsonObject } from '../json/json-object.js';
 import { rulesOf } from '../kinds/rules-of-kinds.js';
 import type { KubeObject, Metadata, Reference } from '../kube-object.js';
-import { internalKindOf, type ResourceDefinition } from '../served/resource-definition.js';
+import { toInternalKind, type ResourceDefinition } from '../served/resource-definition.js';
 import { demandNamespace } from './demand-namespace.js';
 import { metadataProblems } from './metadata-problems.js';
 
@@ -63,7 +63,7 @@ export function prepareUpdate({
     throw conflict(
       resource,
       name,
-      `Precondition failed: UID in precondition: ${textOf(sent['uid'])}, UID in object meta: ${current.metadata.uid ?? ''}`,
+      `Precondition failed: UID in precondition: ${toText(sent['uid'])}, UID in object meta: ${current.metadata.uid ?? ''}`,
     );
   }
   checkVersion(resource, sent, current.metadata);
@@ -77,7 +77,7 @@ export function prepareUpdate({
     ...(isStatusAlone ? [] : immutableProblems(sent, current.metadata)),
     ...updateProblems(resource, current, next, subresource),
   ];
-  if (problems.length > 0) throw invalid(internalKindOf(resource), name, problems);
+  if (problems.length > 0) throw invalid(toInternalKind(resource), name, problems);
   return next;
 }
 
@@ -85,7 +85,7 @@ export function prepareUpdate({
 export function checkIdentity(sent: JsonObject, { name, namespace }: Reference): void {
   if (sent['name'] !== name) {
     throw badRequest(
-      `the name of the object (${textOf(sent['name'] ?? '')}) does not match the name on the URL (${name})`,
+      `the name of the object (${toText(sent['name'] ?? '')}) does not match the name on the URL (${name})`,
     );
   }
   demandNamespace(sent, namespace);
@@ -96,7 +96,7 @@ function checkVersion(
   sent: JsonObject,
   { name, resourceVersion }: Metadata,
 ): void {
-  const version = versionOf(sent);
+  const version = parseSentVersion(sent);
   if (version !== '0') {
     if (version !== resourceVersion) throw staleObject(resource, name);
   } else if (!resource.allowsUnconditionalUpdate) {
@@ -107,8 +107,8 @@ function checkVersion(
 }
 
 /** The version that an object names, `0` for none. Throws a 500 for one that is not a number. */
-export function versionOf(sent: JsonObject): string {
-  const version = textOf(sent['resourceVersion'] || '0');
+export function parseSentVersion(sent: JsonObject): string {
+  const version = toText(sent['resourceVersion'] || '0');
   if (/^\d+$/.test(version)) return version;
   throw new ApiError(
     failure(

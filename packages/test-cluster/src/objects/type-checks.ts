@@ -1,6 +1,6 @@
 import { canonicalQuantity } from '@gardener-inplace/api';
 import { badRequest } from '../errors/api-error.js';
-import { isJsonObject, textOf, type JsonObject } from '../json/json-object.js';
+import { isJsonObject, toText, type JsonObject } from '../json/json-object.js';
 
 /** Whether a value has the type of a field. */
 export type Check = (value: unknown) => boolean;
@@ -44,7 +44,7 @@ export function demandTypes(
     const value = object[field];
     if (value === undefined || value === null || isRight(value)) continue;
     throw badRequest(
-      `${cannot}: json: cannot unmarshal ${textOf(value).slice(0, 100)} into ${at}${field}`,
+      `${cannot}: json: cannot unmarshal ${toText(value).slice(0, 100)} into ${at}${field}`,
     );
   }
 }

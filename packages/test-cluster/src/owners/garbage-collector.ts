@@ -1,5 +1,5 @@
 import { referenceOf, type KubeObject } from '../kube-object.js';
-import { deletionOf } from '../objects/deletion.js';
+import { planDeletion } from '../objects/deletion.js';
 import type { ServedResources } from '../served/served-resources.js';
 import type { Change } from '../store/history.js';
 import type { StoreEngine } from '../store/store.js';
@@ -46,7 +46,7 @@ export function runGarbageCollector(
     propagationPolicy: 'Foreground' | undefined,
   ) => {
     const preconditions = { uid: undefined, resourceVersion: undefined };
-    const deletion = deletionOf(
+    const deletion = planDeletion(
       resource,
       object,
       { gracePeriodSeconds: undefined, propagationPolicy, preconditions },

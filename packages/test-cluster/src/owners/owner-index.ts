@@ -25,14 +25,15 @@ export interface OwnerIndex {
 
 export function createOwnerIndex(served: ServedResources, store: StoreEngine): OwnerIndex {
   const byOwner = new Map<string, Map<string, Place>>();
-  const keyOf = (resource: ResourceDefinition, key: string) => `${storageKeyOf(resource)}/${key}`;
+  const indexKey = (resource: ResourceDefinition, key: string) =>
+    `${storageKeyOf(resource)}/${key}`;
 
   const add = (resource: ResourceDefinition, key: string, object: KubeObject) => {
     for (const { uid } of object.metadata.ownerReferences ?? []) {
       const places = byOwner.get(uid) ?? new Map<string, Place>();
       byOwner.set(
         uid,
-        places.set(keyOf(resource, key), { resource, reference: referenceOf(object) }),
+        places.set(indexKey(resource, key), { resource, reference: referenceOf(object) }),
       );
     }
   };
@@ -41,7 +42,7 @@ export function createOwnerIndex(served: ServedResources, store: StoreEngine): O
     update: ({ resource, before, after, type }) => {
       for (const { uid } of before?.object.metadata.ownerReferences ?? []) {
         const places = byOwner.get(uid);
-        places?.delete(keyOf(resource, after.key));
+        places?.delete(indexKey(resource, after.key));
         if (places?.size === 0) byOwner.delete(uid);
       }
       if (type !== 'DELETED') add(resource, after.key, after.object);

@@ -1,6 +1,6 @@
 import { badRequest } from '../errors/api-error.js';
 import { deepEqual } from '../json/deep-equal.js';
-import { isJsonObject, textOf, without, type JsonObject } from '../json/json-object.js';
+import { isJsonObject, toText, without, type JsonObject } from '../json/json-object.js';
 
 export interface ListMerge {
   readonly live: readonly unknown[];
@@ -23,7 +23,7 @@ export function mergeList({ live, changes, order, key, merge }: ListMerge): read
     return changes.filter((change) => !directives.includes(change as JsonObject));
   }
   const unknown = directives.find(({ $patch }) => $patch !== 'delete');
-  if (unknown) throw badRequest(`unknown patch type: ${textOf(unknown['$patch'])}`);
+  if (unknown) throw badRequest(`unknown patch type: ${toText(unknown['$patch'])}`);
 
   const identity = (item: unknown): unknown => (key === undefined ? item : identityIn(item, key));
   const isSame = (item: unknown) => (other: unknown) => deepEqual(identity(item), identity(other));

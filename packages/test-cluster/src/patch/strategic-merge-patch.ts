@@ -4,7 +4,7 @@ import {
   arrayAt,
   isJsonObject,
   objectAt,
-  textOf,
+  toText,
   without,
   type JsonObject,
 } from '../json/json-object.js';
@@ -32,10 +32,10 @@ function mergeObject(
   if (directive === 'replace') return without(patch, '$patch');
   if (directive === 'delete') return {};
   if (directive !== undefined && directive !== 'merge') {
-    throw badRequest(`unknown patch type: ${textOf(directive)}`);
+    throw badRequest(`unknown patch type: ${toText(directive)}`);
   }
   const result: Record<string, unknown> = { ...retained(target, patch) };
-  for (const field of fieldsOf(patch)) {
+  for (const field of listPatchedFields(patch)) {
     const value = mergeField({ kind, parent, field, target: result, patch });
     if (value === undefined) delete result[field];
     else result[field] = value;
@@ -44,7 +44,7 @@ function mergeObject(
 }
 
 /** The fields that a patch speaks of, be it only in a directive. */
-function fieldsOf(patch: JsonObject): readonly string[] {
+function listPatchedFields(patch: JsonObject): readonly string[] {
   const fields = Object.keys(patch).flatMap((field) =>
     field.startsWith('$') ? field.split('/').slice(1, 2) : [field],
   );

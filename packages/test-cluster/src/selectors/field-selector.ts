@@ -1,5 +1,5 @@
 import { badRequest } from '../errors/api-error.js';
-import { isJsonObject, textOf } from '../json/json-object.js';
+import { isJsonObject, toText } from '../json/json-object.js';
 import { storageKeyOf, type ResourceDefinition } from '../served/resource-definition.js';
 import type { Predicate } from './label-selector.js';
 
@@ -99,5 +99,5 @@ function fieldText(object: unknown, { path, steps }: Pick<Term, 'path' | 'steps'
   let value = object;
   for (const step of steps) value = isJsonObject(value) ? value[step] : undefined;
   if (value === undefined || value === null) return booleans.has(path) ? 'false' : '';
-  return textOf(value);
+  return toText(value);
 }

@@ -4,7 +4,7 @@ const symbols = ['==', '!=', '=', '!', '(', ')', ',', '>', '<'];
 const isBlank = (character: string): boolean => ' \t\r\n'.includes(character);
 
 /** The words and symbols of a selector, with an `end` behind them. */
-export function tokensOf(text: string): readonly Token[] {
+export function tokenize(text: string): readonly Token[] {
   const tokens: Token[] = [];
   let at = 0;
   while (at < text.length) {

@@ -1,7 +1,7 @@
 import { own } from '@gardener-inplace/api/helpers';
 import { arrayAt, isJsonObject, objectAt, stringAt, type JsonObject } from '../json/json-object.js';
 import type { KubeObject } from '../kube-object.js';
-import { int64, labelTermsOf, type LabelTerm } from './parse-label-selector.js';
+import { int64, parseLabelTerms, type LabelTerm } from './parse-label-selector.js';
 
 export type Labels = Readonly<Record<string, string>>;
 type Requirement = (labels: Labels) => boolean;
@@ -9,20 +9,20 @@ export type Predicate = (object: KubeObject) => boolean;
 
 /** Reads a selector of a query string, such as `app=web,tier in (a,b),!legacy`. */
 export function parseLabelSelector(text: string): Predicate {
-  const requirements = labelTermsOf(text).map(requirementOf);
+  const requirements = parseLabelTerms(text).map(compileRequirement);
   return ({ metadata }) => requirements.every((matches) => matches(metadata.labels ?? {}));
 }
 
-function requirementOf({ key, operator, values }: LabelTerm): Requirement {
+function compileRequirement({ key, operator, values }: LabelTerm): Requirement {
   switch (operator) {
     case 'in':
       return isIn(key, values);
     case 'notin':
       return isNotIn(key, values);
     case '>':
-      return (labels) => wholeNumberOf(own(labels, key)) > Number(values[0]);
+      return (labels) => parseWholeNumber(own(labels, key)) > Number(values[0]);
     case '<':
-      return (labels) => wholeNumberOf(own(labels, key)) < Number(values[0]);
+      return (labels) => parseWholeNumber(own(labels, key)) < Number(values[0]);
     case 'exists':
       return (labels) => own(labels, key) !== undefined;
     case 'absent':
@@ -31,7 +31,7 @@ function requirementOf({ key, operator, values }: LabelTerm): Requirement {
 }
 
 /** Compares with nothing where the label is no whole number. */
-const wholeNumberOf = (label: string | undefined): number =>
+const parseWholeNumber = (label: string | undefined): number =>
   label !== undefined && int64.test(label) ? Number(label) : Number.NaN;
 
 const isOneOf = (value: string | undefined, values: readonly string[]): boolean =>
@@ -47,7 +47,7 @@ const isNotIn =
     !isOneOf(own(labels, key), values);
 
 /** Reads a `LabelSelector` field: absent selects nothing, an empty one everything. */
-export function labelSelectorOf(selector: unknown): (labels: Labels) => boolean {
+export function compileLabelSelector(selector: unknown): (labels: Labels) => boolean {
   if (!isJsonObject(selector)) return () => false;
   const requirements = [
     ...Object.entries(objectAt(selector, 'matchLabels')).map(([key, value]) =>

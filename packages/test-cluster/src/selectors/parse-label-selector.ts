@@ -1,6 +1,6 @@
 import { badRequest } from '../errors/api-error.js';
 import { labelValueProblems, qualifiedNameProblems } from '../objects/names.js';
-import { tokensOf, type Token } from './label-selector-tokens.js';
+import { tokenize, type Token } from './label-selector-tokens.js';
 
 /** One term of a selector; several values only with `in` and `notin`. */
 export interface LabelTerm {
@@ -13,8 +13,8 @@ export interface LabelTerm {
  * Reads the selector of a query string, such as `app=web,tier in (a,b),!legacy`. Throws a 400 for
  * one that the server can't read.
  */
-export function labelTermsOf(text: string): readonly LabelTerm[] {
-  const reader = readerOf(tokensOf(text));
+export function parseLabelTerms(text: string): readonly LabelTerm[] {
+  const reader = createTokenReader(tokenize(text));
   const terms: LabelTerm[] = [];
   while (reader.next().type !== 'end') {
     terms.push(checked(termFrom(reader)));
@@ -35,7 +35,7 @@ interface Reader {
   readonly takesSymbol: (symbol: string) => boolean;
 }
 
-function readerOf(tokens: readonly Token[]): Reader {
+function createTokenReader(tokens: readonly Token[]): Reader {
   let at = 0;
   const end: Token = { type: 'end', text: '' };
   const next = () => tokens[at] ?? end;

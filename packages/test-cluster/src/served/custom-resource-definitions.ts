@@ -39,7 +39,7 @@ const versionIn = (spec: JsonObject, { version }: ResourceType): JsonObject =>
  * What the stored definition of a custom resource says about its version: schema and printer
  * columns. Empty without a definition.
  */
-export const definedVersionOf = (store: Store, resource: ResourceType): JsonObject =>
+export const findDefinedVersion = (store: Store, resource: ResourceType): JsonObject =>
   versionIn(
     objectAt(store.get(customResourceDefinitions, { name: definitionName(resource) }), 'spec'),
     resource,

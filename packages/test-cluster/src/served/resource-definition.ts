@@ -41,7 +41,7 @@ export const apiVersionOf = ({ group, version }: Pick<ResourceType, 'group' | 'v
 /**
  * The kind that errors about an object's content name: Events are those of the older API inside.
  */
-export const internalKindOf = <T extends Pick<ResourceType, 'group' | 'plural'>>(resource: T): T =>
+export const toInternalKind = <T extends Pick<ResourceType, 'group' | 'plural'>>(resource: T): T =>
   storageKeyOf(resource) === 'events.k8s.io/events' ? { ...resource, group: '' } : resource;
 
 /** Key of the storage of a resource; versions of one resource share it. */

@@ -36,9 +36,9 @@ export function loadStore(served: ServedResources, store: StoreEngine, yaml: str
   const findKind = (apiVersion: string, kind: string): ResourceType | undefined =>
     defined.find((each) => apiVersionOf(each) === apiVersion && each.kind === kind) ??
     served.findKind(apiVersion, kind);
-  const objects = items.map((item) => objectOf(item, findKind));
+  const objects = items.map((item) => parseSavedObject(item, findKind));
   const versions = [
-    versionOf(list, 'the List') ?? 1,
+    parseSavedVersion(list, 'the List') ?? 1,
     ...objects.map(([, object]) => Number(object.metadata.resourceVersion ?? 1)),
   ];
   // Nothing was touched so far, and nothing from here on throws.
@@ -58,7 +58,7 @@ const definitionsIn = (
     .flatMap((item) => (item['kind'] === 'CustomResourceDefinition' ? (definedBy(item) ?? []) : []))
     .filter((each) => served.isFree(each));
 
-function objectOf(
+function parseSavedObject(
   item: unknown,
   findKind: (apiVersion: string, kind: string) => ResourceType | undefined,
 ): readonly [ResourceType, KubeObject] {
@@ -82,11 +82,11 @@ function objectOf(
   if (!resource.namespaced && metadata['namespace'] !== undefined) {
     throw new Error(`${what} must not have metadata.namespace`);
   }
-  versionOf(object, what);
+  parseSavedVersion(object, what);
   return [resource, { ...object, metadata } as KubeObject];
 }
 
-function versionOf(object: JsonObject, what: string): number | undefined {
+function parseSavedVersion(object: JsonObject, what: string): number | undefined {
   const version = objectAt(object, 'metadata')['resourceVersion'];
   if (version === undefined || version === null) return undefined;
   if (

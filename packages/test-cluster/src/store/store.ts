@@ -69,7 +69,7 @@ export function createStore(
   let history: History = createHistory(options.compactAfter, 0);
   const listeners = new Set<(change: Change) => void>();
 
-  const collectionOf = (resource: ResourceDefinition): Collection => {
+  const ensureCollection = (resource: ResourceDefinition): Collection => {
     const key = storageKeyOf(resource);
     const existing = collections.get(key);
     if (existing) return existing;
@@ -86,7 +86,7 @@ export function createStore(
   };
 
   const write = (resource: ResourceDefinition, object: KubeObject): Stored => {
-    const collection = collectionOf(resource);
+    const collection = ensureCollection(resource);
     const before = collection.get(referenceOf(object));
     revision += 1;
     const after = stored(object, revision);
@@ -102,7 +102,7 @@ export function createStore(
   };
 
   const erase = (resource: ResourceDefinition, reference: Reference): Stored | undefined => {
-    const collection = collectionOf(resource);
+    const collection = ensureCollection(resource);
     const before = collection.get(reference);
     if (!before) return undefined;
     collection.delete(before);
@@ -128,25 +128,27 @@ export function createStore(
       return revision;
     },
     get: (resource, reference) =>
-      collectionOf(served.definitionOf(resource)).get(reference)?.object,
+      ensureCollection(served.definitionOf(resource)).get(reference)?.object,
     list: (resource, namespace) =>
-      collectionOf(served.definitionOf(resource))
+      ensureCollection(served.definitionOf(resource))
         .list(namespace)
         .map(({ object }) => object),
     put: (resource, object) => {
       const definition = served.definitionOf(resource);
       const seed = Object.fromEntries(Object.entries(toPlain<object>(object)));
-      return write(definition, seeded(definition, seed, collectionOf(definition), options.now()))
-        .object;
+      return write(
+        definition,
+        seeded(definition, seed, ensureCollection(definition), options.now()),
+      ).object;
     },
     remove: (resource, reference) => erase(served.definitionOf(resource), reference)?.object,
     compact: () => history.compact(revision),
-    entry: (resource, reference) => collectionOf(resource).get(reference),
-    entries: (resource, namespace) => collectionOf(resource).list(namespace),
+    entry: (resource, reference) => ensureCollection(resource).get(reference),
+    entries: (resource, namespace) => ensureCollection(resource).list(namespace),
     entriesAt: (resource, at, namespace) => {
-      if (at === revision) return collectionOf(resource).list(namespace);
+      if (at === revision) return ensureCollection(resource).list(namespace);
       const changes = changesSince(resource, at);
-      return changes && undo(collectionOf(resource).list(namespace), changes, namespace);
+      return changes && undo(ensureCollection(resource).list(namespace), changes, namespace);
     },
     write,
     erase,
@@ -160,7 +162,9 @@ export function createStore(
     restore: (objects, at) => {
       collections = new Map();
       for (const [resource, object] of objects) {
-        collectionOf(resource).set(stored(object, Number(object.metadata.resourceVersion ?? at)));
+        ensureCollection(resource).set(
+          stored(object, Number(object.metadata.resourceVersion ?? at)),
+        );
       }
       revision = Math.max(at, revision + 1);
       history = createHistory(options.compactAfter, revision);

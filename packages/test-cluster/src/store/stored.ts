@@ -14,7 +14,7 @@ export interface Stored {
   bareText(): string;
 }
 
-export const keyOf = ({ namespace = '', name }: Reference): string => `${namespace}/${name}`;
+export const objectKey = ({ namespace = '', name }: Reference): string => `${namespace}/${name}`;
 
 /** Freezes the object, resourceVersion filled in. */
 export function stored(content: KubeObject, revision: number): Stored {
@@ -32,7 +32,7 @@ export function stored(content: KubeObject, revision: number): Stored {
   };
   return {
     object,
-    key: keyOf(referenceOf(object)),
+    key: objectKey(referenceOf(object)),
     revision,
     text: () =>
       `{"kind":${JSON.stringify(kind)},"apiVersion":${JSON.stringify(apiVersion)},${bareText().slice(1)}`,
@@ -45,7 +45,7 @@ function withoutKind({ kind: _kind, apiVersion: _apiVersion, ...rest }: KubeObje
 }
 
 /** Where a key is, or would be, in entries sorted by key. */
-export function positionOf(sorted: readonly Stored[], key: string): number {
+export function findPosition(sorted: readonly Stored[], key: string): number {
   let low = 0;
   let high = sorted.length;
   while (low < high) {

@@ -5,10 +5,10 @@ import {
   objectAt,
   objectsAt,
   stringAt,
-  textOf,
+  toText,
   type JsonObject,
 } from '../json/json-object.js';
-import { ageColumn, ageOf, type Column, nameColumn, none, unknown } from './column.js';
+import { ageColumn, formatAge, type Column, nameColumn, none, unknown } from './column.js';
 import { podColumns } from './pod-columns.js';
 
 function nodeStatus(node: JsonObject): string {
@@ -92,7 +92,7 @@ function eventSource(event: JsonObject): string {
 }
 
 const eventColumns: readonly Column[] = [
-  { name: 'Last Seen', cell: (event, now) => ageOf(lastSeen(event), now) },
+  { name: 'Last Seen', cell: (event, now) => formatAge(lastSeen(event), now) },
   { name: 'Type', cell: (event) => stringAt(event, 'type') ?? '' },
   { name: 'Reason', cell: (event) => stringAt(event, 'reason') ?? '' },
   { name: 'Object', cell: eventObject },
@@ -103,7 +103,7 @@ const eventColumns: readonly Column[] = [
   },
   { name: 'Source', priority: 1, cell: eventSource },
   { name: 'Message', cell: (event) => (stringAt(event, 'note') ?? '').trim() },
-  { name: 'First Seen', priority: 1, cell: (event, now) => ageOf(firstSeen(event), now) },
+  { name: 'First Seen', priority: 1, cell: (event, now) => formatAge(firstSeen(event), now) },
   { name: 'Count', priority: 1, cell: timesSeen },
   { ...nameColumn, priority: 1 },
 ];
@@ -112,11 +112,11 @@ const budgetColumns: readonly Column[] = [
   nameColumn,
   {
     name: 'Min Available',
-    cell: (budget) => textOf(objectAt(budget, 'spec')['minAvailable'] ?? 'N/A'),
+    cell: (budget) => toText(objectAt(budget, 'spec')['minAvailable'] ?? 'N/A'),
   },
   {
     name: 'Max Unavailable',
-    cell: (budget) => textOf(objectAt(budget, 'spec')['maxUnavailable'] ?? 'N/A'),
+    cell: (budget) => toText(objectAt(budget, 'spec')['maxUnavailable'] ?? 'N/A'),
   },
   {
     name: 'Allowed Disruptions',

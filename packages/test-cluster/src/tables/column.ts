@@ -34,7 +34,7 @@ const precisions: readonly { readonly below: number; readonly unit: Unit; readon
   ];
 
 /** How long ago a time was, such as `3m20s`. */
-export function ageOf(time: string | undefined, now: Date): string {
+export function formatAge(time: string | undefined, now: Date): string {
   if (!time) return unknown;
   const age = Math.trunc((now.getTime() - Date.parse(time)) / 1000);
   // Clocks may differ by a second.
@@ -54,5 +54,6 @@ export const nameColumn: Column = {
 
 export const ageColumn: Column = {
   name: 'Age',
-  cell: (object, now) => ageOf(stringAt(objectAt(object, 'metadata'), 'creationTimestamp'), now),
+  cell: (object, now) =>
+    formatAge(stringAt(objectAt(object, 'metadata'), 'creationTimestamp'), now),
 };

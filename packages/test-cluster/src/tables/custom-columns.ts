@@ -5,10 +5,10 @@ import {
   numberAt,
   objectsAt,
   stringAt,
-  textOf,
+  toText,
   type JsonObject,
 } from '../json/json-object.js';
-import { ageColumn, ageOf, type Cell, type Column, nameColumn } from './column.js';
+import { ageColumn, formatAge, type Cell, type Column, nameColumn } from './column.js';
 
 /**
  * The columns of one version of a definition. It shows the age only if it has no columns of its
@@ -23,17 +23,17 @@ export function customColumns(version: JsonObject): readonly Column[] {
       type,
       format: stringAt(column, 'format') ?? '',
       priority: numberAt(column, 'priority'),
-      cell: (object, now) => cellOf(type, valuesAt(object, path)[0], now),
+      cell: (object, now) => formatCell(type, valuesAt(object, path)[0], now),
     };
   });
   return [nameColumn, ...(configured.length > 0 ? configured : [{ ...ageColumn, type: 'date' }])];
 }
 
 /** A value of another type leaves the cell empty, but anything can be shown as a string. */
-function cellOf(type: string, value: unknown, now: Date): Cell {
+function formatCell(type: string, value: unknown, now: Date): Cell {
   if (value === undefined || value === null) return null;
-  if (type === 'string') return textOf(value);
-  if (type === 'date' && typeof value === 'string') return ageOf(value, now);
+  if (type === 'string') return toText(value);
+  if (type === 'date' && typeof value === 'string') return formatAge(value, now);
   if (type === 'integer' && typeof value === 'number') return Math.trunc(value);
   if (type === 'number' && typeof value === 'number') return value;
   return type === 'boolean' && typeof value === 'boolean' ? value : null;

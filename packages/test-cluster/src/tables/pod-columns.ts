@@ -8,7 +8,7 @@ import {
   stringAt,
   type JsonObject,
 } from '../json/json-object.js';
-import { ageColumn, ageOf, type Column, nameColumn, none } from './column.js';
+import { ageColumn, formatAge, type Column, nameColumn, none } from './column.js';
 
 const inSpec = (pod: JsonObject, list: string): readonly JsonObject[] =>
   objectsAt(objectAt(pod, 'spec'), list);
@@ -61,7 +61,7 @@ interface Progress {
   readonly restarting: readonly JsonObject[];
 }
 
-function progressOf(pod: JsonObject): Progress {
+function summarizeProgress(pod: JsonObject): Progress {
   const isSidecar = (status: JsonObject): boolean =>
     sidecarsOf(pod).some(({ name }) => name === status['name']);
   const isStartedSidecar = (status: JsonObject): boolean =>
@@ -89,7 +89,7 @@ const initProblem = (container: JsonObject): string | undefined =>
     : (exitReason(container) ?? waitReason(container));
 
 function readiness(pod: JsonObject): string {
-  const { containers, readySidecars } = progressOf(pod);
+  const { containers, readySidecars } = summarizeProgress(pod);
   return `${containers.filter(isServing).length + readySidecars}/${inSpec(pod, 'containers').length + sidecarsOf(pod).length}`;
 }
 
@@ -101,7 +101,7 @@ function summary(pod: JsonObject): string {
   if (isDeleted && reason === 'NodeLost') return 'Unknown';
   if (isDeleted && !['Succeeded', 'Failed'].includes(phaseOf(pod))) return 'Terminating';
 
-  const { initReason, containers } = progressOf(pod);
+  const { initReason, containers } = summarizeProgress(pod);
   const isGated = conditionOf(pod, 'PodScheduled')['reason'] === 'SchedulingGated';
   const ofPod = isGated ? 'SchedulingGated' : reason || phaseOf(pod);
   const [ofContainers] = containers.flatMap(
@@ -118,7 +118,7 @@ function summary(pod: JsonObject): string {
 }
 
 function restarts(pod: JsonObject, now: Date): string {
-  const { restarting } = progressOf(pod);
+  const { restarting } = summarizeProgress(pod);
   const count = restarting.reduce((sum, container) => sum + numberAt(container, 'restartCount'), 0);
   const exits = restarting.flatMap(
     (container) =>
@@ -127,7 +127,7 @@ function restarts(pod: JsonObject, now: Date): string {
   const latest = exits.sort((left, right) => Date.parse(left) - Date.parse(right)).at(-1);
   return count === 0 || latest === undefined
     ? String(count)
-    : `${count} (${ageOf(latest, now)} ago)`;
+    : `${count} (${formatAge(latest, now)} ago)`;
 }
 
 const address = (pod: JsonObject): string =>

@@ -4,7 +4,7 @@ import { badRequest } from '../errors/api-error.js';
 import type { ApiRequest } from '../http/api-request.js';
 import type { View } from '../http/view.js';
 import { objectAt, objectsAt, stringAt, without, type JsonObject } from '../json/json-object.js';
-import { definedVersionOf } from '../served/custom-resource-definitions.js';
+import { findDefinedVersion } from '../served/custom-resource-definitions.js';
 import { apiVersionOf, storageKeyOf } from '../served/resource-definition.js';
 import type { ServerContext } from '../server-context.js';
 import { builtInColumns } from './built-in-columns.js';
@@ -22,7 +22,7 @@ function tableVersionIn(accept: string): string | undefined {
 }
 
 /** Undefined unless the request is a read that asks for a table, of a kind that has columns. */
-export function tableViewOf(
+export function createTableView(
   context: ServerContext,
   { resource, verb, query }: ApiRequest,
   accept: string,
@@ -31,7 +31,7 @@ export function tableViewOf(
   if (apiVersion === undefined || !['get', 'list', 'watch'].includes(verb)) return undefined;
   const columns = resource.isBuiltIn
     ? builtInColumns[storageKeyOf(resource)]
-    : customColumns(definedVersionOf(context.store, resource));
+    : customColumns(findDefinedVersion(context.store, resource));
   if (columns === undefined) return undefined;
 
   const attachments = new Map<string, (object: JsonObject) => JsonObject | null>([
@@ -51,8 +51,8 @@ export function tableViewOf(
   }
 
   // In a watch, only the first table names the columns.
-  let columnDefinitions: readonly object[] | null = columns.map(columnDefinitionOf);
-  const tableOf = (metadata: JsonObject, objects: readonly JsonObject[]): object => {
+  let columnDefinitions: readonly object[] | null = columns.map(toColumnDefinition);
+  const buildTable = (metadata: JsonObject, objects: readonly JsonObject[]): object => {
     const rows = objects.map((object) => ({
       cells: columns.map(({ cell }) => cell(object, context.now())),
       object: attach(object),
@@ -63,10 +63,10 @@ export function tableViewOf(
   };
   return {
     object: (object) =>
-      tableOf({ resourceVersion: objectAt(object, 'metadata')['resourceVersion'] }, [object]),
+      buildTable({ resourceVersion: objectAt(object, 'metadata')['resourceVersion'] }, [object]),
     list: (list) => {
       const metadata = objectAt(list, 'metadata');
-      return tableOf(
+      return buildTable(
         stringAt(metadata, 'continue') ? metadata : without(metadata, 'continue'),
         objectsAt(list, 'items'),
       );
@@ -74,7 +74,7 @@ export function tableViewOf(
   };
 }
 
-const columnDefinitionOf = ({
+const toColumnDefinition = ({
   name,
   type = 'string',
   format = '',

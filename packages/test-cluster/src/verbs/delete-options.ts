@@ -5,7 +5,7 @@ import {
   notSupportedValue,
   type FieldProblem,
 } from '../errors/api-error.js';
-import { arrayAt, isJsonObject, objectAt, textOf, type JsonObject } from '../json/json-object.js';
+import { arrayAt, isJsonObject, objectAt, toText, type JsonObject } from '../json/json-object.js';
 import type { DeleteOptions } from '../objects/deletion.js';
 import { dryRunProblems } from './check-write-options.js';
 import { optionsOfKind } from './options-of-kind.js';
@@ -76,13 +76,13 @@ const propagationProblems = (policy: unknown, orphans: unknown): readonly FieldP
 export function readDeleteOptionsBody(sent: JsonObject): DeleteOptions {
   const { kind } = sent;
   if (kind && kind !== 'DeleteOptions') {
-    throw badRequest(`${textOf(kind)} cannot be converted to DeleteOptions`);
+    throw badRequest(`${toText(kind)} cannot be converted to DeleteOptions`);
   }
   return readDeleteOptions(sent);
 }
 
 /** The same options as parameters of a request without a body. */
-export function deleteOptionsOf(query: URLSearchParams): DeleteOptions {
+export function parseDeleteQuery(query: URLSearchParams): DeleteOptions {
   return readDeleteOptions({
     gracePeriodSeconds: wholeNumberAt(query, 'gracePeriodSeconds') ?? null,
     propagationPolicy: query.get('propagationPolicy'),

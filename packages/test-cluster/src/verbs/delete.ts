@@ -2,10 +2,10 @@ import { conflict, notFound } from '../errors/api-error.js';
 import { success } from '../errors/status.js';
 import type { KubeObject } from '../kube-object.js';
 import { isDryRun, nameOf, withDryRun, type Answer, type ApiRequest } from '../http/api-request.js';
-import { deletionOf, type DeleteOptions } from '../objects/deletion.js';
+import { planDeletion, type DeleteOptions } from '../objects/deletion.js';
 import { parseBody } from '../objects/decode-object.js';
 import {
-  internalKindOf,
+  toInternalKind,
   storageKeyOf,
   type ResourceDefinition,
 } from '../served/resource-definition.js';
@@ -13,10 +13,10 @@ import type { ServerContext } from '../server-context.js';
 import type { Stored } from '../store/stored.js';
 import { admitted } from './admitted.js';
 import { answerObject, answerStatus, answerStored } from './answers.js';
-import { deleteOptionsOf, readDeleteOptionsBody, wantsDryRun } from './delete-options.js';
+import { parseDeleteQuery, readDeleteOptionsBody, wantsDryRun } from './delete-options.js';
 import { recordWrite } from './record-write.js';
 import { readListOptions } from './list-options.js';
-import { answerPage, pageOf } from './list.js';
+import { answerPage, readPage } from './list.js';
 
 export function remove(context: ServerContext, asked: ApiRequest): Promise<Answer> {
   const { request, options } = deletionAsked(asked);
@@ -40,7 +40,7 @@ export async function removeWith(
       before,
       object: undefined,
       name,
-      deletion: deletionOf(resource, before.object, options, context.now()),
+      deletion: planDeletion(resource, before.object, options, context.now()),
     };
   };
   return admitted(context, request, {
@@ -102,7 +102,7 @@ const goneStatus = ({ group, plural }: ResourceDefinition, { object: { metadata 
 export async function removeCollection(context: ServerContext, asked: ApiRequest): Promise<Answer> {
   const listOptions = readListOptions(asked);
   const { request, options } = deletionAsked(asked);
-  const page = pageOf(context, request, listOptions);
+  const page = readPage(context, request, listOptions);
   for (const { object } of page.entries) {
     const { namespace, name } = object.metadata;
     if (!context.store.entry(request.resource, { namespace, name })) continue;
@@ -119,7 +119,7 @@ export function checkPreconditions(
 ): void {
   const { uid, resourceVersion } = preconditions;
   const refuse = (why: string) =>
-    conflict({ ...internalKindOf(resource), plural: resource.kind }, metadata.name, why);
+    conflict({ ...toInternalKind(resource), plural: resource.kind }, metadata.name, why);
   if (uid !== undefined && uid !== metadata.uid) {
     throw refuse(
       `the UID in the precondition (${uid}) does not match the UID in record (${metadata.uid ?? ''}). The object might have been deleted and then recreated`,
@@ -137,7 +137,7 @@ function deletionAsked(request: ApiRequest): {
   readonly request: ApiRequest;
   readonly options: DeleteOptions;
 } {
-  if (request.body.trim() === '') return { request, options: deleteOptionsOf(request.query) };
+  if (request.body.trim() === '') return { request, options: parseDeleteQuery(request.query) };
   const sent = request.body.trim() === 'null' ? {} : parseBody(request);
   return { request: withDryRun(request, wantsDryRun(sent)), options: readDeleteOptionsBody(sent) };
 }

@@ -3,7 +3,7 @@ import type { Answer, ApiRequest } from '../http/api-request.js';
 import { isJsonObject } from '../json/json-object.js';
 import { apiVersionOf, type ResourceDefinition } from '../served/resource-definition.js';
 import type { ServerContext } from '../server-context.js';
-import { positionOf, type Stored } from '../store/stored.js';
+import { findPosition, type Stored } from '../store/stored.js';
 import { readListOptions, type ListOptions, type Selection } from './list-options.js';
 
 /** What a list says, or a part of it. */
@@ -16,7 +16,7 @@ export interface Page {
 
 /** `at` is an older state to answer from (a fault). */
 export function list(context: ServerContext, request: ApiRequest, at?: number): Answer {
-  return answerPage(request.resource, pageOf(context, request, readListOptions(request), at));
+  return answerPage(request.resource, readPage(context, request, readListOptions(request), at));
 }
 
 export const answerPage = (resource: ResourceDefinition, page: Page): Answer => ({
@@ -24,7 +24,7 @@ export const answerPage = (resource: ResourceDefinition, page: Page): Answer => 
   body: listText(resource, page),
 });
 
-export function pageOf(
+export function readPage(
   context: ServerContext,
   request: ApiRequest,
   { limit, selection }: ListOptions,
@@ -118,7 +118,7 @@ function checkVersionReached({ store }: ServerContext, version: string | null): 
 
 /** Index of the first entry behind a key. */
 function positionAfter(entries: readonly Stored[], key: string): number {
-  const position = positionOf(entries, key);
+  const position = findPosition(entries, key);
   return entries[position]?.key === key ? position + 1 : position;
 }
 

@@ -19,10 +19,10 @@ type Patcher = (target: JsonObject) => JsonObject;
 
 export async function patch(context: ServerContext, request: ApiRequest): Promise<Answer> {
   const { resource } = request;
-  const apply = patcherOf(request);
+  const apply = createPatcher(request);
   return storeUpdate(context, request, {
     verb: 'patch',
-    incoming: ({ object }) => outcomeOf(resource, apply(object)),
+    incoming: ({ object }) => decodePatchedObject(resource, apply(object)),
   });
 }
 
@@ -30,7 +30,7 @@ export async function patch(context: ServerContext, request: ApiRequest): Promis
  * A patch that makes something unreadable of the object is unprocessable, though as a whole object
  * that would be a bad request.
  */
-function outcomeOf(resource: ResourceDefinition, patched: JsonObject): JsonObject {
+function decodePatchedObject(resource: ResourceDefinition, patched: JsonObject): JsonObject {
   try {
     return decodeObject(resource, patched);
   } catch (error) {
@@ -44,15 +44,15 @@ function outcomeOf(resource: ResourceDefinition, patched: JsonObject): JsonObjec
 /**
  * What is no JSON is refused at once; whether it is a patch is asked only once there is an object.
  */
-export function patcherOf({ resource, contentType, body }: ApiRequest): Patcher {
+export function createPatcher({ resource, contentType, body }: ApiRequest): Patcher {
   switch (contentType) {
     case 'application/json-patch+json': {
       const operations = parsePatch(body);
-      return (target) => jsonPatch(target, listOf(operations));
+      return (target) => jsonPatch(target, demandOperationList(operations));
     }
     case 'application/merge-patch+json': {
       const changes = parsePatch(body);
-      return (target) => mergePatch(target, objectOf(changes)) as JsonObject;
+      return (target) => mergePatch(target, demandMergePatch(changes)) as JsonObject;
     }
     case 'application/strategic-merge-patch+json': {
       if (!resource.isBuiltIn) throw refusedMediaType(contentType, resource);
@@ -60,7 +60,7 @@ export function patcherOf({ resource, contentType, body }: ApiRequest): Patcher 
       // It merges into a typed object, whose kind nothing changes.
       const { kind } = resource;
       return (target) => ({
-        ...strategicMergePatch(kind, target, objectOf(changes)),
+        ...strategicMergePatch(kind, target, demandMergePatch(changes)),
         apiVersion: apiVersionOf(resource),
         kind,
       });
@@ -99,7 +99,7 @@ function parsePatch(body: string): unknown {
   }
 }
 
-function listOf(value: unknown): readonly unknown[] {
+function demandOperationList(value: unknown): readonly unknown[] {
   if (!Array.isArray(value)) {
     throw badRequest(
       'error decoding patch: json: cannot unmarshal object into Go value of type jsonpatch.Patch',
@@ -108,7 +108,7 @@ function listOf(value: unknown): readonly unknown[] {
   return value;
 }
 
-function objectOf(value: unknown): JsonObject {
+function demandMergePatch(value: unknown): JsonObject {
   if (!isJsonObject(value)) {
     throw badRequest('error decoding patch: a merge patch must be a JSON object');
   }

@@ -7,10 +7,10 @@ import { decodeObject, parseBody } from '../objects/decode-object.js';
 import type { ResourceDefinition } from '../served/resource-definition.js';
 import type { ServerContext } from '../server-context.js';
 import { get } from './get.js';
-import { patcherOf } from './patch.js';
+import { createPatcher } from './patch.js';
 import { storeUpdate } from './update.js';
 
-function scaleOf(workload: JsonObject): JsonObject {
+function buildScale(workload: JsonObject): JsonObject {
   const { name, namespace, uid, resourceVersion, creationTimestamp } = objectAt(
     workload,
     'metadata',
@@ -55,10 +55,11 @@ function withScale(
 function write(context: ServerContext, request: ApiRequest): Promise<Answer> {
   const resource = { ...request.resource, group: 'autoscaling', version: 'v1', kind: 'Scale' };
   const verb = request.verb === 'patch' ? 'patch' : 'update';
-  const change = verb === 'patch' ? patcherOf({ ...request, resource }) : () => parseBody(request);
+  const change =
+    verb === 'patch' ? createPatcher({ ...request, resource }) : () => parseBody(request);
   return storeUpdate(context, request, {
     verb,
-    incoming: ({ object }) => withScale(object, change(scaleOf(object)), resource),
+    incoming: ({ object }) => withScale(object, change(buildScale(object)), resource),
   });
 }
 
@@ -70,5 +71,5 @@ export async function scale(
 ): Promise<Answer> {
   const answer =
     request.verb === 'get' ? get(context, request, staleAt) : await write(context, request);
-  return { ...answer, body: JSON.stringify(scaleOf(JSON.parse(answer.body) as JsonObject)) };
+  return { ...answer, body: JSON.stringify(buildScale(JSON.parse(answer.body) as JsonObject)) };
 }

@@ -31,7 +31,7 @@ export function openWatch(
   const { store } = context;
   const { resource, namespace, query } = request;
   const { selection, timeoutSeconds: asked } = readListOptions(request);
-  const version = versionOf(query);
+  const version = parseWatchVersion(query);
   // Whoever asks for no version in particular wants them too.
   const wantsInitialEvents = flagAt(query, 'sendInitialEvents') ?? version === 0;
   const wantsBookmarks = flagAt(query, 'allowWatchBookmarks') ?? false;
@@ -81,7 +81,7 @@ export function openWatch(
   }
 }
 
-function versionOf(query: URLSearchParams): number {
+function parseWatchVersion(query: URLSearchParams): number {
   const version = query.get('resourceVersion') || '0';
   if (/^\d+$/.test(version)) return Number(version);
   throw unreadableVersion(version);

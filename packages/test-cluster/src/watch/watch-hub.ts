@@ -30,7 +30,7 @@ const nodeName = ({ object }: Stored): string =>
   stringAt(objectAt(object, 'spec'), 'nodeName') ?? '';
 const name = ({ object }: Stored): string => object.metadata.name;
 
-const topicOf = (watch: OpenWatch): string => {
+const chooseTopic = (watch: OpenWatch): string => {
   const key = storageKeyOf(watch.resource);
   const wantedName = watch.wanted('metadata.name');
   if (wantedName !== undefined) return `${key} name ${wantedName}`;
@@ -38,7 +38,7 @@ const topicOf = (watch: OpenWatch): string => {
   return wantedNode === undefined ? key : `${key} node ${wantedNode}`;
 };
 
-function topicsOf({ resource, before, after }: Change): ReadonlySet<string> {
+function listChangeTopics({ resource, before, after }: Change): ReadonlySet<string> {
   const key = storageKeyOf(resource);
   return new Set([
     key,
@@ -51,7 +51,7 @@ export function createWatchHub(store: StoreEngine): WatchHub {
   const byTopic = new Map<string, Set<OpenWatch>>();
   const unsubscribe = store.subscribe((change) => {
     const { namespace } = change.after.object.metadata;
-    for (const topic of topicsOf(change)) {
+    for (const topic of listChangeTopics(change)) {
       // A copy, because a watch may end while it handles the change.
       const watches = [...(byTopic.get(topic) ?? [])];
       for (const watch of watches) {
@@ -62,7 +62,7 @@ export function createWatchHub(store: StoreEngine): WatchHub {
   const open = () => [...byTopic.values()].flatMap((watches) => [...watches]);
   return {
     add: (watch) => {
-      const topic = topicOf(watch);
+      const topic = chooseTopic(watch);
       const watches = byTopic.get(topic) ?? new Set();
       byTopic.set(topic, watches.add(watch));
       return () => {

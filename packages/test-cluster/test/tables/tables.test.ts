@@ -1,7 +1,7 @@
 import { inPlacePoolDefinition, resources, type ResourceType } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import type { TestCluster } from '../../src/index.js';
-import { ageOf } from '../../src/tables/column.js';
+import { formatAge } from '../../src/tables/column.js';
 import { cluster, configMaps, nodes, send } from '../cluster.js';
 
 const now = new Date('2026-06-01T12:00:00Z');
@@ -61,7 +61,7 @@ describe('an age', () => {
     [729 * day, '729d'],
     [731 * day, '2y1d'],
     [3000 * day, '8y'],
-  ])('of %d seconds is %s', (seconds, text) => expect(ageOf(ago(seconds), now)).toBe(text));
+  ])('of %d seconds is %s', (seconds, text) => expect(formatAge(ago(seconds), now)).toBe(text));
 });
 
 describe('the columns', () => {

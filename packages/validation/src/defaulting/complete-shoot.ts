@@ -3,7 +3,7 @@ import {
   entriesOf,
   isMembers,
   memberAt,
-  settingsOf,
+  resolveSettings,
   textOf,
   type ValidationOptions,
 } from '../model/input.js';
@@ -68,7 +68,7 @@ export function completeShoot(
   },
   options: ValidationOptions = {},
 ): CompletedShoot {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   if (!isMembers(memberAt(request.shoot, 'spec'))) {
     return { shoot: request.shoot, errors: [], unresolved: [] };
   }
@@ -95,7 +95,7 @@ export function completeStoredShoot(
   cloudProfile?: CloudProfile,
   options: ValidationOptions = {},
 ): Shoot {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   if (!isMembers(memberAt(old, 'spec'))) return old;
   const shoot = withApiDefaults(old);
   const sent = readShoot(shoot, settings.vocabulary);

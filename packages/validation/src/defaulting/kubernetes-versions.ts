@@ -4,8 +4,8 @@ import {
   beginsWith,
   highestVersion,
   isTooOpen,
-  prefixOf,
-  stageOf,
+  parseVersionPrefix,
+  classifyVersion,
   type Prefix,
 } from '../model/versions.js';
 import { fieldPath, type FieldPath } from '../rule.js';
@@ -53,7 +53,7 @@ export function completeVersion(
       version,
       offered: offers.map((offer) => offer.version),
     });
-  const prefix = prefixOf(version);
+  const prefix = parseVersionPrefix(version);
   if (prefix === 'complete') {
     return field.stored === ''
       ? { value: version, unresolved: [path.toString()] }
@@ -63,7 +63,7 @@ export function completeVersion(
   if (offers.length === 0) return assumedVersion(field, prefix);
   const candidates = offers.filter((offer) => beginsWith(offer.version, prefix));
   const supported = highestVersion(
-    candidates.filter((offer) => stageOf(offer, now) === 'supported'),
+    candidates.filter((offer) => classifyVersion(offer, now) === 'supported'),
   );
   // An old manifest was applied while its minor was still supported; the last patch is the
   // likeliest.
@@ -85,7 +85,7 @@ export function completeKubernetesVersions(
     version: sent.version,
     stored: old?.version,
   });
-  const open = prefixOf(sent.version);
+  const open = parseVersionPrefix(sent.version);
 
   const completePool = (pool: Pool): Completion => {
     const path = pool.path.child('kubernetes', 'version');
@@ -110,7 +110,7 @@ export function completeKubernetesVersions(
     }
     // The skew between two minors does not depend on the patch, so an open patch must not hide it.
     const isUnchanged = own.value !== pool.pinnedVersion && controlPlane.value === old?.version;
-    const prefix = prefixOf(pool.pinnedVersion);
+    const prefix = parseVersionPrefix(pool.pinnedVersion);
     return isUnchanged || typeof prefix === 'string' || beginsWith(controlPlane.value, prefix)
       ? own
       : { value: own.value };

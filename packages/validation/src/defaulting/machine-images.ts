@@ -15,13 +15,19 @@ import {
 import {
   memberAt,
   membersOf,
-  settingsOf,
+  resolveSettings,
   type Settings,
   type ValidationOptions,
 } from '../model/input.js';
 import { machineTypesIn, type MachineType, type MachineTypes } from '../model/machine-types.js';
 import { isUnmanaged, readShoot, type Pool } from '../model/shoot.js';
-import { beginsWith, highestVersion, isTooOpen, prefixOf, stageOf } from '../model/versions.js';
+import {
+  beginsWith,
+  highestVersion,
+  isTooOpen,
+  parseVersionPrefix,
+  classifyVersion,
+} from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import { readRequest } from '../rules/kinds.js';
 import {
@@ -44,14 +50,14 @@ type ChosenImage =
     };
 
 /** Unlike a Kubernetes version, the beginning of an image version may have a leading `v`. */
-const imagePrefixOf = (version: string): ReturnType<typeof prefixOf> =>
-  prefixOf(version.replace(/^v/, ''));
+const parseImagePrefix = (version: string): ReturnType<typeof parseVersionPrefix> =>
+  parseVersionPrefix(version.replace(/^v/, ''));
 
 /** The highest version that is not a preview; a deprecated one only when there is no other. */
 const best = (versions: readonly ImageVersion[], now: number | undefined): string | undefined => {
-  const offered = versions.filter((version) => stageOf(version, now) !== 'preview');
+  const offered = versions.filter((version) => classifyVersion(version, now) !== 'preview');
   return (
-    highestVersion(offered.filter((version) => stageOf(version, now) !== 'deprecated')) ??
+    highestVersion(offered.filter((version) => classifyVersion(version, now) !== 'deprecated')) ??
     highestVersion(offered)
   );
 };
@@ -78,7 +84,7 @@ export function chooseImage(
 
   const isListed =
     name !== '' && version !== '' && image.versions.some((offer) => offer.version === version);
-  const prefix = isListed ? 'complete' : imagePrefixOf(version);
+  const prefix = isListed ? 'complete' : parseImagePrefix(version);
   if (prefix === 'complete') return { ok: true, name, version };
   if (prefix === 'not-a-number') return { ok: false, problem: prefix, name: image.name };
   const candidates = image.versions
@@ -126,7 +132,7 @@ export interface DefaultedImages {
  * Where the profile lists no machine types, a pool that keeps its type keeps its architecture.
  * Gardener: `defaultWorkerArchitectures`.
  */
-const architectureOf = (
+const resolveArchitecture = (
   pool: Pool,
   before: Pool | undefined,
   types: MachineTypes,
@@ -179,7 +185,7 @@ function assumedImage(pool: Pool, before: Pool | undefined): Completion {
   const value = imageOf(pool);
   const path = pool.path.child('machine', 'image');
   const { name = '', version = '' } = pool.image ?? {};
-  const prefix = imagePrefixOf(version);
+  const prefix = parseImagePrefix(version);
   // An old manifest that left its image to the server can't be compared with.
   if (before && !before.image?.name) return { value, unresolved: [path.toString()] };
   const unresolved = [(name === '' ? path : path.child('version')).toString()];
@@ -215,7 +221,8 @@ export function completeMachines(
   const machines = sent.pools.map((pool) => {
     const before = old?.poolsByName.get(pool.name);
     const architecture =
-      architectureOf(pool, before, types) ?? (cloudProfile === undefined ? undefined : 'amd64');
+      resolveArchitecture(pool, before, types) ??
+      (cloudProfile === undefined ? undefined : 'amd64');
     const image = completeImage({ ...pool, architecture }, before);
     const machine = memberAt(pool.worker, 'machine');
     return {
@@ -249,7 +256,7 @@ export function defaultMachineImages(
   }>,
   options: ValidationOptions = {},
 ): DefaultedImages {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   requireOptions('defaultMachineImages', request, [], ['shoot', 'cloudProfile']);
   const { cloudProfile = {}, errors: wrongKinds } = readRequest(request);
   const sent = readShoot(request.shoot, settings.vocabulary);

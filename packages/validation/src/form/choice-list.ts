@@ -78,7 +78,7 @@ function lastStop<Offer extends { readonly version: string }, State>(
  * Judges every offer, in the order given. Paths only lead upwards, so each is an earlier path with
  * one more step.
  */
-export function choicesOf<Offer extends { readonly version: string }, State>(
+export function judgeOffers<Offer extends { readonly version: string }, State>(
   field: ChoiceField<Offer, State>,
 ): readonly VersionChoice[] {
   const { offers, stored, draft, choose, judge, classify, hasPaths } = field;

@@ -1,9 +1,9 @@
 // The rules of the verdict, run for hundreds of Shoots that differ in one version. Most rules give
 // the same answer for all of them.
 import { newestMinor } from '../model/feature-history.generated.js';
-import { minorOf } from '../model/versions.js';
+import { parseKubernetesMinor } from '../model/versions.js';
 import { runRules, type Block, type Rule } from '../rule.js';
-import { reasonOf, type ChoiceReason } from './reasons.js';
+import { toChoiceReason, type ChoiceReason } from './reasons.js';
 
 /** The kind of version that a form changes. */
 export type Subject = 'image' | 'kubernetes';
@@ -78,18 +78,18 @@ export type Runner<Context> = (
  * kind runs once, on the draft. One that depends on the minor runs on the first version of each,
  * unless its errors name that version.
  */
-export function runnersOf<Context>(
+export function createRunners<Context>(
   all: readonly Block<Context>[],
   draft: Context,
   strict: boolean,
 ): (subject: Subject) => Runner<Context> {
   const run = (rule: Rule<Context>, context: Context): readonly ChoiceReason[] =>
-    runRules([rule], context, strict).map(reasonOf);
+    runRules([rule], context, strict).map(toChoiceReason);
   const ofDraft = all.map((block) =>
     block.map((rule) => ({ rule, draftReasons: run(rule, draft) })),
   );
 
-  function planOf(subject: Subject, { rule, draftReasons }: (typeof ofDraft)[number][number]) {
+  function planRule(subject: Subject, { rule, draftReasons }: (typeof ofDraft)[number][number]) {
     const isByMinor = subject === 'kubernetes' && dependentRules.minor.includes(rule.id);
     const byMinor = isByMinor ? new Map<number | undefined, readonly ChoiceReason[]>() : undefined;
     return {
@@ -101,10 +101,13 @@ export function runnersOf<Context>(
 
   return (subject) => {
     const blocks = ofDraft.map((block) =>
-      block.map((each) => planOf(subject, each)).filter(({ always }) => always?.length !== 0),
+      block.map((each) => planRule(subject, each)).filter(({ always }) => always?.length !== 0),
     );
     return (version, context) => {
-      const minor = version === undefined ? undefined : Math.min(minorOf(version), newestMinor + 1);
+      const minor =
+        version === undefined
+          ? undefined
+          : Math.min(parseKubernetesMinor(version), newestMinor + 1);
       const reasons: ChoiceReason[] = [];
       for (const block of blocks) {
         for (const { rule, byMinor, always } of block) {

@@ -27,7 +27,7 @@ export function unreadableShoot(
 }
 
 /** What keeps every list empty. */
-export function problemOf(
+export function findRequestProblem(
   shoot: ShootView,
   pool: string | undefined,
   profile: unknown,
@@ -88,7 +88,7 @@ const ifOpen = (version: string, field: string): Problem<'VERSION_OPEN'> | undef
  * For each list, the version that its choices are compared with, if a manifest leaves that to the
  * server.
  */
-export function openVersionsOf(shoot: ShootView, pool: Pool | undefined) {
+export function findOpenVersions(shoot: ShootView, pool: Pool | undefined) {
   const controlPlane = ifOpen(shoot.version, 'spec.kubernetes.version');
   if (pool === undefined) return { images: undefined, kubernetes: controlPlane, controlPlane };
   const path = pool.path.toString();

@@ -85,7 +85,7 @@ const codes: Readonly<Record<string, ChoiceReasonCode>> = {
   'V-SHOOT-54': 'SETTING_UNSUPPORTED',
 };
 
-export function reasonOf(error: FieldError): ChoiceReason {
+export function toChoiceReason(error: FieldError): ChoiceReason {
   const { problem } = error.params;
   const ofProblem = typeof problem === 'string' ? codes[`${error.rule}/${problem}`] : undefined;
   return { code: ofProblem ?? codes[error.rule] ?? 'OTHER', ...error };

@@ -93,7 +93,7 @@ const meanings: Readonly<Record<Code, readonly [Progress['state'], string]>> = {
   UP_TO_DATE: ['done', 'All nodes match the spec.'],
 };
 
-const progressOf = (code: Code): Progress => ({
+const describeProgress = (code: Code): Progress => ({
   state: meanings[code][0],
   code,
   detail: meanings[code][1],
@@ -240,7 +240,7 @@ export function updateProgress(shoot: unknown): UpdateProgress {
   const problem = kindProblem(shoot, 'Shoot');
   if (problem !== undefined) {
     return {
-      ...progressOf('STATUS_UNREADABLE'),
+      ...describeProgress('STATUS_UNREADABLE'),
       detail: `The argument must be ${problem}.`,
       percent: undefined,
       pools: [],
@@ -251,7 +251,7 @@ export function updateProgress(shoot: unknown): UpdateProgress {
   const isOutdated = hasOutdatedNodes(view);
   const pools = view.pools.map((pool) => ({
     name: pool.name,
-    ...progressOf(poolCode(operation, listedCode(view, pool), isOutdated)),
+    ...describeProgress(poolCode(operation, listedCode(view, pool), isOutdated)),
   }));
   const code = hasSucceeded(operation) ? shootCode(view, operation, pools, isOutdated) : operation;
   const reported = statusAt(view, 'lastOperation', 'progress');
@@ -264,7 +264,7 @@ export function updateProgress(shoot: unknown): UpdateProgress {
     reported <= 100;
   const measuredPercent = isMeasured ? reported : undefined;
   return {
-    ...progressOf(code),
+    ...describeProgress(code),
     percent: code === 'UP_TO_DATE' ? 100 : measuredPercent,
     pools,
   };

@@ -3,33 +3,33 @@ import type { ShootRule } from '../custom-rule.js';
 import { untyped } from '../custom-rule.js';
 import { withControlPlaneVersion, withImage, withPoolVersion } from '../defaulting/chosen-shoot.js';
 import { withValueAt } from '../defaulting/edits.js';
-import { admissionOf, isTouched, regionOf } from '../model/admission.js';
+import { buildAdmission, isTouched, regionOf } from '../model/admission.js';
 import {
   isReachableFrom,
   readImageCatalog,
   type ImageVersion,
   type KubernetesOffer,
 } from '../model/cloud-profile.js';
-import { memberAt, settingsOf } from '../model/input.js';
+import { memberAt, resolveSettings } from '../model/input.js';
 import { offersIn, type Offers } from '../model/offers.js';
-import { updateOf } from '../model/shoot-update.js';
+import { buildShootUpdate } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
-import { stageOf, type Expirable } from '../model/versions.js';
+import { classifyVersion, type Expirable } from '../model/versions.js';
 import { runBlocks, runRules, type FieldError } from '../rule.js';
 import { readRequest } from '../rules/kinds.js';
 import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import { providerRules } from '../rules/shoot/providers.js';
 import { checkOptions, creationErrors, forAnyRelease, type JudgeShootOptions } from '../verdict.js';
-import { choicesOf, type VersionChoice } from './choice-list.js';
-import { runnersOf, type Subject } from './choice-rules.js';
+import { judgeOffers, type VersionChoice } from './choice-list.js';
+import { createRunners, type Subject } from './choice-rules.js';
 import {
-  openVersionsOf,
-  problemOf,
+  findOpenVersions,
+  findRequestProblem,
   unreadableOffers,
   unreadableShoot,
   wrongKind,
 } from './problems.js';
-import { reasonOf, type ChoiceReason } from './reasons.js';
+import { toChoiceReason, type ChoiceReason } from './reasons.js';
 
 export type { VersionChoice };
 
@@ -85,7 +85,7 @@ type Judges = (subject: Subject, versionIn: (shoot: ShootView) => string | undef
 /** The defaults of a new Shoot depend on its versions, so each choice gets a verdict of its own. */
 function creationJudges(cloudProfile: unknown, options: Options): Judges {
   const judge: Judge = (_old, shoot) =>
-    creationErrors(shoot.object, cloudProfile, options).map(reasonOf);
+    creationErrors(shoot.object, cloudProfile, options).map(toChoiceReason);
   return () => judge;
 }
 
@@ -96,41 +96,44 @@ function updateJudges(
   offers: Offers,
   options: Options,
 ): Judges {
-  const settings = settingsOf(options);
-  const drafted = updateOf(stored, draft, settings);
-  const updateRunnerOf = runnersOf(shootUpdateRules, drafted, settings.strict);
-  const admissionRunnerOf = runnersOf(
+  const settings = resolveSettings(options);
+  const drafted = buildShootUpdate(stored, draft, settings);
+  const createUpdateRunner = createRunners(shootUpdateRules, drafted, settings.strict);
+  const createAdmissionRunner = createRunners(
     admissionRules,
-    admissionOf(drafted, offers.cloudProfile, offers),
+    buildAdmission(drafted, offers.cloudProfile, offers),
     settings.strict,
   );
-  const ofProvider = runRules(providerRules, drafted).map(reasonOf);
+  const ofProvider = runRules(providerRules, drafted).map(toChoiceReason);
   const custom = untyped(options.rules ?? []);
   const accepted = new Map<ShootView, readonly FieldError[]>();
   // The runners would add what is wrong only in the draft.
   if (draft !== stored) {
     accepted.set(
       stored,
-      runBlocks(shootUpdateRules, updateOf(stored, stored, settings), settings.strict),
+      runBlocks(shootUpdateRules, buildShootUpdate(stored, stored, settings), settings.strict),
     );
   }
 
   return (subject, versionIn) => {
-    const runUpdate = updateRunnerOf(subject);
-    const runAdmission = admissionRunnerOf(subject);
+    const runUpdate = createUpdateRunner(subject);
+    const runAdmission = createAdmissionRunner(subject);
     const chosenIn = (shoot: ShootView): string | undefined =>
       shoot === draft ? undefined : versionIn(shoot);
-    const errorsOf = (old: ShootView): readonly FieldError[] => {
-      const errors = accepted.get(old) ?? runUpdate(chosenIn(old), updateOf(old, old, settings));
+    const findExistingErrors = (old: ShootView): readonly FieldError[] => {
+      const errors =
+        accepted.get(old) ?? runUpdate(chosenIn(old), buildShootUpdate(old, old, settings));
       accepted.set(old, errors);
       return errors;
     };
     return (old, shoot) => {
-      const update = updateOf(old, shoot, settings);
-      const errors = forAnyRelease(runUpdate(chosenIn(shoot), update), () => errorsOf(old));
+      const update = buildShootUpdate(old, shoot, settings);
+      const errors = forAnyRelease(runUpdate(chosenIn(shoot), update), () =>
+        findExistingErrors(old),
+      );
       const refusals = runAdmission(
         chosenIn(shoot),
-        admissionOf(update, offers.cloudProfile, offers),
+        buildAdmission(update, offers.cloudProfile, offers),
       );
       // A choice can take back the only edit of a draft.
       const isRefused =
@@ -138,7 +141,7 @@ function updateJudges(
         (draft === stored ? old !== shoot : isTouched(old.object, shoot.object));
       return errors.concat(
         ofProvider,
-        runRules(custom, update, settings.strict).map(reasonOf),
+        runRules(custom, update, settings.strict).map(toChoiceReason),
         isRefused ? refusals : [],
       );
     };
@@ -158,28 +161,28 @@ function listChoices(
   { stored, draft, pool, cloudProfile }: Form,
   options: Options,
 ): VersionChoices {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   const catalog = readImageCatalog(cloudProfile, settings);
   const offers = {
     ...offersIn(cloudProfile, regionOf(draft)),
     findImage: catalog.find,
     kubernetes: catalog.kubernetes,
   };
-  const judgeOf = stored
+  const createJudge = stored
     ? updateJudges(stored, draft, offers, options)
     : creationJudges(cloudProfile, options);
-  const classify = (offer: Expirable) => stageOf(offer, settings.now);
+  const classify = (offer: Expirable) => classifyVersion(offer, settings.now);
   const common = { stored: stored ?? draft, draft, classify, hasPaths: stored !== undefined };
-  const open = stored && openVersionsOf(stored, pool && stored.poolsByName.get(pool.name));
+  const open = stored && findOpenVersions(stored, pool && stored.poolsByName.get(pool.name));
 
   function listImages(chosenPool: Pool): readonly ImageVersionChoice[] {
     const versions = catalog.versions.filter(
       (offer) => offer.image && offer.version && catalog.find(offer.image, offer.version) === offer,
     );
-    const choices = choicesOf<ImageVersion, ShootView>({
+    const choices = judgeOffers<ImageVersion, ShootView>({
       ...common,
       offers: versions,
-      judge: judgeOf('image', () => undefined),
+      judge: createJudge('image', () => undefined),
       isNear: (from, to) => isReachableFrom(to, from),
       choose: ({ image: name, version }) =>
         name === chosenPool.image?.name && version === chosenPool.image.version
@@ -197,10 +200,10 @@ function listChoices(
     versionIn: (shoot: ShootView) => string | undefined,
     choose: (version: string) => ShootView,
   ): readonly VersionChoice[] =>
-    choicesOf<KubernetesOffer, ShootView>({
+    judgeOffers<KubernetesOffer, ShootView>({
       ...common,
       offers: distinct,
-      judge: judgeOf('kubernetes', versionIn),
+      judge: createJudge('kubernetes', versionIn),
       isNear: (from, to) => {
         const skips = minorSkipResult(from, to.version);
         return skips.ok && !skips.value;
@@ -327,7 +330,7 @@ export function versionChoices(
   const { cloudProfile, errors } = readRequest(request);
   const problem =
     wrongKind(errors, cloudProfile) ??
-    problemOf(draft, poolName, cloudProfile) ??
+    findRequestProblem(draft, poolName, cloudProfile) ??
     unreadableShoot(stored, 'the stored Shoot');
   if (problem) return { images: [], kubernetes: [], controlPlane: [], problem };
   const pool = poolName === undefined ? undefined : draft.poolsByName.get(poolName);

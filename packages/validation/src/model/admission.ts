@@ -10,7 +10,7 @@ import {
   contradictionAt,
   entriesOf,
   memberAt,
-  settingsOf,
+  resolveSettings,
   textOf,
   type InputProblems,
   type Settings,
@@ -104,15 +104,15 @@ export function shootAdmission(
   request: Partial<AdmissionRequest>,
   options: ValidationOptions,
 ): ProfileAdmission {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   const { operation } = request;
   // An unknown operation is checked as a creation, which is the stricter choice.
   const isQuiet =
     operation === 'delete' || (operation === 'update' && !isTouched(request.old, request.shoot));
   const shoot = readShoot(isQuiet ? { spec: {} } : request.shoot, settings.vocabulary);
-  if (isQuiet) return admissionOf({ old: undefined, shoot, settings }, undefined);
+  if (isQuiet) return buildAdmission({ old: undefined, shoot, settings }, undefined);
   const old = operation === 'update' ? readShoot(request.old, settings.vocabulary) : undefined;
-  return admissionOf({ old, shoot, settings }, request.cloudProfile);
+  return buildAdmission({ old, shoot, settings }, request.cloudProfile);
 }
 
 type Shoots = Pick<ProfileAdmission, 'old' | 'shoot' | 'settings'>;
@@ -155,7 +155,7 @@ function admitPools(
 }
 
 /** Context for admission rules, from Shoots that were read already. */
-export function admissionOf(
+export function buildAdmission(
   shoots: Shoots,
   cloudProfile: unknown,
   offers = offersIn(cloudProfile, regionOf(shoots.shoot)),

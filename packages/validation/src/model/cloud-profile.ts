@@ -20,7 +20,7 @@ import {
 } from './input.js';
 import { capabilitiesIn, imageArchitectures, type Capabilities } from './machine-types.js';
 import { withProviderFlavors } from './provider-flavors.js';
-import { lifeCycleDefects, lifeCycleOf, meetsConstraint, type Expirable } from './versions.js';
+import { lifeCycleDefects, readLifeCycle, meetsConstraint, type Expirable } from './versions.js';
 
 /** Whether, and from where, an image version can be reached in place. */
 interface InPlaceSupport {
@@ -79,7 +79,7 @@ function readImageVersion(
 ): ImageVersion {
   const entry = read.object(given, path);
   const version = read.text(entry, path, 'version') ?? '';
-  const { expirationDate, classification, lifecycle } = lifeCycleOf(entry);
+  const { expirationDate, classification, lifecycle } = readLifeCycle(entry);
   const config = inPlaceConfigOf({
     version,
     inPlaceUpdates: section(entry, path, 'inPlaceUpdates', read),
@@ -127,7 +127,7 @@ export const runtimeTypesOf = (cri: unknown): readonly string[] =>
  * The additional runtimes that a version has for a CRI; undefined if it lacks the CRI. A version
  * that lists none has plain containerd.
  */
-export function runtimesOf({ entry }: ImageVersion, name: string): readonly string[] | undefined {
+export function findRuntimes({ entry }: ImageVersion, name: string): readonly string[] | undefined {
   const listed = entriesOf(memberAt(entry, 'cri'));
   const cri = (listed.length === 0 ? [{ name: 'containerd' }] : listed).find(
     (each) => memberAt(each, 'name') === name,
@@ -206,7 +206,7 @@ const readImage = (
 export const kubernetesOffersIn = (profile: unknown): readonly KubernetesOffer[] =>
   [...entriesOf(memberAt(profile, 'spec', 'kubernetes', 'versions'))].map((entry) => ({
     version: textOf(memberAt(entry, 'version')) ?? '',
-    ...lifeCycleOf(entry),
+    ...readLifeCycle(entry),
   }));
 
 /** Reads a CloudProfile or NamespacedCloudProfile of any shape. */
@@ -239,7 +239,7 @@ export function readImageCatalog(
       entry,
       path: at,
       version: read.text(entry, at, 'version') ?? '',
-      ...lifeCycleOf(entry),
+      ...readLifeCycle(entry),
     };
   });
   return {

@@ -39,7 +39,7 @@ export interface Settings {
 }
 
 /** Fills in the defaults. Throws a TypeError if `now` is not a time. */
-export const settingsOf = (
+export const resolveSettings = (
   options?: ValidationOptions | null,
   now = options?.now === undefined ? undefined : requireTime(options.now, 'The option "now"'),
 ): Settings => ({

@@ -214,7 +214,7 @@ export const incompatible: ReadonlyMap<string, readonly string[]> = new Map([
 ]);
 
 /** The parts of a rotation of everything: they may not be asked for in the other annotation. */
-export const partsOf: ReadonlyMap<string, readonly string[]> = (() => {
+export const rotationParts: ReadonlyMap<string, readonly string[]> = (() => {
   const startParts = [...rotationStarts.keys()].filter(
     (operation) => rotationStarts.get(operation) !== everything,
   );

@@ -7,7 +7,7 @@ import {
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import { entriesOf, memberAt, membersOf, textOf, textsOf, type Members } from './input.js';
 import { withProviderFlavors } from './provider-flavors.js';
-import { instantOf } from './versions.js';
+import { parseInstant } from './versions.js';
 
 /** The parent's entries in their order, then the new ones. */
 function mergeLists(
@@ -42,7 +42,7 @@ function mergeLifeCycle(inherited: Members, own: Members): Members {
   if (stages.length === 0) return { ...inherited, expirationDate };
   const isCutOff = (stage: unknown): boolean =>
     memberAt(stage, 'classification') === 'expired' ||
-    instantOf(memberAt(stage, 'startTime')) >= instantOf(expirationDate);
+    parseInstant(memberAt(stage, 'startTime')) >= parseInstant(expirationDate);
   return {
     ...inherited,
     lifecycle: [
@@ -56,7 +56,7 @@ function mergeLifeCycle(inherited: Members, own: Members): Members {
  * The fields of an entry that define an image version, rather than override the life cycle of the
  * parent's.
  */
-export const definingFieldsOf = (entry: unknown): readonly string[] =>
+export const listDefiningFields = (entry: unknown): readonly string[] =>
   [
     'classification',
     'cri',
@@ -70,7 +70,7 @@ export const definingFieldsOf = (entry: unknown): readonly string[] =>
 
 /** A version that the project defined before the parent had it stays the project's. */
 const mergeImageVersion = (inherited: Members, own: Members): Members =>
-  definingFieldsOf(own).length > 0 ? own : mergeLifeCycle(inherited, own);
+  listDefiningFields(own).length > 0 ? own : mergeLifeCycle(inherited, own);
 
 const mergeImage = (inherited: Members, own: Members): Members => ({
   ...inherited,

@@ -9,11 +9,11 @@ import {
   type InputProblems,
   memberAt,
   type Settings,
-  settingsOf,
+  resolveSettings,
   type ValidationOptions,
 } from './input.js';
 import { type Capabilities, capabilitiesIn } from './machine-types.js';
-import { definingFieldsOf, mergeCloudProfile } from './profile-overrides.js';
+import { listDefiningFields, mergeCloudProfile } from './profile-overrides.js';
 import { withProviderFlavors } from './provider-flavors.js';
 import { semanticallyEqual } from './semantic-equality.js';
 import type { Expirable } from './versions.js';
@@ -78,7 +78,7 @@ export function profileState(
   profile: unknown,
   options: ValidationOptions & { readonly old?: unknown },
 ): ProfileState & VersionLists {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   const own = readImageCatalog(profile, settings);
   const capabilities = capabilitiesIn(profile);
   const old = isGiven(options?.old) ? readImageCatalog(options.old, settings) : undefined;
@@ -122,7 +122,7 @@ export const isDefinedHere = (
   { parent, old }: Pick<VersionLists, 'parent' | 'old'>,
 ): boolean =>
   parent?.find(image, version) === undefined ||
-  [entry, old?.find(image, version)?.entry].every((each) => definingFieldsOf(each).length > 0);
+  [entry, old?.find(image, version)?.entry].every((each) => listDefiningFields(each).length > 0);
 
 const byVersion = (entries: readonly KubernetesEntry[]) =>
   new Map(entries.map((entry) => [entry.version, entry]));
@@ -132,7 +132,7 @@ export function namespacedProfileState(
   request: { readonly profile?: unknown; readonly old?: unknown; readonly parent?: unknown },
   options: ValidationOptions,
 ): NamespacedProfileState & KubernetesOverrides & VersionLists {
-  const settings = settingsOf(options);
+  const settings = resolveSettings(options);
   const isUpdate = isGiven(request.old);
   const own = readImageCatalog(withProviderFlavors(request.profile, request.parent), settings);
   const { versions, kubernetes, defects, contradictions } = own;

@@ -3,7 +3,7 @@ import { warnOfKind } from '@gardener-inplace/api/helpers';
 import type { FieldPath } from '../rule.js';
 import {
   contradictionAt,
-  settingsOf,
+  resolveSettings,
   type InputProblems,
   type Settings,
   type ValidationOptions,
@@ -34,7 +34,7 @@ export interface ExistingPair extends PoolPair {
   readonly before: Pool;
 }
 
-export const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
+export const buildShootState = (shoot: ShootView, settings: Settings): ShootState => ({
   shoot,
   settings,
   defects: shoot.defects,
@@ -46,15 +46,15 @@ export const stateOf = (shoot: ShootView, settings: Settings): ShootState => ({
 /** Builds the context for rules about one Shoot. Accepts malformed input. */
 export function shootState(shoot: unknown, options: ValidationOptions): ShootState {
   warnOfKind(shoot, 'Shoot');
-  const settings = settingsOf(options);
-  return stateOf(readShoot(shoot, settings.vocabulary), settings);
+  const settings = resolveSettings(options);
+  return buildShootState(readShoot(shoot, settings.vocabulary), settings);
 }
 
 /** Builds the context for rules about a Shoot update. Accepts malformed input. */
 export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOptions): ShootUpdate {
   for (const object of [old, shoot]) warnOfKind(object, 'Shoot');
-  const settings = settingsOf(options);
-  return updateOf(
+  const settings = resolveSettings(options);
+  return buildShootUpdate(
     readShoot(old, settings.vocabulary),
     readShoot(shoot, settings.vocabulary),
     settings,
@@ -62,8 +62,12 @@ export function shootUpdate(old: unknown, shoot: unknown, options: ValidationOpt
 }
 
 /** The same from Shoots that were read already. */
-export function updateOf(before: ShootView, after: ShootView, settings: Settings): ShootUpdate {
-  const { defects, contradictions } = stateOf(after, settings);
+export function buildShootUpdate(
+  before: ShootView,
+  after: ShootView,
+  settings: Settings,
+): ShootUpdate {
+  const { defects, contradictions } = buildShootState(after, settings);
   return {
     shoot: after,
     settings,
@@ -150,7 +154,7 @@ export const isMinorSkip = ({ from, to }: VersionChange): boolean =>
   to !== '' && holds(minorSkipResult(from, to));
 
 /** The parameters that describe a change in a finding. */
-export const paramsOf = ({ from, to, pool }: VersionChange) => ({
+export const toMessageParams = ({ from, to, pool }: VersionChange) => ({
   from,
   to,
   ...(pool === undefined ? {} : { pool }),

@@ -91,7 +91,7 @@ const section = (
 const present = (value: unknown, parent: Members, name: string): unknown =>
   value !== undefined && value !== null && Object.hasOwn(parent, name) ? value : undefined;
 
-const imageOf = (machine: Members, path: FieldPath, read: Reader): PoolImage | undefined => {
+const readPoolImage = (machine: Members, path: FieldPath, read: Reader): PoolImage | undefined => {
   const image = section(machine['image'], machine, 'image', path, read);
   if (!image) return undefined;
   const at = path.child('image');
@@ -129,7 +129,7 @@ function readPool(
     isManual: isManualInPlace(strategy as UpdateStrategy | undefined),
     machineType: text(machine['type'], machine, 'type', machinePath, read) ?? '',
     architecture: text(machine['architecture'], machine, 'architecture', machinePath, read),
-    image: imageOf(machine, machinePath, read),
+    image: readPoolImage(machine, machinePath, read),
     cri: cri && (text(cri['name'], cri, 'name', path.child('cri'), read) ?? ''),
     volume: section(worker['volume'], worker, 'volume', path, read),
     dataVolumes: worker['dataVolumes'] === undefined ? [] : read.list(worker, path, 'dataVolumes'),
@@ -198,7 +198,10 @@ export const indexByName = (pools: readonly Pool[]): ReadonlyMap<string, Pool> =
   pools.reduceRight((byName, pool) => byName.set(pool.name, pool), new Map<string, Pool>());
 
 /** The readers of `api` trust their input, so they are given only what has the right type. */
-const pendingOf = (root: unknown, pools: readonly Pool[]): Reading<PendingPools | undefined> => {
+const readPendingPools = (
+  root: unknown,
+  pools: readonly Pool[],
+): Reading<PendingPools | undefined> => {
   const workers = pools.map(({ name, strategy }) => ({ name, updateStrategy: strategy }));
   const status = memberAt(root, 'status');
   return pendingWorkersOf({
@@ -227,7 +230,7 @@ export function readShoot(given: unknown, vocabulary: Vocabulary): ShootView {
   const spec = read.object(memberAt(root, 'spec'), specPath);
   const version = read.text(spec, specPath, 'kubernetes', 'version') ?? '';
   const pools = readPools(spec, version, read);
-  const pending = pendingOf(root, pools);
+  const pending = readPendingPools(root, pools);
   return {
     object: root,
     spec,

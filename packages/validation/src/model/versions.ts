@@ -13,14 +13,14 @@ import { entriesOf, memberAt, textOf, type Defect } from './input.js';
  * 34 for Kubernetes 1.34.2 and its pre-releases. NaN for an unreadable version, so that no
  * comparison with it holds.
  */
-export function minorOf(version: string): number {
+export function parseKubernetesMinor(version: string): number {
   const parsed = parseVersion(version);
   if (!parsed.ok) return Number.NaN;
   const { major, minor } = parsed.value;
   return major === 1 ? minor : (major - 1) * Number.POSITIVE_INFINITY;
 }
 
-export const isKnownBelow134 = (version: string): boolean => minorOf(version) < 34;
+export const isKnownBelow134 = (version: string): boolean => parseKubernetesMinor(version) < 34;
 
 /** The major and minor that a version must have; undefined is any. */
 export type Prefix = readonly (number | undefined)[];
@@ -31,7 +31,7 @@ const digits = /^\d{1,1000}$/;
  * Three parts are complete and two name a minor. One names a major, and in Gardener so do four and
  * more. An empty part names nothing.
  */
-export function prefixOf(version: string): Prefix | 'complete' | 'not-a-number' {
+export function parseVersionPrefix(version: string): Prefix | 'complete' | 'not-a-number' {
   const parts = version.split('.');
   if (parts.length === 3) return 'complete';
   const wanted = parts.length === 2 ? parts : parts.slice(0, 1);
@@ -43,7 +43,7 @@ export function prefixOf(version: string): Prefix | 'complete' | 'not-a-number' 
 
 /** Whether a version is left so open, like an empty one, that the rules can't compare it. */
 export const isTooOpen = (version: string): boolean =>
-  typeof prefixOf(version) !== 'string' && !parseVersion(version).ok;
+  typeof parseVersionPrefix(version) !== 'string' && !parseVersion(version).ok;
 
 export function beginsWith(version: string, [major, minor]: Prefix): boolean {
   const parsed = parseVersion(version);
@@ -109,7 +109,7 @@ function isMet(version: string, operator: string, numbers: readonly number[]): b
   return holds(operator as VersionOperator);
 }
 
-const numbersOf = (parts: readonly (string | undefined)[]): readonly number[] => {
+const parseLeadingNumbers = (parts: readonly (string | undefined)[]): readonly number[] => {
   const end = parts.findIndex((each) => each === undefined || !/^\d+$/.test(each));
   return parts
     .slice(0, end === -1 ? parts.length : end)
@@ -130,7 +130,7 @@ const allMet = (version: string, text: string): boolean | undefined => {
     met &&= isMet(
       version,
       spellings[operator] ?? operator,
-      numbersOf([match[2], match[3], match[4]]),
+      parseLeadingNumbers([match[2], match[3], match[4]]),
     );
     rest = rest.slice(match[0].length);
   }
@@ -174,7 +174,7 @@ export interface Expirable {
 }
 
 /** Milliseconds since 1970, or NaN. */
-export const instantOf = (time: unknown): number => timeOf(time) ?? Number.NaN;
+export const parseInstant = (time: unknown): number => timeOf(time) ?? Number.NaN;
 
 const isUnreadable = (time: unknown): boolean =>
   time !== undefined && timeOf(textOf(time)) === undefined;
@@ -189,7 +189,7 @@ const timeAt = (parent: unknown, name: string): string | undefined => {
 };
 
 /** The life cycle of one entry of a `versions` list. */
-export const lifeCycleOf = (entry: unknown): Expirable => ({
+export const readLifeCycle = (entry: unknown): Expirable => ({
   expirationDate: timeAt(entry, 'expirationDate'),
   classification: textOf(memberAt(entry, 'classification')),
   lifecycle: [...entriesOf(memberAt(entry, 'lifecycle'))].map((stage) => ({
@@ -235,11 +235,11 @@ const hasUnreadableExpiry = (version: Expirable): boolean => isUnreadable(expiry
  * An unreadable time never works in the version's favor: such an expiry has passed, and any other
  * such stage has not begun. Apart from that, nothing is expired or unavailable without `now`.
  */
-export function stageOf(version: Expirable, now: number | undefined): string {
+export function classifyVersion(version: Expirable, now: number | undefined): string {
   if (hasUnreadableExpiry(version)) return 'expired';
   const { classification = 'supported', expirationDate, lifecycle } = version;
   const isReached = (time: string | undefined): boolean =>
-    now !== undefined && instantOf(time) <= now;
+    now !== undefined && parseInstant(time) <= now;
   if (isReached(expirationDate)) return 'expired';
   const begun = lifecycle.filter(({ start }) => start === undefined || isReached(start));
   const stage =
@@ -255,7 +255,7 @@ export function whyInactive(
   now: number | undefined,
 ): 'expired' | 'unreadable-expiry' | 'unavailable' | undefined {
   if (hasUnreadableExpiry(version)) return 'unreadable-expiry';
-  const stage = stageOf(version, now);
+  const stage = classifyVersion(version, now);
   return stage === 'expired' || stage === 'unavailable' ? stage : undefined;
 }
 

@@ -1,6 +1,6 @@
 import { parseVersion, type Version } from '@gardener-inplace/api';
 import { memberAt, textOf } from '../model/input.js';
-import { highestVersion, stageOf, type Expirable } from '../model/versions.js';
+import { highestVersion, classifyVersion, type Expirable } from '../model/versions.js';
 
 /** A version in a CloudProfile. */
 export interface Offer extends Expirable {
@@ -85,12 +85,12 @@ export function chooseVersion(
   }: { readonly strategy: string; readonly autoUpdate: boolean; readonly time: number },
 ): Choice | undefined {
   const own = offers.find((offer) => offer.version === version);
-  const isForced = own === undefined || stageOf(own, time) === 'expired';
+  const isForced = own === undefined || classifyVersion(own, time) === 'expired';
   if (!isForced && !autoUpdate) return undefined;
   const current = parseVersion(version);
   const listed = offers.flatMap((offer): readonly Candidate[] => {
     const parsed = parseVersion(offer.version);
-    const stage = stageOf(offer, time);
+    const stage = classifyVersion(offer, time);
     return parsed.ok ? [{ ...parsed.value, version: offer.version, stage }] : [];
   });
   const higher = listed.filter(

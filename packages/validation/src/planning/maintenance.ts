@@ -16,7 +16,7 @@ import {
   isUsableInPlace,
   readImageCatalog,
   runsKubelet,
-  runtimesOf,
+  findRuntimes,
   runtimeTypesOf,
   type ImageCatalog,
   type ImageVersion,
@@ -26,7 +26,7 @@ import { byName, machineTypesIn, type MachineTypes } from '../model/machine-type
 import { immediateOperations, maintenanceOperations } from '../model/operations.js';
 import { holds } from '../model/shoot-update.js';
 import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoot.js';
-import { instantOf, minorOf, order, stageOf } from '../model/versions.js';
+import { parseInstant, parseKubernetesMinor, order, classifyVersion } from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import { judgeShoot } from '../verdict.js';
 import {
@@ -127,7 +127,7 @@ export function nextMaintenance(request: {
     completeStoredShoot(toPlain<Shoot>(request.shoot), cloudProfile, { now: request.now }),
     'shipped',
   );
-  const versions = versionsOf(shoot);
+  const versions = listMaintainedVersions(shoot);
   const stored = shoot;
   const courses = versions.map((): MaintenanceUpdate[] => []);
   const isTold = (version: MaintainedVersion, index: number): boolean =>
@@ -204,7 +204,8 @@ function hasNodes({ spec, poolsByName }: ShootView, { pool }: MaintainedVersion)
 }
 
 const isBeyondPatch = ({ image, version }: MaintainedVersion, to: string | undefined): boolean =>
-  to !== undefined && (image !== undefined || minorOf(to) !== minorOf(version));
+  to !== undefined &&
+  (image !== undefined || parseKubernetesMinor(to) !== parseKubernetesMinor(version));
 
 /**
  * Maintenance passes over versions that do not fit, so such a pool looks as if it were up to date.
@@ -221,7 +222,7 @@ function unreachableImage(
   // A twin that differs only in its suffix is not newer.
   const newer = catalog.versions
     .filter((offer) => offer.image === name && holds(comparisonResult(offer.version, '>', current)))
-    .filter((offer) => !['preview', 'unavailable'].includes(stageOf(offer, time)))
+    .filter((offer) => !['preview', 'unavailable'].includes(classifyVersion(offer, time)))
     .sort((a, b) => order(a.version, b.version));
   const usable = newer.filter(
     (offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64'),
@@ -240,7 +241,7 @@ function unreachableImage(
 
 const format = (time: number): string => new Date(time).toISOString().replace(/\.\d+Z$/, 'Z');
 
-const versionsOf = ({ version, pools }: ShootView): readonly MaintainedVersion[] => [
+const listMaintainedVersions = ({ version, pools }: ShootView): readonly MaintainedVersion[] => [
   { version },
   ...pools.flatMap((pool) => [
     { pool: pool.name, version: pool.version },
@@ -255,11 +256,14 @@ const datesIn = ({ kubernetes, versions }: ImageCatalog): readonly number[] =>
       expirationDate,
       ...lifecycle.map(({ start }) => start),
     ])
-    .map(instantOf)
+    .map(parseInstant)
     .filter(Number.isFinite)
     .sort((a, b) => a - b);
 
-/** One maintenance: its choices in the order of `versionsOf`, and the Shoot with them applied. */
+/**
+ * One maintenance: its choices in the order of `listMaintainedVersions`, and the Shoot with them
+ * applied.
+ */
 function maintain(
   shoot: ShootView,
   cloudProfile: CloudProfile,
@@ -326,7 +330,7 @@ const applied = (object: unknown, path: readonly string[], choice: Choice | unde
 /** Gardener: `FilterMachineImageVersions`. */
 function fits(offer: ImageVersion, pool: Pool, types: MachineTypes): boolean {
   const current = pool.image?.version ?? '';
-  const runtimes = runtimesOf(offer, pool.cri ?? 'containerd');
+  const runtimes = findRuntimes(offer, pool.cri ?? 'containerd');
   const wanted = runtimeTypesOf(memberAt(pool.worker, 'cri'));
   return (
     isOfferedFor(offer, pool.architecture ?? 'amd64') &&

@@ -79,7 +79,7 @@ function imageCosts(
   });
 }
 
-export function costsOf(axes: Axes, pools: PathPools, context: PathContext): Costs {
+export function estimateCosts(axes: Axes, pools: PathPools, context: PathContext): Costs {
   const misfits = axes.images.map(pools.refusesImage);
   return {
     open: axes.open,

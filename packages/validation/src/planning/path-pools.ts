@@ -3,12 +3,12 @@ import { comparisonResult, type CloudProfile, type Shoot } from '@gardener-inpla
 import { completeStoredShoot } from '../defaulting/complete-shoot.js';
 import { mapPools, withValueAt } from '../defaulting/edits.js';
 import { chooseImage } from '../defaulting/machine-images.js';
-import { admissionOf } from '../model/admission.js';
+import { buildAdmission } from '../model/admission.js';
 import type { ImageCatalog, ImageVersion } from '../model/cloud-profile.js';
 import { membersOf, memberAt, type Settings } from '../model/input.js';
 import { machineTypesIn } from '../model/machine-types.js';
 import { offersIn } from '../model/offers.js';
-import { holds, updateOf } from '../model/shoot-update.js';
+import { holds, buildShootUpdate } from '../model/shoot-update.js';
 import { readShoot, type Pool, type ShootView } from '../model/shoot.js';
 import { runRules, type FieldError } from '../rule.js';
 import { otherProfile } from '../rules/kinds.js';
@@ -77,7 +77,7 @@ export function barePool(
     return readShoot({ spec: { kubernetes: { version }, provider: { workers } } }, 'shipped');
   }
   function judge(from: PoolVersions, to: PoolVersions): readonly Broken[] {
-    const update = updateOf(shootAt(from), shootAt(to), settings);
+    const update = buildShootUpdate(shootAt(from), shootAt(to), settings);
     const errors = [
       ...(from.kubernetes === to.kubernetes
         ? []
@@ -87,7 +87,7 @@ export function barePool(
         : runRules([frozenImageName, comparableImageVersion, noImageDowngrade], update)),
       ...runRules(
         [knownImage, imageReachableInPlace, imageAvailable],
-        admissionOf(update, undefined, offers),
+        buildAdmission(update, undefined, offers),
       ),
     ];
     return errors.map(({ rule, detail }) => ({ rule, detail }));
@@ -190,7 +190,7 @@ export function shootPools(question: ShootQuestion, catalog: ImageCatalog): Path
   const isPathRule = (error: FieldError): boolean =>
     error.rule === kubernetesOffered.id ||
     (error.rule === imageRunsKubelet.id && error.field.startsWith(`${first.path.toString()}.`));
-  const errorsOf = (old: unknown, shoot: unknown): readonly FieldError[] =>
+  const findUpdateErrors = (old: unknown, shoot: unknown): readonly FieldError[] =>
     judgeShoot({ old, shoot, cloudProfile }, { now, unknownFields }).errors;
   const start = shootAt(current);
   // A pool that is rolled can have any image in one step.
@@ -205,12 +205,13 @@ export function shootPools(question: ShootQuestion, catalog: ImageCatalog): Path
     current,
     isInPlace: first.isInPlace,
     judge: (from, to) =>
-      errorsOf(shootAt(from), shootAt(to))
+      findUpdateErrors(shootAt(from), shootAt(to))
         .filter((error) => !isPathRule(error))
         .map(({ rule, field, detail }) => ({ rule, field, detail })),
-    refusesImage: (image) => errorsOf(start, shootAt({ ...current, image }, rolled)).some(isMisfit),
+    refusesImage: (image) =>
+      findUpdateErrors(start, shootAt({ ...current, image }, rolled)).some(isMisfit),
     refusesKubernetes: (kubernetes) =>
-      errorsOf(start, touched(shootAt({ ...current, kubernetes }))).some(
+      findUpdateErrors(start, touched(shootAt({ ...current, kubernetes }))).some(
         (error) => !isAboutDistance(error) && !isOfMachine(error),
       ),
     controlPlaneAt,

@@ -1,7 +1,7 @@
 import { comparisonResult, type CloudProfile, type Shoot } from '@gardener-inplace/api';
 import { runsKubelet, type ImageCatalog } from '../model/cloud-profile.js';
 import { holds } from '../model/shoot-update.js';
-import { stageOf } from '../model/versions.js';
+import { classifyVersion } from '../model/versions.js';
 
 /** What a pool runs. */
 export interface PoolVersions {
@@ -166,7 +166,7 @@ export function kubernetesStage(
   { catalog, now }: PathContext,
 ): string | undefined {
   const offer = catalog.kubernetes.find((each) => each.version === version);
-  return offer && stageOf(offer, now);
+  return offer && classifyVersion(offer, now);
 }
 
 export function imageStage(
@@ -174,7 +174,7 @@ export function imageStage(
   { catalog, now }: PathContext,
 ): string | undefined {
   const offer = catalog.find(name, version);
-  return offer && stageOf(offer, now);
+  return offer && classifyVersion(offer, now);
 }
 
 const preview = (what: string): Broken => ({

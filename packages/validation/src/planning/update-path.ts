@@ -7,11 +7,17 @@ import {
 } from '@gardener-inplace/api';
 import { completeVersion } from '../defaulting/kubernetes-versions.js';
 import { isUsableInPlace, readImageCatalog, type ImageCatalog } from '../model/cloud-profile.js';
-import { isMembers, membersOf, settingsOf, textsOf } from '../model/input.js';
-import { beginsWith, highestVersion, order, prefixOf, stageOf } from '../model/versions.js';
+import { isMembers, membersOf, resolveSettings, textsOf } from '../model/input.js';
+import {
+  beginsWith,
+  highestVersion,
+  order,
+  parseVersionPrefix,
+  classifyVersion,
+} from '../model/versions.js';
 import { fieldPath } from '../rule.js';
 import { readRequest } from '../rules/kinds.js';
-import { costsOf, type Axes } from './path-costs.js';
+import { estimateCosts, type Axes } from './path-costs.js';
 import { barePool, shootPools, type PathPools } from './path-pools.js';
 import {
   imageBroken,
@@ -61,13 +67,18 @@ function imageStops(
   isOpen: boolean,
   { versions }: ImageCatalog,
 ): readonly Image[] {
-  const offersOf = ({ name }: Image): readonly Image[] => {
+  const listImageOffers = ({ name }: Image): readonly Image[] => {
     const offers = versions.filter(({ image }) => image === name).map(({ version }) => version);
     const ends = [from, to].filter((end) => end.name === name).map(({ version }) => version);
     return between(offers, ...ends).map((version) => ({ name, version }));
   };
-  if (isSameImage(from, to)) return isOpen ? [from, ...offersOf(from)] : [from];
-  return [from, ...offersOf(from), ...(from.name === to.name ? [] : offersOf(to)), to];
+  if (isSameImage(from, to)) return isOpen ? [from, ...listImageOffers(from)] : [from];
+  return [
+    from,
+    ...listImageOffers(from),
+    ...(from.name === to.name ? [] : listImageOffers(to)),
+    to,
+  ];
 }
 
 function judgeStep(from: PoolVersions, to: PoolVersions, pools: PathPools, context: PathContext) {
@@ -101,7 +112,7 @@ function judgeStep(from: PoolVersions, to: PoolVersions, pools: PathPools, conte
  * Only a path that can be taken, perhaps after another change of the Shoot, is worth changing a
  * version that was not asked for.
  */
-function stopsOf(
+function findStops(
   pools: PathPools,
   context: PathContext,
   open: Axes['open'],
@@ -116,7 +127,7 @@ function stopsOf(
       catalog,
     );
     const images = imageStops(current.image, target.image, axis === 'image', catalog);
-    const costs = costsOf({ kubernetes, images, open: axis }, pools, context);
+    const costs = estimateCosts({ kubernetes, images, open: axis }, pools, context);
     return (limit?: number) =>
       cheapestWay(costs, limit)?.map((stop) => ({
         kubernetes: kubernetes[stop.kubernetes]!,
@@ -143,7 +154,7 @@ const missing = (name: string): TypeError =>
 /**
  * One end of the path. A leading `v` is dropped, unless the profile spells the version that way.
  */
-function versionsOf(
+function readPathEnd(
   given: unknown,
   end: 'current' | 'target',
   catalog: ImageCatalog,
@@ -185,7 +196,7 @@ function completedImage(
   { versions }: ImageCatalog,
   now: number | undefined,
 ): Image {
-  const prefix = prefixOf(image.version);
+  const prefix = parseVersionPrefix(image.version);
   const current = pools.current.image;
   const offers = versions.filter((offer) => offer.image === image.name);
   const isComplete =
@@ -200,7 +211,7 @@ function completedImage(
     (offer) => (!pools.isInPlace || isUsableInPlace(offer)) && isUseful(offer),
   );
   const released = useful.filter(
-    (offer) => !['preview', 'unavailable'].includes(stageOf(offer, now)),
+    (offer) => !['preview', 'unavailable'].includes(classifyVersion(offer, now)),
   );
   const running =
     image.name === current.name && beginsWith(current.version, prefix) ? [current] : [];
@@ -254,15 +265,17 @@ function completedKubernetes(
  */
 export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   const given: Partial<typeof request> = request ?? {};
-  const settings = settingsOf(given.now === undefined ? {} : { now: given.now });
+  const settings = resolveSettings(given.now === undefined ? {} : { now: given.now });
   const { cloudProfile, errors } = readRequest({
     shoot: given.shoot || undefined,
     cloudProfile: given.cloudProfile,
   });
   const catalog = readImageCatalog(cloudProfile, settings);
   const current =
-    given.shoot && given.current === undefined ? {} : versionsOf(given.current, 'current', catalog);
-  const asked = versionsOf(given.target, 'target', catalog);
+    given.shoot && given.current === undefined
+      ? {}
+      : readPathEnd(given.current, 'current', catalog);
+  const asked = readPathEnd(given.target, 'target', catalog);
   if (Object.keys(asked).length === 0) throw missing('target.kubernetes or target.image');
   if (cloudProfile === undefined) throw missing('cloudProfile');
   if (errors.length > 0) {
@@ -301,7 +314,7 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
   };
   const context = { target, catalog, now: settings.now, apiServers: textsOf(given.apiServers) };
   const open = (['kubernetes', 'image'] as const).find((part) => asked[part] === undefined);
-  const stops = stopsOf(pools, context, open);
+  const stops = findStops(pools, context, open);
   const judged = stops.slice(1).map((to, index) => judgeStep(stops[index]!, to, pools, context));
   const reasons = judged.flatMap(({ broken }, step) => broken.map((each) => ({ step, ...each })));
   const { warnings } = pools;

@@ -1,7 +1,7 @@
 import { orderVersions, parseVersion, type Vocabulary } from '@gardener-inplace/api';
 import type { ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';
 import { memberAt, type Settings } from '../model/input.js';
-import { definingFieldsOf } from '../model/profile-overrides.js';
+import { listDefiningFields } from '../model/profile-overrides.js';
 import {
   type KubernetesOverrides,
   type NamespacedProfileState,
@@ -10,7 +10,7 @@ import {
   withoutLifeCycle,
 } from '../model/profile-state.js';
 import { semanticallyEqual } from '../model/semantic-equality.js';
-import { expiryOf, instantOf, whyInactive, type Expirable } from '../model/versions.js';
+import { expiryOf, parseInstant, whyInactive, type Expirable } from '../model/versions.js';
 import {
   forbidden,
   invalid,
@@ -121,7 +121,7 @@ function forbiddenFields(
 ): readonly Finding[] {
   const section = sectionPath(path, vocabulary);
   return [
-    ...definingFieldsOf(entry).map((field) =>
+    ...listDefiningFields(entry).map((field) =>
       forbidden(path.child(field), memberAt(entry, field), { image, version, field }),
     ),
     ...(inPlace
@@ -181,7 +181,7 @@ function refusedExpiry(
   const isUnchanged =
     offered &&
     whyInactive(offered, settings.now) === 'expired' &&
-    Object.is(instantOf(expiryOf(offered)), instantOf(expirationDate));
+    Object.is(parseInstant(expiryOf(offered)), parseInstant(expirationDate));
   return isUnchanged
     ? []
     : [

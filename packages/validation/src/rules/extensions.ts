@@ -3,7 +3,7 @@ import {
   entriesOf,
   memberAt,
   membersOf,
-  settingsOf,
+  resolveSettings,
   textOf,
   type Defect,
   type InputProblems,
@@ -38,7 +38,7 @@ export interface ExtensionState extends InputProblems {
   readonly current: ExtensionView;
 }
 
-const viewOf = (object: unknown): ExtensionView => ({
+const readExtension = (object: unknown): ExtensionView => ({
   object: membersOf(object),
   spec: memberAt(object, 'spec'),
   isInDeletion: textOf(memberAt(object, 'metadata', 'deletionTimestamp')) !== undefined,
@@ -78,9 +78,9 @@ export const extensionState = (
   current: unknown,
   options: ValidationOptions,
 ): ExtensionState => ({
-  settings: settingsOf(options),
-  old: old === undefined || old === null ? undefined : viewOf(old),
-  current: viewOf(current),
+  settings: resolveSettings(options),
+  old: old === undefined || old === null ? undefined : readExtension(old),
+  current: readExtension(current),
   defects: wrongTypes(current),
   contradictions: [],
 });

@@ -98,7 +98,7 @@ export type Limit =
 export type Limits = Readonly<Record<string, Limit>>;
 
 /** A duration in seconds; NaN for anything else. */
-export function secondsOf(value: unknown): number {
+export function parseSeconds(value: unknown): number {
   const duration = parseDuration(value as string);
   return duration.ok ? Number(duration.value) / 1e9 : Number.NaN;
 }
@@ -118,7 +118,7 @@ export function isAmount(value: unknown): boolean {
   return quantity.ok && quantity.value.nano >= 0n;
 }
 
-const problemOf = (value: unknown, limit: Limit): string | undefined => {
+const findLimitProblem = (value: unknown, limit: Limit): string | undefined => {
   if (limit === 'quantity') {
     return isAmount(typeof value === 'string' ? value.trim() : value) ? undefined : 'quantity';
   }
@@ -137,10 +137,10 @@ const problemOf = (value: unknown, limit: Limit): string | undefined => {
   ) {
     return undefined;
   }
-  const seconds = secondsOf(value);
+  const seconds = parseSeconds(value);
   if (Number.isNaN(seconds)) return 'duration';
-  if (seconds < secondsOf(min)) return 'low';
-  return max !== undefined && seconds > secondsOf(max) ? 'high' : undefined;
+  if (seconds < parseSeconds(min)) return 'low';
+  return max !== undefined && seconds > parseSeconds(max) ? 'high' : undefined;
 };
 
 /**
@@ -156,7 +156,7 @@ export const withinLimits = (section: unknown, path: FieldPath, limits: Limits):
     const limit = Object.hasOwn(limits, field) ? limits[field] : undefined;
     const value = limit && memberAt(section, field);
     if (limit === undefined || value === undefined) return [];
-    const problem = problemOf(value, limit);
+    const problem = findLimitProblem(value, limit);
     if (problem === undefined) return [];
     const fieldPath = path.child(spelledInErrors(field));
     if (problem === 'low') return [invalid(fieldPath, value, { problem, min: limit[0] })];
@@ -172,7 +172,7 @@ export type Bound =
   | { readonly kind: 'unreadable' };
 
 /** Reads `maxSurge` or `maxUnavailable`. */
-export function boundOf(given: unknown): Bound {
+export function parseBound(given: unknown): Bound {
   if (given === undefined || given === null) return { kind: 'absent' };
   if (!isIntOrPercent(given)) return { kind: 'unreadable' };
   return typeof given === 'number'
@@ -188,7 +188,7 @@ const leadingNumber = /^[+-]?\d{1,15}$/;
  * pair of zeros.
  */
 export function isZero(given: unknown): boolean {
-  const bound = boundOf(given);
+  const bound = parseBound(given);
   if (bound.kind === 'unreadable') {
     return !(typeof given === 'string' && leadingNumber.test(given) && Number(given) !== 0);
   }

@@ -3,7 +3,7 @@ import { kindProblem, offeredProfile } from '@gardener-inplace/api/helpers';
 import { memberAt, textOf } from '../model/input.js';
 import type { ShootView } from '../model/shoot.js';
 import type { FieldError } from '../rule.js';
-import { referenceOf } from './shoot/placement.js';
+import { readProfileReference } from './shoot/placement.js';
 import { kindError } from './structure.js';
 
 /** An error for each argument that cannot be of this kind. Its field is the argument's name. */
@@ -49,7 +49,7 @@ export function readRequest({
 
 /** Says so if the Shoot names another profile. Undefined if either has no name. */
 export function otherProfile(shoot: ShootView, profile: unknown): string | undefined {
-  const wanted = referenceOf(shoot).name;
+  const wanted = readProfileReference(shoot).name;
   const given = textOf(memberAt(profile, 'metadata', 'name'));
   return wanted && given && wanted !== given
     ? `the Shoot uses profile ${wanted}, not ${given}`

@@ -2,7 +2,7 @@ import {
   createReader,
   memberAt,
   membersOf,
-  settingsOf,
+  resolveSettings,
   type InputProblems,
   type Members,
   type Settings,
@@ -62,7 +62,7 @@ export function machineDeploymentState(
   const text = (...names: readonly string[]): string =>
     read.text(given, spec, 'template', 'spec', 'class', ...names) ?? '';
   return {
-    settings: settingsOf(options),
+    settings: resolveSettings(options),
     replicas: memberAt(given, 'replicas'),
     strategy,
     isInPlace: strategy === 'InPlaceUpdate',
@@ -108,7 +108,7 @@ export const knownStrategy: Rule<MachineDeploymentState> = {
 };
 
 /** The number of machines that a bound means; NaN if it is neither a number nor a percentage. */
-const machinesOf = (given: unknown, total: unknown): number => {
+const countMachines = (given: unknown, total: unknown): number => {
   if (typeof given === 'number') return given;
   if (typeof given !== 'string' || !/^[+-]?\d{1,1000}%$/.test(given)) return Number.NaN;
   return Math.ceil((Number.parseFloat(given) * (typeof total === 'number' ? total : 0)) / 100);
@@ -120,7 +120,7 @@ const boundFindings = (
   given: unknown,
   total: unknown,
 ): readonly Finding[] => {
-  const machines = machinesOf(given, total);
+  const machines = countMachines(given, total);
   if (Number.isInteger(machines) && machines >= -(2 ** 31) && machines < 2 ** 31) return [];
   return [
     required(path.child(bound), given, {
@@ -235,7 +235,7 @@ export const boundsMakeSense: Rule<MachineDeploymentState> = {
   messages: { 'STRICT-06/negative': 'must not be negative' },
   check: ({ isInPlace, maxSurge, maxUnavailable }) =>
     Object.entries({ maxUnavailable, maxSurge })
-      .filter(([, given]) => isInPlace && machinesOf(given, 100) < 0)
+      .filter(([, given]) => isInPlace && countMachines(given, 100) < 0)
       .map(([bound, given]) =>
         invalid(inPlacePath.child(bound), given, { problem: 'negative', bound }),
       ),

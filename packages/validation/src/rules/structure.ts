@@ -102,7 +102,7 @@ function typeHint(value: unknown, type: string): string | undefined {
 
 const fieldName = /^[A-Za-z]\w*$/;
 
-const fieldOf = ({ path }: Pick<StructureProblem, 'path'>): string =>
+const formatFieldPath = ({ path }: Pick<StructureProblem, 'path'>): string =>
   path
     .map((step, depth) => {
       if (typeof step === 'object') return `[${step.key}]`;
@@ -132,7 +132,7 @@ function explain({
       return [
         'Invalid',
         { expected: expected.map((type) => typeNames[type]).join(' or ') },
-        own(spellings, fieldOf({ path })) ?? typeHint(value, expected.join()),
+        own(spellings, formatFieldPath({ path })) ?? typeHint(value, expected.join()),
       ];
     case 'enum':
       return ['NotSupported', { supported: expected }];
@@ -155,7 +155,7 @@ function toError(kind: string, structureProblem: StructureProblem): FieldError {
   return {
     rule: knownStructure.id,
     type,
-    field: fieldOf(structureProblem) || kind,
+    field: formatFieldPath(structureProblem) || kind,
     ...(structureProblem.value === undefined ? {} : { value: structureProblem.value }),
     detail: hint === undefined ? message : `${message}: ${hint}`,
     params,

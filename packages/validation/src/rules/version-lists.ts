@@ -4,7 +4,7 @@ import { parseVersion } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
 import type { ImageCatalog, ImageVersion, KubernetesEntry } from '../model/cloud-profile.js';
 import type { VersionLists } from '../model/profile-state.js';
-import { highestVersion, instantOf, stageOf } from '../model/versions.js';
+import { highestVersion, parseInstant, classifyVersion } from '../model/versions.js';
 import {
   duplicate,
   fieldPath,
@@ -27,14 +27,14 @@ const listsOf = ({
   ...images.map(({ name, versions }) => [name, versions] as const),
 ];
 
-const keyOf = (entry: Entry): string =>
+const versionKey = (entry: Entry): string =>
   JSON.stringify(['image' in entry ? entry.image : null, entry.version]);
 const entriesIn = ({ kubernetes, versions }: ImageCatalog): readonly Entry[] => [
   ...kubernetes,
   ...versions,
 ];
-const indexOf = (catalog: ImageCatalog): ReadonlyMap<string, Entry> =>
-  new Map(entriesIn(catalog).map((each) => [keyOf(each), each]));
+const indexVersions = (catalog: ImageCatalog): ReadonlyMap<string, Entry> =>
+  new Map(entriesIn(catalog).map((each) => [versionKey(each), each]));
 
 /** No Shoot could be created from a profile that offers nothing. */
 export const versionsOffered: Rule<VersionLists> = {
@@ -120,7 +120,7 @@ export const latestVersionStays: Rule<VersionLists> = {
       'the latest Kubernetes version, {version}, must not expire; add a later version, or remove the expiry',
   },
   check({ own: { kubernetes }, offered }) {
-    const version = offered.kubernetes.every(partsOf)
+    const version = offered.kubernetes.every(splitVersion)
       ? highestVersion(offered.kubernetes)
       : undefined;
     const {
@@ -163,7 +163,7 @@ function lifeCycleFindings({ path, classification, expirationDate, lifecycle }: 
       const earlier = latest;
       const isEarly =
         stages.indexOf(stage) < stages.indexOf(lifecycle[index - 1]?.classification ?? '');
-      if (start !== undefined) latest = instantOf(start);
+      if (start !== undefined) latest = parseInstant(start);
       return [
         ...unknown(at, stage),
         ...(isEarly ? [invalid(at.child('classification'), stage, { problem: 'order' })] : []),
@@ -196,7 +196,7 @@ export const soundLifeCycle: Rule<VersionLists> = {
   check: ({ own }) => entriesIn(own).flatMap(lifeCycleFindings),
 };
 
-function partsOf({ version }: Entry): readonly [minor: string, rest: string] | undefined {
+function splitVersion({ version }: Entry): readonly [minor: string, rest: string] | undefined {
   const parsed = parseVersion(version);
   return parsed.ok
     ? [
@@ -220,26 +220,30 @@ export const oneSupportedPerMinor: Rule<VersionLists> = {
       '{version} and {other} are both supported; classify one of them as deprecated or preview',
   },
   check({ own, offered, parent, settings: { now } }) {
-    const mine = indexOf(own);
+    const mine = indexVersions(own);
     const isEver = (entry: Entry): boolean =>
       [entry, ...entry.lifecycle].some(({ classification }) => classification === 'supported');
     const isNow = (entry: Entry): boolean =>
       entry.classification === 'supported' &&
       (now === undefined
         ? entry.expirationDate === undefined
-        : stageOf(entry, now) === 'supported');
+        : classifyVersion(entry, now) === 'supported');
     const lists = listsOf(offered)
       .map(([, list]) => list.filter(isEver))
-      .filter((list) => list.every(partsOf));
+      .filter((list) => list.every(splitVersion));
     return lists
-      .flatMap((list) => [...groupBy(list, (each) => partsOf(each)![0]).values()])
+      .flatMap((list) => [...groupBy(list, (each) => splitVersion(each)![0]).values()])
       .flatMap((minor) => {
-        const patches = [...groupBy(minor, (each) => partsOf(each)![1]).values()];
+        const patches = [...groupBy(minor, (each) => splitVersion(each)![1]).values()];
         return minor.filter(isNow).flatMap((entry) => {
-          const other = patches.find(([first]) => partsOf(first!)![1] !== partsOf(entry)![1])?.[0];
+          const other = patches.find(
+            ([first]) => splitVersion(first!)![1] !== splitVersion(entry)![1],
+          )?.[0];
           if (other === undefined) return [];
           const { path } =
-            parent === undefined ? entry : (mine.get(keyOf(entry)) ?? mine.get(keyOf(other)) ?? {});
+            parent === undefined
+              ? entry
+              : (mine.get(versionKey(entry)) ?? mine.get(versionKey(other)) ?? {});
           return path === undefined
             ? []
             : forbidden(path, undefined, { version: entry.version, other: other.version });
@@ -260,16 +264,18 @@ export const staysAvailable: Rule<VersionLists> = {
     'V-CP-09': '{version} is available already, so its first stage cannot move into the future',
   },
   check({ own, old, settings: { now } }) {
-    const before = old && indexOf(old);
+    const before = old && indexVersions(old);
     const isAvailable = (entry: Entry | undefined): boolean =>
-      entry !== undefined && stageOf(entry, now) !== 'unavailable';
+      entry !== undefined && classifyVersion(entry, now) !== 'unavailable';
     const withdrawn = new Set(
       entriesIn(own)
-        .filter((each) => isAvailable(before?.get(keyOf(each))) && !isAvailable(each))
-        .map(keyOf),
+        .filter((each) => isAvailable(before?.get(versionKey(each))) && !isAvailable(each))
+        .map(versionKey),
     );
     return entriesIn(own).flatMap((each) =>
-      withdrawn.has(keyOf(each)) ? forbidden(each.path, undefined, { version: each.version }) : [],
+      withdrawn.has(versionKey(each))
+        ? forbidden(each.path, undefined, { version: each.version })
+        : [],
     );
   },
 };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { lifeCycleOf, stageOf } from '../../src/model/versions.js';
+import { readLifeCycle, classifyVersion } from '../../src/model/versions.js';
 
 const now = Date.parse('2026-01-01T00:00:00Z');
 const past = '2020-01-01T00:00:00Z';
@@ -29,19 +29,19 @@ describe('the stage of a version, with and without the time', () => {
     [stages({ unavailable: undefined, supported: future }), 'unavailable', 'supported'],
     [stages({ supported: 'soon' }), 'unavailable', 'supported'],
   ])('%j', (entry, withTime, withoutTime) => {
-    expect([stageOf(lifeCycleOf(entry), now), stageOf(lifeCycleOf(entry), undefined)]).toEqual([
-      withTime,
-      withoutTime,
-    ]);
+    expect([
+      classifyVersion(readLifeCycle(entry), now),
+      classifyVersion(readLifeCycle(entry), undefined),
+    ]).toEqual([withTime, withoutTime]);
   });
 
   it.each([['31.03.2099'], [''], ['46112'], [46112], [{}], [false], [new Date(Number.NaN)]])(
     'is expired when the expiry is %p',
     (expiry) => {
-      expect(stageOf(lifeCycleOf({ expirationDate: expiry }), now)).toBe('expired');
-      expect(stageOf(lifeCycleOf(stages({ supported: past, expired: expiry })), undefined)).toBe(
-        'expired',
-      );
+      expect(classifyVersion(readLifeCycle({ expirationDate: expiry }), now)).toBe('expired');
+      expect(
+        classifyVersion(readLifeCycle(stages({ supported: past, expired: expiry })), undefined),
+      ).toBe('expired');
     },
   );
 });

@@ -1,7 +1,7 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { readImageCatalog } from '../../src/model/cloud-profile.js';
-import { settingsOf } from '../../src/model/input.js';
+import { resolveSettings } from '../../src/model/input.js';
 import { barePool } from '../../src/planning/path-pools.js';
 import {
   imageBroken,
@@ -77,7 +77,7 @@ const costsOf = (
   context: PathContext,
 ) => {
   const { target, catalog } = context;
-  const { judge } = barePool(target, catalog, settingsOf({ now }));
+  const { judge } = barePool(target, catalog, resolveSettings({ now }));
   const ofStep = (from: object, to: object, more: readonly unknown[]) =>
     (judge({ ...target, ...from }, { ...target, ...to }).length + more.length) * rule;
   const ofKubernetes = kubernetes.map((to) =>

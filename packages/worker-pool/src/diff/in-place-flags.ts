@@ -120,7 +120,10 @@ export function classify(
   const previous = isWanted(before.operatingSystemVersion);
   const isNewWish = !(previous.ok && previous.value);
   const minorVersion = minorUpdateResult(before.kubelet, after.kubelet);
-  const configurations = all([kubeletConfigOf(applied, facts), kubeletConfigOf(desired, facts)]);
+  const configurations = all([
+    parseKubeletConfig(applied, facts),
+    parseKubeletConfig(desired, facts),
+  ]);
   if (!running.ok) return running;
   if (!minorVersion.ok) return minorVersion;
   if (!configurations.ok) return configurations;
@@ -150,7 +153,7 @@ export function classify(
 }
 
 /** The kubelet's configuration is a file of the control plane, for every host. */
-function kubeletConfigOf(
+function parseKubeletConfig(
   osc: OperatingSystemConfig,
   { parse = JSON.parse }: NodeFacts,
 ): Result<KubeletConfiguration> {

@@ -61,9 +61,9 @@ export function compareKubeletConfig(
 type Settings = Readonly<Record<string, string | number | undefined>> | null | undefined;
 
 const differ = (applied: Settings, desired: Settings, keys: readonly string[]): boolean =>
-  keys.some((key) => textOf(applied?.[key]) !== textOf(desired?.[key]));
+  keys.some((key) => toComparableText(applied?.[key]) !== toComparableText(desired?.[key]));
 
-const textOf = (value: unknown): string | undefined => {
+const toComparableText = (value: unknown): string | undefined => {
   if (isAbsent(value)) return undefined;
   return typeof value === 'string' ? value : stableJson(value);
 };

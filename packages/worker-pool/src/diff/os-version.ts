@@ -109,8 +109,8 @@ export function osMatchResult(
 }
 
 function isExactly(current: string, desired: string): Result<boolean> | undefined {
-  const running = numbersOf(current);
-  const wanted = numbersOf(desired);
+  const running = parseVersionNumbers(current);
+  const wanted = parseVersionNumbers(desired);
   if (running === undefined || wanted === undefined) return undefined;
   const sameNumbers = Array.from({ length: Math.max(running.length, wanted.length) }).every(
     (_, at) => (running[at] ?? 0n) === (wanted[at] ?? 0n),
@@ -120,7 +120,7 @@ function isExactly(current: string, desired: string): Result<boolean> | undefine
   return ok(sameNumbers && (suffix === '' || wantedSuffix === '' || suffix === wantedSuffix));
 }
 
-const numbersOf = (version: string): readonly bigint[] | undefined => {
+const parseVersionNumbers = (version: string): readonly bigint[] | undefined => {
   const text = normalizeVersion(version);
   return text.length <= longest && /^\d+(?:\.\d+)*$/.test(text)
     ? text.split('.').map(BigInt)

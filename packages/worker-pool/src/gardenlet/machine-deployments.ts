@@ -18,7 +18,7 @@ import {
 import type { Credentials } from '../hash/hash-item.js';
 import { workerPoolHash } from '../hash/worker-pool-hash.js';
 import { chain, map } from '../result.js';
-import { countOf, given, isAbsent, listOf, textOf } from '../values.js';
+import { countOf, given, isAbsent, listOf, readText } from '../values.js';
 import { shareOf } from '../zones.js';
 import {
   machineClass,
@@ -80,8 +80,8 @@ export function buildMachineDeployments(
   requireOptions('buildMachineDeployments', input, ['technicalID'], ['worker', 'pool']);
   const options = toPlain<BuildMachineDeployments>(input);
   const { pool, credentials, additionalData, additionalDataInPlace } = options;
-  const name = textOf(pool?.name);
-  const prefix = textOf(options.technicalID);
+  const name = readText(pool?.name);
+  const prefix = readText(options.technicalID);
   if (!name.ok) return name;
   if (!prefix.ok) return prefix;
   const hash = workerPoolHash({
@@ -136,7 +136,7 @@ function buildZone(
       labels: { name, [marks.pool]: pool.name },
     },
     spec: {
-      replicas: replicasOf(options, name, index, zones.length),
+      replicas: chooseReplicas(options, name, index, zones.length),
       minReadySeconds: 500,
       revisionHistoryLimit: 0,
       strategy: machineStrategy(pool, index, zones.length),
@@ -149,7 +149,7 @@ function buildZone(
         spec: {
           class: { apiGroup: 'machine.sapcloud.io', kind: 'MachineClass', name: className },
           ...machineConfiguration(pool.machineControllerManager),
-          nodeTemplate: nodeTemplateOf(pool),
+          nodeTemplate: buildNodeTemplate(pool),
         },
       },
     },
@@ -177,7 +177,7 @@ const templateLabels = (
   ...(isInPlace(pool.updateStrategy) && given({ [marks.workerName]: worker?.metadata?.name })),
 });
 
-const nodeTemplateOf = (pool: WorkerPool): NodeTemplate => ({
+const buildNodeTemplate = (pool: WorkerPool): NodeTemplate => ({
   metadata: {
     labels: {
       ...pool.labels,
@@ -189,7 +189,7 @@ const nodeTemplateOf = (pool: WorkerPool): NodeTemplate => ({
   spec: given({ taints: pool.taints }),
 });
 
-function replicasOf(
+function chooseReplicas(
   { pool, existing }: BuildMachineDeployments,
   name: string,
   index: number,

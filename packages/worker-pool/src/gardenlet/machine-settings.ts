@@ -26,7 +26,7 @@ export type PoolSize = Pick<WorkerPool, 'minimum' | 'maximum' | 'maxSurge' | 'ma
 export const poolSize = (pool: PoolSize): Result<PoolSize> =>
   chain(all([pool.minimum, pool.maximum].map(machineCount)), ([minimum = 0, maximum = 0]) =>
     map(
-      all([pool.maxSurge, pool.maxUnavailable].map(budgetOf)),
+      all([pool.maxSurge, pool.maxUnavailable].map(checkLimit)),
       ([maxSurge = 0, maxUnavailable = 0]) => ({
         minimum,
         maximum,
@@ -36,7 +36,7 @@ export const poolSize = (pool: PoolSize): Result<PoolSize> =>
     ),
   );
 
-const budgetOf = (value: IntOrString | null | undefined): Result<IntOrString> => {
+const checkLimit = (value: IntOrString | null | undefined): Result<IntOrString> => {
   if (isAbsent(value)) return ok(0);
   // A percentage that is invalid for 100 machines is invalid for any pool.
   const count = resolveIntOrPercent(value, 100, 'up');

@@ -100,13 +100,13 @@ export function addPendingPools(
   return map(all<readonly ShootWorker[]>(checked), (lists) => {
     const outdated = lists.flat();
     const before = pendingWorkersOf(shoot).value ?? noPools;
-    const namesOf = (isManual: boolean) =>
+    const outdatedNames = (isManual: boolean) =>
       outdated
         .filter((pool) => isManualInPlace(pool.updateStrategy) === isManual)
         .map(({ name }) => name);
     const after = {
-      auto: union(before.auto, namesOf(false)),
-      manual: union(before.manual, namesOf(true)),
+      auto: union(before.auto, outdatedNames(false)),
+      manual: union(before.manual, outdatedNames(true)),
     };
     const isSame =
       after.auto.length === new Set(before.auto).size &&

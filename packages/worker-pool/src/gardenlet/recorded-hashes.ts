@@ -14,7 +14,7 @@ import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import type { Credentials } from '../hash/hash-item.js';
 import { inPlaceHash } from '../hash/in-place-hash.js';
 import { all, map, ok } from '../result.js';
-import { countOf, entryOf, listOf, textOf } from '../values.js';
+import { countOf, entryOf, listOf, readText } from '../values.js';
 
 /**
  * Input of `recordedHashes`: a Worker's pools, their deployments and the hashes recorded so far.
@@ -58,14 +58,14 @@ export function recordedHashes(
         return ok(kept === undefined ? [] : [[pool.name, kept]]);
       }
       return map(
-        all([textOf(pool.name), hashOf(pool, credentialsOf(pool.name))]),
+        all([readText(pool.name), hashPool(pool, credentialsOf(pool.name))]),
         ([name = '', hash = '']) => [[name, hash]],
       );
     });
   return map(all(entries), (lists) => Object.fromEntries(lists.flat()));
 }
 
-const hashOf = (pool: WorkerPool, credentials: Credentials | undefined): Result<string> =>
+const hashPool = (pool: WorkerPool, credentials: Credentials | undefined): Result<string> =>
   inPlaceHash({
     poolName: pool.name,
     kubernetesVersion: pool.kubernetesVersion ?? '',

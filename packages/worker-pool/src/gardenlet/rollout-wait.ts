@@ -66,7 +66,7 @@ export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]
   }
   const rollouts = toPlain<readonly DeploymentRollout[]>(rolloutsInput);
   const known = listOf(rollouts);
-  const waitsFor = [...known.flatMap(waitsOf), ...waitsForNumbers(known)];
+  const waitsFor = [...known.flatMap(findDeploymentWaits), ...waitsForNumbers(known)];
   return {
     done: waitsFor.length === 0,
     failed: waitsFor.some(({ code }) => code === 'MACHINE_FAILED'),
@@ -74,7 +74,7 @@ export function rolloutAnswer(rolloutsInput: readonly Input<DeploymentRollout>[]
   };
 }
 
-function waitsOf({
+function findDeploymentWaits({
   machineDeployment,
   machineSets,
   isClassNew,

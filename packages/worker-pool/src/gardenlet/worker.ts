@@ -18,7 +18,7 @@ import {
   type WorkerPool,
 } from '@gardener-inplace/api';
 import { kindProblem, offeredProfile, warnOfKind } from '@gardener-inplace/api/helpers';
-import { keyInputOf } from '../hash/agent-secret-name.js';
+import { buildKeyInput } from '../hash/agent-secret-name.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import { operatingSystemConfigKey } from '../hash/operating-system-config-key.js';
 import { all, fail, map } from '../result.js';
@@ -79,10 +79,10 @@ export function buildWorker(
     options.namespace ??
     (typeof technicalID === 'string' ? technicalID : shoot?.metadata?.namespace);
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
-  const machineTypes = machineTypesOf(cloudProfile);
+  const machineTypes = indexMachineTypes(cloudProfile);
   const pools = all(
     listOf(shoot?.spec?.provider?.workers).map((pool) =>
-      map(operatingSystemConfigKey(keyInputOf(shoot, pool, credentialsOf(pool.name))), (name) =>
+      map(operatingSystemConfigKey(buildKeyInput(shoot, pool, credentialsOf(pool.name))), (name) =>
         buildPool(options, pool, name, machineTypes.get(pool.machine?.type)),
       ),
     ),
@@ -108,7 +108,7 @@ export function buildWorker(
 }
 
 /** By name; the first of a name counts. */
-const machineTypesOf = (
+const indexMachineTypes = (
   cloudProfile: CloudProfile | undefined,
 ): ReadonlyMap<string | undefined, MachineType> =>
   new Map(
@@ -145,7 +145,7 @@ function buildPool(
     machineType: pool.machine?.type ?? '',
     minimum: pool.minimum ?? 0,
     maximum: pool.maximum ?? pool.minimum ?? 0,
-    ...budgetOf(pool),
+    ...resolveLimits(pool),
     machineImage: {
       name: pool.machine?.image?.name ?? '',
       version: pool.machine?.image?.version ?? '',
@@ -161,7 +161,10 @@ function buildPool(
       [marks.pool]: pool.name,
       [marks.nodeAgentSecretName]: nodeAgentSecretName,
     },
-    ...given({ architecture, nodeTemplate: machineType && { capacity: capacityOf(machineType) } }),
+    ...given({
+      architecture,
+      nodeTemplate: machineType && { capacity: buildCapacity(machineType) },
+    }),
     ...given(Object.fromEntries(passedOn.map((field) => [field, pool[field]]))),
   };
   return kubelet === undefined ? built : writeKubeletConfig(built, kubelet, vocabulary);
@@ -171,7 +174,7 @@ function buildPool(
  * Both limits are 0 for a pool whose nodes a user selects. Other pools get the defaults of
  * `SetDefaults_Worker` where nothing is set.
  */
-function budgetOf({
+function resolveLimits({
   updateStrategy,
   maxSurge,
   maxUnavailable,
@@ -184,7 +187,7 @@ function budgetOf({
   };
 }
 
-const capacityOf = ({
+const buildCapacity = ({
   cpu,
   gpu,
   memory,

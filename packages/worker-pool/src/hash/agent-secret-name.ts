@@ -15,7 +15,7 @@ import {
 } from './operating-system-config-key.js';
 
 /** What names a pool's OperatingSystemConfig, taken from its Shoot. @internal */
-export const keyInputOf = (
+export const buildKeyInput = (
   shoot: Shoot,
   pool: ShootWorker,
   credentials: Credentials | undefined,
@@ -47,5 +47,5 @@ export function agentSecretNameOf(
 ): Result<string> {
   const shoot = plainShoot(shootInput);
   const pool = toPlain<ShootWorker>(poolInput);
-  return operatingSystemConfigKey(keyInputOf(shoot, pool, shoot?.status?.credentials));
+  return operatingSystemConfigKey(buildKeyInput(shoot, pool, shoot?.status?.credentials));
 }

@@ -6,7 +6,7 @@ import {
   type Result,
 } from '@gardener-inplace/api';
 import { all, chain, map } from '../result.js';
-import { textOf } from '../values.js';
+import { readText } from '../values.js';
 import {
   kubernetesItem,
   rotationItems,
@@ -48,7 +48,7 @@ export function inPlaceHashItems(
   requireOptions('inPlaceHash', options, [], ['poolName', 'kubernetesVersion']);
   const input = toPlain<InPlaceHashInput>(options);
   const version = map(kubernetesItem(input.kubernetesVersion), (item) => [item]);
-  const image = map(textOf(input.machineImageVersion), (text): readonly HashItem[] => [
+  const image = map(readText(input.machineImageVersion), (text): readonly HashItem[] => [
     { name: 'machineImageVersion', text },
   ]);
   const parts = [

@@ -6,7 +6,7 @@ import {
   type Result,
 } from '@gardener-inplace/api';
 import { all, map, ok } from '../result.js';
-import { isAbsent, textOf } from '../values.js';
+import { isAbsent, readText } from '../values.js';
 import type { HashItem } from './hash-item.js';
 
 /**
@@ -23,7 +23,7 @@ export function kubeletItems(
   const parts = [
     item('kubeReserved', kubeReserved && reservedText(kubeReserved)),
     item('evictionHard', evictionHard && evictionText(evictionHard)),
-    item('cpuManagerPolicy', isAbsent(cpuManagerPolicy) ? undefined : textOf(cpuManagerPolicy)),
+    item('cpuManagerPolicy', isAbsent(cpuManagerPolicy) ? undefined : readText(cpuManagerPolicy)),
   ];
   return map(all(parts), (lists) => lists.flat());
 }
@@ -54,7 +54,7 @@ const evictionText = (eviction: KubeletEviction): Result<string> =>
         eviction.memoryAvailable,
         eviction.nodeFSAvailable,
         eviction.nodeFSInodesFree,
-      ].map(textOf),
+      ].map(readText),
     ),
     (texts) => texts.join('-'),
   );

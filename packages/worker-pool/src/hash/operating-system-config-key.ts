@@ -11,7 +11,7 @@ import {
   type Volume,
 } from '@gardener-inplace/api';
 import { all, chain, map, ok } from '../result.js';
-import { isAbsent, textOf } from '../values.js';
+import { isAbsent, readText } from '../values.js';
 import {
   kubernetesItem,
   rotationItems,
@@ -61,7 +61,7 @@ export function rollingHashItems(
   const machine = [
     item('machineType', input.machineType ?? ''),
     image
-      ? map(all([image.name, image.version].map(textOf)), (texts) =>
+      ? map(all([image.name, image.version].map(readText)), (texts) =>
           named('machineImage', texts.join('')),
         )
       : ok([]),
@@ -83,7 +83,7 @@ export function rollingHashItems(
 const named = (name: HashItem['name'], text: string): readonly HashItem[] => [{ name, text }];
 
 const item = (name: HashItem['name'], text: unknown): Result<readonly HashItem[]> =>
-  isAbsent(text) ? ok([]) : map(textOf(text), (found) => named(name, found));
+  isAbsent(text) ? ok([]) : map(readText(text), (found) => named(name, found));
 
 /**
  * From Kubernetes 1.34 on, node-local DNS changes the node only if kube-proxy runs in IPVS mode.
@@ -119,7 +119,7 @@ export function operatingSystemConfigKey(
   input: InputOptions<OperatingSystemConfigKeyInput, 'credentials' | 'kubelet'>,
 ): Result<string> {
   requireOptions('operatingSystemConfigKey', input, [], ['poolName']);
-  const name = map(textOf(input.poolName), (pool) => `gardener-node-agent-${pool}`);
+  const name = map(readText(input.poolName), (pool) => `gardener-node-agent-${pool}`);
   if (isInPlace(input.updateStrategy)) return name;
   const hash = chain(rollingHashItems(input), (items) => combinedHash(textsOf(items), 16));
   return map(all([name, hash]), ([first, suffix]) => `${first}-${suffix}`);

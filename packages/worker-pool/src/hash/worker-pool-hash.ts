@@ -6,7 +6,7 @@ import {
   type UpdateStrategy,
 } from '@gardener-inplace/api';
 import { all, chain, fail } from '../result.js';
-import { isAbsent, shown, textOf } from '../values.js';
+import { isAbsent, shown, readText } from '../values.js';
 import { inPlaceHash, type InPlaceHashInput } from './in-place-hash.js';
 import { combinedHash } from './sha256.js';
 
@@ -61,6 +61,6 @@ export function workerPoolHash(
 const textsIn = (data: readonly string[] | null | undefined): readonly Result<string>[] => {
   if (isAbsent(data)) return [];
   return Array.isArray(data)
-    ? Array.from<unknown, Result<string>>(data, textOf)
+    ? Array.from<unknown, Result<string>>(data, readText)
     : [fail('LIST_EXPECTED', data, 'is not a list of strings')];
 };

@@ -29,8 +29,8 @@ export function atOnceChanges(before: PlacedPool, after: PlacedPool): readonly T
   const versions = [before, after].map(({ shoot, pool }) =>
     effectiveKubernetesVersion(shoot, pool),
   );
-  const old = settingsOf(before);
-  const current = settingsOf(after);
+  const old = resolveKubeletSettings(before);
+  const current = resolveKubeletSettings(after);
   const settings = [...new Set([...Object.keys(old), ...Object.keys(current)])].filter(
     (name) => !hashedSettings.includes(name),
   );
@@ -55,17 +55,20 @@ export function atOnceChanges(before: PlacedPool, after: PlacedPool): readonly T
         trigger(
           'kubeletSetting',
           `${pathOfKubelet(after.pool, after.path)}.${name}`,
-          textOf(old[name]),
-          textOf(current[name]),
+          formatSetting(old[name]),
+          formatSetting(current[name]),
         ),
       ),
   ];
 }
 
-const settingsOf = ({ shoot, pool }: PlacedPool): Readonly<Record<string, unknown>> => ({
+const resolveKubeletSettings = ({
+  shoot,
+  pool,
+}: PlacedPool): Readonly<Record<string, unknown>> => ({
   ...defaults,
   ...effectiveKubelet(shoot, pool),
 });
 
-const textOf = (value: unknown): string | undefined =>
+const formatSetting = (value: unknown): string | undefined =>
   isAbsent(value) ? undefined : stableJson(value);

@@ -77,7 +77,11 @@ const ofControllers = words(
 const evictingTaints = ({ pool }: PlacedPool): readonly Taint[] =>
   listOf(pool.taints).filter(({ effect }) => effect === 'NoExecute');
 
-function noteOf({ field, was, is }: Change, before: PlacedPool, after: PlacedPool): ImpactNote {
+function describeChange(
+  { field, was, is }: Change,
+  before: PlacedPool,
+  after: PlacedPool,
+): ImpactNote {
   const path = `${after.path}.${field}`;
   const isNew = ({ key, value }: Taint) =>
     !evictingTaints(before).some((old) => old.key === key && (old.value ?? '') === (value ?? ''));
@@ -119,7 +123,7 @@ export function fieldNotes(
   const isLeft = (field: string): boolean => !isWithin(field, fields);
   const own = changesIn(before.pool, after.pool).filter(({ field }) => isLeft(field));
   return [
-    ...own.map((change) => noteOf(change, before, after)),
+    ...own.map((change) => describeChange(change, before, after)),
     ...shared.filter(isLeft).map((field) => note('unknown', `spec.${field}`, notKnown)),
   ];
 }

@@ -3,7 +3,7 @@ import type { Credentials, HashItem } from '../hash/hash-item.js';
 import { inPlaceHashItems } from '../hash/in-place-hash.js';
 import { rollingHashItems } from '../hash/operating-system-config-key.js';
 import { all, map, ok } from '../result.js';
-import { keyInputOf } from '../hash/agent-secret-name.js';
+import { buildKeyInput } from '../hash/agent-secret-name.js';
 import { pathOfItem } from './item-path.js';
 import { trigger, type Trigger } from './trigger.js';
 
@@ -50,22 +50,22 @@ const differences = (
   map(all([itemsOf(before), itemsOf(after)]), ([old = [], current = []]) => {
     const names = [...new Set([...old, ...current].map(({ name }) => name))];
     return names.flatMap((name) => {
-      const was = textOf(old, name);
-      const is = textOf(current, name);
+      const was = findItemText(old, name);
+      const is = findItemText(current, name);
       return was === is ? [] : [trigger(name, pathOfItem(name, after.pool, after.path), was, is)];
     });
   });
 
-const textOf = (items: readonly HashItem[], name: HashItem['name']): string | undefined =>
+const findItemText = (items: readonly HashItem[], name: HashItem['name']): string | undefined =>
   items.find((item) => item.name === name)?.text;
 
 const inPlaceItems: ItemsOf = ({ shoot, pool, credentials }) => {
-  const input = keyInputOf(shoot, pool, credentials);
+  const input = buildKeyInput(shoot, pool, credentials);
   return inPlaceHashItems({ ...input, machineImageVersion: input.machineImage?.version });
 };
 
 const rollingItems: ItemsOf = ({ shoot, pool, credentials }) =>
-  rollingHashItems(keyInputOf(shoot, pool, credentials));
+  rollingHashItems(buildKeyInput(shoot, pool, credentials));
 
 const creation: readonly HashItem['name'][] = [
   'machineType',
@@ -77,7 +77,7 @@ const creation: readonly HashItem['name'][] = [
 ];
 
 const madeWith: ItemsOf = ({ shoot, pool, credentials }) => {
-  const input = keyInputOf(shoot, pool, credentials);
+  const input = buildKeyInput(shoot, pool, credentials);
   const items = rollingHashItems({ ...input, machineImage: { name: input.machineImage?.name } });
   return map(items, (found) => found.filter(({ name }) => creation.includes(name)));
 };

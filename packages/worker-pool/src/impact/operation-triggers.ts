@@ -54,13 +54,13 @@ export function effectsOfOperations(
     const annotation = valueAt(sent, 'metadata', 'annotations', key);
     return operationsIn(typeof annotation === 'string' ? annotation : undefined)
       .filter((operation) => !asked.has(operation))
-      .map((operation) => effectOf(operation, key, shoot));
+      .map((operation) => createOperationEffect(operation, key, shoot));
   });
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
   return (pool) => added.map((effect) => effect(pool, credentialsOf(pool.name)));
 }
 
-function effectOf(operation: string, key: string, shoot: Shoot) {
+function createOperationEffect(operation: string, key: string, shoot: Shoot) {
   const path = `metadata.annotations[${key}]`;
   const [verb = '', list = ''] = operation.split('=');
   const names = new Set(list.split(','));
@@ -68,7 +68,7 @@ function effectOf(operation: string, key: string, shoot: Shoot) {
   const isLater = isInWindow && shoot?.spec?.maintenance?.confineSpecUpdateRollout !== true;
   const title = isInWindow ? `${operation} in the next maintenance window` : operation;
 
-  function itemsOf(
+  function findTriggeredItems(
     pool: ShootWorker,
     credentials: Credentials | undefined,
   ): readonly Trigger['item'][] {
@@ -80,7 +80,7 @@ function effectOf(operation: string, key: string, shoot: Shoot) {
     return entryOf(startedRotations, operation) ?? [];
   }
 
-  function noteOf(isTrigger: boolean): ImpactNote {
+  function describeOperation(isTrigger: boolean): ImpactNote {
     if (operation === 'force-in-place-update' && !isInWindow) {
       return note('other', path, `${title}: allows changes during an update`);
     }
@@ -91,10 +91,10 @@ function effectOf(operation: string, key: string, shoot: Shoot) {
   }
 
   return (pool: ShootWorker, credentials: Credentials | undefined): OperationEffect => {
-    const triggers = itemsOf(pool, credentials).map((item) =>
+    const triggers = findTriggeredItems(pool, credentials).map((item) =>
       trigger(item, path, undefined, operation),
     );
-    return { triggers, note: noteOf(triggers.length > 0), isLater };
+    return { triggers, note: describeOperation(triggers.length > 0), isLater };
   };
 }
 

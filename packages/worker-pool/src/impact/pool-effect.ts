@@ -161,7 +161,7 @@ export function changedPool(
     ...operationNotes,
   ];
   return {
-    fate: triggers.length === 0 ? 'untouched' : fateOf(after.pool),
+    fate: triggers.length === 0 ? 'untouched' : classifyPool(after.pool),
     triggers,
     atOnce: isAtOnce ? ofKubelet : [],
     unreached,
@@ -190,7 +190,7 @@ const providerChanges = (before: PlacedPool, after: PlacedPool): readonly string
     .filter(([, read]) => !semanticallyEqual(read(before.pool), read(after.pool)))
     .map(([field]) => `${after.path}.${field}`);
 
-const fateOf = ({ updateStrategy }: ShootWorker): PoolFate => {
+const classifyPool = ({ updateStrategy }: ShootWorker): PoolFate => {
   if (!isInPlace(updateStrategy)) return 'rolled';
   return isManualInPlace(updateStrategy) ? 'inPlaceManual' : 'inPlaceAuto';
 };

@@ -9,7 +9,7 @@ import {
   type ShootUpdate,
 } from '@gardener-inplace/validation';
 import type { ProviderData } from './pool-effect.js';
-import { impactOf, type ShootImpact } from './shoot-impact.js';
+import { assessImpact, type ShootImpact } from './shoot-impact.js';
 
 /** The options of `judgeShoot`, and what is known about the provider's part of a pool's hash. */
 export interface ReviewShootOptions<
@@ -55,6 +55,6 @@ export function reviewShoot(
   const judgement = judgeShoot(request, ofVerdict);
   const { errors, shoot, old } = judgement;
   const impact: ShootReview['impact'] = (verdict = errors) =>
-    impactOf(old, shoot, verdict, request, providerData);
+    assessImpact(old, shoot, verdict, request, providerData);
   return { ...judgement, impact };
 }

@@ -86,11 +86,11 @@ export function shootImpact(
     shoot,
     isAbsent(cloudProfile) ? rules : { ...rules, cloudProfile },
   );
-  return impactOf(old, shoot, errors, { shoot, cloudProfile }, providerData);
+  return assessImpact(old, shoot, errors, { shoot, cloudProfile }, providerData);
 }
 
 /** What becomes of each pool, given the verdict. Without `old`, every pool is added. @internal */
-export function impactOf(
+export function assessImpact(
   old: Shoot | undefined,
   shoot: Shoot,
   errors: readonly FieldError[],
@@ -100,7 +100,7 @@ export function impactOf(
   const before = old === undefined ? [] : placed(old);
   const beforeByName = new Map(before.toReversed().map((each) => [each.pool.name, each]));
   const errorsByPool = byPool(errors);
-  const operationsOf = effectsOfOperations(old ?? shoot, shoot, toPlain(request.shoot));
+  const operationEffectsFor = effectsOfOperations(old ?? shoot, shoot, toPlain(request.shoot));
   const cloudProfile = toPlain(offeredProfile(request.cloudProfile));
   const context = {
     providerData,
@@ -110,7 +110,9 @@ export function impactOf(
   };
   const pools = placed(shoot).map((after): PoolImpact => {
     const was = beforeByName.get(after.pool.name);
-    const effect = was ? changedPool(was, after, operationsOf(after.pool), context) : addedPool;
+    const effect = was
+      ? changedPool(was, after, operationEffectsFor(after.pool), context)
+      : addedPool;
     const blockedBy = errorsByPool.get(after.path) ?? [];
     return {
       pool: after.pool.name,

@@ -47,13 +47,13 @@ export function chartValues(): Generated {
   const inside = (parent: Value): Value[] =>
     values.filter(({ path }) => path.startsWith(`${parent.path}.`));
   const isGroup = (value: Value): boolean => inside(value).length > 0;
-  const rowOf = (value: Value): string[] => [
+  const renderRow = (value: Value): string[] => [
     `\`${value.path}\``,
     isGroup(value) ? '' : defaultText(defaults.getIn(value.path.split('.'))),
     value.description,
   ];
-  const tableOf = (rows: readonly Value[]): string[] =>
-    table(['Value', 'Default', 'Description'], rows.map(rowOf));
+  const renderTable = (rows: readonly Value[]): string[] =>
+    table(['Value', 'Default', 'Description'], rows.map(renderRow));
   const topLevel = values.filter(({ path }) => !path.includes('.'));
   const lines = blocks(
     ['# Chart values'],
@@ -61,11 +61,11 @@ export function chartValues(): Generated {
       the values that you can set with \`--set\` or a values file. [Install with Helm](../without-gardener/install.md) has the steps, and
       [Configuration files](configuration.md) explains the keys under each \`config\`.`),
     ['## General'],
-    tableOf(topLevel.filter((value) => !isGroup(value))),
+    renderTable(topLevel.filter((value) => !isGroup(value))),
     ...topLevel
       .filter(isGroup)
       .map((group) =>
-        blocks([`## ${group.path}`], prose(group.description), tableOf(inside(group))),
+        blocks([`## ${group.path}`], prose(group.description), renderTable(inside(group))),
       ),
   );
   return { outputs: [page('docs/reference/chart-values.md', source, lines)] };

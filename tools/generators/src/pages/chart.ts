@@ -24,7 +24,7 @@ const isAdmission = ({ kind = '' }: Manifest): boolean => kind.startsWith('Valid
  * Every object gets the chart's labels. A registration gets its authority from the values, or from
  * cert-manager.
  */
-const textOf = (objects: readonly Manifest[], program: string): string =>
+const renderTemplate = (objects: readonly Manifest[], program: string): string =>
   objects
     .map((object) => ({ ...object, metadata: { ...object.metadata, labels: 'LABELS' } }))
     .map(
@@ -56,14 +56,14 @@ export function chart(): Generated {
   const ofController = 'gardener-inplace-controller';
   const ofWebhook = 'gardener-inplace-admission';
   const templates = {
-    controllerAccess: textOf(controller.filter(isAccess), ofController),
-    agentAccess: textOf(
+    controllerAccess: renderTemplate(controller.filter(isAccess), ofController),
+    agentAccess: renderTemplate(
       agentManifests({ inPlacePools: { image, namespace } }).filter(isAccess),
       'gardener-inplace-node-agent',
     ),
-    webhookAccess: textOf(webhook.filter(isAccess), ofWebhook),
-    webhookRegistration: textOf(webhook.filter(isAdmission), ofWebhook),
-    selfSignedWebhook: textOf(
+    webhookAccess: renderTemplate(webhook.filter(isAccess), ofWebhook),
+    webhookRegistration: renderTemplate(webhook.filter(isAdmission), ofWebhook),
+    selfSignedWebhook: renderTemplate(
       webhookWith('self-signed').filter((each) => isAccess(each) || isAdmission(each)),
       ofWebhook,
     ),
@@ -87,7 +87,7 @@ export function chart(): Generated {
       },
       {
         path: `${folder}/crd.generated.yaml`,
-        text: `# ${head}\n${unlessTurnedOff}\n${textOf(definitions, ofController)}{{- end }}\n`,
+        text: `# ${head}\n${unlessTurnedOff}\n${renderTemplate(definitions, ofController)}{{- end }}\n`,
       },
       {
         path: `charts/gardener-inplace/files/alerts.generated.yaml`,

@@ -72,13 +72,13 @@ const fixes: Readonly<Record<string, string>> = {
 } satisfies Partial<Record<BlockerCode, string>>;
 
 /** A trait decides the group of a code. Without one, what its wait needs does. */
-const groupOf = ({ needs, traits = [] }: (typeof blockerCodes)[BlockerCode]): string =>
+const chooseGroup = ({ needs, traits = [] }: (typeof blockerCodes)[BlockerCode]): string =>
   traits.find((trait) => trait === 'urgent' || trait === 'planned') ?? needs;
 
 function blockers(group: string): CodeRow[] {
   const noAction = [blockerCodes.START.help, blockerCodes.DONE.help];
   return Object.entries(blockerCodes)
-    .filter(([, entry]) => groupOf(entry) === group)
+    .filter(([, entry]) => chooseGroup(entry) === group)
     .map(([code, { meaning, help }]) => {
       const usualFix = noAction.includes(help) ? undefined : sentence(help);
       return [code, { meaning: sentence(meaning), fix: fixes[code] ?? usualFix }];
@@ -108,7 +108,7 @@ export async function codeTables(): Promise<Readonly<Record<string, readonly Cod
   return {
     ...Object.fromEntries(
       Object.values(blockerCodes)
-        .map(groupOf)
+        .map(chooseGroup)
         .map((group) => [group, blockers(group)]),
     ),
     'pool failures': failures('pool'),

@@ -21,7 +21,7 @@ interface Section {
 
 const files = ['rollouts', 'node-agent', 'programs', 'libraries'];
 
-const sectionsOf = (name: string): Section[] =>
+const readSections = (name: string): Section[] =>
   parse(readFileSync(join(root, `tools/generators/codes/${name}.yaml`), 'utf8')) as Section[];
 
 const introduction = `The plugin, the controller, the node agent and the libraries name each wait, warning and error with a code, such as
@@ -31,7 +31,10 @@ const introduction = `The plugin, the controller, the node agent and the librari
   \`V-SHOOT-05\` are listed under [Validation rules](rules.md). If you have a symptom but no code, start with
   [Troubleshoot](../troubleshoot.md).`;
 
-function rowsOf(section: Section, tables: Readonly<Record<string, readonly CodeRow[]>>): CodeRow[] {
+function collectRows(
+  section: Section,
+  tables: Readonly<Record<string, readonly CodeRow[]>>,
+): CodeRow[] {
   const ofTable = section.table === undefined ? [] : tables[section.table];
   if (ofTable === undefined) throw new Error(`there is no table of codes named ${section.table}`);
   const ofUnion = section.union === undefined ? [] : unionMembers(section.union);
@@ -40,18 +43,22 @@ function rowsOf(section: Section, tables: Readonly<Record<string, readonly CodeR
   );
 }
 
-const cellsOf = ([code, { meaning, fix = '' }]: CodeRow): string[] => [`\`${code}\``, meaning, fix];
+const renderCells = ([code, { meaning, fix = '' }]: CodeRow): string[] => [
+  `\`${code}\``,
+  meaning,
+  fix,
+];
 
 export async function codes(): Promise<Generated> {
   const tables = await codeTables();
   const sections = files
-    .flatMap(sectionsOf)
-    .map((section) => ({ ...section, rows: rowsOf(section, tables) }));
+    .flatMap(readSections)
+    .map((section) => ({ ...section, rows: collectRows(section, tables) }));
   const chapters = sections.map(({ heading, intro, rows }) =>
     blocks(
       [heading],
       intro === undefined ? [] : prose(intro),
-      table(['Code', 'Meaning', 'What to do'], rows.map(cellsOf)),
+      table(['Code', 'Meaning', 'What to do'], rows.map(renderCells)),
     ),
   );
   const lines = blocks(['# Codes'], prose(introduction), ...chapters);

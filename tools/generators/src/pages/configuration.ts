@@ -4,17 +4,17 @@ import type { AccessRule, ConfigSchema, Manifest } from '@gardener-inplace/kube-
 import { agentConfigSchema, agentManifests } from '@gardener-inplace/node-agent';
 import { blocks, item, page, prose } from '../markdown.js';
 import type { Generated } from '../output.js';
-import { fieldsOf, fieldTable } from './field-tables.js';
+import { listFields, fieldTable } from './field-tables.js';
 
 /** A policy has a page of its own. */
-function keysOf(schema: ConfigSchema): string[] {
-  const fields = fieldsOf(schema).filter(({ path }) => !path.startsWith('policy.'));
+function renderKeys(schema: ConfigSchema): string[] {
+  const fields = listFields(schema).filter(({ path }) => !path.startsWith('policy.'));
   return fieldTable(fields, ({ path }) =>
     path === 'policy' ? 'See [Policy fields](policy.md).' : '',
   );
 }
 
-const rulesOf = (place: string, rules: readonly AccessRule[]): string[] => [
+const renderAccessRules = (place: string, rules: readonly AccessRule[]): string[] => [
   `- ${place}:`,
   ...rules.flatMap(({ resources, resourceNames, verbs }) => {
     const names = resourceNames ? ` named \`${resourceNames.join('`, `')}\`` : '';
@@ -22,10 +22,10 @@ const rulesOf = (place: string, rules: readonly AccessRule[]): string[] => [
   }),
 ];
 
-const rolesOf = (manifests: readonly Manifest[], cluster = ''): string[] =>
+const renderRoles = (manifests: readonly Manifest[], cluster = ''): string[] =>
   manifests.flatMap(({ metadata, rules }) =>
     rules
-      ? rulesOf(
+      ? renderAccessRules(
           `${metadata?.namespace ? `In \`${metadata.namespace}\`` : 'Cluster-wide'}${cluster}`,
           rules as AccessRule[],
         )
@@ -59,23 +59,26 @@ const sections = (): string[] =>
     prose(
       'The controller selects the nodes to update, drains them, and uncordons them after the update.',
     ),
-    keysOf(controllerConfigSchema),
+    renderKeys(controllerConfigSchema),
     ['## Webhook'],
     prose('The admission webhook refuses changes that break a [validation rule](rules.md).'),
-    keysOf(admissionConfigSchema),
+    renderKeys(admissionConfigSchema),
     ['## Node agent'],
     prose(`The node agent runs on each host and carries out the update. In this table, "a config" is an OperatingSystemConfig, in which
       Gardener describes the files and systemd units of a node.`),
-    keysOf(agentConfigSchema),
+    renderKeys(agentConfigSchema),
     ['## Roles'],
     prose(`These are the RBAC permissions that \`kubectl inplace manifests\` grants for a Shoot's pool named \`workers\`, with every optional
       feature turned on. [Permissions and security](permissions.md) gives an overview.`),
     ['### Roles of the controller'],
-    [...rolesOf(control, ', where the machines are'), ...rolesOf(target, ', where the nodes are')],
+    [
+      ...renderRoles(control, ', where the machines are'),
+      ...renderRoles(target, ', where the nodes are'),
+    ],
     ['### Roles of the webhook'],
-    rulesOf('Cluster-wide', admissionAccess()),
+    renderAccessRules('Cluster-wide', admissionAccess()),
     ['### Roles of the node agent'],
-    rolesOf(agentManifests({ pools })),
+    renderRoles(agentManifests({ pools })),
   );
 
 export const configuration = (): Generated => ({

@@ -55,7 +55,7 @@ const override = (id: 'byName' | 'byRegexp', options: string, properties: object
 
 type Meaning = readonly [value: string | number, text: string, color: string];
 
-const mappingOf = (meanings: readonly Meaning[]) => ({
+const buildValueMapping = (meanings: readonly Meaning[]) => ({
   type: 'value',
   options: Object.fromEntries(
     meanings.map(([value, text, color], index) => [value, { text, color, index }]),
@@ -65,7 +65,7 @@ const whenUnknown = {
   type: 'special',
   options: { match: 'null+nan', result: { text: 'Unknown', color: colors.unknown } },
 };
-const whetherRunning = mappingOf([
+const whetherRunning = buildValueMapping([
   [0, 'Not running', colors.bad],
   [1, 'Running', colors.good],
 ]);
@@ -118,7 +118,7 @@ function table(
   stateColors: Record<string, string>,
 ) {
   const mappings = [
-    mappingOf(
+    buildValueMapping(
       Object.entries(stateColors).map(([state, color]) => [
         state,
         stateWords[state] ?? state,
@@ -262,7 +262,9 @@ const panels = [
     'A gap means that no program reports the pool.',
     queries.stateNumbers(Object.keys(poolColors)),
     '{{pool}}',
-    mappingOf(Object.entries(poolColors).map(([state, color], at) => [at + 1, state, color])),
+    buildValueMapping(
+      Object.entries(poolColors).map(([state, color], at) => [at + 1, state, color]),
+    ),
   ),
   timeline(
     'Controllers and roll Deployments',

@@ -20,19 +20,19 @@ export interface Field {
 }
 
 /** Each field, followed by the fields inside it. */
-export function fieldsOf({ properties = {}, required = [] }: FieldSchema, prefix = ''): Field[] {
+export function listFields({ properties = {}, required = [] }: FieldSchema, prefix = ''): Field[] {
   return Object.entries(properties).flatMap(([key, schema]) => {
     const path = prefix + key;
     const inner = schema.properties
-      ? fieldsOf(schema, `${path}.`)
-      : fieldsOf(schema.items ?? {}, `${path}[].`);
+      ? listFields(schema, `${path}.`)
+      : listFields(schema.items ?? {}, `${path}[].`);
     return [{ path, schema, isRequired: required.includes(key) }, ...inner];
   });
 }
 
-function typeOf({ type, title, enum: values, items }: FieldSchema): string {
+function describeType({ type, title, enum: values, items }: FieldSchema): string {
   if (values) return codeList(values.map(String));
-  if (items?.enum) return `list of ${typeOf(items)}`;
+  if (items?.enum) return `list of ${describeType(items)}`;
   if (type === 'boolean') return type;
   // A title is written for an error message. Some examples would repeat in every row, and VitePress
   // reads bare braces as attributes.
@@ -57,7 +57,7 @@ export function fieldTable(
     const requirement = path.includes('.') ? 'Required within its object. ' : '**Required.** ';
     return [
       `\`${path}\``,
-      typeOf(schema),
+      describeType(schema),
       `${isRequired ? requirement : ''}${schema.description} ${noteOn(field)}`.trim(),
     ];
   });

@@ -1,7 +1,7 @@
 import { inPlacePoolDefinition } from '@gardener-inplace/api';
 import { blocks, page, prose } from '../markdown.js';
 import type { Generated } from '../output.js';
-import { type FieldSchema, fieldsOf, fieldTable } from './field-tables.js';
+import { type FieldSchema, listFields, fieldTable } from './field-tables.js';
 
 interface Version {
   readonly name: string;
@@ -15,8 +15,8 @@ interface Version {
 export function inPlacePool(): Generated {
   const [version] = inPlacePoolDefinition.spec['versions'] as readonly [Version];
   const { spec, status } = version.schema.openAPIV3Schema.properties;
-  const ofSpec = fieldsOf(spec).filter(({ path }) => !path.startsWith('policy.'));
-  const ofStatus = fieldsOf(status).map((field) => ({ ...field, isRequired: false }));
+  const ofSpec = listFields(spec).filter(({ path }) => !path.startsWith('policy.'));
+  const ofStatus = listFields(status).map((field) => ({ ...field, isRequired: false }));
   const lines = blocks(
     ['# InPlacePool fields'],
     prose(`An InPlacePool describes a group of nodes in a cluster without Gardener, and the commands that update them. This page lists

@@ -67,7 +67,7 @@ const introduction = `The controller and the node agent coordinate an update thr
   Some facts have two spellings, called vocabularies: \`gep\` is that of the proposal GEP-0031, and \`shipped\` is what Gardener uses. This
   project reads both. The policy's [\`vocabulary\`](policy.md#other-fields) chooses which is written.`;
 
-const rowOf = ({ key, kind, setBy, meaning }: Label): string[] => [
+const renderLabelRow = ({ key, kind, setBy, meaning }: Label): string[] => [
   `\`${key}\``,
   `${kind}, set by ${setBy}`,
   meaning,
@@ -81,7 +81,7 @@ export function labels(): Generated {
     return blocks(
       [`## ${chapter.title}`],
       prose(chapter.intro),
-      table(['Key', 'Kind', 'Meaning'], own.map(rowOf)),
+      table(['Key', 'Kind', 'Meaning'], own.map(renderLabelRow)),
     );
   });
   const used = new Set([

@@ -9,7 +9,7 @@ const limit = 15;
  * The names that the first comment of a package's `index.ts` links to. The site's build checks that
  * the package exports them.
  */
-function mainApiOf(folder: string): string[] {
+function readMainApi(folder: string): string[] {
   const source = readFileSync(join(root, 'packages', folder, 'src/index.ts'), 'utf8');
   const [comment = ''] = /^\/\*\*.*?\*\//s.exec(source) ?? [];
   return [...new Set([...comment.matchAll(/\{@link\s+(\S+?)\s*\}/g)].map(([, name = '']) => name))];
@@ -19,7 +19,7 @@ function mainApiOf(folder: string): string[] {
 export function mainApis(): Generated {
   const packages = readdirSync(join(root, 'packages'))
     .filter((name) => !name.startsWith('.'))
-    .map((folder) => ({ folder, names: mainApiOf(folder) }));
+    .map((folder) => ({ folder, names: readMainApi(folder) }));
   const outputs = packages.map(({ folder, names }) => ({
     path: `packages/${folder}/README.md`,
     place: /^Main API:.*(?:\n.+)*/m,

@@ -26,13 +26,13 @@ const metricsIn = ({ path, text }: Source): Metric[] =>
     return { cells: [`\`${name}\``, type, codeList(labels), help], isPoolGauge };
   });
 
-const tableOf = (own: readonly Metric[]): string[] =>
+const renderMetricTable = (own: readonly Metric[]): string[] =>
   table(
     ['Metric', 'Type', 'Labels', 'Meaning'],
     own.map(({ cells }) => cells),
   );
 
-function programsOf(name: string): string {
+function describeReportingPrograms(name: string): string {
   if (/^(controller_runtime_webhook|certwatcher)_/.test(name)) return 'webhook';
   if (/^(controller_runtime|workqueue|leader_election)_/.test(name)) return 'controller';
   return /^(informer|reflector)_/.test(name) ? 'controller, webhook' : 'all';
@@ -46,7 +46,7 @@ async function standardMetrics(): Promise<string[]> {
   const rows = [...matches].map(([, name = '', help = '', type = '']) => [
     `\`${name}\``,
     type,
-    programsOf(name),
+    describeReportingPrograms(name),
     help,
   ]);
   const ofProcess = [
@@ -79,7 +79,7 @@ export async function metrics(): Promise<Generated> {
     prose(
       'Only the active replica of the controller reports pools. The series of a pool disappear three minutes after the pool is deleted.',
     ),
-    tableOf(own.filter(({ isPoolGauge }) => isPoolGauge)),
+    renderMetricTable(own.filter(({ isPoolGauge }) => isPoolGauge)),
     prose(`[States of a pool](states.md) explains the \`state\` of a rollout, and [Node phases](state-machine.md) explains \`phase\`.
 
       A \`reason\` is a [reason code](codes.md#why-a-node-or-pool-waits), such as \`SOAKING\` or \`WINDOW_CLOSED\`. A series with a \`reason\`
@@ -91,7 +91,7 @@ export async function metrics(): Promise<Generated> {
     table(['State', 'Meaning'], nodeStates),
     ['## Controller and webhook'],
     prose('The webhook reports the metric about its caches. The controller reports the others.'),
-    tableOf(own.filter(({ isPoolGauge }) => !isPoolGauge)),
+    renderMetricTable(own.filter(({ isPoolGauge }) => !isPoolGauge)),
     ['## Standard metrics'],
     prose('Most of these metrics have the same names as in controller-runtime and client-go.'),
     await standardMetrics(),

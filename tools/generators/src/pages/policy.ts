@@ -1,7 +1,7 @@
 import { blocks, page, prose, table } from '../markdown.js';
 import type { Generated } from '../output.js';
 import { ignoredBy, policyTable } from '../schemas/compile-policy.js';
-import { type Field, fieldsOf, fieldTable } from './field-tables.js';
+import { type Field, listFields, fieldTable } from './field-tables.js';
 
 /** The keys under each heading. A key that is not named here is listed under "Other fields". */
 const topics: Readonly<Record<string, readonly string[]>> = {
@@ -38,7 +38,7 @@ const topics: Readonly<Record<string, readonly string[]>> = {
   Hooks: ['hooks'],
 };
 
-const keyOf = ({ path }: Field): string => path.replace(/\W.*/, '');
+const topLevelKey = ({ path }: Field): string => path.replace(/\W.*/, '');
 
 const isDeprecated = ({ schema }: Field): boolean => 'deprecated' in schema;
 
@@ -46,9 +46,12 @@ const isDeprecated = ({ schema }: Field): boolean => 'deprecated' in schema;
 function policyChapters(fields: readonly Field[], noteOn: (field: Field) => string): string[] {
   const chapter = (title: string, own: readonly Field[]): string[] =>
     blocks([`## ${title}`], fieldTable(own, noteOn));
-  const fieldsUnder = (key: string): Field[] => fields.filter((field) => keyOf(field) === key);
+  const fieldsUnder = (key: string): Field[] =>
+    fields.filter((field) => topLevelKey(field) === key);
   const named = Object.values(topics).flat();
-  const others = fields.filter((field) => !named.includes(keyOf(field)) && !isDeprecated(field));
+  const others = fields.filter(
+    (field) => !named.includes(topLevelKey(field)) && !isDeprecated(field),
+  );
   return blocks(
     ...Object.entries(topics).map(([title, keys]) => chapter(title, keys.flatMap(fieldsUnder))),
     chapter('Other fields', others),
@@ -131,7 +134,7 @@ export async function policy(): Promise<Generated> {
     ['# Policy fields'],
     prose(introduction),
     shortNames,
-    policyChapters(fieldsOf(policySchema), noteOn),
+    policyChapters(listFields(policySchema), noteOn),
     ['## Durations, days and time zones'],
     table(['Value', 'How to write it'], formats),
     prose(timeZones),

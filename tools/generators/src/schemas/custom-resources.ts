@@ -44,7 +44,7 @@ export function renderPoolDefinition(
 export const inPlacePoolDefinition: Required<KubernetesObject<'apiextensions.k8s.io/v1', 'CustomResourceDefinition'>> & {
   /** Names, schema and printer columns. */
   readonly spec: Readonly<Record<string, unknown>>;
-} = ${compactJson(definitionOf(resource, structureOf(resource.kind)))};
+} = ${compactJson(buildDefinition(resource, structureOf(resource.kind)))};
 `;
 }
 
@@ -62,13 +62,13 @@ export const renderDefinitions = (
 
 /** The schema is in flow style: as a block, half of it would be indentation. */
 const renderDefinition = (resource: CustomResource, schema: object): string =>
-  stringify(definitionOf(resource, {})).replace(
+  stringify(buildDefinition(resource, {})).replace(
     /^( +)openAPIV3Schema: \{\}$/m,
     (_, indent: string) =>
       `${indent}openAPIV3Schema: ${compactJson(schema).replaceAll('\n', `\n${indent} `)}`,
   );
 
-const definitionOf = (
+const buildDefinition = (
   { group, version, plural, kind, namespaced, shortNames, hasStatus }: CustomResource,
   schema: object,
 ): object => ({

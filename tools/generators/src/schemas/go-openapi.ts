@@ -44,7 +44,7 @@ export function readGoOpenApi(source: string): (name: string) => Schema {
     ]),
   );
 
-  const schemaOf = (literal: Literal | undefined): Schema => {
+  const toSchema = (literal: Literal | undefined): Schema => {
     const props = inner(literal, 'SchemaProps') ?? {};
     const model = matchIn(props['Ref'], /^ref\((.*)\),$/);
     if (model !== undefined) return { $ref: functions.get(model) ?? model };
@@ -57,11 +57,11 @@ export function readGoOpenApi(source: string): (name: string) => Schema {
       format: matchIn(props['Format'], /"(.+)"/),
       ...(properties && {
         properties: Object.fromEntries(
-          Object.keys(properties).map((name) => [name, schemaOf(inner(properties, name))]),
+          Object.keys(properties).map((name) => [name, toSchema(inner(properties, name))]),
         ),
       }),
-      ...(items && { items: schemaOf(inner(items, 'Schema')) }),
-      ...(values && { additionalProperties: schemaOf(inner(values, 'Schema')) }),
+      ...(items && { items: toSchema(inner(items, 'Schema')) }),
+      ...(values && { additionalProperties: toSchema(inner(values, 'Schema')) }),
     };
   };
 
@@ -76,6 +76,6 @@ export function readGoOpenApi(source: string): (name: string) => Schema {
       source.indexOf('SchemaProps:', start),
       source.indexOf('\n}\n', start),
     );
-    return schemaOf(readLiteral(body.split(/\n\s*/).values()));
+    return toSchema(readLiteral(body.split(/\n\s*/).values()));
   };
 }

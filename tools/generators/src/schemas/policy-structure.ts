@@ -44,7 +44,7 @@ const shutOut: Readonly<Record<string, Schema>> = {
   object: { minProperties: 1, maxProperties: 0 },
 };
 
-function typeOf(types: readonly string[]): Schema {
+function buildTypeSchema(types: readonly string[]): Schema {
   if (types.length === 1) return { type: types[0]! };
   if (types.toSorted().join() === 'integer,string') return { 'x-kubernetes-int-or-string': true };
   return Object.assign(
@@ -94,7 +94,7 @@ function convert(schema: Schema): Schema {
     ...(type === 'object' && properties === undefined && values === undefined && preserved),
     ...rest,
     ...(types.includes('string') && rest.enum === undefined && { maxLength: longestString }),
-    ...typeOf(types),
+    ...buildTypeSchema(types),
     ...(typeof pattern === 'string' && { pattern: forGo(pattern) }),
     ...(items && { items: convert(items) }),
     ...(properties && { properties: mapValues(properties, convert) }),

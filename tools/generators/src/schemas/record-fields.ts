@@ -33,20 +33,22 @@ const customDecoding: Readonly<Record<string, Fields>> = {
   CapabilitySet: { '*': ['string'] },
 };
 
-function fieldsOf(schema: Schema, resolve: (name: string) => Schema): Fields {
+function toFieldTypes(schema: Schema, resolve: (name: string) => Schema): Fields {
   const { $ref, type, format, items, properties = {}, additionalProperties } = schema;
   if ($ref !== undefined) {
-    return customDecoding[$ref.replace(/.*_/, '')] ?? fieldsOf(resolve($ref), resolve);
+    return customDecoding[$ref.replace(/.*_/, '')] ?? toFieldTypes(resolve($ref), resolve);
   }
   if (schema['x-kubernetes-preserve-unknown-fields'] === true && !schema.properties) return 'any';
   if (schema['x-kubernetes-int-or-string'] === true) {
     return 'pattern' in schema ? 'quantity' : 'int-or-string';
   }
-  if (items) return [fieldsOf(items, resolve)];
+  if (items) return [toFieldTypes(items, resolve)];
   if (typeof additionalProperties === 'object') {
-    return { '*': fieldsOf(additionalProperties, resolve) };
+    return { '*': toFieldTypes(additionalProperties, resolve) };
   }
-  if (type === 'object') return mapValues(properties, (property) => fieldsOf(property, resolve));
+  if (type === 'object') {
+    return mapValues(properties, (property) => toFieldTypes(property, resolve));
+  }
   if (type === 'integer') return format === 'int32' ? 'int32' : 'int64';
   if (type === 'string') return format === 'date-time' ? 'time' : 'string';
   if (type === 'boolean' || type === 'number') return type;
@@ -67,7 +69,7 @@ function fieldsIn(release: string): Fields {
   const read = (file: string): string => readFileSync(join(folder, file), 'utf8');
   const resolve = readGoOpenApi(read('pkg/apiserver/openapi/openapi_generated.go'));
 
-  const schemaOf = (group: string, kind: string, plural: string): Schema => {
+  const readSchema = (group: string, kind: string, plural: string): Schema => {
     if (group === 'core.gardener.cloud') return resolve(`schema_pkg_apis_core_v1beta1_${kind}`);
     const { spec } = parse(
       read(`example/seed-crds/10-crd-${group}_${plural}.yaml`),
@@ -85,7 +87,7 @@ function fieldsIn(release: string): Fields {
   return Object.fromEntries(
     ofGardener.map(({ group, kind, plural }) => [
       kind,
-      fieldsOf(schemaOf(group, kind, plural), resolve),
+      toFieldTypes(readSchema(group, kind, plural), resolve),
     ]),
   );
 }

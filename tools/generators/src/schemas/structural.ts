@@ -88,7 +88,7 @@ function typed(types: readonly string[], schema: Schema, definitions: Definition
       ...pattern,
     };
   }
-  if (type === 'object') return objectOf(schema, definitions);
+  if (type === 'object') return convertObject(schema, definitions);
   if (type === 'array') return { type, items: convert(schema.items ?? {}, definitions) };
   const values = (schema.const === undefined ? schema.enum : [schema.const])?.filter(
     (value) => value !== null,
@@ -98,7 +98,7 @@ function typed(types: readonly string[], schema: Schema, definitions: Definition
     : { type, ...pattern, ...(values === undefined ? {} : { enum: values }) };
 }
 
-function objectOf(schema: Schema, definitions: Definitions): object {
+function convertObject(schema: Schema, definitions: Definitions): object {
   const { properties, additionalProperties } = schema;
   if (properties === undefined && typeof additionalProperties === 'object') {
     return { type: 'object', additionalProperties: convert(additionalProperties, definitions) };

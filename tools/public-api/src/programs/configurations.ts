@@ -53,7 +53,7 @@ interface Programs {
 }
 
 /** The readers of a built checkout. */
-export async function readersOf(checkout: string): Promise<Readonly<Record<string, Reader>>> {
+export async function loadReaders(checkout: string): Promise<Readonly<Record<string, Reader>>> {
   const load = async <Name extends keyof Programs>(name: Name): Promise<Programs[Name]> =>
     (await import(
       pathToFileURL(join(checkout, 'packages', name, 'dist/index.js')).href
@@ -64,8 +64,8 @@ export async function readersOf(checkout: string): Promise<Readonly<Record<strin
     load('node-agent'),
   ]);
   return {
-    controller: complaintOf(controller.parseControllerConfig),
-    admission: complaintOf(admission.parseAdmissionConfig),
+    controller: createReader(controller.parseControllerConfig),
+    admission: createReader(admission.parseAdmissionConfig),
     'node-agent': async (text) => {
       const { problem } = agent.readAgentConfig(parse(text));
       return problem && `${problem.path}: ${problem.detail}`;
@@ -73,7 +73,7 @@ export async function readersOf(checkout: string): Promise<Readonly<Record<strin
   };
 }
 
-const complaintOf =
+const createReader =
   (parser: Parser): Reader =>
   async (text, file) => {
     try {

@@ -12,12 +12,12 @@ export function helpPages(markdown: string): Surface {
     (section) => [section.slice(0, section.indexOf('\n')).trim(), section] as const,
   );
   const commands = all.filter(([name]) => name !== sharedHeading);
-  const shared = rowsOf(all.find(([name]) => name === sharedHeading)?.[1] ?? '');
-  function flagsOf(section: string): readonly string[] {
+  const shared = parseFlagRows(all.find(([name]) => name === sharedHeading)?.[1] ?? '');
+  function collectFlags(section: string): readonly string[] {
     const [, names = ''] = /\[Shared\]\(#shared-flags\):(.*(?:\n  .*)*)/.exec(section) ?? [];
     return flagsIn(
       [
-        ...rowsOf(section),
+        ...parseFlagRows(section),
         ...shared.filter((row) => names.includes(`\`${/--[\w-]+/.exec(row)?.[0]}\``)),
       ].join('\n'),
     );
@@ -25,12 +25,12 @@ export function helpPages(markdown: string): Surface {
   return {
     'kubectl inplace': commands.map(([name]) => name).sort(),
     ...Object.fromEntries(
-      commands.map(([name, section]) => [`kubectl inplace ${name}`, flagsOf(section)]),
+      commands.map(([name, section]) => [`kubectl inplace ${name}`, collectFlags(section)]),
     ),
   };
 }
 
-const rowsOf = (section: string): readonly string[] =>
+const parseFlagRows = (section: string): readonly string[] =>
   [...section.matchAll(/^[|-] `(-.*?)`/gm)].map(([, flag = '']) => flag.replaceAll('\\|', '|'));
 
 /** `-o, --output FORMAT` is `-o` and `--output=`; of `--format dot|svg` every value counts. */

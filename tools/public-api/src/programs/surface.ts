@@ -38,7 +38,7 @@ export async function readSurface(checkout: string): Promise<Surface> {
     (name, index) => [name, flagsIn(withoutExamples(usages[index] ?? ''))] as const,
   );
   return {
-    'installed commands': commandsOf(checkout),
+    'installed commands': readInstalledCommands(checkout),
     ...helpPages(pages),
     ...Object.fromEntries(flags),
     ...paths,
@@ -48,7 +48,7 @@ export async function readSurface(checkout: string): Promise<Surface> {
 /** In an example, a flag with its value would look like a flag that takes none. */
 const withoutExamples = (help: string): string => help.replace(/^Examples:[^]*?^usage:/m, '');
 
-const commandsOf = (checkout: string): readonly string[] =>
+const readInstalledCommands = (checkout: string): readonly string[] =>
   readdirSync(join(checkout, 'packages')).flatMap((name) => {
     const manifest = readFileSync(join(checkout, 'packages', name, 'package.json'), 'utf8');
     return Object.keys((JSON.parse(manifest) as { readonly bin?: object }).bin ?? {});

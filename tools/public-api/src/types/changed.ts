@@ -12,7 +12,7 @@ interface Statement {
  * stands for several things counts as changed when one of them did.
  */
 export function changedNames(before: Declarations, after: Declarations): ReadonlySet<string> {
-  const [old, now] = [before, after].map((tree) => [...tree.values()].flatMap(statementsOf));
+  const [old, now] = [before, after].map((tree) => [...tree.values()].flatMap(parseStatements));
   const texts = new Set(now?.map(({ text }) => text));
   const users = new Map<string, Statement[]>();
   for (const statement of old ?? []) {
@@ -29,7 +29,7 @@ export function changedNames(before: Declarations, after: Declarations): Readonl
  * What TypeScript writes: a statement begins at the margin, and so does only the brace that ends
  * it.
  */
-const statementsOf = (text: string): readonly Statement[] =>
+const parseStatements = (text: string): readonly Statement[] =>
   text.split(/^(?=[a-z@])/m).flatMap((statement) => {
     if (/^(?:import|export (?:type )?[{*])/.test(statement)) return passedOn(statement);
     // Names of fields, parameters and methods mention nothing.

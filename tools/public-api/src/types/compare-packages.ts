@@ -2,7 +2,7 @@ import type { Type } from 'typescript/unstable/sync';
 import type { Difference } from '../difference.js';
 import { createComparison } from './compare-types.js';
 import { openTrees } from './compiler.js';
-import { type Declarations, entriesOf } from './declarations.js';
+import { type Declarations, findEntries } from './declarations.js';
 
 // Bits of SymbolFlags.
 const value = 111_551;
@@ -26,11 +26,11 @@ export function comparePackages(
     const comparison = createComparison(trees);
     const { compare, tell } = comparison;
     const types: (readonly [string, Type, Type])[] = [];
-    for (const [entry, file] of entriesOf(before)) {
+    for (const [entry, file] of findEntries(before)) {
       const now = exportsOf('after', entry);
       if (now === undefined) tell(entry, 'can no longer be imported');
       const wereTypes = typesPassedOn(before.get(file));
-      const areTypes = typesPassedOn(after.get(entriesOf(after).get(entry) ?? ''));
+      const areTypes = typesPassedOn(after.get(findEntries(after).get(entry) ?? ''));
       for (const [name, exported] of (now && exportsOf('before', entry)) ?? []) {
         const place = `${entry}: ${name}`;
         const counterpart = now?.get(name);

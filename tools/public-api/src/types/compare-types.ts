@@ -1,6 +1,6 @@
 import type { Symbol, Type } from 'typescript/unstable/sync';
 import type { Difference } from '../difference.js';
-import { chooseCounterpart, kindOf } from './counterpart.js';
+import { chooseCounterpart, classifyType } from './counterpart.js';
 import { compareSignatures } from './compare-signatures.js';
 import type { Comparison, Role } from './comparison.js';
 import {
@@ -18,7 +18,7 @@ import {
   isTypeName,
   isTypeParameter,
   isUndefined,
-  textOf,
+  formatType,
 } from './facts.js';
 import type { Trees } from './compiler.js';
 
@@ -76,7 +76,7 @@ export function createComparison(trees: Trees): Comparison {
       if (isTypeParameter(part) && targets.some(isTypeParameter)) continue;
       if (
         isDeferred(part) &&
-        targets.some((each) => textOf(checker, each) === textOf(checker, part))
+        targets.some((each) => formatType(checker, each) === formatType(checker, part))
       ) {
         continue;
       }
@@ -100,13 +100,13 @@ export function createComparison(trees: Trees): Comparison {
   const lost = (part: Type, target: Type, role: Role): string => {
     if (isUndefined(part)) return role === 'gives' ? 'may be missing now' : 'must be given now';
     return role === 'gives'
-      ? `may be ${textOf(checker, part)} now; it was ${textOf(checker, target)}`
-      : `no longer takes ${textOf(checker, part)}; it takes ${textOf(checker, target)}`;
+      ? `may be ${formatType(checker, part)} now; it was ${formatType(checker, target)}`
+      : `no longer takes ${formatType(checker, part)}; it takes ${formatType(checker, target)}`;
   };
 
   const compareObjects = (before: Type, after: Type, role: Role, place: string): void => {
     if (before.id === after.id) return;
-    const kind = kindOf(checker, before, packageOf);
+    const kind = classifyType(checker, before, packageOf);
     if (kind === 'list' || kind === 'foreign') return compareArguments(before, after, role, place);
     const calls = [callsOf, constructorsOf] as const;
     for (const signaturesOf of calls) {
@@ -172,9 +172,14 @@ export function createComparison(trees: Trees): Comparison {
     for (const { keyType, valueType } of checker.getIndexInfosOfType(before)) {
       const counterpart = now.find((info) => info.keyType.id === keyType.id);
       if (counterpart === undefined) {
-        tell(place, `no longer has any ${textOf(checker, keyType)} as a key`);
+        tell(place, `no longer has any ${formatType(checker, keyType)} as a key`);
       } else {
-        compare(valueType, counterpart.valueType, role, `${place}[${textOf(checker, keyType)}]`);
+        compare(
+          valueType,
+          counterpart.valueType,
+          role,
+          `${place}[${formatType(checker, keyType)}]`,
+        );
       }
     }
   };

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { API, type Checker, type Project, type Symbol, type Type } from 'typescript/unstable/sync';
 import { changedNames, genericNames } from './changed.js';
-import { type Declarations, entriesOf } from './declarations.js';
+import { type Declarations, findEntries } from './declarations.js';
 
 /**
  * Two trees of declarations in one program of TypeScript, so that their types can be held against
@@ -66,7 +66,7 @@ export function openTrees(trees: Readonly<Record<Tree, Declarations>>): Trees {
       project,
       close,
       exportsOf: (tree, entry) => {
-        const path = entriesOf(trees[tree]).get(entry);
+        const path = findEntries(trees[tree]).get(entry);
         const source =
           path === undefined ? undefined : program.getSourceFile(join(folder, tree, path));
         const module = source && checker.getSymbolAtLocation(source);
@@ -111,7 +111,7 @@ function writeProject(folder: string, trees: Readonly<Record<Tree, Declarations>
       mkdirSync(dirname(file), { recursive: true });
       writeFileSync(file, text);
     }
-    files.push(...[...entriesOf(declarations).values()].map((path) => join(folder, tree, path)));
+    files.push(...[...findEntries(declarations).values()].map((path) => join(folder, tree, path)));
   }
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
   const config = join(folder, 'tsconfig.json');

@@ -5,7 +5,7 @@ import { alternativesOf, callsOf, isList, isObject } from './facts.js';
 /** `foreign`: declared by the language, by Node or by another library. */
 export type Kind = 'list' | 'function' | 'foreign' | 'record';
 
-export function kindOf(
+export function classifyType(
   checker: Checker,
   type: Type,
   packageOf: Trees['packageOf'] = () => 'ours',
@@ -27,22 +27,22 @@ export function chooseCounterpart(
   type: Type,
   candidates: readonly Type[],
 ): Type | undefined {
-  const kind = kindOf(checker, type, packageOf);
+  const kind = classifyType(checker, type, packageOf);
   const alike = candidates.filter(
     (candidate) =>
-      kindOf(checker, candidate, packageOf) === kind && agree(checker, type, candidate),
+      classifyType(checker, candidate, packageOf) === kind && agree(checker, type, candidate),
   );
   if (alike.length < 2) return alike[0];
   const name = nameOf(type);
   const named = alike.filter((candidate) => name !== undefined && nameOf(candidate) === name);
   // Two uses of one generic type, such as `Pick`, have the same name.
   const withSameKeys = [...named, ...alike].filter(
-    (candidate) => keysOf(checker, candidate) === keysOf(checker, type),
+    (candidate) => formatKeys(checker, candidate) === formatKeys(checker, type),
   );
   return (
     // Kubernetes objects have the same keys, and differ only inside `spec`.
     withSameKeys.find(
-      (candidate) => innerKeysOf(checker, candidate) === innerKeysOf(checker, type),
+      (candidate) => formatInnerKeys(checker, candidate) === formatInnerKeys(checker, type),
     ) ??
     withSameKeys[0] ??
     named[0] ??
@@ -57,7 +57,7 @@ const nameOf = (type: Type): string | undefined => {
   return name?.startsWith('__') === true ? undefined : name;
 };
 
-const keysOf = (checker: Checker, type: Type): string =>
+const formatKeys = (checker: Checker, type: Type): string =>
   [
     checker.getIndexInfosOfType(type).length,
     ...checker
@@ -67,13 +67,13 @@ const keysOf = (checker: Checker, type: Type): string =>
   ].join();
 
 /** The keys of the objects in the type's fields. */
-function innerKeysOf(checker: Checker, type: Type): string {
+function formatInnerKeys(checker: Checker, type: Type): string {
   const properties = checker.getPropertiesOfType(type);
   if (properties.length === 0) return '';
   const objects = checker
     .getTypeOfSymbol(properties)
     .flatMap((field) => (field === undefined ? [] : alternativesOf(field).filter(isObject)));
-  const keys = objects.map((object) => keysOf(checker, object));
+  const keys = objects.map((object) => formatKeys(checker, object));
   return keys.sort().join(' ');
 }
 
@@ -97,7 +97,7 @@ function agree(checker: Checker, type: Type, candidate: Type): boolean {
 
 function literalFields(checker: Checker, type: Type): ReadonlyMap<string, readonly unknown[]> {
   const properties = checker.getPropertiesOfType(type);
-  if (properties.length === 0 || kindOf(checker, type) !== 'record') return new Map();
+  if (properties.length === 0 || classifyType(checker, type) !== 'record') return new Map();
   const types = checker.getTypeOfSymbol(properties);
   return new Map(
     properties.flatMap(({ name }, index) => {

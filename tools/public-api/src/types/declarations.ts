@@ -14,7 +14,7 @@ const entriesFile = 'entries.json';
  * Path of the declarations behind everything that can be imported: `validation`,
  * `validation/rules`.
  */
-export const entriesOf = (declarations: Declarations): ReadonlyMap<string, string> =>
+export const findEntries = (declarations: Declarations): ReadonlyMap<string, string> =>
   new Map([
     ...[...declarations.keys()].flatMap((path) =>
       /^[^/]+\/index\.d\.ts$/.test(path) ? [[path.replace(/\/.*/, ''), path] as const] : [],
@@ -58,7 +58,7 @@ export function readDeclarations(checkout: string, prepare = bare): Declarations
     const text = prepare(readFileSync(file, 'utf8')).replace(
       specifier,
       (whole, before: string, quote: string, imported: string) => {
-        const target = targetOf(imported, folder, paths);
+        const target = resolveImport(imported, folder, paths);
         if (target === undefined) return whole;
         waiting.push(target.replace(/\.js$/, '.d.ts'));
         const relative = posix.relative(folder, target);
@@ -89,7 +89,7 @@ function furtherEntries(packages: string, name: string): readonly (readonly [str
 }
 
 /** Where an import of ours leads; undefined for anything else. */
-function targetOf(
+function resolveImport(
   imported: string,
   folder: string,
   paths: ReadonlyMap<string, string>,

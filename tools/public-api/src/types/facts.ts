@@ -78,7 +78,7 @@ export const constructorsOf = (checker: Checker, type: Type): readonly Signature
 const longest = 90;
 
 /** A list of alternatives is spelt out, whatever its name. */
-export function textOf(checker: Checker, type: Type): string {
+export function formatType(checker: Checker, type: Type): string {
   const text = alternativesOf(type)
     .map((part) => checker.typeToString(part))
     .join(' | ')

@@ -1,7 +1,7 @@
 // `if (skipsMinor(a, b))` compiles, and always holds if the function returns an object.
 import type { Checker, Type } from 'typescript/unstable/sync';
 import { openTrees } from './compiler.js';
-import { type Declarations, entriesOf } from './declarations.js';
+import { type Declarations, findEntries } from './declarations.js';
 import { callsOf } from './facts.js';
 
 const questionWords = `is are was were has have can may must should does did will would same
@@ -17,7 +17,7 @@ function misleads(name: string, returned: string): boolean {
   return wrapper !== undefined && !name.endsWith(wrapper);
 }
 
-const resultsOf = (checker: Checker, type: Type): readonly string[] =>
+const formatReturnTypes = (checker: Checker, type: Type): readonly string[] =>
   callsOf(checker, type)
     .flatMap((call) => checker.getReturnTypeOfSignature(call) ?? [])
     .map((returned) => checker.typeToString(returned));
@@ -34,11 +34,12 @@ export function misleadingNames(declarations: Declarations): readonly string[] {
     after: declarations,
   });
   try {
-    return [...entriesOf(declarations).keys()].flatMap((entry) =>
+    return [...findEntries(declarations).keys()].flatMap((entry) =>
       [...(exportsOf('after', entry) ?? [])].flatMap(([name, exported]) => {
         const symbol = resolve(exported);
         const [type] = checker.getTypeOfSymbol([symbol]);
-        const returned = type && resultsOf(checker, type).find((each) => misleads(name, each));
+        const returned =
+          type && formatReturnTypes(checker, type).find((each) => misleads(name, each));
         if (returned === undefined || isDeprecated(declarations, packageOf(symbol), name)) {
           return [];
         }

@@ -31,8 +31,8 @@ const lastWritesMilliseconds = 15_000;
 export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool {
   const name = nameOf(stored);
   const isAuto = stored.spec.orchestrationType !== 'Manual';
-  const absence = absenceOf(stored, objects);
-  const snapshotWith = (policy?: PoolPolicy) => snapshotOf(stored, objects, policy);
+  const absence = findControllerAbsence(stored, objects);
+  const snapshotWith = (policy?: PoolPolicy) => buildSnapshot(stored, objects, policy);
   function drainPolicy(given: PoolPolicy): PoolPolicy | undefined {
     const policy = checkPolicy(ifGiven(given) ?? stored.spec.policy ?? {});
     return policy.ok ? policy.value : undefined;
@@ -72,7 +72,7 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
         };
       }),
     unknowns: (call) => uncheckedPods(call, objects),
-    report: (policy, now) => reportOf(snapshotWith(policy), isAuto, absence, now),
+    report: (policy, now) => buildInPlacePoolFigures(snapshotWith(policy), isAuto, absence, now),
     history: (policy, now) => rolloutHistory(snapshotWith(policy), { now }),
     forecast(call, options) {
       warnAhead(call, snapshotWith(options.policy), absence);
@@ -93,10 +93,10 @@ export function inPlacePool(stored: InPlacePool, objects: ClusterObjects): Pool 
   return pool;
 }
 
-type Snapshot = ReturnType<typeof snapshotOf>;
+type Snapshot = ReturnType<typeof buildSnapshot>;
 
 /** What the controller would plan with. A policy that is not empty replaces the pool's own. */
-function snapshotOf(stored: InPlacePool, objects: ClusterObjects, policy: PoolPolicy = {}) {
+function buildSnapshot(stored: InPlacePool, objects: ClusterObjects, policy: PoolPolicy = {}) {
   const {
     inPlacePools = [],
     nodes,
@@ -156,7 +156,7 @@ function doubtAbout({ metadata, status }: InPlacePool): Doubt | undefined {
   };
 }
 
-function absenceOf(
+function findControllerAbsence(
   { status }: InPlacePool,
   { lapsedController: lease }: ClusterObjects,
 ): (Absence & Doubt) | undefined {
@@ -172,7 +172,7 @@ function absenceOf(
   return { summary, detail, help: 'find out why', namespace: lease.namespace };
 }
 
-function reportOf(
+function buildInPlacePoolFigures(
   snapshot: Snapshot,
   isAuto: boolean,
   absence: (Absence & Doubt) | undefined,
@@ -270,7 +270,7 @@ function forecastInOrder(
   isForAll: boolean,
 ): PoolForecast {
   const ends = new Map<string, number>();
-  function endOf(name: string): number {
+  function forecastEndTime(name: string): number {
     const pool = objects.inPlacePools?.find((each) => nameOf(each) === name);
     if (pool !== undefined && !ends.has(name)) {
       forecast(pool, isForAll ? given : { ...given, policy: undefined, changes: undefined });
@@ -280,10 +280,10 @@ function forecastInOrder(
   function forecast(pool: InPlacePool, options: ForecastPoolOptions): PoolForecast {
     // A pool that is still being forecast waits for itself.
     ends.set(nameOf(pool), Infinity);
-    const end = Math.max(...(pool.spec.after ?? []).map(endOf));
+    const end = Math.max(...(pool.spec.after ?? []).map(forecastEndTime));
     const afterEndsAt =
       Number.isFinite(end) && end > new Date(options.now).getTime() ? new Date(end) : undefined;
-    const result = forecastPool(snapshotOf(pool, objects, options.policy), {
+    const result = forecastPool(buildSnapshot(pool, objects, options.policy), {
       ...options,
       afterEndsAt,
     });

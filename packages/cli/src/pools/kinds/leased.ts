@@ -64,7 +64,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
 
   function report(policy: PoolPolicy, now: string): PoolFigures {
     const doubt = doubtAbout(source, objects.nodes);
-    const absence = source.lapsed && absenceOf(source.lapsed);
+    const absence = source.lapsed && describeProgramAbsence(source.lapsed);
     const own = reportOfPlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
     const unavailableCount = alone.members.filter((each) => each.away).length;
     const limit = isAuto ? ((ifGiven(policy) ?? source.policy).maxUnavailable ?? 1) : '';
@@ -130,7 +130,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
   return pool;
 }
 
-function absenceOf({ namespace, name, since }: LapsedLease): Absence & Doubt {
+function describeProgramAbsence({ namespace, name, since }: LapsedLease): Absence & Doubt {
   const summary = "the pool's program is not active";
   const detail = `${summary}: it began an update, and last renewed the Lease ${namespace}/${name} at ${since}`;
   return { summary, detail, help: 'start it again, or read its log' };

@@ -68,7 +68,8 @@ export function machinePool(source: NamedPool, objects: ClusterObjects): Pool {
         };
       }),
     unknowns: () => [],
-    report: (policy, now) => reportOf(source, view.isAuto, objects, forGardener(policy), now),
+    report: (policy, now) =>
+      buildMachinePoolFigures(source, view.isAuto, objects, forGardener(policy), now),
     history: (policy, now) =>
       rolloutHistory(source, { ...facts, policy: ifGiven(forGardener(policy)), now }),
     forecast: (_, options) =>
@@ -114,7 +115,7 @@ function isDrainedByGardener(
   return isMachineControllerRunning && isDrainedByMachineController(nodeMarks);
 }
 
-function reportOf(
+function buildMachinePoolFigures(
   source: NamedPool,
   isAuto: boolean,
   objects: ClusterObjects,
@@ -187,7 +188,7 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
   );
   const recorded = conducted.warnings.filter(({ code }) => recordedWarnings.includes(code));
   const poolStatus =
-    weightOf(report.poolStatus) > weightOf(conducted.poolStatus)
+    rankStatus(report.poolStatus) > rankStatus(conducted.poolStatus)
       ? report.poolStatus
       : conducted.poolStatus;
   // Whether there is still a rollout to stop depends on the status that is shown.
@@ -221,7 +222,7 @@ function withConductor(report: PoolReport, conducted: NodePoolReport): PoolRepor
  * Each of the two programs has a record of its own. The status that is further from done is the
  * pool's.
  */
-const weightOf = ({ state, needsPerson }: PoolStatus): number =>
+const rankStatus = ({ state, needsPerson }: PoolStatus): number =>
   ['done', 'held', 'waiting', 'rolling', 'stopped'].indexOf(
     needsPerson === undefined ? state : 'stopped',
   );

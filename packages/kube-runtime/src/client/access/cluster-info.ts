@@ -26,12 +26,12 @@ export type DescribedCluster = {
 };
 
 /** Read again for every run of a plugin, since the authority's file may have been renewed. */
-export const clusterInfoOf = async (cluster: DescribedCluster): Promise<ClusterInfo> => ({
+export const readClusterInfo = async (cluster: DescribedCluster): Promise<ClusterInfo> => ({
   server: cluster.server,
   'tls-server-name': cluster['tls-server-name'],
   'insecure-skip-tls-verify': cluster['insecure-skip-tls-verify'],
   'certificate-authority-data': ifItFits(
-    cluster['certificate-authority-data'] ?? (await base64Of(cluster['certificate-authority'])),
+    cluster['certificate-authority-data'] ?? (await readAsBase64(cluster['certificate-authority'])),
   ),
   'proxy-url': cluster['proxy-url'],
   'disable-compression': cluster['disable-compression'],
@@ -47,5 +47,5 @@ const ifItFits = (data: string | undefined): string | undefined =>
   (data?.length ?? 0) > maxAuthorityLength ? undefined : data;
 
 // A file that can't be read fails the request itself, with a message that names it.
-const base64Of = async (path: string | undefined): Promise<string | undefined> =>
+const readAsBase64 = async (path: string | undefined): Promise<string | undefined> =>
   path === undefined ? undefined : readFile(path, 'base64').catch(() => undefined);

@@ -1,7 +1,7 @@
 import { KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access, Credentials, TlsFacts } from './access.js';
-import { clusterInfoOf, type DescribedCluster } from './cluster-info.js';
+import { readClusterInfo, type DescribedCluster } from './cluster-info.js';
 import {
   createExecCredentialSource,
   type ExecPlugin,
@@ -32,7 +32,7 @@ interface Applied extends TlsFacts {
   auth?: string;
 }
 
-const tlsOf = ({ ca, cert, key, servername, rejectUnauthorized }: Applied): TlsFacts => ({
+const pickTlsFacts = ({ ca, cert, key, servername, rejectUnauthorized }: Applied): TlsFacts => ({
   ...(ca !== undefined && { ca }),
   ...(cert !== undefined && { cert }),
   ...(key !== undefined && { key }),
@@ -67,7 +67,8 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
   }
   const plugin = (config.getCurrentUser()?.exec ?? undefined) as ExecPlugin | undefined;
   const exec =
-    plugin && createExecCredentialSource(plugin, () => clusterInfoOf(keptOf(cluster)), env);
+    plugin &&
+    createExecCredentialSource(plugin, () => readClusterInfo(toDescribedCluster(cluster)), env);
   const source = exec === undefined ? config : withoutExec(config);
   let running: Promise<Credentials> | undefined;
 
@@ -78,7 +79,7 @@ export const accessThroughKubeConfig = (config: KubeConfigShape, env: Environmen
       source.applyToHTTPSOptions(applied),
     ]);
     return withExecCredential(
-      { headers: { ...applied.headers, ...basic(applied.auth) }, tls: tlsOf(applied) },
+      { headers: { ...applied.headers, ...basic(applied.auth) }, tls: pickTlsFacts(applied) },
       credential,
     );
   };
@@ -126,7 +127,7 @@ const withoutExec = (config: KubeConfigShape): KubeConfigShape =>
   }) as KubeConfigShape;
 
 /** What the library keeps of a kubeconfig's cluster, under the kubeconfig's own names. */
-const keptOf = (cluster: object): DescribedCluster => {
+const toDescribedCluster = (cluster: object): DescribedCluster => {
   const { server, caData, caFile, skipTLSVerify, tlsServerName, proxyUrl } = cluster as Readonly<
     Record<string, never>
   >;

@@ -4,7 +4,7 @@ import { homedir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
-import { type KubeconfigTarget, loadKubeconfigs, targetOf } from './kubeconfig.js';
+import { type KubeconfigTarget, loadKubeconfigs, resolveTarget } from './kubeconfig.js';
 
 /** The files that were named, or else those that kubectl would read. */
 export const kubeconfigPaths = (named: string | undefined, env: Environment): readonly string[] => {
@@ -19,7 +19,7 @@ export const kubeconfigPaths = (named: string | undefined, env: Environment): re
 /**
  * Changes whenever one of the files does. Undefined if one is a pipe, which can be read only once.
  */
-const fingerprintOf = async (paths: readonly string[]): Promise<string | undefined> => {
+const fingerprintFiles = async (paths: readonly string[]): Promise<string | undefined> => {
   const files = await Promise.all(paths.map((path) => stat(path).catch(() => undefined)));
   return files.some((file) => file?.isFIFO() || file?.isSocket())
     ? undefined
@@ -41,22 +41,22 @@ export const accessThroughFiles = async (
   open: (target: KubeconfigTarget) => Promise<Access>,
   isOptional = false,
 ): Promise<Access | undefined> => {
-  let fingerprint = await fingerprintOf(paths);
+  let fingerprint = await fingerprintFiles(paths);
   const first = await loadKubeconfigs(paths);
   if (first === undefined) return undefined;
   const context = wantedContext ?? first['current-context'];
   if (context === undefined && isOptional) return undefined;
-  let target = targetOf(first, context);
+  let target = resolveTarget(first, context);
   let current = await open(target);
   if (fingerprint === undefined) return current;
 
   const renew = async (rejected: boolean): Promise<void> => {
-    const latestFingerprint = await fingerprintOf(paths);
+    const latestFingerprint = await fingerprintFiles(paths);
     // File times are coarse, so after a 401 the content decides.
     if (latestFingerprint === undefined || (latestFingerprint === fingerprint && !rejected)) return;
     fingerprint = latestFingerprint;
     const config = await loadKubeconfigs(paths);
-    const next = config && targetOf(config, context);
+    const next = config && resolveTarget(config, context);
     // An unchanged user keeps the credential that its plugin returned.
     if (
       next === undefined ||
@@ -102,7 +102,7 @@ export const readKubeconfigContexts = async ({
 } = {}): Promise<{ readonly current: string | undefined; readonly names: readonly string[] }> => {
   const paths = kubeconfigPaths(kubeconfig, env);
   const config =
-    (await fingerprintOf(paths)) === undefined
+    (await fingerprintFiles(paths)) === undefined
       ? undefined
       : await loadKubeconfigs(paths).catch(() => undefined);
   return {

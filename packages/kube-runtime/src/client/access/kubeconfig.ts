@@ -208,7 +208,7 @@ const loadKubeconfig = async (path: string): Promise<Kubeconfig | undefined> => 
 };
 
 /** The cluster and the user that a context (default: the current one) points at. */
-export const targetOf = (
+export const resolveTarget = (
   config: Kubeconfig,
   name = config['current-context'],
 ): KubeconfigTarget => {

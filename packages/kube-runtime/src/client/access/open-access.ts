@@ -3,7 +3,7 @@ import { unescape } from 'node:querystring';
 import { KubeError } from '../error.js';
 import type { Environment } from '../proxy/choose-proxy.js';
 import type { Access } from './access.js';
-import { clusterInfoOf } from './cluster-info.js';
+import { readClusterInfo } from './cluster-info.js';
 import { createExecCredentialSource, isAttended, withExecCredential } from './exec-plugin.js';
 import { inClusterServer } from './in-cluster.js';
 import {
@@ -17,7 +17,7 @@ import {
   type KubeconfigTarget,
   type KubeconfigUser,
   parseKubeconfig,
-  targetOf,
+  resolveTarget,
 } from './kubeconfig.js';
 import { accessToServer, isLoopback, quotedAddress, type ServerOptions } from './server.js';
 
@@ -54,7 +54,7 @@ export const openAccess = async (
     throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
   }
   if (isText(kubeconfig)) {
-    return accessToTarget(targetOf(parseKubeconfig(kubeconfig), context), env);
+    return accessToTarget(resolveTarget(parseKubeconfig(kubeconfig), context), env);
   }
   const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) =>
     accessToTarget(target, env),
@@ -86,14 +86,14 @@ const accessFromSurroundings = async (
 };
 
 const accessToTarget = async (target: KubeconfigTarget, env: Environment): Promise<Access> => {
-  const cluster = { ...target.cluster, server: addressOf(target) };
+  const cluster = { ...target.cluster, server: resolveServerUrl(target) };
   const isOpen = isOverheard(cluster.server) && !cluster['insecure-skip-tls-verify'];
   const user = isOpen
     ? withoutCredentials(target.user)
-    : withoutUnusedPlugin(withLoginOf(cluster.server, target.user));
+    : withoutUnusedPlugin(withLoginFromUrl(cluster.server, target.user));
   const plain: Access = {
     ...accessToServer({
-      ...serverOf({ ...target, cluster, user }),
+      ...buildServerOptions({ ...target, cluster, user }),
       ...(isOpen && { insecure: true }),
     }),
     proxyUrl: cluster['proxy-url'],
@@ -101,7 +101,7 @@ const accessToTarget = async (target: KubeconfigTarget, env: Environment): Promi
     namespace: target.context.namespace,
   };
   if (user.exec !== undefined) {
-    const plugin = createExecCredentialSource(user.exec, () => clusterInfoOf(cluster), env);
+    const plugin = createExecCredentialSource(user.exec, () => readClusterInfo(cluster), env);
     return {
       ...plain,
       isAttended: isAttended(user.exec),
@@ -145,7 +145,7 @@ const notRenewed = (): never => {
  * A user and password in the server's address, as for a gateway in front of it, replace any other
  * `Authorization`, as in Go.
  */
-const withLoginOf = (server: string, user: KubeconfigUser): KubeconfigUser => {
+const withLoginFromUrl = (server: string, user: KubeconfigUser): KubeconfigUser => {
   if (!URL.canParse(server) || new URL(server).username === '') return user;
   const { username, password } = new URL(server);
   const { token: _, tokenFile: __, ...rest } = user;
@@ -182,7 +182,7 @@ const hasAuthority = ({ cluster }: Pick<KubeconfigTarget, 'cluster'>): boolean =
  * credentials (clientcmd/client_config.go). We send them, so we use HTTPS if the kubeconfig names a
  * certificate, or skips the check for a host other than this one.
  */
-const addressOf = ({ cluster, user }: KubeconfigTarget): string => {
+const resolveServerUrl = ({ cluster, user }: KubeconfigTarget): string => {
   const { server = '' } = cluster;
   if (server === '' || /^[a-z][a-z0-9+.-]*:\/\//i.test(server)) return server;
   if (/\/./.test(server)) {
@@ -199,7 +199,7 @@ const addressOf = ({ cluster, user }: KubeconfigTarget): string => {
 const decoded = (data: string | undefined): string | undefined =>
   data === undefined || data === '' ? undefined : Buffer.from(data, 'base64').toString('utf8');
 
-const serverOf = ({ cluster, user }: KubeconfigTarget): ServerOptions => ({
+const buildServerOptions = ({ cluster, user }: KubeconfigTarget): ServerOptions => ({
   url: cluster.server ?? '',
   insecure: cluster['insecure-skip-tls-verify'],
   serverName: cluster['tls-server-name'],

@@ -87,7 +87,7 @@ export const serverUrl = (text: string, insecure: boolean): URL => {
   return url;
 };
 
-const headerNameOf = (key: string): string =>
+const encodeHeaderName = (key: string): string =>
   encodeURIComponent(key).replaceAll('(', '%28').replaceAll(')', '%29');
 
 const impersonationHeaders = (who: Impersonation | undefined): Credentials['headers'] =>
@@ -100,7 +100,7 @@ const impersonationHeaders = (who: Impersonation | undefined): Credentials['head
           who.groups.length > 0 && { 'Impersonate-Group': who.groups }),
         ...Object.fromEntries(
           Object.entries(who.extra ?? {}).map(([key, values]) => [
-            `Impersonate-Extra-${headerNameOf(key)}`,
+            `Impersonate-Extra-${encodeHeaderName(key)}`,
             values,
           ]),
         ),

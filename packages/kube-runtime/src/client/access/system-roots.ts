@@ -40,21 +40,21 @@ export const readRoots = async (
     return [...new Set([...listed('default'), ...listed('system')])].join('\n');
   }
   const ofSystem = [
-    ...(await firstOf(env['SSL_CERT_FILE'] ? [env['SSL_CERT_FILE']] : bundles)),
+    ...(await readFirstFile(env['SSL_CERT_FILE'] ? [env['SSL_CERT_FILE']] : bundles)),
     ...(await allIn(env['SSL_CERT_DIR'])),
   ];
   if (ofSystem.length === 0) return undefined;
   // Node leaves its own authorities and those of this variable out as soon as it is given any.
-  const extra = await firstOf(env['NODE_EXTRA_CA_CERTS'] ? [env['NODE_EXTRA_CA_CERTS']] : []);
+  const extra = await readFirstFile(env['NODE_EXTRA_CA_CERTS'] ? [env['NODE_EXTRA_CA_CERTS']] : []);
   return [...tls.rootCertificates, ...extra, ...ofSystem].join('\n');
 };
 
-const textOf = (path: string): Promise<string | undefined> =>
+const tryReadFile = (path: string): Promise<string | undefined> =>
   readFile(path, 'utf8').catch(() => undefined);
 
-const firstOf = async (paths: readonly string[]): Promise<readonly string[]> => {
+const readFirstFile = async (paths: readonly string[]): Promise<readonly string[]> => {
   for (const path of paths) {
-    const text = await textOf(path);
+    const text = await tryReadFile(path);
     if (text !== undefined) return [text];
   }
   return [];
@@ -63,7 +63,7 @@ const firstOf = async (paths: readonly string[]): Promise<readonly string[]> => 
 const allIn = async (directories = ''): Promise<readonly string[]> => {
   const read = async (directory: string) => {
     const names = await readdir(directory).catch(() => []);
-    return Promise.all(names.map((name) => textOf(join(directory, name))));
+    return Promise.all(names.map((name) => tryReadFile(join(directory, name))));
   };
   const texts = await Promise.all(
     directories

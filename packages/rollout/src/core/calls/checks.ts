@@ -27,11 +27,11 @@ export interface Probe {
 export const answerLifetime = 20_000;
 
 /** The detail of a call's answer is stored, so it is kept short and on one line. */
-export const detailOf = ({ detail }: CallAnswer): string =>
+export const shortenDetail = ({ detail }: CallAnswer): string =>
   detail.replace(/\s+/g, ' ').slice(0, 100);
 
 /** @param occasion part of the id, so that the check has to run again when it changes */
-export function probesOf(
+export function buildProbes(
   { policy, answers, progress, time }: StartContext,
   when: Moment,
   node: string,
@@ -52,7 +52,7 @@ export function probesOf(
         isFresh: true,
         ...(answer.isOk === true
           ? { state: 'passed' }
-          : { state: 'failed', detail: detailOf(answer) }),
+          : { state: 'failed', detail: shortenDetail(answer) }),
       };
     }
     const stored = progress?.checks?.find(
@@ -82,7 +82,7 @@ export function checkBlocker(probe: Probe): Blocker<'CHECK_FAILED' | 'CHECK_PEND
  * What the record keeps of each check. It changes only with the result, so a check that keeps
  * passing causes no write.
  */
-export function resultsOf(
+export function summarizeCheckResults(
   { policy, progress, now }: StartContext,
   probes: readonly Probe[],
 ): readonly CheckResult[] | undefined {

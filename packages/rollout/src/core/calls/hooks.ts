@@ -3,7 +3,7 @@ import { nameOf, own } from '../../objects/helpers.js';
 import { actionsAt, type Moment, timeoutOfAction } from '../../policy/actions.js';
 import type { UnreleasedSlot } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { detailOf } from './checks.js';
+import { shortenDetail } from './checks.js';
 import type { Call, HookedNode } from '../record/calls.js';
 
 /** The pool as the driver sees it, and with the slots that nodes keep. */
@@ -16,7 +16,7 @@ export interface HookFacts {
 type HookEvent = HookedNode['event'];
 
 const momentOf = (event: HookEvent): Moment => (event === 'before' ? 'before' : 'after');
-const idOf = ({ node, event, since, due }: HookedNode): string =>
+const hookCallId = ({ node, event, since, due }: HookedNode): string =>
   `hook/${due[0]}/${event}/${node}/${since}`;
 const isFinal = (event: HookEvent): boolean => event === 'updated' || event === 'cancelled';
 
@@ -53,7 +53,7 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
     .map(({ node }) => nameOf(node));
   return [...new Set([...stored.keys(), ...unavailable.sort(), ...starting])].flatMap((node) => {
     const entry = stored.get(node);
-    const event = starting.includes(node) ? 'before' : eventOf(facts, node, entry?.event);
+    const event = starting.includes(node) ? 'before' : decideHookEvent(facts, node, entry?.event);
     if (event === undefined) return [];
     const names = actionsAt(policy.hooks, momentOf(event)).map(({ name }) => name);
     const target = (event === 'before' ? undefined : entry?.target) ?? nodeNamed(node)?.target;
@@ -65,7 +65,7 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
   });
 }
 
-function eventOf(
+function decideHookEvent(
   { given, context, unreleasedSlots }: HookFacts,
   node: string,
   told: HookEvent | undefined,
@@ -96,7 +96,7 @@ function answered(
   entry: HookedNode,
   names: readonly string[],
 ): HookedNode {
-  const answer = own(answers, idOf(entry));
+  const answer = own(answers, hookCallId(entry));
   const isNotification = policy.hooks?.some(
     ({ name, notification }) => name === entry.due[0] && notification === true,
   );
@@ -104,7 +104,7 @@ function answered(
     .slice(answer?.isOk === true || (answer && isNotification) ? 1 : 0)
     .filter((name) => names.includes(name));
   if (due[0] !== entry.due[0]) return { ...entry, due, failure: undefined };
-  return { ...entry, due, failure: answer ? detailOf(answer) : entry.failure };
+  return { ...entry, due, failure: answer ? shortenDetail(answer) : entry.failure };
 }
 
 /**
@@ -139,7 +139,7 @@ export function hookCall(
   const entry = nextHooked(entries);
   if (
     entry === undefined ||
-    !given.progress?.hooks?.some((stored) => idOf(stored) === idOf(entry))
+    !given.progress?.hooks?.some((stored) => hookCallId(stored) === hookCallId(entry))
   ) {
     return undefined;
   }
@@ -153,7 +153,7 @@ export function hookCall(
       : other.event === 'before' &&
         (!other.due.includes(action.name) || context.nodeNamed(other.node)?.state !== 'waiting');
   return {
-    id: idOf(entry),
+    id: hookCallId(entry),
     kind: 'hook',
     name: action.name,
     when: momentOf(event),

@@ -56,7 +56,7 @@ export function assume(
  * When a node that started at `since` is back. One that is overdue is given a tenth of the usual
  * time.
  */
-export const endOf = ({ begun, perNode }: Assumed, since: number): number =>
+export const simulatedUpdateEnd = ({ begun, perNode }: Assumed, since: number): number =>
   Math.max(since + perNode, begun + Math.round(perNode / 10));
 
 /** Workloads are assumed to recover: a simulation cannot know when they will. */

@@ -1,4 +1,4 @@
-import { budgetName, causeOf } from '../../drain/budgets.js';
+import { budgetName, describeDrainBlocker } from '../../drain/budgets.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { indexEvictions, Reservations } from '../../drain/evictions.js';
 import { bindingBlocker } from '../../drain/override.js';
@@ -40,7 +40,9 @@ export function modelBudgets({
         const blocker = isStuck
           ? eviction.blocker
           : bindingBlocker(eviction, { budgets: drains?.override.budgets });
-        if (blocker !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(blocker), blocker);
+        if (blocker !== undefined) {
+          return blocked('DRAIN_IMPOSSIBLE', describeDrainBlocker(blocker), blocker);
+        }
       }
       return undefined;
     },

@@ -1,4 +1,4 @@
-import { outageOf } from '../../node/taints.js';
+import { describeNodeOutage } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
 import { coversUnavailable, limitUsedUp, useOfLimit } from '../gates/limit.js';
@@ -111,7 +111,7 @@ export class Capacity {
       ({ group, updated, joining, outdated }) => group.size - (updated - joining + outdated.size),
     );
     return (
-      useOf(this.all, this.maxUnavailable).free -
+      tallyLimitUse(this.all, this.maxUnavailable).free -
       Math.max(0, this.lost.length - Math.max(0, missing))
     );
   }
@@ -120,12 +120,12 @@ export class Capacity {
   roomIn(group: ForecastGroup, waiting: readonly SimulatedNode[]): Room {
     const tally = this.tallies.get(group)!;
     const notBack = waiting.filter((each) => each.group === group).length;
-    const own = group.limit && useOf([tally], group.limit.maxUnavailable, notBack);
+    const own = group.limit && tallyLimitUse([tally], group.limit.maxUnavailable, notBack);
     return {
       free: own?.free ?? Infinity,
       coversUnavailable:
         tally.down.size > 0 &&
-        coversUnavailable(useOf(this.all, this.maxUnavailable)) &&
+        coversUnavailable(tallyLimitUse(this.all, this.maxUnavailable)) &&
         (own === undefined || coversUnavailable(own)),
       remaining:
         group.size -
@@ -169,13 +169,13 @@ export class Capacity {
   /** The limit that keeps the nodes of a group from starting. Its own comes first. */
   limitBlocker(group: ForecastGroup): Blocker | undefined {
     const tally = this.tallies.get(group)!;
-    const own = group.limit && useOf([tally], group.limit.maxUnavailable);
+    const own = group.limit && tallyLimitUse([tally], group.limit.maxUnavailable);
     const users = [...tally.selected, ...tally.down].map(({ node }) => nameOf(node));
     if (own?.free === 0) return group.limit?.usedUp(own, users.sort());
     if (this.free > 0) return undefined;
     const holders = this.all.flatMap(({ selected }) => [...selected]);
     return limitUsedUp(
-      useOf(this.all, this.maxUnavailable),
+      tallyLimitUse(this.all, this.maxUnavailable),
       holders
         .map(({ node, state }) => ({ name: nameOf(node), needsRetry: state === 'failed' }))
         .sort(byName),
@@ -194,7 +194,7 @@ export class Capacity {
 const sum = (tallies: readonly Tally[], count: (tally: Tally) => number): number =>
   tallies.reduce((total, each) => total + count(each), 0);
 
-const useOf = (tallies: readonly Tally[], maxUnavailable: number, notBack = 0): Budget =>
+const tallyLimitUse = (tallies: readonly Tally[], maxUnavailable: number, notBack = 0): Budget =>
   useOfLimit({
     maxUnavailable,
     replicas: sum(tallies, ({ group }) => group.size),
@@ -205,4 +205,4 @@ const useOf = (tallies: readonly Tally[], maxUnavailable: number, notBack = 0): 
   });
 
 const withOutage = ({ node, obstacle }: SimulatedNode): string =>
-  `${nameOf(node)} (${obstacle?.code === 'SCALED_DOWN' ? 'being deleted' : outageOf(node)})`;
+  `${nameOf(node)} (${obstacle?.code === 'SCALED_DOWN' ? 'being deleted' : describeNodeOutage(node)})`;

@@ -174,7 +174,9 @@ export class SimulatedPool {
       if (member === undefined) return setAsideBlocker(this.input.setAside, name);
       const own =
         member.state === 'waiting'
-          ? (requestGate(member.node, this.context) ?? member.obstacle ?? this.waitOf(member, away))
+          ? (requestGate(member.node, this.context) ??
+            member.obstacle ??
+            this.findNodeWait(member, away))
           : member.obstacle;
       const turn =
         skipped.get(name) ??
@@ -201,7 +203,7 @@ export class SimulatedPool {
   }
 
   /** What the node's own gates say now, unless they never open. */
-  private waitOf(
+  private findNodeWait(
     { name, state, obstacle }: SimulatedNode,
     unavailable: UnavailableNodes,
   ): Blocker | undefined {
@@ -283,7 +285,7 @@ export class SimulatedPool {
     );
     const absent = this.away;
     const isOpen = (member: SimulatedNode): boolean => {
-      const wait = this.waitOf(member, absent);
+      const wait = this.findNodeWait(member, absent);
       // `decideStarts` applies holds itself, which saves a look at every held node.
       return member.isBlocked !== true && (wait === undefined || wait.code === 'HELD');
     };
@@ -358,7 +360,7 @@ export class SimulatedPool {
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
     const { away } = this;
     const safe = [...this.chosen].filter(
-      (each) => quorum(each.node) === undefined && this.waitOf(each, away) === undefined,
+      (each) => quorum(each.node) === undefined && this.findNodeWait(each, away) === undefined,
     );
     const asked = { ...this.context, gates: this.input.gates };
     const fits = (node: Node): boolean =>

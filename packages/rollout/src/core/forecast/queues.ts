@@ -101,7 +101,7 @@ export class Queues {
   ) {
     const byNode = new Map<Node, SimulatedNode>(waiting.map((each) => [each.node, each]));
     const groups = [...new Set(waiting.map(({ group }) => group))];
-    const kindOf = (member: SimulatedNode): string => {
+    const queueKey = (member: SimulatedNode): string => {
       const { node, group, isBlocked } = member;
       const hold = holdBlocker(node, context.now);
       return [
@@ -121,7 +121,9 @@ export class Queues {
       ].join();
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
-    this.queues = [...groupBy(ordered, kindOf).values()].map((nodes) => new Queue(nodes, budgets));
+    this.queues = [...groupBy(ordered, queueKey).values()].map(
+      (nodes) => new Queue(nodes, budgets),
+    );
   }
 
   add(member: SimulatedNode): void {

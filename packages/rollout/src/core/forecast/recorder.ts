@@ -1,4 +1,4 @@
-import { blocked, type Blocker, sentenceOf } from '../../objects/blocker.js';
+import { blocked, type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
 import { groupBy, nameOf, zoneOf } from '../../objects/helpers.js';
 import { type Interval, minute, timestamp } from '../../objects/time.js';
 import { joinSpans, type Span } from '../../policy/calendar.js';
@@ -8,7 +8,7 @@ import type { RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { Starts } from '../outcome.js';
 import type { StartInput } from '../types.js';
-import { type Assumed, endOf } from './assumptions.js';
+import { type Assumed, simulatedUpdateEnd } from './assumptions.js';
 import { isWaitedFor } from './gates.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 
@@ -38,7 +38,7 @@ export class ForecastRecorder {
 
   /** Returns when the node will be back. */
   start(node: string, time: number): number {
-    const end = endOf(this.assumed, time);
+    const end = simulatedUpdateEnd(this.assumed, time);
     this.updates.set(node, { span: [time, end], isNew: true });
     return end;
   }
@@ -46,7 +46,7 @@ export class ForecastRecorder {
   /** The same for an update that began before the simulation. */
   resume(node: string, since: string | undefined): number {
     const time = Math.min(Date.parse(since ?? '') || Infinity, this.assumed.begun);
-    const end = endOf(this.assumed, time);
+    const end = simulatedUpdateEnd(this.assumed, time);
     this.updates.set(node, { span: [time, end], isNew: false });
     return end;
   }
@@ -93,7 +93,7 @@ export class ForecastRecorder {
     const stays = (outcome: 'failed' | 'left', blocker: Blocker): NodeForecast => ({
       ...facts,
       outcome,
-      reason: sentenceOf(blocker),
+      reason: formatCauseAndHelp(blocker),
       blocker,
     });
     if (failures.has(name) || state === 'failed') {

@@ -1,7 +1,7 @@
 import type { Input } from '@gardener-inplace/api';
 import type { Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
-import { rulesOf } from '../../policy/rules.js';
+import { resolveRules } from '../../policy/rules.js';
 import { agreementBlocker } from '../gates/control-plane.js';
 import { resolveLimit } from '../gates/limit.js';
 import { decideStarts, startContext } from '../gates/starts.js';
@@ -138,7 +138,7 @@ function startingPoint(input: ForecastInput, now: string) {
       : decideStarts(
           startContext({
             ...actual,
-            rules: rulesOf(passing),
+            rules: resolveRules(passing),
             freeSlots: observation.unreleasedSlots.size,
           }),
         ).start;
@@ -190,7 +190,7 @@ function startingPoint(input: ForecastInput, now: string) {
   };
   // Later steps see only a few nodes, so a percentage is resolved now.
   const failureBudget = resolveLimit(passing.failureBudget ?? '100%', automatic(nodes).length);
-  const rules = rulesOf({ ...passing, failureBudget, compareWithBaseline: false });
+  const rules = resolveRules({ ...passing, failureBudget, compareWithBaseline: false });
   const { shootInfo, setAside, isTargetKnown } = input;
   const pods = input.pods?.map(healthyPod);
   const recovers = (name: string): boolean =>

@@ -3,11 +3,16 @@
 import type { Node } from '@gardener-inplace/api';
 import { drainNoteOf } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
-import { causeOf, exhaustedSince, isUnready, permanentRefusal } from '../../drain/budgets.js';
+import {
+  describeDrainBlocker,
+  exhaustedSince,
+  isUnready,
+  permanentRefusal,
+} from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { hasDrainLimit } from '../../drain/force.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
-import { lastUpdateTimes, refusalOf, updateTimes } from '../../node/history.js';
+import { lastUpdateTimes, parseDrainRefusal, updateTimes } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, listed, memoized } from '../../objects/helpers.js';
 import { isoTime, minute, shownTime } from '../../objects/time.js';
@@ -47,9 +52,15 @@ function futile({ disruptions, policy }: RolloutContext, member: RolloutNode): B
     const { blocker, deadlock } = eviction;
     const binding =
       canGiveBack && deadlock === undefined ? undefined : disruptions.binding(eviction);
-    if (binding !== undefined) return blocked('DRAIN_IMPOSSIBLE', causeOf(binding), binding);
+    if (binding !== undefined) {
+      return blocked('DRAIN_IMPOSSIBLE', describeDrainBlocker(binding), binding);
+    }
     if (needsRoom && blocker?.code === 'BUDGET_USED_UP') {
-      return blocked('BUDGET_IN_USE', causeOf(blocker), outlastsUpdates(eviction) ? blocker : {});
+      return blocked(
+        'BUDGET_IN_USE',
+        describeDrainBlocker(blocker),
+        outlastsUpdates(eviction) ? blocker : {},
+      );
     }
   }
   return undefined;
@@ -78,7 +89,9 @@ function usedByUpdates(
     const persistentBlocker = disruptions.on(name).find(outlastsUpdates)?.blocker;
     return blocked(
       'BUDGET_IN_USE',
-      persistentBlocker === undefined ? `pod ${short.pod}: ${cause}` : causeOf(persistentBlocker),
+      persistentBlocker === undefined
+        ? `pod ${short.pod}: ${cause}`
+        : describeDrainBlocker(persistentBlocker),
       persistentBlocker ?? { shownAs: 'QUEUED' },
     );
   }
@@ -114,9 +127,13 @@ function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | u
     );
   return (
     refused &&
-    blocked('BUDGET_IN_USE', `${causeOf(refused.blocker!)}${unplacedClause(rollout, refused)}`, {
-      help: makeRoomHelp,
-    })
+    blocked(
+      'BUDGET_IN_USE',
+      `${describeDrainBlocker(refused.blocker!)}${unplacedClause(rollout, refused)}`,
+      {
+        help: makeRoomHelp,
+      },
+    )
   );
 }
 
@@ -167,10 +184,10 @@ export function goesLast(
       eviction.blocker?.code === 'BUDGET_USED_UP' || policy.onDrainTimeout !== undefined;
     const blocker = isTried ? eviction.blocker : eviction.blocker && disruptions.binding(eviction);
     if (blocker !== undefined) {
-      return blocked('BUDGET_IN_USE', `${causeOf(blocker)}; ${last}`, blocker);
+      return blocked('BUDGET_IN_USE', `${describeDrainBlocker(blocker)}; ${last}`, blocker);
     }
   }
-  const { count = 0, reason } = refusalOf(node) ?? {};
+  const { count = 0, reason } = parseDrainRefusal(node) ?? {};
   const isLikely =
     count > 1 || (count === 1 && canceledDrains().some((each) => each.name === name));
   return isLikely
@@ -237,7 +254,7 @@ export function* fitting(
   const reservations = rollout.disruptions.reservations();
   const ranked = nodes.map((member) => {
     const resists = goesLast(rollout, member) !== undefined;
-    const refusal = refusalOf(member.node);
+    const refusal = parseDrainRefusal(member.node);
     // Nodes that were given back go last, in the order in which their drains were canceled. One
     // whose obstacle has gone is nearly empty, and gets one turn ahead.
     const isFreed = !resists && refusal !== undefined && drainNoteOf(member.node).obstacle;

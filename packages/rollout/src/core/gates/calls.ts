@@ -10,7 +10,13 @@ import { probesAfter } from '../observe/unreleased-slots.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { checkBlocker, firstUnpassed, type Probe, probesOf, resultsOf } from '../calls/checks.js';
+import {
+  checkBlocker,
+  firstUnpassed,
+  type Probe,
+  buildProbes,
+  summarizeCheckResults,
+} from '../calls/checks.js';
 import { followHooks, hookBlocker, hookCall, isAnnounced, nextHooked } from '../calls/hooks.js';
 import type { Call } from '../record/calls.js';
 
@@ -49,7 +55,7 @@ export function decideCalls(
   // earlier state of the cluster.
   const before =
     overdue === undefined
-      ? next.map((name) => probesOf(context, 'before', name, progress.lastEndedAt))
+      ? next.map((name) => buildProbes(context, 'before', name, progress.lastEndedAt))
       : [];
   const obstacles = new Map(
     before.map((probes, index) => [next[index]!, firstUnpassed([...probes, ...ofCanaries])]),
@@ -72,7 +78,7 @@ export function decideCalls(
   // The checks that have just freed a slot are not run again, but their results are the latest
   // ones.
   const passed = (given.progress?.tracked ?? [])
-    .flatMap(({ name, startedAt }) => probesOf(context, 'after', name, startedAt))
+    .flatMap(({ name, startedAt }) => buildProbes(context, 'after', name, startedAt))
     .filter(({ state }) => state === 'passed');
   const hooked = nextHooked(hooks);
   const byHook = hooked && hookBlocker(hooked);
@@ -91,7 +97,7 @@ export function decideCalls(
     unfinished: lacking ?? byHook ?? (unasked && checkBlocker({ ...unasked, state: 'unknown' })),
     blocker: obstacle && checkBlocker(obstacle),
     stored: {
-      checks: resultsOf(given, [...probes, ...passed]),
+      checks: summarizeCheckResults(given, [...probes, ...passed]),
       hooks: hooks.length === 0 ? undefined : hooks,
     },
   };

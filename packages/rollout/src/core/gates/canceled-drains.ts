@@ -7,10 +7,10 @@ import type { Eviction } from '../../drain/evictions.js';
 import { isFailing } from '../../drain/force.js';
 import { permanentTaints } from '../../drain/placement.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
-import { formatRefusal, refusalOf, backoffUntil } from '../../node/history.js';
+import { formatRefusal, parseDrainRefusal, backoffUntil } from '../../node/history.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { controllerOf, countOf, isTerminating, nameOf, podName } from '../../objects/helpers.js';
-import { isoTime, shownTime, timeOf } from '../../objects/time.js';
+import { controllerOf, countWhere, isTerminating, nameOf, podName } from '../../objects/helpers.js';
+import { isoTime, shownTime, parseTime } from '../../objects/time.js';
 import { isSelectedByUser, type RolloutNode, type CanceledDrain } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
@@ -63,9 +63,10 @@ export function describeCanceledDrain(
   // The rest grows with each attempt at the same obstacle, whichever node made it.
   const earlier = rollout
     .canceledDrains()
-    .filter((other) => other.obstacle && keyOf(other.obstacle) === keyOf(obstacle));
+    .filter((other) => other.obstacle && obstacleKey(other.obstacle) === obstacleKey(obstacle));
   const count =
-    1 + Math.max(refusalOf(member.node)?.count ?? 0, ...earlier.map((other) => other.count));
+    1 +
+    Math.max(parseDrainRefusal(member.node)?.count ?? 0, ...earlier.map((other) => other.count));
   return { message: formatRefusal(count, reason), obstacle };
 }
 
@@ -74,7 +75,7 @@ export function describeCanceledDrain(
  * drain's doing, and one that allows no disruption counts as having always been so.
  */
 function isClosedByDrain({ blocker, budgets }: Eviction, drainStart: string): boolean {
-  const closedAt = timeOf(exhaustedSince(budgets[0]!));
+  const closedAt = parseTime(exhaustedSince(budgets[0]!));
   if (closedAt === undefined) return blocker?.code === 'BUDGET_USED_UP';
   return (
     blocker?.code !== 'SEVERAL_BUDGETS' &&
@@ -82,7 +83,7 @@ function isClosedByDrain({ blocker, budgets }: Eviction, drainStart: string): bo
   );
 }
 
-const keyOf = ({ budget, workload, pod }: Obstacle): string => budget ?? workload ?? pod;
+const obstacleKey = ({ budget, workload, pod }: Obstacle): string => budget ?? workload ?? pod;
 
 function roomAround(
   { nodes, podsOn, disruptions: { facts } }: RolloutContext,
@@ -104,13 +105,16 @@ function roomAround(
     !(Date.parse(metadata?.creationTimestamp ?? '') > Date.parse(at));
   const others = nodes.filter((each) => each.name !== name);
   // A node is empty after its update.
-  const updated = countOf(others, ({ isUpdated }) => isUpdated);
+  const updated = countWhere(others, ({ isUpdated }) => isUpdated);
   const capacities = others
     .map(({ node }) => JSON.stringify(node.status?.allocatable ?? {}))
     .sort();
   return {
     nodes: usable.length,
-    pods: others.reduce((sum, each) => sum + countOf(podsToDrain(podsOn(each.name)), wasThere), 0),
+    pods: others.reduce(
+      (sum, each) => sum + countWhere(podsToDrain(podsOn(each.name)), wasThere),
+      0,
+    ),
     hash: fnv32a(
       [budget.metadata?.generation, updated, ...capacities, ...usable.flat().sort()].join(),
     ),
@@ -177,7 +181,7 @@ function hasMoreRoom(rollout: RolloutContext, canceledDrain: CanceledDrain): boo
 export const listCanceledDrains = (rollout: RolloutContext): readonly CanceledDrain[] =>
   rollout.nodes
     .flatMap((member): CanceledDrain | [] => {
-      const refusal = member.state === 'waiting' ? refusalOf(member.node) : undefined;
+      const refusal = member.state === 'waiting' ? parseDrainRefusal(member.node) : undefined;
       return refusal === undefined
         ? []
         : { ...refusal, name: member.name, member, obstacle: drainNoteOf(member.node).obstacle };
@@ -209,7 +213,7 @@ export function canceledDrainBlocker(
   const keepsTurn = ({ member, obstacle, count }: CanceledDrain): boolean =>
     obstacle?.budget !== undefined &&
     count < 3 &&
-    !refusalOf(candidate.node) &&
+    !parseDrainRefusal(candidate.node) &&
     (member.marks.selected || !isSelectedByUser(member)) &&
     !rollout.obstacleOf(member);
   const isOpen = (canceledDrain: CanceledDrain): boolean =>

@@ -6,7 +6,7 @@ import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { needsHistory } from '../../policy/rules.js';
 import { automatic, isSelectedByUser, type RolloutNode } from '../node.js';
 import { hasSlot, isTracked, needsSlot } from '../observe/nodes.js';
-import { memoryOf } from '../observation.js';
+import { extractMemory } from '../observation.js';
 import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { Starts } from '../outcome.js';
@@ -15,7 +15,7 @@ import { awaitsOtherHosts, budgetBlocker, fitting } from './budgets.js';
 import { closedNames } from './closing.js';
 import { controlPlaneGate } from './control-plane.js';
 import { poolBlocker } from './gates.js';
-import { groupOf, isCounted, minReadyWaits, slotHolders } from './limit.js';
+import { nodeGroupOf, isCounted, minReadyWaits, slotHolders } from './limit.js';
 import { decideStarts, startContext } from './starts.js';
 
 /** Whether the node waits for a slot. A node that users select does so once it is selected. */
@@ -28,7 +28,7 @@ const isInLine = (rollout: RolloutContext, member: RolloutNode): boolean =>
 export const nodeBlocker = (rollout: RolloutContext, member: RolloutNode): Blocker | undefined =>
   rollout.obstacleOf(member) ?? budgetBlocker(rollout, member);
 
-export const candidatesOf = <N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] =>
+export const findCandidates = <N extends RolloutNode>(rollout: RolloutContext<N>): readonly N[] =>
   rollout.nodes.filter(
     (each) => isInLine(rollout, each) && nodeBlocker(rollout, each) === undefined,
   );
@@ -61,12 +61,12 @@ export function startInput(rollout: RolloutContext) {
     shootInfo: cluster.shootInfo,
     setAside,
     controlPlane: rollout.controlPlane(),
-    removalOf: driver.removalOf,
+    classifyRemoval: driver.classifyRemoval,
   } satisfies Partial<StartInput>;
 }
 
 /** Applies all gates to a rollout. Everything else reads the result from `rollout.starts()`. */
-export function startsOf(rollout: RolloutContext): Starts {
+export function planStarts(rollout: RolloutContext): Starts {
   const { driver, policy, now } = rollout;
   const {
     pods = [],
@@ -88,7 +88,9 @@ export function startsOf(rollout: RolloutContext): Starts {
     ? -1
     : Math.min(driver.limit.free, selectionBlocker === undefined ? Infinity : 0);
   const ours = automatic(candidates);
-  const open = ours.filter((each) => groupOf(rollout, each).free > 0 || needsNoRoom(rollout, each));
+  const open = ours.filter(
+    (each) => nodeGroupOf(rollout, each).free > 0 || needsNoRoom(rollout, each),
+  );
   const counted = new Set(ours.filter((each) => isCounted(rollout, each)).map(({ node }) => node));
   const chosen =
     ours.length === candidates.length || poolBlocker(rollout, undefined) !== undefined
@@ -115,7 +117,7 @@ export function startsOf(rollout: RolloutContext): Starts {
     answers,
     staging: driver.staging,
     missingCount: driver.missingCount,
-    deadlineOf: driver.deadlineOf,
+    lostNodeDeadline: driver.lostNodeDeadline,
     admit: (nodes: readonly Node[], mayGo?: (node: Node) => boolean) =>
       admit(rollout, candidates, nodes, mayGo),
     away: rollout.away(),
@@ -146,11 +148,13 @@ function surplusAmong(
   candidates: readonly RolloutNode[],
 ): ReadonlySet<Node> {
   const busy = new Set(
-    rollout.nodes.filter((each) => hasSlot(rollout, each)).map((each) => groupOf(rollout, each)),
+    rollout.nodes
+      .filter((each) => hasSlot(rollout, each))
+      .map((each) => nodeGroupOf(rollout, each)),
   );
   const isFull = (group: NodeGroup): boolean => group.remaining <= 0 && !busy.has(group);
   return new Set(
-    candidates.filter((each) => isFull(groupOf(rollout, each))).map(({ node }) => node),
+    candidates.filter((each) => isFull(nodeGroupOf(rollout, each))).map(({ node }) => node),
   );
 }
 
@@ -187,7 +191,7 @@ function withoutHistory(
   before: StartInput,
 ): RolloutProgress | undefined {
   const { tracked, baselines, podHoldSince, closed, unplacedSince } = progress;
-  const memory = memoryOf({ isRecurring: false }, progress);
+  const memory = extractMemory({ isRecurring: false }, progress);
   // Until its first node starts, a recurring pool keeps the health of its workloads in its memory.
   const isInMemory = before.isRecurring === true && before.progress === undefined;
   const isEmpty =
@@ -225,7 +229,7 @@ function* admit(
     !closed.includes(member.name) && rollout.driver.appliedConfiguration?.(member) !== undefined;
   const rooms = new Map<NodeGroup, NodeGroup>();
   const takeRoom = (member: RolloutNode, isAllowed = mayGo): boolean => {
-    const group = groupOf(rollout, member);
+    const group = nodeGroupOf(rollout, member);
     const room = rooms.get(group) ?? group;
     const left = {
       ...room,

@@ -4,7 +4,7 @@
 import type { Node } from '@gardener-inplace/api';
 import { closedBy } from '../../node/closed.js';
 import { blocked, hasTrait, needsManualAction } from '../../objects/blocker.js';
-import { countOf, listed, nameOf } from '../../objects/helpers.js';
+import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { ClosedNode, RolloutProgress, Track } from '../record/progress.js';
@@ -28,7 +28,7 @@ export type Turns = ReadonlyMap<string, ClosedNode>;
  *
  * @param wanted the waiting nodes that are neither held nor set aside
  */
-export function turnsOf(
+export function followTurns(
   context: StartContext,
   progress: RolloutProgress,
   wanted: readonly RolloutNode[],
@@ -112,7 +112,7 @@ export function yieldTurns(
   const others =
     turns.size === 0
       ? 0
-      : countOf(fitting, ({ node }) => !context.isBlocked?.(node) && !turns.has(nameOf(node)));
+      : countWhere(fitting, ({ node }) => !context.isBlocked?.(node) && !turns.has(nameOf(node)));
   if (room <= 0 || others === 0 || others + turns.size <= room) return turns;
   return new Map([...turns].filter(([name, turn]) => !late.has(name) || isRunning(context, turn)));
 }
@@ -167,12 +167,16 @@ export function closeForJobs(
     .map(({ node }) => nameOf(node));
   const names = chosen.map(({ name }) => name);
   const offered = [...names, ...surplus];
-  const endOf = (turn: ClosedNode): number => endOfTurn(context, turn);
+  const turnEnd = (turn: ClosedNode): number => endOfTurn(context, turn);
 
   const isMoving = isScheduled(blocker) || context.nodes.some(({ state }) => state === 'updating');
   const kept = [...turns.values()].flatMap((turn): ClosedNode | [] => {
     const { name, since, stuckSince = now } = turn;
-    if (isMoving || isScheduled(late.get(name)) || (offered.includes(name) && time < endOf(turn))) {
+    if (
+      isMoving ||
+      isScheduled(late.get(name)) ||
+      (offered.includes(name) && time < turnEnd(turn))
+    ) {
       return { name, since };
     }
     return time < Date.parse(stuckSince) + stuckTurnTimeout ? { name, since, stuckSince } : [];
@@ -190,7 +194,7 @@ export function closeForJobs(
   );
 
   const waits = new Map(
-    closed.filter((turn) => time < endOf(turn)).map((turn) => [turn.name, turn]),
+    closed.filter((turn) => time < turnEnd(turn)).map((turn) => [turn.name, turn]),
   );
   const isNext = (name: string): boolean =>
     (returning.includes(name) || added.includes(name)) && !waits.has(name);
@@ -199,10 +203,10 @@ export function closeForJobs(
     const name = nameOf(node);
     const turn = waits.get(nameOf(node));
     if (turn !== undefined) {
-      return [[name, jobBlocker(context, node, turn, timestamp(endOf(turn)))]];
+      return [[name, jobBlocker(context, node, turn, timestamp(turnEnd(turn)))]];
     }
     const help = 'when its turn comes, the node is tainted NoSchedule so that its jobs can finish';
-    const isOver = turns.has(name) ? time >= endOf(turns.get(name)!) : isNext(name);
+    const isOver = turns.has(name) ? time >= turnEnd(turns.get(name)!) : isNext(name);
     return isOver ? [] : [[name, blocked('HELD_BY_POD', markCause(context, node), { help })]];
   });
   const holders = [

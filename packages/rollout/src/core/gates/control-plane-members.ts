@@ -15,24 +15,24 @@ const components = ['etcd', 'kube-apiserver'] as const;
 const voter = 'EtcdIsVoter';
 const etcdRole = 'node-role.kubernetes.io/etcd';
 
-const rolesOf = ({ metadata }: Node): string =>
+const formatRoleLabels = ({ metadata }: Node): string =>
   controlPlaneLabels.filter((key) => metadata?.labels?.[key] !== undefined).join(' and ');
 
 /** A member that etcd still lists counts towards its majority, whatever the labels say. */
 export const removalAdvice = (node: Node): string =>
-  `replace it: remove its etcd member if it has one, then its label ${rolesOf(node)}, and join another node`;
+  `replace it: remove its etcd member if it has one, then its label ${formatRoleLabels(node)}, and join another node`;
 
 /**
  * A mirror pod is named after its manifest and its node: `etcd-NODE` with kubeadm, `etcd-main-NODE`
  * with gardenadm.
  */
-export const componentOf = (pod: Pod): string | undefined =>
+export const identifyComponent = (pod: Pod): string | undefined =>
   pod.metadata?.annotations?.[mirrorAnnotation] === undefined
     ? undefined
     : components.find((each) => nameOf(pod).startsWith(`${each}-`));
 
-const signsOf = (node: Node, podsOn: PodsOn): Signs => [
-  ...podsOn(nameOf(node)).map(componentOf),
+const listComponentSigns = (node: Node, podsOn: PodsOn): Signs => [
+  ...podsOn(nameOf(node)).map(identifyComponent),
   findCondition(node, voter)?.type,
 ];
 
@@ -42,12 +42,13 @@ const signsOf = (node: Node, podsOn: PodsOn): Signs => [
  * the API server on separate nodes.
  */
 export function expectations(members: readonly Node[], podsOn: PodsOn): (node: Node) => Signs {
-  const shown = members.flatMap((node) => signsOf(node, podsOn));
+  const shown = members.flatMap((node) => listComponentSigns(node, podsOn));
   const runsEtcd = (node: Node): boolean =>
-    rolesOf(node).includes(etcdRole) || !members.some((each) => rolesOf(each).includes(etcdRole));
+    formatRoleLabels(node).includes(etcdRole) ||
+    !members.some((each) => formatRoleLabels(each).includes(etcdRole));
   return (node) =>
     shown.filter((each) =>
-      each === 'kube-apiserver' ? rolesOf(node) !== etcdRole : runsEtcd(node),
+      each === 'kube-apiserver' ? formatRoleLabels(node) !== etcdRole : runsEtcd(node),
     );
 }
 
@@ -60,15 +61,18 @@ const isEtcd = (sign: string | undefined): boolean => sign === 'etcd' || sign ==
 export function etcdPair(
   members: readonly Node[],
   podsOn: PodsOn,
-  expectedOf: (node: Node) => Signs,
+  expectedSigns: (node: Node) => Signs,
 ): readonly string[] {
   const hasLeft = (node: Node): boolean =>
-    findCondition(node, voter)?.status === 'False' && !expectedOf(node).some(isEtcd);
+    findCondition(node, voter)?.status === 'False' && !expectedSigns(node).some(isEtcd);
   const showing = members.filter(
     (node) =>
-      rolesOf(node).includes(etcdRole) || (signsOf(node, podsOn).some(isEtcd) && !hasLeft(node)),
+      formatRoleLabels(node).includes(etcdRole) ||
+      (listComponentSigns(node, podsOn).some(isEtcd) && !hasLeft(node)),
   );
-  const hasThird = members.some((node) => !showing.includes(node) && expectedOf(node).some(isEtcd));
+  const hasThird = members.some(
+    (node) => !showing.includes(node) && expectedSigns(node).some(isEtcd),
+  );
   return showing.length === 2 && !hasThird ? showing.map(nameOf) : [];
 }
 
@@ -93,7 +97,7 @@ export function findMemberProblem(
     };
   }
   const missing = components.find(
-    (each) => expected.includes(each) && !pods.some((pod) => componentOf(pod) === each),
+    (each) => expected.includes(each) && !pods.some((pod) => identifyComponent(pod) === each),
   );
   if (missing === undefined) return undefined;
   const help = `if this lasts, check its kubelet, or ${removalAdvice(node)}`;

@@ -14,7 +14,7 @@ import { because, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own, parseJson } from '../../objects/helpers.js';
 import { isSelectedByUser, type RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
-import { recordOf } from '../record/record.js';
+import { readPoolRecord } from '../record/record.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import type {
   ClusterFacts,
@@ -24,7 +24,7 @@ import type {
   StartContext,
 } from '../types.js';
 import {
-  componentOf,
+  identifyComponent,
   etcdPair,
   expectations,
   removalAdvice,
@@ -60,7 +60,7 @@ const lost = permanentProblem(
  * @param isOrderOpen neither a Kubernetes version nor the caller's comparator says whether workers
  *   go first
  */
-export function controlPlaneOf(
+export function observeControlPlane(
   members: readonly Pick<RolloutNode, 'node' | 'selection'>[],
   {
     nodes,
@@ -79,7 +79,7 @@ export function controlPlaneOf(
   const byName = new Map(
     [...otherNodes, ...nodes].filter(isControlPlaneNode).map((node) => [nameOf(node), node]),
   );
-  const records = otherRecords.flatMap((text) => recordOf(parseJson(text)) ?? []);
+  const records = otherRecords.flatMap((text) => readPoolRecord(parseJson(text)) ?? []);
   const taken = new Set([
     ...slots,
     ...awayElsewhere,
@@ -89,11 +89,11 @@ export function controlPlaneOf(
   const tracked = findTrackProblems(tracks, (name) => byName.has(name));
   const podsOn = indexPods(
     [...pods, ...otherPods].filter(
-      (pod) => byName.has(pod.spec?.nodeName ?? '') && componentOf(pod) !== undefined,
+      (pod) => byName.has(pod.spec?.nodeName ?? '') && identifyComponent(pod) !== undefined,
     ),
   );
-  const expectedOf = expectations([...byName.values()], podsOn);
-  const pair = etcdPair([...byName.values()], podsOn, expectedOf);
+  const expectedSigns = expectations([...byName.values()], podsOn);
+  const pair = etcdPair([...byName.values()], podsOn, expectedSigns);
   const manual = new Set(members.filter(isSelectedByUser).map(({ node }) => nameOf(node)));
   const goesLast = isOrderOpen && byName.size === 1;
 
@@ -110,7 +110,7 @@ export function controlPlaneOf(
       inUpdate ??
       findNodeProblem(node) ??
       silence ??
-      findMemberProblem(node, podsOn(name), expectedOf(node)) ??
+      findMemberProblem(node, podsOn(name), expectedSigns(node)) ??
       tracked.get(name);
     const isSelected = phase === 'Selected' && holdBlocker(node, now) === undefined;
     const isDraining = phase === 'Draining' && isReady(node);

@@ -6,7 +6,7 @@ import { workloadTrialNode, runningTrial } from '../proof/state.js';
 import { blockerFor } from './table.js';
 import { takesFix } from './fixes.js';
 
-export function drainOrdersOf(observation: Observation): DrainOrders {
+export function decideDrainOrders(observation: Observation): DrainOrders {
   const { context, progress } = observation;
   const cancelReason = blockerFor('drain', observation)?.cause;
   const suspectedFailure = blockerFor('update', observation);

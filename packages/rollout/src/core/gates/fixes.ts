@@ -1,6 +1,6 @@
 // Which nodes may start while a pool is stopped, because their update may end the stop.
 import { own } from '../../objects/helpers.js';
-import { timeOf } from '../../objects/time.js';
+import { parseTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
@@ -50,7 +50,7 @@ export function otherHostAt({ context, progress, stops }: Observation): number {
   // That host may go too, and the next one waits for a week again. The pool may know only one of
   // the two times.
   const lastUpdate = Math.max(
-    timeOf(progress.lastEndedAt) ?? 0,
+    parseTime(progress.lastEndedAt) ?? 0,
     ...stops.map(({ accused }) => accused?.until ?? 0),
   );
   return Math.max(lastUpdate, ...stops.map(({ seenAt }) => Date.parse(seenAt))) + week;

@@ -9,7 +9,7 @@ import {
 import { podsToDrain } from '../../drain/pods.js';
 import { holdBlocker } from '../../node/hold.js';
 import { startingTaint, whyBeingRemoved } from '../../node/taints.js';
-import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
@@ -19,7 +19,7 @@ import { isTracked } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
-import { firstOf, type Gate, type GateFacts } from '../gate.js';
+import { findFirstBlocker, type Gate, type GateFacts } from '../gate.js';
 import { failureBudgetSpent, noFreeSlot } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
@@ -193,11 +193,13 @@ export function podMarkGate(
 }
 
 export const poolBlocker: PoolGate = (rollout, candidates) =>
-  firstOf([...poolGates, ...slotGates], rollout, candidates);
+  findFirstBlocker([...poolGates, ...slotGates], rollout, candidates);
 
 /** Lists 3 and 4 for a waiting node. */
-export const obstacleOf = (rollout: RolloutContext, member: RolloutNode): Blocker | undefined =>
-  gateBlocker(rollout, member) ?? stagingFailure(member.node, rollout);
+export const findNodeObstacle = (
+  rollout: RolloutContext,
+  member: RolloutNode,
+): Blocker | undefined => gateBlocker(rollout, member) ?? stagingFailure(member.node, rollout);
 
 /**
  * The same without staging, so that a forecast can ask about a later time: by then, staging that is
@@ -207,7 +209,7 @@ export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Block
   const { driver, policy, cluster, podsOn, now } = rollout;
   const { node, name, selection } = member;
   const driverBlocker = driver.nodeBlocker?.(member);
-  if (driverBlocker !== undefined) return blockerOf(driverBlocker);
+  if (driverBlocker !== undefined) return createBlocker(driverBlocker);
   const facts = {
     pods: podsOn(name),
     now,
@@ -219,8 +221,8 @@ export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Block
     neighbourBlocker({ policy: {}, gates: driver.gates, podsOn, now }, node, rollout.away());
   const blocker =
     requestGate(node, rollout) ?? refusedWrites(cluster.unwritable, name) ?? byCaller();
-  const cause = blocker === undefined ? firstOf(nodeGates, node, facts) : undefined;
-  return blocker ?? (cause === undefined ? silenceBlocker(rollout, member) : blockerOf(cause));
+  const cause = blocker === undefined ? findFirstBlocker(nodeGates, node, facts) : undefined;
+  return blocker ?? (cause === undefined ? silenceBlocker(rollout, member) : createBlocker(cause));
 }
 
 /**

@@ -4,7 +4,7 @@ import { isUnreachable } from '../../drain/force.js';
 import { isSilent } from '../../node/heartbeats.js';
 import { lastUpdateTimes } from '../../node/history.js';
 import { blocked, type Blocker, retryAdvice } from '../../objects/blocker.js';
-import { countOf, findCondition, lazy, listed } from '../../objects/helpers.js';
+import { countWhere, findCondition, lazy, listed } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
@@ -85,7 +85,7 @@ const wholePool: NodeGroup = {
   blocker: undefined,
 };
 
-export const groupOf = ({ driver }: RolloutContext, member: RolloutNode): NodeGroup =>
+export const nodeGroupOf = ({ driver }: RolloutContext, member: RolloutNode): NodeGroup =>
   driver.groupOf?.(member) ?? wholePool;
 
 /**
@@ -95,7 +95,7 @@ export const groupOf = ({ driver }: RolloutContext, member: RolloutNode): NodeGr
 export const isCounted = (rollout: RolloutContext, member: RolloutNode): boolean =>
   !member.isAvailable &&
   coversUnavailable(rollout.driver.limit) &&
-  groupOf(rollout, member).coversUnavailable;
+  nodeGroupOf(rollout, member).coversUnavailable;
 
 /** A node that is set aside does not count, unless it is being deleted. */
 const isExempt = (
@@ -112,7 +112,7 @@ export function noFreeSlot(
   candidates: readonly RolloutNode[],
 ): Blocker<'NO_FREE_SLOT'> | undefined {
   const { limit, unavailable } = rollout.driver;
-  if (limit.free > 0 && candidates.some((each) => groupOf(rollout, each).free > 0)) {
+  if (limit.free > 0 && candidates.some((each) => nodeGroupOf(rollout, each).free > 0)) {
     return undefined;
   }
   if (candidates.some((each) => isCounted(rollout, each))) return undefined;
@@ -203,7 +203,7 @@ export const failureBudgetSpent = ({
   policy: { failureBudget },
 }: RolloutContext) =>
   failureBudget !== undefined &&
-  countOf(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) >=
+  countWhere(nodes, (each) => each.phase === 'Failed' && !isExempt({ setAside }, each)) >=
     failureLimit({ failureBudget }, size)
     ? blocked('FAILURE_BUDGET_SPENT', 'too many nodes failed', retryAdvice())
     : undefined;
@@ -214,8 +214,10 @@ export const failureBudgetSpent = ({
  * agent may be restarting do not count.
  */
 export const isMeltdown = (nodes: readonly RolloutNode[], { maxUnavailable }: Budget): boolean =>
-  countOf(nodes, (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining')) >
-  Math.max(1, maxUnavailable);
+  countWhere(
+    nodes,
+    (each) => !each.isReady && (!holdsSlot(each.phase) || each.phase === 'Draining'),
+  ) > Math.max(1, maxUnavailable);
 
 /**
  * Most kubelets are silent if they have lost their API server. Gardener's dependency-watchdog then
@@ -237,7 +239,7 @@ export function silenceIn({
     for (const { name, phase } of nodes) {
       if ((holdsSlot(phase) && phase !== 'Draining') || setAside.has(name)) others.delete(name);
     }
-    const silent = countOf([...others.values()], Boolean);
+    const silent = countWhere([...others.values()], Boolean);
     const cause = `${silent} of ${others.size} kubelets have not renewed their Leases`;
     return silent > Math.max(1, others.size / 2) ? blocked('KUBELET_SILENT', cause) : undefined;
   });

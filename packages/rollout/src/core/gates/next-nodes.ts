@@ -1,6 +1,6 @@
 // Whose turn it is: one queue for the nodes that we select, and one for those that users have
 // selected.
-import { countOf } from '../../objects/helpers.js';
+import { countWhere } from '../../objects/helpers.js';
 import { automatic, isSelectedByUser } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -27,7 +27,7 @@ export function nextNodes(
   );
   if (given.freeForUsers === undefined) return ours;
   // A node that is degraded or lost keeps its slot here too.
-  const judged = countOf(
+  const judged = countWhere(
     [...observation.unreleasedSlots.keys()],
     (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),
   );

@@ -24,7 +24,7 @@ export const waitingSince = ({ metadata }: Node): number | undefined =>
 /** Hosts that ask within this time have asked together, and go in the policy's order. */
 const together = 2 * minute;
 
-function comparatorOf(order: PoolPolicy['order']): (a: Candidate, b: Candidate) => number {
+function createComparator(order: PoolPolicy['order']): (a: Candidate, b: Candidate) => number {
   if (typeof order === 'function') return (a, b) => order(a.view, b.view);
   if (order === 'fewest-pods') return (a, b) => a.view.pods - b.view.pods;
   return (a, b) => compareStrings(a.createdAt, b.createdAt);
@@ -68,7 +68,7 @@ export function orderCandidates(
       createdAt: node.metadata?.creationTimestamp ?? '',
     };
   });
-  const byPolicy = comparatorOf(order);
+  const byPolicy = createComparator(order);
   const sorted = keyed
     // Nodes that a user selected go first.
     .sort(

@@ -35,7 +35,7 @@ type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
  * How long a node is expected to take, apart from long grace periods. One update that fits no
  * window, among others that do, is an outlier. No newer measurement could ever replace it.
  */
-export function estimateOf(
+export function estimateNodeDuration(
   context: Calendar,
   { durations, netDurations = durations }: RolloutProgress,
 ): number {
@@ -48,7 +48,7 @@ export function estimateOf(
 export const outsideWindow = (
   context: Calendar,
   progress: RolloutProgress,
-): BlockerOfPolicy | undefined => windowBlocker(context, estimateOf(context, progress));
+): BlockerOfPolicy | undefined => windowBlocker(context, estimateNodeDuration(context, progress));
 
 export const windowClosed = ({ context, progress }: Observation): BlockerOfPolicy | undefined =>
   outsideWindow(context, progress);

@@ -78,11 +78,14 @@ export function tracksIn({ ahead }: Queue, { tracks }: Observation): Iterable<Tr
   return new Map([...tracks, ...ahead.map((track) => [track.name, track] as const)]).values();
 }
 
-export const quorumOf = (queue: Queue, observation: Observation, given: StartContext): NodeGate =>
-  controlPlaneGate(given, tracksIn(queue, observation), [...queue.turns.keys()]);
+export const createQuorumGate = (
+  queue: Queue,
+  observation: Observation,
+  given: StartContext,
+): NodeGate => controlPlaneGate(given, tracksIn(queue, observation), [...queue.turns.keys()]);
 
 /** Of the nodes that users have selected, only one that the hooks know of goes ahead. */
-export const inOrderOf =
+export const createQueueSorter =
   (queue: Queue, observation: Observation) =>
   (nodes: readonly Node[]): readonly Node[] => {
     const rankOf = (node: Node): number => (isAnnounced(observation.context, nameOf(node)) ? 0 : 1);

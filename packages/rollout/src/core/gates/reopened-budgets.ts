@@ -5,7 +5,7 @@ import { allowedBy, covers, openSince } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { landedAt } from '../../objects/pod-status.js';
-import { minute, timeOf } from '../../objects/time.js';
+import { minute, parseTime } from '../../objects/time.js';
 import type { CanceledDrain } from '../node.js';
 import type { RolloutContext } from '../types.js';
 
@@ -24,7 +24,7 @@ export function wouldCloseAgain(
   budget: PodDisruptionBudget,
 ): boolean {
   const uncordonedAt = Date.parse(at);
-  const openedAt = timeOf(openSince(budget));
+  const openedAt = parseTime(openSince(budget));
   const returned = rollout.podsOn(name).filter((pod) => hasReturned(pod, uncordonedAt));
   const needsThisNode = obstacle?.room !== undefined || returned.some((pod) => covers(budget, pod));
   if (needsThisNode || openedAt === undefined) {

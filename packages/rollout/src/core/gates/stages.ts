@@ -11,7 +11,7 @@ import { dueWorkloadTrial, dueTrial, movesPodsThatFailed } from '../proof/trial.
 import type { Track } from '../record/progress.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { closeForJobs, turnsOf, waitsForJobs, yieldTurns } from './closing.js';
+import { closeForJobs, followTurns, waitsForJobs, yieldTurns } from './closing.js';
 import { goesFirst, needsAgreement, oneControlPlaneNode } from './control-plane.js';
 import { roomForFix, takesFix } from './fixes.js';
 import { podMarkGate, requestGate, zoneGate } from './gates.js';
@@ -22,11 +22,11 @@ import { roomOfPolicy } from './policy.js';
 import {
   collectUnavailable,
   eligible,
-  inOrderOf,
+  createQueueSorter,
   type NodeGate,
   none,
   type Queue,
-  quorumOf,
+  createQuorumGate,
   sift,
   tracksIn,
 } from './queue.js';
@@ -79,7 +79,7 @@ function requests(queue: Queue, { context }: Observation) {
  */
 function etcdMembers(queue: Queue, observation: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
-  const quorum = quorumOf(queue, observation, given);
+  const quorum = createQuorumGate(queue, observation, given);
   return sift(queue, (node) =>
     needsAgreement(quorum(node)) && !given.isBlocked?.(node) ? quorum(node) : undefined,
   );
@@ -204,7 +204,7 @@ function trial(queue: Queue, observation: Observation) {
 }
 
 function turns({ nodes, selectionBlocker }: Queue, { context, progress }: Observation) {
-  return { turns: turnsOf(context, progress, nodes, selectionBlocker) };
+  return { turns: followTurns(context, progress, nodes, selectionBlocker) };
 }
 
 /**
@@ -279,7 +279,7 @@ function soleControlPlane(queue: Queue, observation: Observation) {
 function restarts(queue: Queue, observation: Observation, given: StartContext) {
   const { unreleasedSlots, progress } = observation;
   if (queue.free < 0 || unreleasedSlots.size === 0) return {};
-  const quorum = quorumOf(queue, observation, given);
+  const quorum = createQuorumGate(queue, observation, given);
   const nodes = [...unreleasedSlots.keys()]
     .flatMap((name) => given.nodeNamed(name) ?? [])
     .filter(
@@ -306,13 +306,13 @@ function restarts(queue: Queue, observation: Observation, given: StartContext) {
 function pick(queue: Queue, observation: Observation, given: StartContext) {
   const { context, tracks } = observation;
   if (queue.room <= 0 || queue.again.length > 0) return {};
-  const quorum = quorumOf(queue, observation, given);
+  const quorum = createQuorumGate(queue, observation, given);
   const isDue = ({ name, node }: RolloutNode): boolean =>
     !context.isBlocked?.(node) &&
     (!queue.late.has(name) || waitsForJobs(context, queue.turns, node)) &&
     quorum(node) === undefined;
   const due = eligible(queue).filter(isDue);
-  const ordered = inOrderOf(queue, observation)(due.map(({ node }) => node));
+  const ordered = createQueueSorter(queue, observation)(due.map(({ node }) => node));
   const ranked =
     context.controlPlane === undefined
       ? ordered
@@ -342,7 +342,7 @@ function staging(queue: Queue, observation: Observation) {
   const { picked, waits, ask } = stageFirst(observation.context, {
     picked: queue.picked,
     candidates: queue.again.length > 0 ? [] : eligible(queue),
-    inOrder: inOrderOf(queue, observation),
+    inOrder: createQueueSorter(queue, observation),
     places: queue.places,
     freeSlots: queue.isSelectedByUser ? queue.free : observation.context.freeSlots,
     blocker: queue.selectionBlocker,
@@ -378,7 +378,7 @@ function jobs(queue: Queue, { context }: Observation) {
  */
 function controlPlanePeers(queue: Queue, observation: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};
-  const quorum = quorumOf(queue, observation, given);
+  const quorum = createQuorumGate(queue, observation, given);
   const peers = queue.nodes.filter(
     ({ node }) => !given.isBlocked?.(node) && isControlPlaneNode(node),
   );

@@ -4,7 +4,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { agentResponseMilliseconds, askedAt, isUnanswered } from '../../node/staging-requests.js';
 import { blocked, hasTrait } from '../../objects/blocker.js';
-import { countOf, listed, nameOf } from '../../objects/helpers.js';
+import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import { isoTime } from '../../objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
@@ -70,8 +70,8 @@ function stagingWait(
   });
 }
 
-const limitOf = ({ nodes }: StartContext, freeSlots: number): number =>
-  freeSlots + countOf(nodes, ({ state }) => state === 'updating');
+const countUsableSlots = ({ nodes }: StartContext, freeSlots: number): number =>
+  freeSlots + countWhere(nodes, ({ state }) => state === 'updating');
 
 export const isAsked = (node: Node): boolean => askedAt(stagingOf(node)) !== undefined;
 
@@ -127,7 +127,8 @@ export function canaryPlaces(
         );
   // The order changes while hosts are still answering, and each new first in line would be asked
   // before any has failed.
-  const room = Math.max(mostFailures, 2 * limitOf(context, context.freeSlots)) - unproven.length;
+  const room =
+    Math.max(mostFailures, 2 * countUsableSlots(context, context.freeSlots)) - unproven.length;
   return {
     left: Math.min(left, room),
     gate: (node: Node) => (blocker && mayHaveStagedOs(node) ? undefined : blocker),
@@ -198,6 +199,6 @@ function nextToStage(
   if (unasked.length === 0) return [];
   return inOrder(unasked).slice(
     0,
-    Math.max(0, limitOf(context, freeSlots) - (open.length - unasked.length)),
+    Math.max(0, countUsableSlots(context, freeSlots) - (open.length - unasked.length)),
   );
 }

@@ -2,13 +2,13 @@ import { indexPods } from '../../drain/disruptions.js';
 import { successTime } from '../../node/history.js';
 import { timestamp } from '../../objects/time.js';
 import { type RolloutNode } from '../node.js';
-import { memoryOf, type Observation, observe } from '../observation.js';
+import { extractMemory, type Observation, observe } from '../observation.js';
 import { isOfLastDay } from '../observe/known-versions.js';
 import { idleCanary } from '../proof/blockers.js';
 import { withRoles } from '../proof/canaries.js';
 import { hasSoaked, runningTrial } from '../proof/state.js';
 import { dueTrial } from '../proof/trial.js';
-import { workloadsOf } from '../observe/workloads.js';
+import { addEvictedWorkloads } from '../observe/workloads.js';
 import { hasLapsed } from '../record/failed-workload.js';
 import { unanswered } from '../record/past-fault.js';
 import {
@@ -21,7 +21,7 @@ import {
 import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
 import type { StartContext, StartInput } from '../types.js';
-import { drainOrdersOf } from './drain-orders.js';
+import { decideDrainOrders } from './drain-orders.js';
 import { decideCalls } from './calls.js';
 import { closingTimes } from './closing.js';
 import { nextNodes } from './next-nodes.js';
@@ -177,7 +177,7 @@ export function decideStarts(given: StartContext): Starts {
       given.isRecurring && given.progress === undefined
         ? persistentMemory(observation, failedWorkloads)
         : undefined,
-    drains: drainOrdersOf(observation),
+    drains: decideDrainOrders(observation),
   };
 }
 
@@ -187,7 +187,7 @@ function persistentMemory(
   failedWorkloads: PoolMemory['failedWorkloads'],
 ): PoolMemory | undefined {
   const { members = [] } = observation.context;
-  const memory = { ...memoryOf(observation.context, observation.progress), failedWorkloads };
+  const memory = { ...extractMemory(observation.context, observation.progress), failedWorkloads };
   const isOpen =
     members.length === 0 ||
     members.some((each) =>
@@ -317,7 +317,7 @@ function recordStarts(
     lastWave: rules.hasWaves
       ? []
       : progress.lastWave.filter((name) => !start.includes(name)).slice(-1),
-    ...workloadsOf(
+    ...addEvictedWorkloads(
       isWaitedFor ? start.flatMap(podsOn) : [],
       isWaitedFor ? pods : [],
       arePodsMissed ? progress : noProgress,

@@ -3,7 +3,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, own } from '../../objects/helpers.js';
-import { minute, shownTime, timeOf, timestamp } from '../../objects/time.js';
+import { minute, shownTime, parseTime, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import { automatic, type RolloutNode } from '../node.js';
 import { hasRecoveredThere, isFailing } from '../observe/failed-workloads.js';
@@ -12,7 +12,7 @@ import { hasLaterVersion } from '../observe/later-versions.js';
 import { isActive } from '../observe/pods.js';
 import { shortestRun } from '../observe/stop-ends.js';
 import type { Observation } from '../observation.js';
-import { isPodOf, titleOf } from '../observe/workload-names.js';
+import { isPodOf, workloadTitle } from '../observe/workload-names.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { Call } from '../record/calls.js';
@@ -56,7 +56,7 @@ function describeStop(observation: Observation, workload: FailedWorkload): Block
       : 'has only just begun to run on an updated node';
   const cause =
     failing[0]?.cause ??
-    `${titleOf(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
+    `${workloadTitle(workload)} failed at ${shownTime(seenAt)} (${workload.seen}), and ${since}`;
   const pods = failing.flatMap(({ pod }) => pod ?? []);
   const intro = remediesFor(observation, workload, pods).join('; ');
   const isCanary = observation.progress.canaries.includes(node ?? '');
@@ -135,7 +135,10 @@ function comingHost(observation: Observation): readonly string[] {
 }
 
 /** Names all of the nodes or none, because acting on a part of them is not enough. */
-function namesOf(nodes: readonly RolloutNode[], ifTooMany = `${nodes.length} nodes`): string {
+function formatAllNames(
+  nodes: readonly RolloutNode[],
+  ifTooMany = `${nodes.length} nodes`,
+): string {
   const names = nodes.map(({ name }) => name).sort();
   return names.length > mostNames ? ifTooMany : names.join(', ');
 }
@@ -157,7 +160,9 @@ function nextSteps(
       takesFix(observation, member) &&
       !startsCordoned(member),
   );
-  if (held.length > 0) return [`a fix waits until you uncordon ${namesOf(held)} (${seeExplain})`];
+  if (held.length > 0) {
+    return [`a fix waits until you uncordon ${formatAllNames(held)} (${seeExplain})`];
+  }
   const wait = `the other nodes wait until ${name} has run on an updated node`;
   const isStarting = failing.length === 0 && findings.some(({ pod }) => isPodOf(workload, pod));
   if (wellSince !== undefined) {
@@ -178,11 +183,11 @@ function nextSteps(
     return [repair];
   }
   const cordoned = updated.filter(({ marks }) => marks.cordoned);
-  const uncordon = cordoned.length === 0 ? '' : `uncordon ${namesOf(cordoned)} and `;
+  const uncordon = cordoned.length === 0 ? '' : `uncordon ${formatAllNames(cordoned)} and `;
   const recoveredNodes = updated.filter((each) =>
     hasRecoveredThere(observation.harms ?? [], workload, each),
   );
-  const recovered = namesOf(recoveredNodes, 'those on which it has recovered before');
+  const recovered = formatAllNames(recoveredNodes, 'those on which it has recovered before');
   const except =
     recoveredNodes.length === 0
       ? ''
@@ -196,14 +201,14 @@ export function calmingWorkload({
   failedWorkloads,
   context,
 }: Observation): BlockerOfPolicy | undefined {
-  const endOf = ({ wellSince }: FailedWorkload): number =>
-    (timeOf(wellSince) ?? -Infinity) + shortestRun;
+  const stableAt = ({ wellSince }: FailedWorkload): number =>
+    (parseTime(wellSince) ?? -Infinity) + shortestRun;
   const workload = failedWorkloads.find(
-    (each) => each.stands !== true && context.time < endOf(each),
+    (each) => each.stands !== true && context.time < stableAt(each),
   );
   if (workload === undefined) return undefined;
-  const until = timestamp(endOf(workload));
-  const cause = `on updated node ${workload.nodes[0]}, ${titleOf(workload)} has only just stopped failing`;
+  const until = timestamp(stableAt(workload));
+  const cause = `on updated node ${workload.nodes[0]}, ${workloadTitle(workload)} has only just stopped failing`;
   return asOfPolicy(
     blocked('PODS_NOT_STARTING', cause, {
       help: `the rollout goes on at ${shownTime(until)} if that lasts`,
@@ -221,7 +226,7 @@ export const lapsedStops = ({ failedWorkloads, stops }: Observation): readonly W
       const warning = {
         code: 'WORKLOAD_GONE',
         detail:
-          `${titleOf(workload)} failed on an earlier version at ${shownTime(seenAt)} (${description}), ` +
+          `${workloadTitle(workload)} failed on an earlier version at ${shownTime(seenAt)} (${description}), ` +
           `and had no pod, or failed on old nodes too, for seven days from ${shownTime(goneSince!)}`,
         help: 'later versions go on, and begin with a canary; if you deploy or repair it, check that it runs',
         nodes,
@@ -231,7 +236,7 @@ export const lapsedStops = ({ failedWorkloads, stops }: Observation): readonly W
     });
 
 const dueAt = ({ unattendedSince }: FailedWorkload): number =>
-  (timeOf(unattendedSince) ?? Infinity) + alertMilliseconds;
+  (parseTime(unattendedSince) ?? Infinity) + alertMilliseconds;
 
 /** When a stop begins, ends or raises an alert even if no object changes, in milliseconds. */
 export function stopChangeTimes(observation: Observation): readonly number[] {
@@ -251,7 +256,7 @@ export function stopChangeTimes(observation: Observation): readonly number[] {
 /** A workload that began to run in time is only waited for. */
 export const overdueStops = ({ context, stops }: Observation): readonly FailedWorkload[] =>
   stops.filter(
-    (each) => context.time >= dueAt(each) && (timeOf(each.wellSince) ?? Infinity) > dueAt(each),
+    (each) => context.time >= dueAt(each) && (parseTime(each.wellSince) ?? Infinity) > dueAt(each),
   );
 
 /**

@@ -18,7 +18,7 @@ import {
   diagnosePod,
 } from '../observe/pods.js';
 import { belongsToNode } from '../observe/workload-health.js';
-import { isPodOf, titleOf } from '../observe/workload-names.js';
+import { isPodOf, workloadTitle } from '../observe/workload-names.js';
 import type { WayBack, WayBackSteps } from '../outcome.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 
@@ -28,7 +28,7 @@ import type { FailedWorkload } from '../record/failed-workload.js';
  */
 export const seeExplain = "see the kubectl plugin's explain";
 
-const namesOf = (nodes: readonly RolloutNode[]): readonly string[] =>
+const sortedNodeNames = (nodes: readonly RolloutNode[]): readonly string[] =>
   nodes.map(({ name }) => name).sort();
 
 /** Among `context.nodes`, one that keeps its slot has no marks. */
@@ -68,7 +68,7 @@ function obstaclesIn(
 }
 
 /** A pod that works stays: it may hold a quorum, or have its volume on that node. */
-function moveOf(
+function planPodMove(
   observation: Observation,
   workload: FailedWorkload,
   suspects: readonly RolloutNode[],
@@ -89,7 +89,7 @@ export function wayBackAdvice(
   observation: Observation,
   workload: FailedWorkload,
 ): readonly string[] {
-  const move = moveOf(observation, workload, suspectNodes(observation));
+  const move = planPodMove(observation, workload, suspectNodes(observation));
   if (move === undefined) return [];
   if (move.obstacle !== undefined) {
     return [`it cannot go back to old nodes, because ${move.obstacle}`];
@@ -127,7 +127,9 @@ export function wayBackSteps(observation: Observation): WayBackSteps | undefined
   );
   if (unattended.length === 0) return undefined;
   const suspects = suspectNodes(observation);
-  const moves = unattended.flatMap((workload) => moveOf(observation, workload, suspects) ?? []);
+  const moves = unattended.flatMap(
+    (workload) => planPodMove(observation, workload, suspects) ?? [],
+  );
   const pods = moves.flatMap((move) => (move.obstacle === undefined ? move.pods : []));
   // Nodes may join or return after the pods have left.
   const isInUse =
@@ -137,11 +139,13 @@ export function wayBackSteps(observation: Observation): WayBackSteps | undefined
     (each) => !isUpdatedByManager(each) && (!each.marks.cordoned || hasCordonOfUpdate(each)),
   );
   return {
-    cordon: namesOf(open),
+    cordon: sortedNodeNames(open),
     pods: pods.map((pod) => ({ namespace: pod.metadata?.namespace ?? '', name: nameOf(pod) })),
     notes: [
       ...moves.flatMap(({ workload, obstacle }) =>
-        obstacle ? `${titleOf(workload)} cannot go back to old nodes, because ${obstacle}` : [],
+        obstacle
+          ? `${workloadTitle(workload)} cannot go back to old nodes, because ${obstacle}`
+          : [],
       ),
       ...noteOn(
         'these pods are ready now, but have just crashed',
@@ -149,23 +153,23 @@ export function wayBackSteps(observation: Observation): WayBackSteps | undefined
       ),
       ...noteOn(
         'machine-controller-manager will uncordon these nodes, so look again then',
-        namesOf(closing.filter(isUpdatedByManager)),
+        sortedNodeNames(closing.filter(isUpdatedByManager)),
       ),
       ...noteOn(
         'someone else has cordoned these nodes, and has to uncordon them',
-        namesOf(membersOf(observation).filter(isForeignCordon)),
+        sortedNodeNames(membersOf(observation).filter(isForeignCordon)),
       ),
     ],
   };
 }
 
 /** The undo is read from the nodes, so it outlasts the pods, the stop and the rollout. */
-export function wayBackOf(
+export function buildWayBack(
   nodes: readonly RolloutNode[],
   steps: WayBackSteps | undefined,
 ): WayBack | undefined {
   const { cordon = [], pods = [], notes = [] } = steps ?? {};
-  const uncordon = [...cordon, ...namesOf(nodes.filter(hasWayBackCordon))].sort();
+  const uncordon = [...cordon, ...sortedNodeNames(nodes.filter(hasWayBackCordon))].sort();
   if (uncordon.length + pods.length + notes.length === 0) return undefined;
   return { cordonOwner: wayBackOwner, cordon, pods, uncordon, notes };
 }

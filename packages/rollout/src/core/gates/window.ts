@@ -21,7 +21,7 @@ import type { RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { estimateOf } from './policy.js';
+import { estimateNodeDuration } from './policy.js';
 
 // The pool's gate (`windowClosed`) allows for the time that any node takes. This one adds the grace
 // periods of each node's pods.
@@ -69,7 +69,7 @@ const graceText = (pod: Pod): string =>
  * calendar.
  */
 function judgeWindows(context: Context, progress: RolloutProgress) {
-  const estimate = lazy(() => estimateOf(context, progress));
+  const estimate = lazy(() => estimateNodeDuration(context, progress));
   const longest = lazy(() => longestWindow(context));
   const opened = lazy(() => openSince(context));
   const next = lazy(() => nextOpening(context, estimate()));

@@ -1,6 +1,6 @@
 import { compareQuantities, marks, type Node, type Pod, type Taint } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
-import { problemConditionsOf, removalTaints } from '../../node/taints.js';
+import { parseProblemConditions, removalTaints } from '../../node/taints.js';
 import { isReady, own, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { Regression } from '../outcome.js';
@@ -8,7 +8,7 @@ import type { Baseline } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { draDevices, lostDevices } from './dra-devices.js';
 import { isOfDaemonSet, stableNameOf } from './pods.js';
-import { namedWorkloadOf } from './workload-names.js';
+import { identifyWorkload } from './workload-names.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
 const maximumCharacters = 4000;
@@ -35,7 +35,9 @@ const isLess = (amount: string, than: string): boolean => {
 };
 
 /** Accelerators first, in case a plugin offers more kinds than a baseline holds. */
-export const devicesOf = ({ status }: Node): readonly (readonly [name: string, amount: string])[] =>
+export const allocatableDevices = ({
+  status,
+}: Node): readonly (readonly [name: string, amount: string])[] =>
   Object.entries(status?.allocatable ?? {})
     .filter(([name, amount]) => isDevice(name) && !isLess(amount, '1'))
     .map(([name, amount]) => [name, String(amount)] as const)
@@ -72,7 +74,9 @@ const lifeCycleConditions = [
   'GracefulNodeShutdownInProgress',
 ];
 
-const conditionsOf = ({ status }: Node): readonly (readonly [type: string, isTrue: boolean])[] =>
+const comparableConditions = ({
+  status,
+}: Node): readonly (readonly [type: string, isTrue: boolean])[] =>
   (status?.conditions ?? [])
     .filter(
       ({ type, status: is }) =>
@@ -116,15 +120,15 @@ function deviceCounts(
   };
 }
 
-export const baselineOf = (
+export const captureBaseline = (
   { podsOn, rules, resourceSlices }: StartContext,
   { name, node }: RolloutNode,
 ): Baseline => ({
   ...(rules.isCompared && {
     node: {
-      devices: Object.fromEntries(bounded(devicesOf(node))),
+      devices: Object.fromEntries(bounded(allocatableDevices(node))),
       taints: bounded(hardTaints(node).map(taintName).sort()),
-      conditions: Object.fromEntries(bounded(conditionsOf(node))),
+      conditions: Object.fromEntries(bounded(comparableConditions(node))),
       ...(resourceSlices?.length &&
         deviceCounts(draDevices(resourceSlices, name, rules.mayChange))),
     },
@@ -179,7 +183,7 @@ function taintsOfPool({ metadata }: Node): unknown {
   }
 }
 
-const keysOf = (taints: unknown): readonly unknown[] =>
+const taintKeys = (taints: unknown): readonly unknown[] =>
   Array.isArray(taints) ? taints.map((taint: Partial<Taint> | null) => taint?.key) : [];
 
 export const notReady: Regression = { text: 'the node is not ready' };
@@ -201,8 +205,8 @@ export function compareWithBaseline(
     (taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key),
   );
   const wanted =
-    newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(keysOf);
-  const problemConditions = problemConditionsOf(settings.problemConditions);
+    newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(taintKeys);
+  const problemConditions = parseProblemConditions(settings.problemConditions);
   return [
     ...Object.entries(before.devices)
       .filter(([name, amount]) => isLess(amountOf(name), amount) && !mayChange(name))
@@ -211,7 +215,7 @@ export function compareWithBaseline(
         text: `allocatable ${name} fell from ${amount} to ${amountOf(name)}`,
       })),
     ...lostDevices(before, resourceSlices, nodeName, mayChange),
-    ...conditionsOf(node)
+    ...comparableConditions(node)
       .filter(
         ([type, isTrue]) =>
           hasTurnedBad(type, isTrue, own(before.conditions, type), problemConditions) &&
@@ -224,7 +228,7 @@ export function compareWithBaseline(
     ...unreadyDaemons(pods)
       .filter((pod) => !unready.includes(stableNameOf(pod)) && !mayChange(stableNameOf(pod)))
       .map((pod) => ({
-        subject: namedWorkloadOf(pod).name,
+        subject: identifyWorkload(pod).name,
         text: `${titleOfDaemon(pod)} is not ready`,
       })),
   ];

@@ -2,9 +2,9 @@
 // so that removing pods or nodes does not end it.
 import type { Pod } from '@gardener-inplace/api';
 import { groupBy, isReady, lazy } from '../../objects/helpers.js';
-import { timeOf } from '../../objects/time.js';
+import { parseTime } from '../../objects/time.js';
 import { faultsSinceUpdate, hasWayBackCordon, type Roles, type RolloutNode } from '../node.js';
-import { type FailedWorkload, hasLapsed, namespaceOf } from '../record/failed-workload.js';
+import { type FailedWorkload, hasLapsed, workloadNamespace } from '../record/failed-workload.js';
 import type { PastFault } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -12,14 +12,14 @@ import { followUnaffectedPods, hasFailed, isUnaffectedPod } from './unaffected-p
 import { cannotClearVersion, isWarningOver, lapsed } from './lapse.js';
 import { followFailedVersions, hasLaterVersion } from './later-versions.js';
 import { isActive, stableNameOf, startupAllowance, diagnosePod } from './pods.js';
-import { endOf, isAccepted } from './stop-ends.js';
+import { whyStopEnds, isAccepted } from './stop-ends.js';
 import {
   type Finding,
   type PodRegression,
   templateKey,
   type WorkloadHealth,
 } from './workload-health.js';
-import { isPodOf, namedWorkloadOf, titleOf } from './workload-names.js';
+import { isPodOf, identifyWorkload, workloadTitle } from './workload-names.js';
 
 /** An outage must not fill the record. */
 const maximumWorkloads = 20;
@@ -40,7 +40,7 @@ export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage
 export const failureTime = (
   { failedFor = 0, failingSince }: FailedWorkload,
   time: number,
-): number => failedFor + Math.max(0, time - (timeOf(failingSince) ?? time));
+): number => failedFor + Math.max(0, time - (parseTime(failingSince) ?? time));
 
 /**
  * Whether the workload fails on old nodes too, so that the version is not at fault. A failure that
@@ -111,7 +111,7 @@ const firstSeen = (
   description: string,
   now: string,
 ): FailedWorkload => ({
-  ...namedWorkloadOf(pod),
+  ...identifyWorkload(pod),
   lastingName: stableNameOf(pod),
   witness: templateKey(pod),
   trouble: problemKind,
@@ -150,12 +150,12 @@ export function followFailedWorkloads(
   facts: Facts,
 ): readonly FailedWorkload[] {
   const regressionsByWorkload = groupBy(facts.findings.filter(isObservedRegression), ({ pod }) =>
-    titleOf(namedWorkloadOf(pod)),
+    workloadTitle(identifyWorkload(pod)),
   );
   const stored = earlier.filter((each) => !isWarningOver(context, each, facts.harms));
   const added = [...regressionsByWorkload].flatMap(([title, regressions]) => {
     // A lapsed stop is about other versions, so a new failure gets an entry of its own.
-    const first = stored.some((each) => titleOf(each) === title && !hasLapsed(each))
+    const first = stored.some((each) => workloadTitle(each) === title && !hasLapsed(each))
       ? undefined
       : regressions.find(isFailing);
     return first === undefined
@@ -176,19 +176,19 @@ export function followFailedWorkloads(
       follow(
         context,
         workload,
-        { regressions: regressionsByWorkload.get(titleOf(workload)) ?? [], pods, all },
+        { regressions: regressionsByWorkload.get(workloadTitle(workload)) ?? [], pods, all },
         facts,
       ) ?? []
     );
   });
   return [
-    ...followed.sort((a, b) => rankOf(a) - rankOf(b)).slice(0, maximumWorkloads),
+    ...followed.sort((a, b) => rankWorkload(a) - rankWorkload(b)).slice(0, maximumWorkloads),
     ...accepted,
   ];
 }
 
 /** Within a rank the older entry stays, so that its time adds up. */
-function rankOf(workload: FailedWorkload): number {
+function rankWorkload(workload: FailedWorkload): number {
   if (workload.stands === true) return 0;
   if (workload.failingSince !== undefined) return 1;
   return hasLapsed(workload) ? 2 : 3;
@@ -197,7 +197,7 @@ function rankOf(workload: FailedWorkload): number {
 function podsByWorkload({ pods = [] }: StartContext): (workload: FailedWorkload) => readonly Pod[] {
   const byNamespace = lazy(() => groupBy(pods, ({ metadata }) => metadata?.namespace ?? ''));
   return (workload) =>
-    (byNamespace().get(namespaceOf(workload)) ?? []).filter(
+    (byNamespace().get(workloadNamespace(workload)) ?? []).filter(
       (pod) => isActive(pod) && isPodOf(workload, pod),
     );
 }
@@ -263,7 +263,7 @@ function follow(
   const followed = hasLapsed(before)
     ? followWarning(context, before, facts)
     : followFailure(context, { ...before, nodes }, evidence, facts);
-  const end = endOf(
+  const end = whyStopEnds(
     context,
     { ...followed, nodes: seenOn },
     hasLapsed(before) ? [] : evidence.pods,

@@ -4,7 +4,7 @@ import type { Node } from '@gardener-inplace/api';
 import { isDead } from '../../node/heartbeats.js';
 import { successTime } from '../../node/history.js';
 import { findCondition, isReady, lazy, own } from '../../objects/helpers.js';
-import { day, timeOf } from '../../objects/time.js';
+import { day, parseTime } from '../../objects/time.js';
 import { awaitsVersion, kernelOf, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -60,11 +60,12 @@ export function wentDownLate(
 export function wasUpForADay(node: Node, updatedAt: number | undefined): boolean | undefined {
   const downAt = isReady(node)
     ? undefined
-    : timeOf(findCondition(node, 'Ready')?.lastTransitionTime);
+    : parseTime(findCondition(node, 'Ready')?.lastTransitionTime);
   return downAt === undefined || updatedAt === undefined ? undefined : downAt - updatedAt >= day;
 }
 
-const createdAt = ({ node }: RolloutNode): number => timeOf(node.metadata?.creationTimestamp) ?? 0;
+const createdAt = ({ node }: RolloutNode): number =>
+  parseTime(node.metadata?.creationTimestamp) ?? 0;
 
 export function knownVersions(
   context: StartContext,

@@ -1,8 +1,8 @@
 // A workload that is gone, or fails everywhere, can never show that a version works. So after a
 // week its stop lapses: for later versions it is only a warning.
 import type { Pod } from '@gardener-inplace/api';
-import { countOf } from '../../objects/helpers.js';
-import { day, timeOf } from '../../objects/time.js';
+import { countWhere } from '../../objects/helpers.js';
+import { day, parseTime } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { type PastFault, unanswered } from '../record/past-fault.js';
 import type { StartContext } from '../types.js';
@@ -17,7 +17,7 @@ export const week = 7 * day;
 
 /** From when the stop no longer blocks later versions, in milliseconds. */
 export const lapsesAt = ({ goneSince }: FailedWorkload): number =>
-  (timeOf(goneSince) ?? Infinity) + week;
+  (parseTime(goneSince) ?? Infinity) + week;
 
 /**
  * Whether the workload has no pod, or half of its pods on old nodes fail. The release that has
@@ -36,7 +36,8 @@ export function cannotClearVersion(
   // Some pods that are not ready may be standbys, but not all.
   const isNoneReady = compared.every((pod) => hasProblem(pod, 'unready', time));
   return (
-    isNoneReady || 2 * countOf(compared, (pod) => hasProblem(pod, trouble, time)) >= compared.length
+    isNoneReady ||
+    2 * countWhere(compared, (pod) => hasProblem(pod, trouble, time)) >= compared.length
   );
 }
 
@@ -56,7 +57,9 @@ export function isWarningOver(
   workload: FailedWorkload,
   faults: readonly PastFault[],
 ): boolean {
-  if (time < (timeOf(workload.lapsedAt) ?? Infinity) + week || progress !== undefined) return false;
+  if (time < (parseTime(workload.lapsedAt) ?? Infinity) + week || progress !== undefined) {
+    return false;
+  }
   return (
     nodes.every(({ state }) => state === 'done') &&
     !unanswered(faults).some(({ subject }) => subject === workload.name)

@@ -1,7 +1,7 @@
 // Which versions a stop is about, and whether the pool has gone on to a later one.
 import { isRequestTarget } from '@gardener-inplace/node-state/internal';
 import { lastUpdateTimes, successTime } from '../../node/history.js';
-import { timeOf } from '../../objects/time.js';
+import { parseTime } from '../../objects/time.js';
 import { kernelOf, type RolloutNode } from '../node.js';
 import type { FailedVersions, FailedWorkload } from '../record/failed-workload.js';
 import type { StartContext } from '../types.js';
@@ -22,7 +22,7 @@ function including(known: readonly string[], versions: readonly Version[]): read
 const isAmong = (known: readonly string[], version: Version): boolean =>
   version !== undefined && known.includes(shortHash(version));
 
-function targetOf(
+function identifyTargetVersion(
   { isRecurring, configuredVersion, isTargetKnown }: StartContext,
   { target, state, node }: RolloutNode,
 ): Version {
@@ -40,18 +40,18 @@ function targetOf(
  * When the node's last update began, which is not by the host's clock. 0 unless it has succeeded,
  * and its host had asked for it.
  */
-function lastUpdateOf({ marks }: RolloutNode): number {
+function lastUpdateStart({ marks }: RolloutNode): number {
   if (successTime(marks) === undefined || isRequestTarget(marks.lastUpdate)) return 0;
   return lastUpdateTimes(marks)?.begun ?? 0;
 }
 
-const latestUpdateOf = (nodes: readonly RolloutNode[]): number =>
-  nodes.reduce((latest, each) => Math.max(latest, lastUpdateOf(each)), 0);
+const findLatestUpdateStart = (nodes: readonly RolloutNode[]): number =>
+  nodes.reduce((latest, each) => Math.max(latest, lastUpdateStart(each)), 0);
 
 /** A pod can fail on a node whose update is not over yet. */
-const latestClaimOf = (nodes: readonly RolloutNode[]): number =>
+const findLatestClaimTime = (nodes: readonly RolloutNode[]): number =>
   nodes.reduce(
-    (latest, each) => Math.max(latest, timeOf(each.marks.claim?.since) ?? lastUpdateOf(each)),
+    (latest, each) => Math.max(latest, parseTime(each.marks.claim?.since) ?? lastUpdateStart(each)),
     0,
   );
 
@@ -74,13 +74,15 @@ function addFailedVersions(
   const asked =
     hasNewTarget === true
       ? []
-      : culprits.filter(({ state }) => state !== 'waiting').map((each) => targetOf(context, each));
+      : culprits
+          .filter(({ state }) => state !== 'waiting')
+          .map((each) => identifyTargetVersion(context, each));
   const targets = including(accused?.targets ?? [], asked);
   const kernels = including(accused?.kernels ?? [], culprits.map(kernelOf));
-  if (accused !== undefined && latestClaimOf(culprits) <= accused.until) {
+  if (accused !== undefined && findLatestClaimTime(culprits) <= accused.until) {
     return { ...accused, targets, kernels };
   }
-  return { targets, kernels, until: latestClaimOf(context.nodes) };
+  return { targets, kernels, until: findLatestClaimTime(context.nodes) };
 }
 
 /**
@@ -103,7 +105,7 @@ export function followFailedVersions(
     workload.accused === undefined && failing.length === 0 ? affectedNodes : failing,
   );
   const updated = context.nodes.filter((each) => each.isOfThisRollout === true);
-  const lastUpdateToFailedVersion = latestUpdateOf(
+  const lastUpdateToFailedVersion = findLatestUpdateStart(
     updated.filter((each) => !hasOtherKernel(failedVersions, each)),
   );
   // Each host has its own version waiting, so a failed version can come back. That update stays
@@ -117,10 +119,10 @@ export function followFailedVersions(
   // A node that gets the version only now has not been updated again.
   const until = Math.max(
     failedVersions.until,
-    latestUpdateOf(context.nodes.filter(({ name }) => !wasAffected(name))),
+    findLatestUpdateStart(context.nodes.filter(({ name }) => !wasAffected(name))),
   );
   const last = Math.max(until, lastUpdateToFailedVersion);
-  return latestUpdateOf(updated) > last
+  return findLatestUpdateStart(updated) > last
     ? { ...failedVersions, until: last, isLeft: true }
     : { ...failedVersions, until };
 }
@@ -135,6 +137,6 @@ export function hasLaterVersion(
   if (isRecurring === true && configuredVersion === undefined) return accused.isLeft === true;
   return (
     hasNewTarget === true &&
-    !nodes.some((each) => isAmong(accused.targets, targetOf(context, each)))
+    !nodes.some((each) => isAmong(accused.targets, identifyTargetVersion(context, each)))
   );
 }

@@ -58,7 +58,7 @@ export const drainStartOf = ({ selection, node, marks }: NodeFacts): string | un
  * When the first pod may be evicted in a drain that began at `since`, in milliseconds. Its timeouts
  * count from there.
  */
-export function evictionStartOf(facts: NodeFacts, since: string, time: number): number {
+export function earliestEvictionTime(facts: NodeFacts, since: string, time: number): number {
   const begun = Date.parse(since);
   // A node that is down does not wait.
   return Math.max(begun, Math.min(endOfDelay(facts.node) ?? begun, time));
@@ -71,7 +71,7 @@ export function evictionStartOf(facts: NodeFacts, since: string, time: number): 
 const returnAllowance = 5 * minute;
 
 /** How far a node is that we claim ourselves, by its marks and its slot. */
-function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFacts): UpdateState {
+function deriveUpdateState(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFacts): UpdateState {
   const { name, node, marks, phase } = facts;
   if (facts.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
@@ -109,4 +109,4 @@ function updateStateOf(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFacts): 
 export const withUpdateState = <F extends NodeFacts>(
   pool: Pick<Pool, 'slots' | 'record'>,
   facts: F,
-): F & UpdateState => Object.assign(facts, updateStateOf(pool, facts));
+): F & UpdateState => Object.assign(facts, deriveUpdateState(pool, facts));

@@ -3,7 +3,7 @@
 // new canary.
 import { successTime } from '../../node/history.js';
 import { own } from '../../objects/helpers.js';
-import { day, minute, timeOf, timestamp } from '../../objects/time.js';
+import { day, minute, parseTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
 import { answered, type PastFault, isAboutAll, unanswered } from '../record/past-fault.js';
@@ -15,17 +15,17 @@ import { isNodeDown } from './known-versions.js';
 import { startupAllowance } from './pods.js';
 import { isAccepted, isAllowed } from './stop-ends.js';
 import type { Finding, WorkloadHealth } from './workload-health.js';
-import { namedWorkloadOf } from './workload-names.js';
+import { identifyWorkload } from './workload-names.js';
 
 /** An outage must not fill the record. */
 const maximumCharacters = 8000;
 
 type Sign = Pick<PastFault, 'node' | 'subject'>;
 
-const keyOf = ({ node = '', subject = '' }: Sign): string => `${node} ${subject}`;
+const faultKey = ({ node = '', subject = '' }: Sign): string => `${node} ${subject}`;
 
 function signsIn({ node, pod, subjects = [] }: Finding): readonly Sign[] {
-  if (pod !== undefined) return [{ node: node.name, subject: namedWorkloadOf(pod).name }];
+  if (pod !== undefined) return [{ node: node.name, subject: identifyWorkload(pod).name }];
   return subjects.length === 0
     ? [{ node: node.name }]
     : subjects.map((subject) => ({ node: node.name, subject }));
@@ -47,7 +47,7 @@ function failingChecks(
   const isUnhealthy = (node: string | undefined): boolean =>
     tracked.some(({ name, state }) => name === node && state === 'unhealthy');
   const hasLasted = (since: string | undefined): boolean =>
-    time - (timeOf(since) ?? time) >= startupAllowance;
+    time - (parseTime(since) ?? time) >= startupAllowance;
   const failing = checks.filter(({ when, isOk }) => when === 'after' && isOk === false);
   return failing
     .filter(({ node, since }) => isUnhealthy(node) && hasLasted(since))
@@ -170,8 +170,10 @@ export function followPastFaults(
   });
   const open = unanswered(harms);
   if (open.some(isAboutAll)) return harms;
-  const known = new Set(open.filter(isOfLastUpdate).map(keyOf));
-  const added = signs.filter((sign) => !known.has(keyOf(sign)) && !isOfAccepted(sign)).map(dated);
+  const known = new Set(open.filter(isOfLastUpdate).map(faultKey));
+  const added = signs
+    .filter((sign) => !known.has(faultKey(sign)) && !isOfAccepted(sign))
+    .map(dated);
   // Accepting a node makes a new canary unnecessary. But the acceptance can be undone, and then the
   // node must not count as proof that the version works.
   const stored = harms.map((fault) =>
@@ -180,8 +182,8 @@ export function followPastFaults(
   const unexplained = [...stored, ...briefFailures(context, failedWorkloads), ...added].filter(
     (each) => !isExplained(each),
   );
-  const latest = new Map(unexplained.map((each) => [keyOf(each), each]));
-  const all = [...latest.values()].sort((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  const latest = new Map(unexplained.map((each) => [faultKey(each), each]));
+  const all = [...latest.values()].sort((a, b) => (faultKey(a) < faultKey(b) ? -1 : 1));
   if (all.length === 0) return undefined;
   if (JSON.stringify(all).length <= maximumCharacters) return all;
   return [{ seenAt: now, isAnswered: unanswered(all).length === 0 || undefined }];

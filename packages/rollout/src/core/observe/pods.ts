@@ -7,10 +7,10 @@ import {
   isBackedOff,
   isDown,
   isRejected,
-  lastCrashOf,
+  lastRepeatedCrashTime,
   wasEndedByReboot,
 } from '../../objects/pod-status.js';
-import { minute, timeOf } from '../../objects/time.js';
+import { minute, parseTime } from '../../objects/time.js';
 import type { Rules } from '../../policy/rules.js';
 
 /** A pod that is merely starting must not restart a soak. */
@@ -76,7 +76,7 @@ export const crashedWithin = (pod: Pod, milliseconds: number, time: number): boo
   containersOf(pod).some((status) => {
     const crashedAt = wasEndedByReboot(status.lastState?.terminated)
       ? undefined
-      : timeOf(lastCrashOf(status));
+      : parseTime(lastRepeatedCrashTime(status));
     return crashedAt !== undefined && Math.abs(time - crashedAt) < milliseconds;
   });
 
@@ -107,7 +107,9 @@ export const lacksImage = (pod: Pod): boolean =>
   containersOf(pod).some(({ state }) => imageErrors.includes(state?.waiting?.reason ?? ''));
 
 /** Why a container does not run, unless it is merely starting. */
-function errorOf({ state: { waiting, terminated } = {} }: ContainerStatus): string | undefined {
+function describeContainerError({
+  state: { waiting, terminated } = {},
+}: ContainerStatus): string | undefined {
   if (waiting?.reason !== undefined && !usualWaits.includes(waiting.reason)) {
     return waiting.reason.slice(0, 60);
   }
@@ -116,7 +118,7 @@ function errorOf({ state: { waiting, terminated } = {} }: ContainerStatus): stri
     : undefined;
 }
 
-function textOf(pod: Pod, error: string | undefined): string {
+function describePodProblem(pod: Pod, error: string | undefined): string {
   if (isCrashLooping(pod)) return 'is crash-looping';
   if (error !== undefined) return `does not start (${error})`;
   return pod.status?.phase === 'Pending' ? 'has not started' : 'is not ready';
@@ -133,17 +135,17 @@ export function diagnosePod(
   if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod))) {
     return undefined;
   }
-  const error = containersOf(pod).map(errorOf).find(Boolean);
+  const error = containersOf(pod).map(describeContainerError).find(Boolean);
   const hasError = error !== undefined || isCrashLooping(pod);
   // The API server dates the creation. The other times are the host's, whose clock may be ahead.
-  const created = timeOf(pod.metadata?.creationTimestamp);
+  const created = parseTime(pod.metadata?.creationTimestamp);
   const isLoading =
     !hasError &&
     created !== undefined &&
     time - created < loadingAllowance &&
     staysBecause(pod) === undefined;
   const changes = [ready, findCondition(node, 'Ready')].map(
-    (each) => timeOf(each?.lastTransitionTime) ?? 0,
+    (each) => parseTime(each?.lastTransitionTime) ?? 0,
   );
   const latest = Math.max(
     created ?? 0,
@@ -158,7 +160,7 @@ export function diagnosePod(
     kind: cannotRun || hasError ? 'fails' : 'unready',
     stage,
     hasError,
-    text: textOf(pod, error),
+    text: describePodProblem(pod, error),
     until,
   };
 }
@@ -181,7 +183,7 @@ export function hasProblem(pod: Pod, kind: PodProblem['kind'], time: number): bo
  * The same for all ReplicaSets and Jobs whose names differ only in their last part. It errs towards
  * counting too few workloads.
  */
-function familyOf(pod: Pod): string {
+function workloadFamilyKey(pod: Pod): string {
   const { kind = '', name = podName(pod) } = controllerOf(pod) ?? {};
   return `${pod.metadata?.namespace}/${['ReplicaSet', 'Job'].includes(kind) ? name.replace(/-[^-]*$/, '') : name}`;
 }
@@ -194,21 +196,21 @@ export function nothingStarts(pods: readonly Pod[], workloads: number): boolean 
   const landed = pods.filter((pod) => staysBecause(pod) === undefined && isActive(pod));
   const isDown = (pod: Pod): boolean => diagnosePod(pod, 0, undefined) !== undefined;
   const informative = landed.filter((pod) => shouldBeReady(pod) || pod.status?.phase === 'Pending');
-  return landed.every(isDown) && new Set(informative.map(familyOf)).size >= workloads;
+  return landed.every(isDown) && new Set(informative.map(workloadFamilyKey)).size >= workloads;
 }
 
-export const problemOf = (pod: Pod): string =>
+export const describeUnreadyPod = (pod: Pod): string =>
   `pod ${podName(pod)} is ${isCrashLooping(pod) ? 'crash-looping' : 'not ready'}`;
 
-const arrivalOf = ({ metadata, status }: Pod): number =>
-  Math.max(timeOf(metadata?.creationTimestamp) ?? 0, timeOf(status?.startTime) ?? 0);
+const arrivalTime = ({ metadata, status }: Pod): number =>
+  Math.max(parseTime(metadata?.creationTimestamp) ?? 0, parseTime(status?.startTime) ?? 0);
 
 const rejectedPods = (pods: readonly Pod[], startedAt: number): readonly Pod[] =>
   pods
-    .filter((pod) => isRejected(pod) && arrivalOf(pod) >= startedAt)
-    .sort((a, b) => arrivalOf(a) - arrivalOf(b));
+    .filter((pod) => isRejected(pod) && arrivalTime(pod) >= startedAt)
+    .sort((a, b) => arrivalTime(a) - arrivalTime(b));
 
-const rejectionOf = (pod: Pod): string =>
+const describeRejection = (pod: Pod): string =>
   `the kubelet rejected pod ${podName(pod)} (${pod.status?.reason ?? 'no reason'})`;
 
 /**
@@ -226,11 +228,11 @@ export function rejectionProblem(
   const isAdmittedSince = (pod: Pod): boolean =>
     isActive(pod) &&
     isReady(pod) &&
-    (timeOf(pod.metadata?.creationTimestamp) ?? 0) > arrivalOf(last);
+    (parseTime(pod.metadata?.creationTimestamp) ?? 0) > arrivalTime(last);
   if (rejected.length >= persistentRejectionCount && !pods.some(isAdmittedSince)) {
-    return `${rejectionOf(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
+    return `${describeRejection(last)} and ${rejected.length - 1} before it, which count until they are deleted or a newer pod runs there`;
   }
-  return time - arrivalOf(last) < startupAllowance ? rejectionOf(last) : undefined;
+  return time - arrivalTime(last) < startupAllowance ? describeRejection(last) : undefined;
 }
 
 export interface CanaryProblem {
@@ -254,16 +256,16 @@ export function findCanaryProblems(
   const crashes = pods.filter(isActive).flatMap((pod) => {
     const time = Math.max(
       0,
-      ...containersOf(pod).map((status) => timeOf(lastCrashOf(status)) ?? 0),
+      ...containersOf(pod).map((status) => parseTime(lastRepeatedCrashTime(status)) ?? 0),
     );
     return time > 0 && counts(pod) ? { time, cause: `pod ${podName(pod)} crashed` } : [];
   });
   const rejections = rejectedPods(pods, startedAt).map((pod) => ({
-    time: arrivalOf(pod),
-    cause: rejectionOf(pod),
+    time: arrivalTime(pod),
+    cause: describeRejection(pod),
   }));
   const outage: CanaryProblem = {
-    time: timeOf(findCondition(node, 'Ready')?.lastTransitionTime) ?? 0,
+    time: parseTime(findCondition(node, 'Ready')?.lastTransitionTime) ?? 0,
     cause: 'the node was not ready',
   };
   return { outage, others: [...crashes, ...rejections].filter(({ time }) => time > 0) };

@@ -4,7 +4,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { successTime, wasUpdatedOnRequest } from '../../node/history.js';
 import { findCondition, isReady, own } from '../../objects/helpers.js';
 import { landedAt } from '../../objects/pod-status.js';
-import { timeOf } from '../../objects/time.js';
+import { parseTime } from '../../objects/time.js';
 import { faultsSinceUpdate, hasHadFault, kernelOf, type RolloutNode } from '../node.js';
 import { unanswered } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -13,7 +13,7 @@ import { activeStops } from './failed-workloads.js';
 import { isRecent } from './known-versions.js';
 import { containersOf, crashedWithin, longestBackoff, provingTime, shouldBeReady } from './pods.js';
 import { templateKey } from './workload-health.js';
-import { namedWorkloadOf } from './workload-names.js';
+import { identifyWorkload } from './workload-names.js';
 
 /**
  * A container that crash-loops for two hours has more restarts than this, and may have been ready
@@ -64,7 +64,7 @@ function lastHealthyTime(pod: Pod, time: number): number | undefined {
   if (containersOf(pod).some(({ restartCount = 0 }) => restartCount >= restartsOfLongLoop)) {
     return undefined;
   }
-  const unreadyAt = timeOf(findCondition(pod, 'Ready')?.lastTransitionTime);
+  const unreadyAt = parseTime(findCondition(pod, 'Ready')?.lastTransitionTime);
   return unreadyAt === undefined ? undefined : Math.min(time, unreadyAt);
 }
 
@@ -84,10 +84,10 @@ export function provenWorkloads(
   if (members.length === 0) return progress.proven;
   const updates = recentUpdates(context);
   const earliest = updates.reduce((first, { endedAt }) => Math.min(first, endedAt), Infinity);
-  const coverOf = new Map(updates.map(({ endedAt, covers }) => [endedAt, covers]));
+  const coversByEndTime = new Map(updates.map(({ endedAt, covers }) => [endedAt, covers]));
   const stillValid = Object.entries(proven).filter(([, covered]) => covered >= earliest);
   const provenUpTo = new Map(
-    stillValid.map(([key, covered]) => [key, coverOf.get(covered) ?? covered]),
+    stillValid.map(([key, covered]) => [key, coversByEndTime.get(covered) ?? covered]),
   );
   for (const { witness } of activeStops(context, failedWorkloads)) provenUpTo.delete(witness);
   // The record does not say where a workload has proved itself. If that was on another node, it is
@@ -122,7 +122,7 @@ export function provenWorkloads(
       if (
         (provenUpTo.get(key) ?? 0) >= covers ||
         failing.has(key) ||
-        faultSubjects.includes(namedWorkloadOf(pod).name)
+        faultSubjects.includes(identifyWorkload(pod).name)
       ) {
         continue;
       }

@@ -3,7 +3,7 @@ import type { ObjectInput } from '@gardener-inplace/node-state';
 import { readableNode, readMarks, suffixedKeys } from '@gardener-inplace/node-state/internal';
 import { holdAnnotation } from '../../node/hold.js';
 import { warnOfDroppedFeatures } from '../../objects/read.js';
-import { devicesOf } from './baseline.js';
+import { allocatableDevices } from './baseline.js';
 
 /**
  * Whether a change to a node can affect a plan. Heartbeats, images, CPU, memory and unrelated
@@ -24,12 +24,12 @@ function relevantPart(node: Node): string {
     metadata?.deletionTimestamp,
     readMarks(node),
     metadata?.annotations?.[holdAnnotation],
-    marksOf(metadata?.labels),
-    marksOf(metadata?.annotations),
+    relevantMarkValues(metadata?.labels),
+    relevantMarkValues(metadata?.annotations),
     suffixedKeys(node).map((key) => metadata?.annotations?.[key]),
     spec?.taints?.map(({ key, value, effect }) => [key, value, effect]),
     (status?.conditions ?? []).map(({ type, status: value }) => `${type}=${value}`).sort(),
-    devicesOf(node),
+    allocatableDevices(node),
     status?.nodeInfo?.kubeletVersion,
     status?.declaredFeatures,
     status?.volumesAttached?.map(({ name, devicePath }) => [name, devicePath]),
@@ -40,7 +40,7 @@ function relevantPart(node: Node): string {
 /** As in machine-controller-manager, the values of these labels do not matter. */
 const presenceCounts: readonly string[] = [marks.candidate, marks.selected];
 
-const marksOf = (
+const relevantMarkValues = (
   texts: Readonly<Record<string, string>> | undefined,
 ): readonly (string | boolean | undefined)[] =>
   Object.values(marks).map((mark) =>

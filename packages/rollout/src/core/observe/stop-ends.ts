@@ -1,8 +1,8 @@
 // What ends an active stop. docs/control/health.md has the same list.
 import type { Pod } from '@gardener-inplace/api';
 import { isReady } from '../../objects/helpers.js';
-import { minute, timeOf } from '../../objects/time.js';
-import { type FailedWorkload, namespaceOf } from '../record/failed-workload.js';
+import { minute, parseTime } from '../../objects/time.js';
+import { type FailedWorkload, workloadNamespace } from '../record/failed-workload.js';
 import type { StartContext } from '../types.js';
 import { lapsesAt } from './lapse.js';
 import { hasLaterVersion } from './later-versions.js';
@@ -20,7 +20,7 @@ export const shortestRun = minute;
  *
  * @param pods those that can show that the workload runs on the version
  */
-export function endOf(
+export function whyStopEnds(
   context: StartContext,
   workload: FailedWorkload,
   pods: readonly Pod[],
@@ -40,7 +40,7 @@ function runsOnVersion(
   const hasRecovered = pods.some(
     (pod) => isReady(pod) && !crashedWithin(pod, longestBackoff, time),
   );
-  return hasRecovered && time >= (timeOf(wellSince) ?? Infinity) + shortestRun;
+  return hasRecovered && time >= (parseTime(wellSince) ?? Infinity) + shortestRun;
 }
 
 export const isAccepted = ({ setAside }: Pick<StartContext, 'setAside'>, name: string): boolean =>
@@ -53,7 +53,7 @@ export function isAllowed(context: StartContext, workload: FailedWorkload): bool
   return (
     isAccepted(context, workload.name) ||
     mayChange ||
-    !rules.countsWorkloadsIn(namespaceOf(workload))
+    !rules.countsWorkloadsIn(workloadNamespace(workload))
   );
 }
 

@@ -2,7 +2,7 @@
 // nothing once the failing ones have left.
 import type { Pod } from '@gardener-inplace/api';
 import { podName } from '../../objects/helpers.js';
-import { timeOf } from '../../objects/time.js';
+import { parseTime } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import { shortHash } from './affected-nodes.js';
 import { hasProblem } from './pods.js';
@@ -11,12 +11,12 @@ import { belongsToNode, templateKey } from './workload-health.js';
 /** This keeps the record small. One pod that recovers is enough. */
 const maximumFailedPods = 10;
 
-const keyOf = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
+const podHash = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
 const createdAt = ({ metadata }: Pod): number =>
-  Math.max(0, timeOf(metadata?.creationTimestamp) ?? 0);
+  Math.max(0, parseTime(metadata?.creationTimestamp) ?? 0);
 
 export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolean =>
-  failedPods.includes(keyOf(pod));
+  failedPods.includes(podHash(pod));
 
 /**
  * Whether the pod was there when the workload last failed, and has not failed itself. A pod that
@@ -47,10 +47,10 @@ export function followUnaffectedPods(
   const recovering = pods.filter(
     (pod) => hasFailed(before, pod) && hasProblem(pod, before.trouble, time),
   );
-  const failed = new Set([...recovering, ...failing].map(keyOf).sort());
+  const failed = new Set([...recovering, ...failing].map(podHash).sort());
   // A new release starts while the one before still fails, and may be the repair.
   const templates = new Set(failing.map(templateKey));
-  const others = pods.filter((pod) => templates.has(templateKey(pod)) && !failed.has(keyOf(pod)));
+  const others = pods.filter((pod) => templates.has(templateKey(pod)) && !failed.has(podHash(pod)));
   const newest = others.reduce(
     (latest, pod) => Math.max(latest, createdAt(pod)),
     bystandersUntil ?? -Infinity,

@@ -4,7 +4,7 @@ import { holdsSlot } from '@gardener-inplace/node-state';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
-import { shownTime, timeOf, timestamp } from '../../objects/time.js';
+import { shownTime, parseTime, timestamp } from '../../objects/time.js';
 import { awaitsVersion, type RolloutNode } from '../node.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -152,7 +152,7 @@ function findingsOn(
   const isCanary = progress.canaries.includes(name);
   const isCompared = rules.isCompared || isCanary;
   // A node is often degraded for a moment after its update, until its own pods have started.
-  const degradedFor = time - (timeOf(track?.since) ?? time);
+  const degradedFor = time - (parseTime(track?.since) ?? time);
   const isSettled =
     wasUnhealthy ||
     unreleasedSlot?.isFailed === true ||

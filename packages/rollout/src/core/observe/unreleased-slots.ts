@@ -1,8 +1,8 @@
 // Why a node that is back keeps its slot, and from when it counts as failed.
 import { successTime } from '../../node/history.js';
-import { minute, timeOf, timestamp } from '../../objects/time.js';
+import { minute, parseTime, timestamp } from '../../objects/time.js';
 import { actionsAt } from '../../policy/actions.js';
-import { failureText, firstUnpassed, type Probe, probesOf } from '../calls/checks.js';
+import { failureText, firstUnpassed, type Probe, buildProbes } from '../calls/checks.js';
 import { awaitedHook } from '../calls/hooks.js';
 import type { RolloutNode } from '../node.js';
 import type { Track } from '../record/progress.js';
@@ -22,7 +22,7 @@ export interface Outcome {
  */
 export function isJustBack({ marks }: Pick<RolloutNode, 'marks'>, time: number): boolean {
   const reportedAt = marks.results.includes('successful')
-    ? timeOf(marks.attempt?.ended)
+    ? parseTime(marks.attempt?.ended)
     : undefined;
   return [reportedAt, successTime(marks)].some(
     (each) => each !== undefined && Math.abs(time - each) <= startupAllowance,
@@ -44,7 +44,7 @@ const hookBeforeChecks = (
 /** The checks after a node. They begin once its hooks have run. */
 export const probesAfter = (context: StartContext, track: Track): readonly Probe[] =>
   hookBeforeChecks(context, track) === undefined
-    ? probesOf(context, 'after', track.name, track.startedAt)
+    ? buildProbes(context, 'after', track.name, track.startedAt)
     : [];
 
 /** Undefined once a node that is back has passed its checks. */

@@ -7,7 +7,7 @@ import { staysBecause } from '../../drain/pods.js';
 import { successTime } from '../../node/history.js';
 import {
   controllerOf,
-  countOf,
+  countWhere,
   groupBy,
   isReady,
   lazy,
@@ -34,7 +34,7 @@ import {
   diagnosePod,
   workloadOf,
 } from './pods.js';
-import { mayChange, namedWorkloadOf, titleOf } from './workload-names.js';
+import { mayChange, identifyWorkload, workloadTitle } from './workload-names.js';
 
 /** A pod's problem that the update of its node may have caused. */
 export interface PodRegression extends PodProblem {
@@ -101,7 +101,7 @@ const maximumCharacters = 10_000;
 export const belongsToNode = (pod: Pod): boolean =>
   ['daemon-set', 'mirror'].includes(staysBecause(pod) ?? '');
 
-const revisionOf = ({ metadata }: Pod): string =>
+const revisionHashOf = ({ metadata }: Pod): string =>
   metadata?.labels?.['controller-revision-hash'] ?? '';
 
 /**
@@ -110,7 +110,7 @@ const revisionOf = ({ metadata }: Pod): string =>
 function templateName(pod: Pod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
   return kind === 'StatefulSet'
-    ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionOf(pod)}`
+    ? `${pod.metadata?.namespace ?? ''}/${name}@${revisionHashOf(pod)}`
     : stableNameOf(pod);
 }
 
@@ -154,11 +154,11 @@ export function createWorkloadHealth(
   const diagnose = (pod: Pod): PodProblem | undefined =>
     diagnosePod(pod, time, nodeNamed(nodeOf(pod))?.node);
   const byOwner = lazy(() => groupBy(pods.filter(isActive), workloadOf));
-  const revisionsOf = memoized((owner: string) =>
+  const podsByTemplate = memoized((owner: string) =>
     groupBy(byOwner().get(owner) ?? [], templateName),
   );
-  const peersOf = (pod: Pod): readonly Pod[] =>
-    revisionsOf(workloadOf(pod) ?? '').get(templateName(pod)) ?? [pod];
+  const findPeers = (pod: Pod): readonly Pod[] =>
+    podsByTemplate(workloadOf(pod) ?? '').get(templateName(pod)) ?? [pod];
   const has = (pod: Pod, kind: Kind): boolean => {
     if (kind === 'restarts') return crashedWithin(pod, day, time);
     const problem = diagnose(pod);
@@ -172,7 +172,7 @@ export function createWorkloadHealth(
     const member = nodeNamed(nodeOf(pod));
     return member !== undefined && versions.isNew(member);
   };
-  const factsOf = memoized((peers: readonly Pod[]) => {
+  const summarizePeers = memoized((peers: readonly Pod[]) => {
     const old = peers.filter((pod) => isOld(nodeOf(pod)));
     // A crash loop shows as ready between two crashes.
     const healthyOnOldNodes = old.filter(
@@ -184,23 +184,24 @@ export function createWorkloadHealth(
     // One broken replica is no reason to ignore the problems of the others.
     const problemsOnOldNodes = kinds.filter(
       (kind) =>
-        old.length > 0 && (areLooping || 2 * countOf(old, (pod) => has(pod, kind)) >= old.length),
+        old.length > 0 &&
+        (areLooping || 2 * countWhere(old, (pod) => has(pod, kind)) >= old.length),
     );
     const hasRun = peers.some((pod) => isReady(pod) && isOnNewNode(pod));
     return {
       problemsOnOldNodes,
       healthyOnOldNodes,
       hasRun,
-      ready: countOf(peers, isServing),
-      revisions: new Set(old.map(revisionOf)),
+      ready: countWhere(peers, isServing),
+      revisions: new Set(old.map(revisionHashOf)),
     };
   });
   const known = new Map(broken.map(splitEntry));
 
   /** A DaemonSet with a wrong image tag stops at its first pod, wherever that is. */
   function hasWrongTag(pod: Pod): boolean {
-    const revisions = lacksImage(pod) ? factsOf(peersOf(pod)).revisions : new Set();
-    return revisions.size > 0 && !revisions.has(revisionOf(pod));
+    const revisions = lacksImage(pod) ? summarizePeers(findPeers(pod)).revisions : new Set();
+    return revisions.size > 0 && !revisions.has(revisionHashOf(pod));
   }
 
   /**
@@ -256,7 +257,8 @@ export function createWorkloadHealth(
     const old = oldPods().get(key) ?? [];
     return (
       old.length > 0 &&
-      2 * countOf(old, (pod) => has(pod, kind) && diagnose(pod)?.stage === 'failed') >= old.length
+      2 * countWhere(old, (pod) => has(pod, kind) && diagnose(pod)?.stage === 'failed') >=
+        old.length
     );
   }
 
@@ -277,12 +279,12 @@ export function createWorkloadHealth(
 
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
     if (!canShowRegression(pod) && !speaksOfNode(pod)) return true;
-    if (mayChange(rules, pod) || setAside?.get(namedWorkloadOf(pod).name)?.as === 'accepted') {
+    if (mayChange(rules, pod) || setAside?.get(identifyWorkload(pod).name)?.as === 'accepted') {
       return true;
     }
     return (
       failedBefore(pod, kind, track) ||
-      factsOf(peersOf(pod)).problemsOnOldNodes.includes(kind) ||
+      summarizePeers(findPeers(pod)).problemsOnOldNodes.includes(kind) ||
       hasWrongTag(pod)
     );
   }
@@ -295,7 +297,8 @@ export function createWorkloadHealth(
     const healthyCountThen = (problemKind: Kind): number | undefined =>
       known.get(workloadEntry(pod, problemKind));
     const isOver = (problemKind: Kind): boolean =>
-      factsOf(peersOf(pod)).healthyOnOldNodes.length > (healthyCountThen(problemKind) ?? Infinity);
+      summarizePeers(findPeers(pod)).healthyOnOldNodes.length >
+      (healthyCountThen(problemKind) ?? Infinity);
     if (healthyCountThen(kind) !== undefined && (kind === 'restarts' || !isOver(kind))) return true;
     // A pod that was down with all the others had no problem of its own.
     if (isOver('unready')) return false;
@@ -307,7 +310,7 @@ export function createWorkloadHealth(
   }
 
   const isMissed = (pod: Pod): boolean =>
-    factsOf(peersOf(pod)).ready < (own(wasReady, templateKey(pod)) ?? 0);
+    summarizePeers(findPeers(pod)).ready < (own(wasReady, templateKey(pod)) ?? 0);
   const hasFewerReady = (pod: Pod): boolean => belongsToNode(pod) || isMissed(pod);
 
   function comparison(pod: Pod, kind: Kind, track?: Track): string | undefined {
@@ -320,9 +323,9 @@ export function createWorkloadHealth(
     ) {
       return undefined;
     }
-    const { ready, healthyOnOldNodes } = factsOf(peersOf(pod));
+    const { ready, healthyOnOldNodes } = summarizePeers(findPeers(pod));
     const before = own(wasReady, templateKey(pod));
-    const workload = titleOf(namedWorkloadOf(pod));
+    const workload = workloadTitle(identifyWorkload(pod));
     if (healthyOnOldNodes.length > 0 && healthyOnOldNodes[0] !== pod) {
       return `${workload} is healthy on nodes without the update`;
     }
@@ -339,7 +342,7 @@ export function createWorkloadHealth(
    * worked does so only on a new version.
    */
   function testsNode(pod: Pod): boolean {
-    const { hasRun, ready } = factsOf(peersOf(pod));
+    const { hasRun, ready } = summarizePeers(findPeers(pod));
     if (isProven(pod)) return hasRun && isUntested(nodeOf(pod));
     const hasWorked = ready > 0 || own(wasReady, templateKey(pod)) !== undefined;
     return (
@@ -369,7 +372,7 @@ export function createWorkloadHealth(
         // Pods come and go all the time, so a slow one holds nodes back only if its workload misses
         // it.
         const isSlow =
-          (isStuck && !factsOf(peersOf(pod)).hasRun) ||
+          (isStuck && !summarizePeers(findPeers(pod)).hasRun) ||
           problem.hasError ||
           (problem.stage === 'slow' && hasFewerReady(pod));
         const stageBeforeTimeout = isSlow ? 'slow' : 'starting';
@@ -396,13 +399,13 @@ export function createWorkloadHealth(
     const onNodes = nodes.flatMap(podsOn).filter(isActive);
     for (const [pod, ...others] of groupBy(onNodes, templateName).values()) {
       const here = [pod!, ...others];
-      const peers = peersOf(pod!);
+      const peers = findPeers(pod!);
       const key = templateKey(pod!);
       const isCounted =
         here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
       const count = Math.max(
         peers.every(isServing) ? 0 : (counts.get(key) ?? 0),
-        factsOf(peers).ready,
+        summarizePeers(peers).ready,
       );
       if (isCounted) counts.delete(key);
       if (isCounted) counts.set(key, count);
@@ -433,7 +436,7 @@ export function createWorkloadHealth(
       has(pod, 'unready') || has(pod, 'restarts');
     for (const pod of members.flatMap(({ name }) => podsOn(name)).filter(isUnreadyOrRestarting)) {
       if (hasWrongTag(pod)) entries.set(podEntry(pod), 0);
-      const { problemsOnOldNodes, healthyOnOldNodes } = factsOf(peersOf(pod));
+      const { problemsOnOldNodes, healthyOnOldNodes } = summarizePeers(findPeers(pod));
       for (const kind of problemsOnOldNodes) {
         entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : healthyOnOldNodes.length);
       }

@@ -16,7 +16,7 @@ export interface NamedWorkload {
  */
 export const templateHashSuffix = /-[bcdf4-9]{6,10}$/;
 
-export function namedWorkloadOf(pod: Pod): NamedWorkload {
+export function identifyWorkload(pod: Pod): NamedWorkload {
   const { namespace = '', labels } = pod.metadata ?? {};
   const { kind, name = '' } = controllerOf(pod) ?? {};
   const without = (suffix: string, whole = name): string =>
@@ -31,14 +31,14 @@ export function namedWorkloadOf(pod: Pod): NamedWorkload {
   return { kind: 'workload', name: `${namespace}/${name.replace(templateHashSuffix, '')}` };
 }
 
-export const titleOf = ({ kind, name }: NamedWorkload): string => `${kind} ${name}`;
+export const workloadTitle = ({ kind, name }: NamedWorkload): string => `${kind} ${name}`;
 
 export const isPodOf = (workload: NamedWorkload, pod: Pod | undefined): boolean =>
-  pod !== undefined && titleOf(namedWorkloadOf(pod)) === titleOf(workload);
+  pod !== undefined && workloadTitle(identifyWorkload(pod)) === workloadTitle(workload);
 
 /**
  * Whether the policy names the pod's workload, its ReplicaSet or, in a StatefulSet, the pod itself.
  */
 export const mayChange = (rules: Rules, pod: Pod): boolean =>
   rules.policy.mayChange !== undefined &&
-  (rules.mayChange(namedWorkloadOf(pod).name) || rules.mayChange(stableNameOf(pod)));
+  (rules.mayChange(identifyWorkload(pod).name) || rules.mayChange(stableNameOf(pod)));

@@ -1,6 +1,6 @@
 import { type Pod, resources, type ResourceType } from '@gardener-inplace/api';
 import { staysBecause } from '../../drain/pods.js';
-import { controllerOf, countOf, groupBy, isReady, own } from '../../objects/helpers.js';
+import { controllerOf, countWhere, groupBy, isReady, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import type { RolloutProgress, WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
@@ -10,7 +10,7 @@ import {
   isCrashLooping,
   isServing,
   isUnready,
-  problemOf,
+  describeUnreadyPod,
   shouldBeReady,
   workloadOf,
 } from './pods.js';
@@ -32,14 +32,14 @@ const workloadResources: readonly ResourceType[] = [
   { ...resources.deployments, plural: 'statefulsets', kind: 'StatefulSet' },
 ];
 
-export function ownerOf(pod: Pod): string {
+export function formatOwner(pod: Pod): string {
   const { apiVersion = '', kind = '', name = '' } = controllerOf(pod) ?? {};
   // Extensions have kinds of the same names, such as the StatefulSet of OpenKruise.
   const group = apiVersion.includes('.') ? `.${apiVersion.split('/')[0]}` : '';
   return `${kind}${group}/${pod.metadata?.namespace ?? ''}/${name}`;
 }
 
-/** The object that `ownerOf` names. Its resource is undefined unless it is a built-in one. */
+/** The object that `formatOwner` names. Its resource is undefined unless it is a built-in one. */
 export function workloadNamed(owner: string) {
   const [kind, namespace = '', name = ''] = owner.split('/');
   return {
@@ -54,7 +54,7 @@ type Workloads = Pick<RolloutProgress, 'workloads' | 'workloadFacts'>;
  * The workloads that lose a pod when nodes with the pods `onNodes` are drained, after those that
  * are still waited for.
  */
-export function workloadsOf(
+export function addEvictedWorkloads(
   onNodes: readonly Pod[],
   all: readonly Pod[],
   earlier: Workloads,
@@ -70,11 +70,11 @@ export function workloadsOf(
       const pods = byWorkload.get(uid) ?? [];
       const isFinite = (pod!.spec?.restartPolicy ?? 'Always') !== 'Always' || undefined;
       const facts: WorkloadFacts = {
-        owner: ownerOf(pod!),
-        crashing: countOf(pods, isCrashLooping) || undefined,
+        owner: formatOwner(pod!),
+        crashing: countWhere(pods, isCrashLooping) || undefined,
         isFinite,
       };
-      return { counted: [uid, countOf(pods, isServing)] as const, facts };
+      return { counted: [uid, countWhere(pods, isServing)] as const, facts };
     });
   const workloads = [
     ...earlier.workloads.map((counted, index) => ({
@@ -157,14 +157,14 @@ export function recoveryProblem(
       owner === undefined ? pods[0]?.metadata?.namespace : workloadNamed(owner).object.namespace;
     if (namespace !== undefined && !rules.countsWorkloadsIn(namespace)) continue;
     const crashes = pods.filter(isCrashLooping);
-    if (crashes.length > crashing) return { cause: problemOf(crashes[0]!) };
+    if (crashes.length > crashing) return { cause: describeUnreadyPod(crashes[0]!) };
     const desired = own(replicas, uid);
     const isUp = (pod: Pod): boolean => (isFinite === true ? !isUnready(pod) : isReady(pod));
-    const ready = countOf(pods, isUp);
+    const ready = countWhere(pods, isUp);
     const wanted = Math.min(before, desired ?? before);
     if (ready >= wanted) continue;
     const unready = pods.find((pod) => !isUp(pod));
-    if (unready !== undefined) return { cause: problemOf(unready) };
+    if (unready !== undefined) return { cause: describeUnreadyPod(unready) };
     const cause = `${owner === undefined ? `the workload with UID ${uid}` : titleOfOwner(owner)} has ${ready} of ${wanted} pods`;
     if (desired !== undefined) return { cause, missing: 'wanted' };
     if (isFinite !== true) unseen ??= { cause, missing: 'unseen' };
@@ -173,5 +173,5 @@ export function recoveryProblem(
   const others = onNodes.filter((pod) => !evicted.has(workloadOf(pod)));
   const pod =
     others.find(isCrashLooping) ?? others.find((each) => shouldBeReady(each) && isUnready(each));
-  return pod === undefined ? unseen : { cause: problemOf(pod) };
+  return pod === undefined ? unseen : { cause: describeUnreadyPod(pod) };
 }

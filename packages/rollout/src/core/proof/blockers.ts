@@ -1,6 +1,6 @@
 // What users are told while the proof is not complete. gates/table.ts says where each of these
 // holds.
-import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
@@ -82,15 +82,15 @@ export function trialRunning(facts: ProofFacts): BlockerOfPolicy | undefined {
   const trial = runningTrial(facts.progress);
   if (trial === undefined) return undefined;
   const findings = findTrialProblems(facts.progress, facts);
-  const blocker: Blocker = blockerOf({
+  const blocker: Blocker = createBlocker({
     ...trialBlocker(trial, findings),
-    help: outlookOf(facts, findings),
+    help: describeOutlook(facts, findings),
   });
   return blocker as BlockerOfPolicy;
 }
 
 /** What follows from a failure during a trial. Undefined while pods are only slow to start. */
-function outlookOf(
+function describeOutlook(
   { context, failedWorkloads, allowsOnlyFixes }: ProofFacts,
   findings: readonly Finding[],
 ): string | undefined {

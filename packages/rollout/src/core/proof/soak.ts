@@ -1,6 +1,6 @@
 import type { Pod } from '@gardener-inplace/api';
 import { blocked } from '../../objects/blocker.js';
-import { minute, timeOf, timestamp } from '../../objects/time.js';
+import { minute, parseTime, timestamp } from '../../objects/time.js';
 import { failureText, firstUnpassed, type Probe } from '../calls/checks.js';
 import { automatic, awaitsVersion, type RolloutNode } from '../node.js';
 import { type RolloutProgress } from '../record/progress.js';
@@ -111,7 +111,7 @@ export const startingPods = ({ findings }: Health, time: number): readonly Findi
   findings.filter(
     ({ pod }) =>
       pod !== undefined &&
-      (belongsToNode(pod) || (timeOf(pod.metadata?.creationTimestamp) ?? 0) <= time),
+      (belongsToNode(pod) || (parseTime(pod.metadata?.creationTimestamp) ?? 0) <= time),
   );
 
 /**

@@ -65,7 +65,7 @@ export const wereCanariesTried = ({ canaries = [], trial }: Stored): boolean =>
 export const waitsForNextCanary = ({ harms, successor }: Stored, node: string): boolean =>
   unanswered(harms).length > 0 && successor !== node;
 
-export function rolesOf(progress: RolloutProgress, rules: Rules): Roles {
+export function deriveProofRoles(progress: RolloutProgress, rules: Rules): Roles {
   return {
     soaking: hasSoaked(progress, rules) ? [] : progress.canaries,
     onTrial: runningTrial(progress) === undefined ? [] : progress.canaries,

@@ -4,7 +4,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { podsToDrain } from '../../drain/pods.js';
-import { outageOf } from '../../node/taints.js';
+import { describeNodeOutage } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, isReady, lazy, own } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
@@ -18,7 +18,7 @@ import { type RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
-import { drainStartOf, evictionStartOf } from '../observe/nodes.js';
+import { drainStartOf, earliestEvictionTime } from '../observe/nodes.js';
 import {
   isActive,
   isCrashLooping,
@@ -29,7 +29,7 @@ import {
 } from '../observe/pods.js';
 import type { Tracking } from '../observe/tracks.js';
 import { belongsToNode, type Finding, templateKey } from '../observe/workload-health.js';
-import { isPodOf, type NamedWorkload, namedWorkloadOf } from '../observe/workload-names.js';
+import { isPodOf, type NamedWorkload, identifyWorkload } from '../observe/workload-names.js';
 import { hasSoaked } from './state.js';
 
 /**
@@ -96,7 +96,8 @@ export function findTrialProblems(
       ? [{ node: tried, stage: 'failed', cause } as const]
       : []),
     ...unavailableCanaries.map(
-      (node) => ({ node, stage: 'failed', cause: `the node is ${outageOf(node.node)}` }) as const,
+      (node) =>
+        ({ node, stage: 'failed', cause: `the node is ${describeNodeOutage(node.node)}` }) as const,
     ),
   ];
 }
@@ -148,7 +149,7 @@ export const movesPodsThatFailed = (
 ): boolean =>
   harms.length > 0 &&
   podsMovedByDrain(context, name).some((pod) =>
-    harms.some(({ subject }) => subject === namedWorkloadOf(pod).name),
+    harms.some(({ subject }) => subject === identifyWorkload(pod).name),
   );
 
 /** A user who has cordoned an updated node wants the pods to stay where they are. */
@@ -183,13 +184,13 @@ function lastReadyPods(
   stops: readonly FailedWorkload[],
 ): (name: string) => boolean {
   const atRisk = stops.filter((each) => !hasLaterVersion(context, each));
-  const nodesOf = (workload: FailedWorkload): ReadonlySet<string | undefined> =>
+  const nodesWithReadyPods = (workload: FailedWorkload): ReadonlySet<string | undefined> =>
     new Set(
       context.pods
         ?.filter((pod) => isServing(pod) && isPodOf(workload, pod))
         .map(({ spec }) => spec?.nodeName),
     );
-  const places = atRisk.map(nodesOf);
+  const places = atRisk.map(nodesWithReadyPods);
   return (name) => places.some((nodes) => nodes.size === 1 && nodes.has(name));
 }
 
@@ -230,7 +231,7 @@ function crashingReleases(
   const pods = progress.canaries.flatMap(podsOn);
   const crashing = pods
     .filter((pod) => isCrashLooping(pod) && !workloadHealth.isIgnored(pod, 'fails'))
-    .map(namedWorkloadOf);
+    .map(identifyWorkload);
   return crashing.filter((workload) => !pods.some((pod) => isReady(pod) && isPodOf(workload, pod)));
 }
 
@@ -311,7 +312,7 @@ function observeTrial(
       podsToDrain(selectedPods(podsOn(node), podSelector), drainStartOf(member)).length === 0;
     const isTooSlow =
       givesBack === true &&
-      time >= evictionStartOf(member, drainStartOf(member) ?? now, time) + longestTrial;
+      time >= earliestEvictionTime(member, drainStartOf(member) ?? now, time) + longestTrial;
     if (!isDrained) return { node, givesBack, ...(isTooSlow && { outcome: 'idle' }) };
     const isStable =
       findTrialProblems(progress, health).length === 0 &&
@@ -330,7 +331,7 @@ function observeTrial(
   return { node, givesBack, outcome: hasRun ? 'ran' : 'idle' };
 }
 
-function endOf({ drainedAt, calmSince }: Trial): string | undefined {
+function trialEndTime({ drainedAt, calmSince }: Trial): string | undefined {
   if (calmSince !== undefined) return timestamp(Date.parse(calmSince) + stableMilliseconds);
   return drainedAt === undefined ? undefined : timestamp(Date.parse(drainedAt) + longestTrial);
 }
@@ -342,5 +343,5 @@ export function trialBlocker(trial: Trial, [awaited]: readonly Finding[]): Block
       ? 'is drained to try its pods on the updated nodes, and is then uncordoned'
       : 'is drained before the other nodes, and is updated once its pods run on the updated nodes';
   const detail = awaited === undefined ? '' : `: on ${awaited.node.name}, ${awaited.cause}`;
-  return blocked('CANARY_TRIAL', `${node} ${plan}${detail}`, { until: endOf(trial) });
+  return blocked('CANARY_TRIAL', `${node} ${plan}${detail}`, { until: trialEndTime(trial) });
 }

@@ -1,5 +1,5 @@
 import { amount, flag, list, moment, object, text } from '@gardener-inplace/node-state/internal';
-import { oneOf, recent } from './shapes.js';
+import { enumShape, recent } from './shapes.js';
 
 /** What distinguishes the versions on which a workload has failed from later ones. */
 export interface FailedVersions {
@@ -81,7 +81,7 @@ export const failedWorkloadShape = object(
     name: text,
     lastingName: text,
     witness: text,
-    trouble: oneOf('fails', 'unready'),
+    trouble: enumShape('fails', 'unready'),
     nodes: list(text),
     seen: text,
     seenAt: moment,
@@ -108,7 +108,7 @@ export const failedWorkloadShape = object(
 
 export const hasLapsed = ({ lapsedAt }: FailedWorkload): boolean => lapsedAt !== undefined;
 
-export const namespaceOf = ({ name }: FailedWorkload): string => name.split('/')[0]!;
+export const workloadNamespace = ({ name }: FailedWorkload): string => name.split('/')[0]!;
 
 /**
  * Whether a workload is gone shows only in all pods of its namespace: a new release may run
@@ -117,5 +117,5 @@ export const namespaceOf = ({ name }: FailedWorkload): string => name.split('/')
 export const namespacesWithStops = (
   workloads: readonly FailedWorkload[] = [],
 ): readonly string[] => [
-  ...new Set(workloads.filter(({ stands }) => stands === true).map(namespaceOf)),
+  ...new Set(workloads.filter(({ stands }) => stands === true).map(workloadNamespace)),
 ];

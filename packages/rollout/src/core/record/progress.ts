@@ -12,7 +12,7 @@ import { parseJson } from '../../objects/helpers.js';
 import type { CheckResult, HookedNode } from './calls.js';
 import { type FailedWorkload, failedWorkloadShape } from './failed-workload.js';
 import { type PastFault, pastFaultShape } from './past-fault.js';
-import { oneOf, recent } from './shapes.js';
+import { enumShape, recent } from './shapes.js';
 import { type Trial, trialShape } from './trial.js';
 
 /** What a node was like before its update. */
@@ -221,16 +221,16 @@ export const noProgress: RolloutProgress = {
 
 export type Track = TrackedNode<Baseline>;
 
-export const tracksOf = ({ tracked = [], baselines = [] }: RolloutProgress): readonly Track[] =>
+export const unpackTracks = ({ tracked = [], baselines = [] }: RolloutProgress): readonly Track[] =>
   tracked.map((each) => ({ ...each, baseline: baselines[each.baseline ?? -1] }));
 
-/** The inverse of `tracksOf`. Equal tracks give equal JSON. */
+/** The inverse of `unpackTracks`. Equal tracks give equal JSON. */
 export function packTracks(
   tracks: readonly Track[],
 ): Pick<RolloutProgress, 'tracked' | 'baselines'> {
   const indexes = new Map<string, number>();
   const baselines: Baseline[] = [];
-  const indexOf = (baseline: Baseline): number => {
+  const internBaseline = (baseline: Baseline): number => {
     if (baselines.includes(baseline)) return baselines.indexOf(baseline);
     const text = JSON.stringify(baseline);
     if (!indexes.has(text)) indexes.set(text, baselines.push(baseline) - 1);
@@ -262,7 +262,7 @@ export function packTracks(
           since,
           ...failures,
           ...(isControlPlane && { isControlPlane }),
-          baseline: baseline && indexOf(baseline),
+          baseline: baseline && internBaseline(baseline),
         };
       },
     );
@@ -277,7 +277,7 @@ const trackedNode = object(
     name: text,
     uid: text,
     startedAt: recent,
-    state: oneOf(...trackStates),
+    state: enumShape(...trackStates),
     since: recent,
     hasFailed: flag,
     hasFailedCheck: flag,
@@ -308,7 +308,7 @@ const hookedNode = object(
   {
     node: text,
     target: text,
-    event: oneOf('before', 'updated', 'failed', 'cancelled'),
+    event: enumShape('before', 'updated', 'failed', 'cancelled'),
     since: recent,
     due: list(text),
     failure: text,
@@ -367,7 +367,7 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
     object(
       {
         name: text,
-        when: oneOf('before', 'after'),
+        when: enumShape('before', 'after'),
         isOk: flag,
         detail: text,
         node: text,

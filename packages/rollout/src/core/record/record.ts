@@ -59,7 +59,7 @@ const storedProgress = (value: unknown): unknown =>
   isRecord(value) ? (value[progressByHand] ?? value['progress']) : undefined;
 
 /** Undefined if the value is not a record. A damaged slot or progress is left out. */
-export function recordOf(value: unknown): PoolRecord | undefined {
+export function readPoolRecord(value: unknown): PoolRecord | undefined {
   const { templateHash, selected, stall: clock } = isRecord(value) ? value : {};
   if (typeof templateHash !== 'string' || typeof selected !== 'object' || selected === null) {
     return undefined;
@@ -78,8 +78,8 @@ export function recordOf(value: unknown): PoolRecord | undefined {
 }
 
 /** Undefined if any part is damaged: going on without it would forget a soak or a lost node. */
-export function wholeRecordOf(value: unknown): PoolRecord | undefined {
-  const record = recordOf(value);
+export function readUndamagedRecord(value: unknown): PoolRecord | undefined {
+  const record = readPoolRecord(value);
   if (record === undefined || !isRecord(value)) return undefined;
   const progress = storedProgress(value);
   const selected = value['selected'];
@@ -94,7 +94,7 @@ export function wholeRecordOf(value: unknown): PoolRecord | undefined {
  *
  * @param holders the nodes whose phase holds a slot
  */
-export function slotsOf(
+export function collectSlots(
   record: PoolRecord | undefined,
   nodeNamed: (name: string) => Node | undefined,
   holders: readonly { readonly node: Node; readonly marks: NodeMarks; readonly target: string }[],

@@ -1,5 +1,5 @@
 import { isRecord, type Node, type ObjectMeta } from '@gardener-inplace/api';
-import { poolNodeOf } from '../../node/pool-node.js';
+import { readPoolNode } from '../../node/pool-node.js';
 import { advice, blocked, type Blocker } from '../../objects/blocker.js';
 import { shownTime } from '../../objects/time.js';
 import type { RolloutProgress } from './progress.js';
@@ -121,7 +121,7 @@ export function setAsideNodes(
       return (knownUid(name, isStranger ? undefined : node, progress) ?? uid) === uid;
     }
     if (node === undefined || node.metadata?.uid !== uid) return false;
-    const poolNode = poolNodeOf(node);
+    const poolNode = readPoolNode(node);
     return poolNode.phase === 'Idle' && poolNode.updatedAt === updatedAt;
   };
   return new Map(holders.flatMap(readSetAside).filter(applies));

@@ -7,5 +7,5 @@ export const recent = scalar(
   (value) => moment.fits(value) && /^\d{4}-/.test(String(value)),
 );
 
-export const oneOf = (...names: readonly unknown[]): Shape =>
+export const enumShape = (...names: readonly unknown[]): Shape =>
   scalar(names.join(' or '), (value) => names.includes(value));

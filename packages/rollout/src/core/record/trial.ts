@@ -1,5 +1,5 @@
 import { flag, object, text } from '@gardener-inplace/node-state/internal';
-import { oneOf, recent } from './shapes.js';
+import { enumShape, recent } from './shapes.js';
 
 /** A drain that tries the updated nodes under load. */
 export interface Trial {
@@ -24,7 +24,7 @@ export const trialShape = object(
     drainedAt: recent,
     calmSince: recent,
     hasFailed: flag,
-    outcome: oneOf('ran', 'idle'),
+    outcome: enumShape('ran', 'idle'),
     givesBack: flag,
   },
   ['node'],

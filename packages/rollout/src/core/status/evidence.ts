@@ -10,9 +10,9 @@ import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/intern
 import { budgetName, evictionBlocker, indexBudgets, isServing } from '../../drain/budgets.js';
 import { schedulingFailure } from '../../drain/placement.js';
 import { readyMarkSince } from '../../node/other-programs.js';
-import { problemConditionsOf } from '../../node/taints.js';
+import { parseProblemConditions } from '../../node/taints.js';
 import { blockerCodes } from '../../objects/blocker-codes.js';
-import { type Blocker, type BlockerCode, blockerOf, withFacts } from '../../objects/blocker.js';
+import { type Blocker, type BlockerCode, createBlocker, withFacts } from '../../objects/blocker.js';
 import {
   findCondition,
   groupBy,
@@ -68,13 +68,13 @@ const aboutBudgets: ReadonlySet<string> = new Set<BlockerCode>([
 ]);
 
 /** Nothing is indexed before a node with a problem needs it. */
-export function evidenceOf({
+export function createBlockerEvidence({
   nodes,
   pods = [],
   otherPods = [],
   budgets = [],
 }: ClusterFacts): Evidence {
-  const twinOf = indexTwins(nodes);
+  const findTwin = indexTwins(nodes);
   const budgetsOf = lazy(() => indexBudgets(budgets));
   const unreadyPods = lazy(() => {
     const covered = [...pods, ...otherPods]
@@ -107,7 +107,7 @@ export function evidenceOf({
     isUpdating = false,
   ): readonly string[] => [
     ...badConditions(node, problemConditions, isUpdating),
-    ...renaming(twinOf(node)),
+    ...renaming(findTwin(node)),
     ...cordon(node),
   ];
 
@@ -125,7 +125,7 @@ export function evidenceOf({
 /** A budget that lacks a failing pod does not open by itself. */
 const withoutReassurance = (blocker: Blocker): Blocker =>
   blocker.help === blockerCodes.QUEUED.help
-    ? blockerOf({ ...blocker, help: 'check the events and logs of the failing pod' })
+    ? createBlocker({ ...blocker, help: 'check the events and logs of the failing pod' })
     : blocker;
 
 /** Text that a node or a controller wrote, of any length. */
@@ -137,7 +137,7 @@ function badConditions(
   configured: string | undefined,
   isUpdating: boolean,
 ): readonly string[] {
-  const problems = problemConditionsOf(configured);
+  const problems = parseProblemConditions(configured);
   const isBad = ({ type, status, reason, lastTransitionTime }: Condition): boolean =>
     // Without a reason or a time, `Ready` says no more than the blocker does.
     type === 'Ready'

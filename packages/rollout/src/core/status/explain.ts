@@ -1,6 +1,6 @@
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { notesOf, risksOf } from '../../drain/check.js';
+import { summarizeRisks, findPodRisks } from '../../drain/check.js';
 import { longestGrace } from '../../drain/force.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { podsToDrain, staysBecause } from '../../drain/pods.js';
@@ -19,7 +19,7 @@ import { isoTime } from '../../objects/time.js';
 import { goesLast } from '../gates/budgets.js';
 import { nodeBlocker } from '../gates/candidates.js';
 import { poolBlocker } from '../gates/gates.js';
-import { groupOf, minReadyWait, slotHolders } from '../gates/limit.js';
+import { nodeGroupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
 import { isSelectedByUser, type RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
@@ -181,7 +181,7 @@ const slotReason = (
   stop: Blocker | undefined,
 ): Blocker | undefined =>
   (stop === undefined || stop.code === 'NO_FREE_SLOT'
-    ? groupOf(rollout, member).blocker
+    ? nodeGroupOf(rollout, member).blocker
     : undefined) ?? stop;
 
 function manualReason(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
@@ -248,7 +248,7 @@ export function notesOn(
   if (isUpdated && claim === undefined) return [];
   const pods = selectedPods(podsOn(name), policy.drainPodSelector);
   // The node's blocker covers budgets. Replicas and features cannot be judged from one pool.
-  const risks = risksOf(podsToDrain(pods, claim?.since), {
+  const risks = findPodRisks(podsToDrain(pods, claim?.since), {
     drainTimeoutMilliseconds: longestGrace(
       isDrainedByManager ? { ...policy, onDrainTimeout: 'force' } : policy,
       settings,
@@ -265,7 +265,7 @@ export function notesOn(
     .filter((pod) => staysBecause(pod, claim?.since) === 'returned')
     .map(podName);
   return [
-    ...notesOf(risks),
+    ...summarizeRisks(risks),
     ...returned.map(
       (pod) =>
         `pod ${pod} tolerates the cordon (node.kubernetes.io/unschedulable) and came back, so it stays`,

@@ -1,7 +1,7 @@
 import type { Pod } from '@gardener-inplace/api';
 import { isDenial } from '@gardener-inplace/node-state/internal';
 import { makeRoomHelp } from '../../drain/budget-help.js';
-import { causeOf } from '../../drain/budgets.js';
+import { describeDrainBlocker } from '../../drain/budgets.js';
 import { isUnreachable } from '../../drain/force.js';
 import { permanentDrainBlocker } from '../../drain/override.js';
 import { type EvictionAnswer, isLeftForLast } from '../../drain/plan.js';
@@ -18,7 +18,7 @@ import {
 } from '../../objects/blocker.js';
 import { listed, own, podName } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
-import { shownTime, timeoutOf, timestamp } from '../../objects/time.js';
+import { shownTime, parseTimeout, timestamp } from '../../objects/time.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import { timeText } from '../../policy/time-zones.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
@@ -28,14 +28,14 @@ import { drainStartOf } from '../observe/nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
 import { awaitedTrial, whyUnwanted } from '../steps/cancel-drain.js';
-import { blamedPod, type Drain, drainOf, whyStuck } from '../steps/drain.js';
+import { blamedPod, type Drain, planDrainStep, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 import { allAwaitTheirTurn, inTurn } from './budget-turns.js';
 
 // What a node waits for at the steps that look the same under every orchestrator.
 
 /** The end of a wait, unless it has passed or is not known. */
-export function deadlineOf(
+export function futureDeadline(
   since: string | undefined,
   milliseconds: number,
   now: string,
@@ -76,12 +76,12 @@ export function updateReason(
     phase === 'Updating' && attempt
       ? `${updater} has been updating since ${shownTime(attempt.started)}`
       : `waiting for ${updater}`;
-  const until = deadlineOf(readyMarkSince(marks), timeoutMilliseconds, now);
+  const until = futureDeadline(readyMarkSince(marks), timeoutMilliseconds, now);
   // Whatever obeys the ready label records its start within moments.
   const isLate =
     phase === 'Ready' &&
     reason !== 'ReadyForUpdate' &&
-    deadlineOf(marks.readySince, startupAllowance, now) === undefined;
+    futureDeadline(marks.readySince, startupAllowance, now) === undefined;
   return blocked('AGENT', cause, {
     until,
     shownAs: until === undefined || isLate ? undefined : 'UPDATING',
@@ -99,7 +99,7 @@ export const updateReasonIn = (rollout: RolloutContext, member: RolloutNode): Bl
     : undefined) ??
   updateReason(
     member,
-    timeoutOf(member.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds),
+    parseTimeout(member.settings.updateTimeout, rollout.policy.updateTimeoutMilliseconds),
     rollout.now,
     rollout.driver.updater,
   );
@@ -113,8 +113,9 @@ export function untilDrained(
   { marks, settings }: RolloutNode,
   blocker: Blocker,
 ): Blocker {
-  const timeout = timeoutOf(settings.drainTimeout, policy.drainTimeoutMilliseconds);
-  const until = blocker.until ?? deadlineOf(marks.claim?.since ?? marks.reasonSince, timeout, now);
+  const timeout = parseTimeout(settings.drainTimeout, policy.drainTimeoutMilliseconds);
+  const until =
+    blocker.until ?? futureDeadline(marks.claim?.since ?? marks.reasonSince, timeout, now);
   return until === undefined ? blocker : { ...blocker, until };
 }
 
@@ -134,7 +135,7 @@ export const waitReason = (blocker: Blocker): Blocker =>
 
 /** What a node waits for while we drain it. What does not move is named before what does. */
 export function drainReason(rollout: RolloutContext, member: RolloutNode): Blocker {
-  const drain = drainOf(rollout, member);
+  const drain = planDrainStep(rollout, member);
   if (drain === undefined) return blocked('SLOT', 'its selection is about to be stored');
   const unwanted = whyUnwanted(rollout, member);
   if (unwanted !== undefined) return blocked('DRAIN', `${unwanted}, so it is uncordoned next`);
@@ -159,7 +160,7 @@ export function drainReason(rollout: RolloutContext, member: RolloutNode): Block
   if (plan.isDrained) {
     return quorumBlocker(rollout, member) ?? awaitedTrial(rollout, member) ?? reasons.drained;
   }
-  const until = deadlineOf(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
+  const until = futureDeadline(rollout.now, deadline - Date.parse(rollout.now), rollout.now);
   return { ...(until !== undefined && { until }), ...podsReason(rollout, member, drain) };
 }
 
@@ -263,7 +264,7 @@ const podsAre = (count: number): string => (count === 1 ? '1 pod is' : `${count}
 /** A disruption budget that blocks the node's drain however long it waits. */
 export function budgetReason({ disruptions }: RolloutContext, name: string): Blocker | undefined {
   const blocker = disruptions.on(name).map(permanentDrainBlocker).find(Boolean);
-  return blocker && blocked(blocker.code, causeOf(blocker), { help: blocker.help });
+  return blocker && blocked(blocker.code, describeDrainBlocker(blocker), { help: blocker.help });
 }
 
 /** A node that is up to date, with whatever would get in the way of its next update. */

@@ -3,11 +3,11 @@ import { type Finding, holdsSlot, type Leader, type Phase } from '@gardener-inpl
 import type { Staging } from '@gardener-inplace/node-state/agent';
 import { lint, stagingOf, taintedBy } from '@gardener-inplace/node-state/internal';
 import { isMoving } from '../../drain/pods.js';
-import { type AgentProblem, agentProblemsOf } from '../../node/agent-problems.js';
+import { type AgentProblem, readAgentProblems } from '../../node/agent-problems.js';
 import { closedBy } from '../../node/closed.js';
 import { successTime } from '../../node/history.js';
-import { type Blocker, sentenceOf } from '../../objects/blocker.js';
-import { countOf, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
+import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
+import { countWhere, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
 import type { Evidence, Subject } from './evidence.js';
 import type { RolloutNode } from '../node.js';
 import { isServing, nothingStarts, diagnosePod } from '../observe/pods.js';
@@ -15,7 +15,7 @@ import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
 import type { PoolStatus } from './status.js';
-import { type NodeVersions, versionsOf } from './versions.js';
+import { type NodeVersions, readNodeVersions } from './versions.js';
 
 /** The state of one node and what it is waiting for. */
 export interface NodeReport {
@@ -83,10 +83,10 @@ export function nodeReport(
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
   const blocker =
     evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
-  const agentProblems = agentProblemsOf(node);
+  const agentProblems = readAgentProblems(node);
   const podProblems = pods.flatMap(errorOfPod).sort();
   const staging = stagingOf(node);
-  const versions = versionsOf(node);
+  const versions = readNodeVersions(node);
   const taintOwner = taintedBy(node);
   return {
     node: nameOf(node),
@@ -96,7 +96,7 @@ export function nodeReport(
     isUpdated,
     ...(versions && { versions }),
     waitsFor: blocker.code,
-    detail: sentenceOf(blocker),
+    detail: formatCauseAndHelp(blocker),
     blocker,
     evacuations: holdsSlot(phase) ? [] : pods.filter(isMoving).map(podName),
     ...(podProblems.length > 0 && { podProblems }),
@@ -295,9 +295,9 @@ export function budgetWith(
 ): Budget {
   const judged = nodes.filter(({ name, isGoing }) => !isGoing && unreleasedSlots.has(name));
   const more =
-    countOf(judged, (each) => each.isWorking) +
+    countWhere(judged, (each) => each.isWorking) +
     Math.max(0, unreleasedSlots.size - judged.length - missingCount);
-  const closed = countOf(
+  const closed = countWhere(
     nodes,
     ({ name, node, isWorking }) =>
       isWorking && !unreleasedSlots.has(name) && closedBy(node) !== undefined,

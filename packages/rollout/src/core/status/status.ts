@@ -1,17 +1,23 @@
 // The one status of a pool. Reports, conditions, metrics and Events are projections of it.
 import type { Phase } from '@gardener-inplace/node-state';
-import { type Blocker, blockerOf, hasTrait } from '../../objects/blocker.js';
-import { countOf, lazy } from '../../objects/helpers.js';
+import { type Blocker, createBlocker, hasTrait } from '../../objects/blocker.js';
+import { countWhere, lazy } from '../../objects/helpers.js';
 import { awaitedAgreement, rebootRequest } from '../gates/control-plane.js';
 import { isAboutHealth } from '../gates/policy.js';
-import { wayBackOf } from '../gates/way-back.js';
+import { buildWayBack } from '../gates/way-back.js';
 import type { WayBack } from '../outcome.js';
 import { isLeftOut } from '../record/set-aside.js';
 import { followStall, stuckMilliseconds } from '../record/stall.js';
 import type { RolloutContext } from '../types.js';
-import { evidenceOf } from './evidence.js';
+import { createBlockerEvidence } from './evidence.js';
 import { nodeReasons } from './node-reasons.js';
-import { activityOf, isAboutNodes, type Line, type StatusInput, waitOf } from './wait.js';
+import {
+  observeActivity,
+  isAboutNodes,
+  type Line,
+  type StatusInput,
+  classifyWait,
+} from './wait.js';
 
 /** The state of a pool. It has the same meaning for every kind of pool. */
 export interface PoolStatus {
@@ -66,21 +72,21 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
   const proof = isAboutHealth(input.starts?.blocker) ? input.starts?.blocker : undefined;
   const isComplete =
     open.length === 0 && (proof ?? input.unfinished ?? rollout.driver.unreadable) === undefined;
-  const wait = waitOf(rollout, input, open, proof);
+  const wait = classifyWait(rollout, input, open, proof);
   const clock = followStall(
     rollout.record?.stall,
-    wait && activityOf(rollout, input, wait),
+    wait && observeActivity(rollout, input, wait),
     rollout.now,
   );
   const waited = wait?.is === 'unplanned' ? (clock.stall?.waited ?? 0) : undefined;
 
   function status(): PoolStatus {
-    const { explained } = evidenceOf(rollout.cluster);
-    const reasonOf = ({ reason, member }: Line): Blocker =>
+    const { explained } = createBlockerEvidence(rollout.cluster);
+    const explainLine = ({ reason, member }: Line): Blocker =>
       member === undefined
         ? reason()
         : explained(reason(), { node: member.node, pods: rollout.podsOn(member.name) });
-    const named = (line: Line): Blocker => about(withNode(reasonOf(line), line.name), line.name);
+    const named = (line: Line): Blocker => about(withNode(explainLine(line), line.name), line.name);
     const urgent = urgentCause(rollout, input, open, named);
     const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
     const stuck = cause && ('reason' in cause ? named(cause) : cause);
@@ -93,7 +99,7 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
       return { name, phase: 'Failed' as const, state, detail, reason: code };
     });
     const count = (wanted: Line['state']): number =>
-      countOf(lines, ({ state }) => state === wanted);
+      countWhere(lines, ({ state }) => state === wanted);
     const counts = {
       nodes: lines.length,
       updated: count('done'),
@@ -117,12 +123,12 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
     );
     const whyNoneStarts = (): Blocker | undefined => {
       if (!isAboutNodes(input.stop)) return input.stop;
-      return first === undefined ? proof : reasonOf(first);
+      return first === undefined ? proof : explainLine(first);
     };
     const startBlocker = awaitingReboot?.reason() ?? whyNoneStarts();
     const blocker =
       open.length === 0 ? (rollout.driver.unreadable ?? proof ?? input.unfinished) : startBlocker;
-    const wayBack = wayBackOf(rollout.nodes, input.starts?.wayBack);
+    const wayBack = buildWayBack(rollout.nodes, input.starts?.wayBack);
     return {
       state: poolState(),
       blocker: isComplete ? undefined : blocker,
@@ -152,9 +158,9 @@ function asStuck(blocker: Blocker): Blocker {
   const hasOwnHelp = blocker.detail !== blocker.cause;
   if (blocker.help === 'no action needed') {
     const help = "check that the pool's program is running, and its log";
-    return blockerOf({ ...blocker, cause, help });
+    return createBlocker({ ...blocker, cause, help });
   }
-  return blockerOf({ ...blocker, cause, help: hasOwnHelp ? blocker.help : undefined });
+  return createBlocker({ ...blocker, cause, help: hasOwnHelp ? blocker.help : undefined });
 }
 
 function withStates(

@@ -28,7 +28,7 @@ interface VersionChange {
 export type PoolVersions = Readonly<Record<'kubelet' | 'os', VersionChange>>;
 
 /** Undefined if the node reports none. */
-export function versionsOf({ status }: Node): NodeVersions | undefined {
+export function readNodeVersions({ status }: Node): NodeVersions | undefined {
   const kubelet = status?.nodeInfo?.kubeletVersion?.replace(/^v/, '');
   const os = status?.nodeInfo?.osImage;
   const kernel = status?.nodeInfo?.kernelVersion;
@@ -50,7 +50,9 @@ export const hasBegun = ({ phase }: OutdatedNode): boolean =>
 export function areAhead(some: readonly OutdatedNode[], others: readonly OutdatedNode[]): boolean {
   const kinds = (members: readonly OutdatedNode[]): readonly NodeVersions[] => [
     ...new Map(
-      members.map(({ node }) => versionsOf(node) ?? {}).map((each) => [JSON.stringify(each), each]),
+      members
+        .map(({ node }) => readNodeVersions(node) ?? {})
+        .map((each) => [JSON.stringify(each), each]),
     ).values(),
   ];
   const isAhead = (one: NodeVersions, other: NodeVersions): boolean => {
@@ -88,10 +90,11 @@ export function poolVersions(
   // On a failed node, the annotation outlives a corrected target.
   const installing = outdated.filter(({ phase }) => phase === 'Ready' || phase === 'Updating');
   const change = (part: keyof NodeVersions, to: string | undefined): VersionChange => ({
-    from: distinct(old.map(({ node }) => versionsOf(node)?.[part])),
+    from: distinct(old.map(({ node }) => readNodeVersions(node)?.[part])),
     ...(to !== undefined && { to }),
   });
-  const reached = (part: keyof NodeVersions) => updated.map((node) => versionsOf(node)?.[part]);
+  const reached = (part: keyof NodeVersions) =>
+    updated.map((node) => readNodeVersions(node)?.[part]);
   const os =
     updated.length > 0
       ? reached('os')

@@ -32,7 +32,11 @@ export interface Line {
   readonly isStarting?: boolean;
 }
 
-export function lineOf(member: RolloutNode, reason: () => Blocker, doubt?: Blocker): Line {
+export function createStatusLine(
+  member: RolloutNode,
+  reason: () => Blocker,
+  doubt?: Blocker,
+): Line {
   const { name, phase } = member;
   return { name, phase, state: lineState(member, doubt), reason, doubt, member };
 }
@@ -99,7 +103,7 @@ export const isAboutNodes = (stop: Blocker | undefined): boolean =>
  * @param open the nodes that are not done and not set aside
  * @param proof what updated nodes still have to prove
  */
-export function waitOf(
+export function classifyWait(
   rollout: RolloutContext,
   input: StatusInput,
   open: readonly Line[],
@@ -168,7 +172,7 @@ const clockSkew = 5 * minute;
 const mostDrains = 2 * maxSlots;
 const mostUnwritable = 20;
 
-export function activityOf(
+export function observeActivity(
   rollout: RolloutContext,
   { starting = [], isEdited = false }: StatusInput,
   wait: Wait,
@@ -190,7 +194,7 @@ export function activityOf(
     } else if (state === 'waiting' && fewest < Infinity) {
       pods.push([name, fewest]);
     } else if (state !== 'waiting') {
-      for (const milestoneAt of milestonesOf(marks)) {
+      for (const milestoneAt of readMilestoneTimes(marks)) {
         if (milestoneAt > progressAt && milestoneAt <= time + clockSkew) {
           progressAt = Math.min(milestoneAt, time);
         }
@@ -223,7 +227,7 @@ export function activityOf(
 }
 
 /** When a node's drain ended, and when its agent did. A time that is absent is NaN. */
-const milestonesOf = (marks: NodeMarks): readonly number[] =>
+const readMilestoneTimes = (marks: NodeMarks): readonly number[] =>
   [
     readyMarkSince(marks),
     marks.attempt?.ended,

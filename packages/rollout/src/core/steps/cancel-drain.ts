@@ -5,7 +5,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { mayBeCanceled, type RolloutNode } from '../node.js';
 import { workloadTrialNode, runningTrial } from '../proof/state.js';
 import type { RolloutContext } from '../types.js';
-import { drainOf } from './drain.js';
+import { planDrainStep } from './drain.js';
 
 const isWorkloadTrial = ({ record }: RolloutContext, { name }: RolloutNode): boolean =>
   workloadTrialNode(record?.progress) === name;
@@ -35,7 +35,7 @@ function whyTooRisky(rollout: RolloutContext, member: RolloutNode): string | und
     return cancelReason ?? 'its pods have been tried on the updated nodes';
   }
   // A conductor's force would hand the node over to its update.
-  return drainOf(rollout, member)?.plan.force === undefined
+  return planDrainStep(rollout, member)?.plan.force === undefined
     ? undefined
     : 'no pod is deleted for a trial';
 }

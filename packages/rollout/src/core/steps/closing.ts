@@ -10,13 +10,13 @@ import type { RolloutContext } from '../types.js';
 import type { UpdateContext } from './driver.js';
 import type { Selection } from './select.js';
 
-const writeOf = (node: Node, body: object | undefined): readonly Write[] =>
+const patchWrites = (node: Node, body: object | undefined): readonly Write[] =>
   body === undefined ? [] : [nodePatch(node, { subresource: undefined, body })];
 
 /**
  * Send these after the record that holds `progress`, so that no node is closed without its slot.
  */
-export function closingsOf(
+export function planClosings(
   { nodes, cluster, policy, now }: UpdateContext,
   { progress, grants }: Pick<Selection, 'progress' | 'grants'>,
 ): readonly Decision[] {
@@ -31,7 +31,7 @@ export function closingsOf(
         'configure',
         `Node/${name}`,
         'it is tainted NoSchedule, so that its jobs can finish',
-        writeOf(node, closingPatch(node, policy.owner)),
+        patchWrites(node, closingPatch(node, policy.owner)),
       ),
   );
 }
@@ -60,5 +60,5 @@ export const opening = (
     'configure',
     `Node/${nameOf(node)}`,
     'it no longer waits for its jobs',
-    writeOf(node, openingPatch(node, policy.owner)),
+    patchWrites(node, openingPatch(node, policy.owner)),
   );

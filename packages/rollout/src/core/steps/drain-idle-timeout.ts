@@ -5,7 +5,7 @@ import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal'
 import { covers } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
-import { refusalOf } from '../../node/history.js';
+import { parseDrainRefusal } from '../../node/history.js';
 import { controllerOf, isTerminating, own, podName } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
@@ -46,7 +46,7 @@ export function chooseIdleTimeout(
   const operated = remaining.filter((pod) => isLeftToOperator(rollout, member.name, pod, note));
   // Whenever the node is given back, a new job lands on it, or an operator still restarts the pod
   // that it was asked for.
-  const { at = '', count = 0 } = refusalOf(member.node) ?? {};
+  const { at = '', count = 0 } = parseDrainRefusal(member.node) ?? {};
   const isNew = (pod: Pod): boolean =>
     createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
   const hasNewPod = remaining.some(

@@ -19,7 +19,7 @@ import { markNode, type UpdateContext } from './driver.js';
  */
 export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (member) => {
-    const [why = '', effects = []] = repairOf(rollout, member) ?? [];
+    const [why = '', effects = []] = findRepair(rollout, member) ?? [];
     return effects.length === 0
       ? undefined
       : decide('repair', `Node/${member.name}`, why, markNode(rollout, member, effects));
@@ -27,7 +27,7 @@ export const planRepairs = (rollout: UpdateContext): readonly Decision[] =>
 
 type Repair = readonly [why: string, effects: readonly (Effect | TaintEffect)[]];
 
-function repairOf(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
+function findRepair(rollout: UpdateContext, member: RolloutNode): Repair | undefined {
   const { marks, phase, isUpdated } = member;
   if (isClaimOver(marks)) {
     return [

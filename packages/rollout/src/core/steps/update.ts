@@ -7,11 +7,11 @@ import { readyMarkSince } from '../../node/other-programs.js';
 import { claimTime } from '../../node/history.js';
 import { cancelsDrain } from '../../node/hold.js';
 import { annotateNode, decide, decideEach, type Decision } from '../../objects/write.js';
-import { minute, timeoutOf } from '../../objects/time.js';
+import { minute, parseTimeout } from '../../objects/time.js';
 import { awaitedTrial, whyCanceled, whyUnwanted } from './cancel-drain.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
 import { isSelectedByUser, type RolloutNode } from '../node.js';
-import { drainOf } from './drain.js';
+import { planDrainStep } from './drain.js';
 import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
 
 /** Takes every node that holds a slot one step further: drain, ready mark, deadline, result. */
@@ -80,7 +80,7 @@ export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] 
     }
     const cause = whyStopped(rollout, member);
     if (cause !== undefined) return cancelDrain(rollout, member, cause);
-    const { plan, canceledDrain } = drainOf(rollout, member) ?? {};
+    const { plan, canceledDrain } = planDrainStep(rollout, member) ?? {};
     if (canceledDrain === undefined) return undefined;
     const { why, then } = cancelTransition();
     // A user's selection stays, so that the node gets its next turn like any other.
@@ -114,7 +114,7 @@ function drain(rollout: UpdateContext, member: RolloutNode): Decision | undefine
     return finishAtOnce(rollout, member);
   }
   if (!nodeMarks.cordoned) return undefined;
-  const { plan, before, after, loadBalancers } = drainOf(rollout, member)!;
+  const { plan, before, after, loadBalancers } = planDrainStep(rollout, member)!;
   if (loadBalancers !== undefined) {
     return decide(
       'drain',
@@ -179,7 +179,7 @@ function watchDeadline(rollout: UpdateContext, member: RolloutNode): Decision | 
   if (since === undefined) return undefined;
   const isOver =
     Date.parse(now) - Date.parse(since) >
-    timeoutOf(settings.updateTimeout, policy.updateTimeoutMilliseconds);
+    parseTimeout(settings.updateTimeout, policy.updateTimeoutMilliseconds);
   if (!isOver || applied === 'stale') return driver.whileUpdating?.(member);
   const row = transitionFor(phase, 'deadline-passed', 'orchestrator')!;
   const recorded = mirror(rollout, member, 'overdue');

@@ -2,7 +2,7 @@
 // unavailable at once.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { countOf, isTerminating, memoized } from '../../objects/helpers.js';
+import { countWhere, isTerminating, memoized } from '../../objects/helpers.js';
 import { isBackedOff, landedAt } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
 import { allowedBy, isServing } from '../budgets.js';
@@ -54,16 +54,16 @@ export function indexDepartures(
       : podsUnder(budget, find).filter((pod) => !isServing(pod)),
   );
 
-  function moveOf(pod: Pod): Move {
+  function createMove(pod: Pod): Move {
     const [only, another] = isReplaced(pod) ? budgetsOf(pod) : [];
     // More free capacity does not help against a budget that never allows an eviction.
     const budget = only && !another && maximumDisruptions(only) ? only : undefined;
     return { pod, budget, isGuarded: budget !== undefined && asks(pod, [budget]) };
   }
 
-  function slackOf(budget: PodDisruptionBudget, node: string): number {
+  function countSlack(budget: PodDisruptionBudget, node: string): number {
     const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
-    const starting = countOf(
+    const starting = countWhere(
       lackingIn(budget),
       (pod) => pod.spec?.nodeName !== node && isStarting(pod, now),
     );
@@ -77,11 +77,13 @@ export function indexDepartures(
 
   return (node, pods) => {
     // A pod that tolerates the cordon can come back.
-    const leaving = pods.filter((pod) => !isTerminating(pod) && !toleratesCordon(pod)).map(moveOf);
+    const leaving = pods
+      .filter((pod) => !isTerminating(pod) && !toleratesCordon(pod))
+      .map(createMove);
     const budgets = [...groupBy(leaving, ({ budget }) => budget).keys()];
     return {
       moves: budgets.flatMap(awaitedBy).concat(leaving),
-      slacks: new Map(budgets.map((budget) => [budget, slackOf(budget, node)])),
+      slacks: new Map(budgets.map((budget) => [budget, countSlack(budget, node)])),
     };
   };
 }

@@ -1,12 +1,25 @@
 // Which nodes could take a pod before a drain begins. A drain only fills the other nodes, so no
 // further one can take it later.
 import type { Node, Pod, Taint } from '@gardener-inplace/api';
-import { poolNodeOf } from '../../node/pool-node.js';
+import { readPoolNode } from '../../node/pool-node.js';
 import { findCondition, lazy, nameOf } from '../../objects/helpers.js';
 import type { PersistentVolume } from '../local-volumes.js';
-import { isSelectedBy, permanentTaints, selectionOf, selects, toleratesAll } from '../placement.js';
-import { claimsOf } from '../volumes.js';
-import { amountOf, type Amounts, anyAddress, type HostPort, type Needs, needsOf } from './needs.js';
+import {
+  isSelectedBy,
+  permanentTaints,
+  nodeSelectionKey,
+  selects,
+  toleratesAll,
+} from '../placement.js';
+import { volumeClaimsOf } from '../volumes.js';
+import {
+  parseAmount,
+  type Amounts,
+  anyAddress,
+  type HostPort,
+  type Needs,
+  readNeeds,
+} from './needs.js';
 
 /** What a node has left. */
 export interface Space {
@@ -49,7 +62,7 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
  * unknown amount.
  */
 function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Space {
-  const needs = pods.map((pod) => needsOf(pod) ?? noNeeds);
+  const needs = pods.map((pod) => readNeeds(pod) ?? noNeeds);
   const free = allocatable && new Map(allocatable);
   for (const { requests } of needs) {
     for (const [name, amount] of requests) {
@@ -59,9 +72,9 @@ function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Sp
   return spaceAfter({ free, ports: [] }, needs);
 }
 
-export function hostOf(node: Node, pods: readonly Pod[]): Host {
+export function createHost(node: Node, pods: readonly Pod[]): Host {
   const reported = Object.entries(node.status?.allocatable ?? {}).map(
-    ([name, quantity]) => [name, amountOf(quantity)] as const,
+    ([name, quantity]) => [name, parseAmount(quantity)] as const,
   );
   const allocatable =
     reported.length > 0 && reported.every(([, amount]) => amount >= 0)
@@ -73,7 +86,7 @@ export function hostOf(node: Node, pods: readonly Pod[]): Host {
     node,
     labels: node.metadata?.labels ?? {},
     taints: permanentTaints(node),
-    isDown: isUnready && poolNodeOf(node).away === 'not-ready',
+    isDown: isUnready && readPoolNode(node).away === 'not-ready',
     allocatable,
     space: lazy(() => spaceBeside(pods, allocatable)),
   };
@@ -85,7 +98,7 @@ function collide(a: HostPort, b: HostPort): boolean {
 }
 
 /** Why a pod does not fit. Like every refusal, it is a phrase that "on 3 nodes" can follow. */
-export function shortageOf({ free, ports }: Space, needs: Needs): string | undefined {
+export function findShortage({ free, ports }: Space, needs: Needs): string | undefined {
   const taken = needs.ports.find((port) => ports.some((other) => collide(port, other)));
   if (taken !== undefined) return `host port ${taken.hostPort} in use`;
   if (free === undefined) return undefined;
@@ -146,7 +159,7 @@ export function indexSearches({
   const known = new Map<string, Search>();
   return (pod, needs) => {
     const features = requiredFeatures(pod);
-    const mounts = claimsOf(pod).flatMap(
+    const mounts = volumeClaimsOf(pod).flatMap(
       (claim) => volumes.get(claim)?.nodeAffinity?.required ?? [],
     );
     function refusalOf({ node, taints, isDown, space }: Host): string | undefined {
@@ -163,10 +176,10 @@ export function indexSearches({
       ) {
         return 'no access to its volume';
       }
-      return shortageOf(space(), needs);
+      return findShortage(space(), needs);
     }
     const key = JSON.stringify([
-      selectionOf(pod),
+      nodeSelectionKey(pod),
       pod.spec?.tolerations,
       features,
       mounts,

@@ -69,7 +69,7 @@ const parsed = new Map<string | number, number>();
 const maximumParsed = 10_000;
 
 /** NaN if it is not a quantity. */
-export function amountOf(quantity: string | number): number {
+export function parseAmount(quantity: string | number): number {
   const known = parsed.get(quantity);
   if (known !== undefined) return known;
   const result = parseQuantity(quantity);
@@ -83,7 +83,7 @@ export function amountOf(quantity: string | number): number {
 const quantities = map(
   scalar(
     'a quantity',
-    (value) => (typeof value === 'string' || typeof value === 'number') && amountOf(value) >= 0,
+    (value) => (typeof value === 'string' || typeof value === 'number') && parseAmount(value) >= 0,
   ),
 );
 const resources = object({ requests: quantities, limits: quantities });
@@ -135,7 +135,7 @@ function add(
   { requests = {}, limits = {} }: Container['resources'] = {},
 ): Map<string, number> {
   const addOne = (name: string, quantity: string | number) =>
-    sum.set(name, (sum.get(name) ?? 0) + amountOf(quantity));
+    sum.set(name, (sum.get(name) ?? 0) + parseAmount(quantity));
   for (const name of Object.keys(requests)) addOne(name, requests[name]!);
   // The API server fills in a missing request from the limit.
   for (const name of Object.keys(limits)) {
@@ -147,7 +147,7 @@ function add(
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
 
 /** @source kubernetes, `PodRequests` in component-helpers/resource/helpers.go */
-function requestsOf(spec: Spec): Amounts {
+function sumPodRequests(spec: Spec): Amounts {
   const running = new Map<string, number>();
   const starting: (readonly [name: string, peak: number])[] = [];
   for (const container of spec.initContainers ?? []) {
@@ -162,14 +162,14 @@ function requestsOf(spec: Spec): Amounts {
   for (const container of spec.containers) add(running, container.resources);
   for (const [name, peak] of starting) running.set(name, Math.max(peak, running.get(name) ?? 0));
   for (const [name, quantity] of Object.entries(spec.resources?.requests ?? {})) {
-    running.set(name, amountOf(quantity));
+    running.set(name, parseAmount(quantity));
   }
   return spec.overhead === undefined ? running : add(running, { requests: spec.overhead });
 }
 
 export const anyAddress = '0.0.0.0';
 
-function portsOf(spec: Spec): readonly HostPort[] {
+function listHostPorts(spec: Spec): readonly HostPort[] {
   const hostPorts: HostPort[] = [];
   for (const { ports = [] } of [
     ...spec.containers,
@@ -198,14 +198,14 @@ function readSpec({ spec }: Pod): Spec | undefined {
 
 export const isReadable = (pod: Pod): boolean => readSpec(pod) !== undefined;
 
-export function needsOf(pod: Pod): Needs | undefined {
+export function readNeeds(pod: Pod): Needs | undefined {
   const spec = readSpec(pod);
   if (spec === undefined) return undefined;
   const spreads =
     spec.topologySpreadConstraints?.filter(
       ({ whenUnsatisfiable }) => whenUnsatisfiable !== 'ScheduleAnyway',
     ) ?? [];
-  return { requests: requestsOf(spec), ports: portsOf(spec), spreads };
+  return { requests: sumPodRequests(spec), ports: listHostPorts(spec), spreads };
 }
 
 interface Affinity {
@@ -225,7 +225,7 @@ export function antiAffinityOf({ spec = {} }: Pod): readonly AntiAffinity[] {
  * @param kept what else the trimmed pod keeps of its affinity
  */
 export function placementFields(pod: Pod, kept: object | undefined): object | undefined {
-  const needs = needsOf(pod);
+  const needs = readNeeds(pod);
   if (needs === undefined) return undefined;
   const requests = Object.fromEntries(
     [...needs.requests].map(([name, amount]) => [name, `${amount}m`]),

@@ -2,9 +2,9 @@
 // have a megabyte of them.
 import type { Pod } from '@gardener-inplace/api';
 import { controllerOf, counted, listed, podName } from '../../objects/helpers.js';
-import { selectionOf } from '../placement.js';
-import { claimsOf } from '../volumes.js';
-import { antiAffinityOf, needsOf } from './needs.js';
+import { nodeSelectionKey } from '../placement.js';
+import { volumeClaimsOf } from '../volumes.js';
+import { antiAffinityOf, readNeeds } from './needs.js';
 
 /** Anti-affinity terms and spreads. Each can cost a pass over all pods. */
 const maximumRules = 20;
@@ -12,16 +12,16 @@ const maximumRules = 20;
 const maximumCharacters = 20_000;
 
 function isOversized(pod: Pod): boolean {
-  const { requests = [], ports, spreads = [] } = needsOf(pod) ?? {};
+  const { requests = [], ports, spreads = [] } = readNeeds(pod) ?? {};
   const terms = antiAffinityOf(pod);
   if (terms.length + spreads.length > maximumRules) return true;
   const { labels, ownerReferences } = pod.metadata ?? {};
   const lists = [
     labels,
     ownerReferences,
-    selectionOf(pod),
+    nodeSelectionKey(pod),
     pod.spec?.tolerations,
-    claimsOf(pod),
+    volumeClaimsOf(pod),
     [...requests],
     ports,
     spreads,

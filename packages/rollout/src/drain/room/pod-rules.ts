@@ -3,8 +3,8 @@
 import type { LabelSelector, Pod } from '@gardener-inplace/api';
 import { groupBy, matches } from '@gardener-inplace/api/helpers';
 import { lazy, memoized, own } from '../../objects/helpers.js';
-import { matcherOf } from '../matcher.js';
-import { isSelectedBy, selectionOf, toleratesAll } from '../placement.js';
+import { createLabelMatcher } from '../matcher.js';
+import { isSelectedBy, nodeSelectionKey, toleratesAll } from '../placement.js';
 import type { Effort, Host } from './hosts.js';
 import { type AntiAffinity, antiAffinityOf, type Spread } from './needs.js';
 
@@ -17,14 +17,14 @@ export interface Layout {
 /** Why a host may not take the pod. */
 type Rule = (host: Host) => string | undefined;
 
-const namespaceOf = ({ metadata }: Pod): string => metadata?.namespace ?? '';
+const podNamespace = ({ metadata }: Pod): string => metadata?.namespace ?? '';
 const labelsOf = ({ metadata }: Pod) => metadata?.labels ?? {};
 
 /** Stands for all namespaces in an index. */
 const anywhere = '*';
 const namespaceName = 'kubernetes.io/metadata.name';
 
-const keysOf = ({
+const selectorKeys = ({
   matchLabels = {},
   matchExpressions = [],
 }: LabelSelector = {}): readonly string[] => [
@@ -42,20 +42,23 @@ function requiredLabel({ matchLabels = {}, matchExpressions = [] }: LabelSelecto
 
 /** Of a namespace, only the name is known. */
 export const needsNamespaceLabels = ({ namespaceSelector }: AntiAffinity): boolean =>
-  keysOf(namespaceSelector).some((key) => key !== namespaceName);
+  selectorKeys(namespaceSelector).some((key) => key !== namespaceName);
 
 /** Where to look for the pods of a term. Of those that are found, `isInScope` has the last word. */
-function scopeOf({ namespaces = [], namespaceSelector }: AntiAffinity, owner: Pod): string {
+function chooseSearchScope(
+  { namespaces = [], namespaceSelector }: AntiAffinity,
+  owner: Pod,
+): string {
   if (namespaceSelector !== undefined || namespaces.length > 1) return anywhere;
-  return namespaces[0] ?? namespaceOf(owner);
+  return namespaces[0] ?? podNamespace(owner);
 }
 
 function isInScope(term: AntiAffinity, pod: Pod): boolean {
-  if (term.namespaces?.includes(namespaceOf(pod))) return true;
+  if (term.namespaces?.includes(podNamespace(pod))) return true;
   if (term.namespaceSelector === undefined) return !term.namespaces?.length;
   return (
     !needsNamespaceLabels(term) &&
-    matches(term.namespaceSelector, { [namespaceName]: namespaceOf(pod) })
+    matches(term.namespaceSelector, { [namespaceName]: podNamespace(pod) })
   );
 }
 
@@ -63,7 +66,7 @@ function isInScope(term: AntiAffinity, pod: Pod): boolean {
 export type PodFinder = (namespace: string, selector: LabelSelector | undefined) => readonly Pod[];
 
 export function indexByLabel(pods: readonly Pod[], effort: Effort): PodFinder {
-  const byNamespace = lazy(() => groupBy(pods, namespaceOf));
+  const byNamespace = lazy(() => groupBy(pods, podNamespace));
   const within = (namespace: string): readonly Pod[] =>
     namespace === anywhere ? pods : (byNamespace().get(namespace) ?? []);
   const byValue = memoized((namespace: string) =>
@@ -78,7 +81,7 @@ export function indexByLabel(pods: readonly Pod[], effort: Effort): PodFinder {
         )
       : within(namespace);
     effort.steps += some.length;
-    const selects = matcherOf(selector);
+    const selects = createLabelMatcher(selector);
     return some.filter((pod) => selects(labelsOf(pod)));
   }
   return (namespace, selector) => {
@@ -107,7 +110,7 @@ function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonl
   );
   const entries = [
     ...groupBy(ownedTerms, ({ owner, term }) =>
-      JSON.stringify([namespaceOf(owner), term]),
+      JSON.stringify([podNamespace(owner), term]),
     ).values(),
   ].flatMap((alike) => {
     const [{ owner, term }] = alike;
@@ -115,7 +118,7 @@ function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonl
     const label = requiredLabel(term.labelSelector ?? {});
     const pairs = label?.values?.map((value) => `${label.key}=${value}`) ?? [''];
     return [...new Set(pairs)].map((pair) => ({
-      key: `${scopeOf(term, owner)} ${pair}`,
+      key: `${chooseSearchScope(term, owner)} ${pair}`,
       term,
       owners,
     }));
@@ -124,7 +127,7 @@ function indexTerms(pods: readonly Pod[], effort: Effort): (pod: Pod) => readonl
   return (pod) => {
     if (filed.size === 0) return [];
     const pairs = ['', ...Object.entries(labelsOf(pod)).map((label) => label.join('='))];
-    const near = [namespaceOf(pod), anywhere].flatMap((namespace) =>
+    const near = [podNamespace(pod), anywhere].flatMap((namespace) =>
       pairs.flatMap((pair) => filed.get(`${namespace} ${pair}`) ?? []),
     );
     effort.steps += near.length;
@@ -152,7 +155,7 @@ export function indexAntiAffinity(
       effort.steps += others.length;
     }
     for (const term of antiAffinityOf(pod)) {
-      const selected = find(scopeOf(term, pod), term.labelSelector);
+      const selected = find(chooseSearchScope(term, pod), term.labelSelector);
       const avoided = selected.filter((other) => isInScope(term, other));
       avoid(term, avoided);
     }
@@ -165,7 +168,7 @@ export function indexAntiAffinity(
   };
 }
 
-function selectorOf(
+function buildSpreadSelector(
   { labelSelector, matchLabelKeys = [] }: Spread,
   pod: Pod,
 ): LabelSelector | undefined {
@@ -183,7 +186,7 @@ export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Ef
   const domainsOf = memoized((key: string) => groupBy(hosts, ({ labels }) => own(labels, key)));
   const domainCounts = new Map<string, number>();
 
-  function ruleOf(
+  function createSpreadRule(
     spread: Spread,
     pod: Pod,
     keys: readonly string[],
@@ -206,7 +209,7 @@ export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Ef
     const key = JSON.stringify([
       topologyKey,
       keys,
-      honorsSelector && selectionOf(pod),
+      honorsSelector && nodeSelectionKey(pod),
       honorsTaints && tolerations,
     ]);
     const domainsBefore =
@@ -219,9 +222,9 @@ export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Ef
       !domains.get(drained.labels[topologyKey]!)!.some(counts);
     const domainCount = domainsBefore - Number(losesDomain);
 
-    const selector = selectorOf(spread, pod);
+    const selector = buildSpreadSelector(spread, pod);
     // Unlike everywhere else, an empty selector counts no pod.
-    const selected = keysOf(selector).length === 0 ? [] : find(namespaceOf(pod), selector);
+    const selected = selectorKeys(selector).length === 0 ? [] : find(podNamespace(pod), selector);
     const podsIn = groupBy(selected.map(hostOf), (host) =>
       host && counts(host) ? host.labels[topologyKey] : undefined,
     );
@@ -240,6 +243,6 @@ export function indexSpreads(hosts: readonly Host[], find: PodFinder, effort: Ef
 
   return (pod: Pod, spreads: readonly Spread[], layout: Layout): readonly Rule[] => {
     const keys = spreads.map(({ topologyKey }) => topologyKey);
-    return spreads.map((spread) => ruleOf(spread, pod, keys, layout));
+    return spreads.map((spread) => createSpreadRule(spread, pod, keys, layout));
   };
 }

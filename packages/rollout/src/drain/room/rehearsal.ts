@@ -69,14 +69,14 @@ const rehearsals = 16;
  */
 export function rehearseSeveral(
   { moves, slacks }: Departure,
-  schedulerOf: (random: () => number) => Scheduler,
+  createScheduler: (random: () => number) => Scheduler,
 ): readonly Outcome[] {
   const random = fixedSequence();
   const outcomes: Outcome[] = [];
   while (outcomes.length < rehearsals) {
     const ranks = new Map(moves.map((move) => [move, (move.pod.spec?.priority ?? 0) + random()]));
     const ordered = moves.toSorted((a, b) => ranks.get(b)! - ranks.get(a)!);
-    const scheduler = schedulerOf(random);
+    const scheduler = createScheduler(random);
     outcomes.push(rehearse({ moves: ordered, slacks }, scheduler));
     if (!scheduler.wasTight()) break;
   }

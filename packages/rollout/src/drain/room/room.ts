@@ -2,13 +2,13 @@
 // uses it, and no plan depends on it.
 import type { Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { counted, countOf, listed, nameOf, podName } from '../../objects/helpers.js';
+import { counted, countWhere, listed, nameOf, podName } from '../../objects/helpers.js';
 import { budgetName, isExpected } from '../budgets.js';
 import { type PersistentVolume, volumesByClaim } from '../local-volumes.js';
 import type { DrainFacts, DrainRisk } from '../risks.js';
-import { claimsOf } from '../volumes.js';
+import { volumeClaimsOf } from '../volumes.js';
 import { indexDepartures, type Move, needsReplacements, podsUnder } from './departure.js';
-import { hostOf } from './hosts.js';
+import { createHost } from './hosts.js';
 import { antiAffinityOf, isReadable } from './needs.js';
 import { indexByLabel, needsNamespaceLabels, spreadRefusal } from './pod-rules.js';
 import { type Outcome, rehearse, rehearseSeveral } from './rehearsal.js';
@@ -45,12 +45,12 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     onNote?.('room for the pods was not checked, because no other node is known');
     return [];
   }
-  const cluster = clusterOf(question);
-  const schedulerOf = createSchedulers(cluster);
-  const departureOf = indexDepartures(cluster.find, facts);
+  const cluster = buildSchedulerFacts(question);
+  const createScheduler = createSchedulers(cluster);
+  const planDeparture = indexDepartures(cluster.find, facts);
   const drains = [...question.drains].map(([name, pods]) => ({
     name,
-    departure: departureOf(name, pods),
+    departure: planDeparture(name, pods),
   }));
   const byDanger = groupBy(drains, ({ departure }) => needsReplacements(departure));
   const risks: DrainRisk[] = [];
@@ -68,7 +68,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     }
     const lastStep = cluster.effort.steps + maximumStepsPerDrain;
     const outcomes = rehearseSeveral(departure, (random) =>
-      schedulerOf(cluster.hostNamed(name)!, lastStep, random),
+      createScheduler(cluster.hostNamed(name)!, lastStep, random),
     );
     if (cluster.effort.steps > lastStep) {
       abandoned.push(name);
@@ -77,9 +77,13 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     const hangs = outcomes
       .map(({ stuck }) => stuck.filter(({ pod }) => !facts.deadlockOf(pod)))
       .filter(({ length }) => length > 0);
-    if (hangs.length >= nearlyAll * outcomes.length) risks.push(...risksOf(name, hangs[0]!, facts));
-    else if (hangs.length > 0) uncertain.push(name);
-    else pending ??= outcomes[0]!.unplaced.find(isUntold);
+    if (hangs.length >= nearlyAll * outcomes.length) {
+      risks.push(...describeNoRoomRisks(name, hangs[0]!, facts));
+    } else if (hangs.length > 0) {
+      uncertain.push(name);
+    } else {
+      pending ??= outcomes[0]!.unplaced.find(isUntold);
+    }
   }
   if (!onNote) return risks;
 
@@ -89,7 +93,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     if (cluster.effort.steps <= maximumSteps) {
       pending = rehearse(
         departure,
-        schedulerOf(cluster.hostNamed(name)!, maximumSteps),
+        createScheduler(cluster.hostNamed(name)!, maximumSteps),
       ).unplaced.find(isUntold);
     }
     if (cluster.effort.steps > maximumSteps) skipped.push(name);
@@ -102,7 +106,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   if (pending !== undefined) {
     const { pod, refusals } = pending;
     onNote(
-      `some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${textOf(refusals)})`,
+      `some pods may stay Pending until their node is back, such as ${podName(pod)} on ${pod.spec!.nodeName} (${describeRefusals(refusals)})`,
     );
   }
   if (skipped.length > 0) {
@@ -116,17 +120,22 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
     );
   }
   const moves = drains.flatMap(({ departure }) => departure.moves);
-  for (const gap of gapsOf(cluster, moves)) onNote(`not considered: ${gap}`);
+  for (const gap of describeMissingData(cluster, moves)) onNote(`not considered: ${gap}`);
   onNote(neverConsidered);
   return risks;
 }
 
-function clusterOf({ nodes, pods: all, volumes, requiredFeatures }: RoomQuestion): SchedulerFacts {
+function buildSchedulerFacts({
+  nodes,
+  pods: all,
+  volumes,
+  requiredFeatures,
+}: RoomQuestion): SchedulerFacts {
   const effort = { steps: 0 };
   const pods = all.filter(isExpected);
   const byNode = groupBy(pods, ({ spec }) => spec?.nodeName);
   const podsOn = (name: string): readonly Pod[] => byNode.get(name) ?? [];
-  const hosts = nodes.map((node) => hostOf(node, podsOn(nameOf(node))));
+  const hosts = nodes.map((node) => createHost(node, podsOn(nameOf(node))));
   const byName = new Map(hosts.map((host) => [host.name, host]));
   const hostNamed = (name: string) => byName.get(name);
   const find = indexByLabel(pods, effort);
@@ -144,11 +153,11 @@ function clusterOf({ nodes, pods: all, volumes, requiredFeatures }: RoomQuestion
   };
 }
 
-const textOf = (refusals: Refusals): string =>
+const describeRefusals = (refusals: Refusals): string =>
   [...refusals].map(([why, count]) => `${why} on ${counted(count, 'node')}`).join(', ');
 
 /** One for each budget. */
-function risksOf(
+function describeNoRoomRisks(
   node: string,
   stuck: Outcome['stuck'],
   { drainTimeoutMilliseconds = Infinity }: DrainFacts,
@@ -161,7 +170,7 @@ function risksOf(
     kind: 'NO_ROOM',
     effect: 'delays',
     detail:
-      `cannot leave: its disruption budget ${budgetName(budget)} waits for a replacement that fits on no other node (${textOf(refusals)}), ` +
+      `cannot leave: its disruption budget ${budgetName(budget)} waits for a replacement that fits on no other node (${describeRefusals(refusals)}), ` +
       `so the drain will not end without more room${unless}`,
     help: refusals.has(spreadRefusal)
       ? 'add a node or relax the spread; a cordoned node counts for it unless it has nodeTaintsPolicy: Honor'
@@ -170,7 +179,7 @@ function risksOf(
 }
 
 /** What the objects themselves show to be missing. */
-function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly string[] {
+function describeMissingData(cluster: SchedulerFacts, moves: readonly Move[]): readonly string[] {
   const { hosts, hostNamed, pods, volumes, unlisted } = cluster;
   const nodeNames = new Set(pods.map(({ spec }) => spec?.nodeName ?? ''));
   const lacksPods = (budget: PodDisruptionBudget): boolean =>
@@ -178,20 +187,22 @@ function gapsOf(cluster: SchedulerFacts, moves: readonly Move[]): readonly strin
   const budgets = [...groupBy(moves, ({ budget }) => budget).keys()];
   const gap = (count: number, noun: string, sentence: (some: string) => string) =>
     count === 0 ? [] : sentence(counted(count, noun));
-  const unknownNodes = countOf(
+  const unknownNodes = countWhere(
     [...nodeNames],
     (name) => name !== '' && hostNamed(name) === undefined,
   );
-  const unknownSizes = countOf(hosts, ({ allocatable }) => allocatable === undefined);
-  const unreadablePods = countOf(pods, (pod) => !isReadable(pod));
-  const unknownVolumes = countOf(moves, ({ pod }) =>
-    claimsOf(pod).some((claim) => !volumes.has(claim)),
+  const unknownSizes = countWhere(hosts, ({ allocatable }) => allocatable === undefined);
+  const unreadablePods = countWhere(pods, (pod) => !isReadable(pod));
+  const unknownVolumes = countWhere(moves, ({ pod }) =>
+    volumeClaimsOf(pod).some((claim) => !volumes.has(claim)),
   );
-  const byNamespaceLabels = countOf(pods, (pod) => antiAffinityOf(pod).some(needsNamespaceLabels));
+  const byNamespaceLabels = countWhere(pods, (pod) =>
+    antiAffinityOf(pod).some(needsNamespaceLabels),
+  );
   return [
     gap(unknownNodes, 'node', (some) => `${some} that pods run on, but that could not be read`),
     gap(
-      countOf(budgets, lacksPods),
+      countWhere(budgets, lacksPods),
       'disruption budget',
       (some) => `pods of ${some} that could not be read`,
     ),

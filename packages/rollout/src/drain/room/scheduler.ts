@@ -1,12 +1,12 @@
 // A small model of kube-scheduler. It filters as the real one does, but scores only roughly. A pod
 // stands for its own replacement.
 import type { Pod } from '@gardener-inplace/api';
-import { controllerOf, countOf } from '../../objects/helpers.js';
+import { controllerOf, countWhere } from '../../objects/helpers.js';
 import {
   type Host,
   indexSearches,
   type SearchFacts,
-  shortageOf,
+  findShortage,
   type Space,
   spaceAfter,
 } from './hosts.js';
@@ -57,7 +57,7 @@ const noise = 0.1;
 export function createSchedulers(
   facts: SchedulerFacts,
 ): (drained: Host, lastStep: number, random?: () => number) => Scheduler {
-  const { hosts, pods, podsOn, hostNamed, find, needsOf, effort } = facts;
+  const { hosts, pods, podsOn, hostNamed, find, countedNeeds, effort } = facts;
   const searchFor = indexSearches(facts);
   const antiAffinityRules = indexAntiAffinity(pods, find, effort);
   const spreadRules = indexSpreads(hosts, find, effort);
@@ -79,7 +79,7 @@ export function createSchedulers(
     ): { readonly choices: readonly Host[]; readonly refusals?: Refusals } {
       const search = searchFor(pod, needs);
       const rules = [
-        (host: Host) => shortageOf(spaceOf(host), needs),
+        (host: Host) => findShortage(spaceOf(host), needs),
         ...antiAffinityRules(pod, layout),
         ...spreadRules(pod, needs.spreads, layout),
       ];
@@ -114,7 +114,7 @@ export function createSchedulers(
       const siblingsOn = (host: Host): number =>
         needs.spreads.length > 0
           ? 0
-          : countOf(podsOf(host), (each) => controllerOf(each)?.uid === owner);
+          : countWhere(podsOf(host), (each) => controllerOf(each)?.uid === owner);
       const scores = choices.map(
         (host) =>
           emptiness(host, spaceOf(host), needs) -
@@ -126,7 +126,7 @@ export function createSchedulers(
 
     function place(pod: Pod): Refusals | undefined {
       if (effort.steps > lastStep) return undefined;
-      const needs = needsOf(pod);
+      const needs = countedNeeds(pod);
       const { choices, refusals } = filter(pod, needs);
       if (refusals !== undefined) return refusals;
       wasTight ||= choices.length < enoughChoices;

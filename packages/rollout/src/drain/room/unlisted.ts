@@ -3,11 +3,11 @@
 import type { Pod } from '@gardener-inplace/api';
 import { lazy } from '../../objects/helpers.js';
 import { type Host, noNeeds } from './hosts.js';
-import { type Needs, needsOf } from './needs.js';
+import { type Needs, readNeeds } from './needs.js';
 
 export interface Counting {
   /** What a pod needs, without the resources that are served in that way. */
-  readonly needsOf: (pod: Pod) => Needs;
+  readonly countedNeeds: (pod: Pod) => Needs;
   /** The names that have been left out so far. */
   readonly unlisted: ReadonlySet<string>;
 }
@@ -22,8 +22,8 @@ export function indexCounting(
   const offered = lazy(() => new Set(hosts.flatMap(offeredBy)));
   const unlisted = new Set<string>();
 
-  function countedNeedsOf(pod: Pod): Needs {
-    const needs = needsOf(pod) ?? noNeeds;
+  function countedNeeds(pod: Pod): Needs {
+    const needs = readNeeds(pod) ?? noNeeds;
     // Nodes of unknown size have a note of their own.
     if (offered().size === 0) return needs;
     const own = hostNamed(pod.spec?.nodeName ?? '')?.allocatable;
@@ -37,5 +37,5 @@ export function indexCounting(
     return { ...needs, requests };
   }
 
-  return { needsOf: countedNeedsOf, unlisted };
+  return { countedNeeds, unlisted };
 }

@@ -21,7 +21,7 @@ import {
   waitForSuspectedFailure,
   whyCanceled,
 } from '../../core/steps/cancel-drain.js';
-import { drainOf } from '../../core/steps/drain.js';
+import { planDrainStep } from '../../core/steps/drain.js';
 import { exclusionWrites } from '../../core/steps/load-balancers.js';
 import type { ConductedNode, ConductorRollout } from './driver.js';
 import type { ObservedNode } from './observe.js';
@@ -139,7 +139,7 @@ export function drainStep(
     return releaseWrites(member, view.owner);
   }
 
-  const { plan, canceledDrain, stuck, refusal, isGuarded, deadline, before, after } = drainOf(
+  const { plan, canceledDrain, stuck, refusal, isGuarded, deadline, before, after } = planDrainStep(
     rollout,
     member,
   )!;

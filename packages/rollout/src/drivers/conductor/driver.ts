@@ -3,7 +3,7 @@ import { readAs } from '@gardener-inplace/node-state/internal';
 import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { parsePodSelector } from '../../policy/pod-selector.js';
-import { poolNodeOf } from '../../node/pool-node.js';
+import { readPoolNode } from '../../node/pool-node.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { lazy } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
@@ -23,7 +23,7 @@ import {
   type ConductorRecord,
   recordAnnotation,
 } from './record.js';
-import { failureOf, hasSucceeded, isOnlyDrained, seemsAutomatic } from './slots.js';
+import { findUpdateFailure, hasSucceeded, isOnlyDrained, seemsAutomatic } from './slots.js';
 import type { BlockerOfConductor, ConductorSnapshot, DrainingSnapshot } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
@@ -124,7 +124,7 @@ export function rolloutOfConductor(
       unavailableNodes.flatMap(({ name, outOfService }) =>
         slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`,
       ),
-    disruptions: disruptionsOfPool(pool, policy, record && startOf(record), {
+    disruptions: disruptionsOfPool(pool, policy, record && rolloutStartTime(record), {
       otherNodes:
         snapshot.otherNodes &&
         lazy(() => readNodeObjects('planConductor', { nodes: snapshot.otherNodes! }).nodes),
@@ -144,7 +144,7 @@ export function rolloutOfConductor(
     recordsAll: true,
     staging: stages ? {} : undefined,
     restartsOpenNodes: snapshot.isAfterGap === true,
-    removalOf(name, uid) {
+    classifyRemoval(name, uid) {
       const observedNode = byName.get(name);
       const hasLeft = observedNode === undefined || observedNode.node.metadata?.uid !== uid;
       // If the node's update had not begun, its removal says nothing about that update.
@@ -157,7 +157,7 @@ export function rolloutOfConductor(
       if (observedNode === undefined) return absence;
       return isRemovedOnPurpose(observedNode, uid) ? 'intended' : undefined;
     },
-    deadlineOf: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
+    lostNodeDeadline: (startedAt) => Date.parse(startedAt) + view.deadlineMilliseconds,
   };
   return createRollout(pool, driver, policy, now);
 }
@@ -171,7 +171,7 @@ const leaseName = (pool: string): string =>
   `${conductorLease(pool).namespace}/${conductorLease(pool).name}`;
 
 const isRemovedOnPurpose = ({ isBeingRemoved, node }: ObservedNode, uid: string): boolean =>
-  isBeingRemoved && removalOfLeaving(node, poolNodeOf(node), uid) === 'intended';
+  isBeingRemoved && removalOfLeaving(node, readPoolNode(node), uid) === 'intended';
 
 /**
  * The policy's progress without the nodes that lost their slot before their update finished. The
@@ -201,10 +201,10 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
   const ends = new Map(
     view.record?.finished.map((update) => [
       update.node,
-      { startedAt: update.startedAt, endedAt: endOf(update) },
+      { startedAt: update.startedAt, endedAt: estimateUpdateEnd(update) },
     ]),
   );
-  function updateStateOf(observedNode: ObservedNode): UpdateState {
+  function deriveUpdateState(observedNode: ObservedNode): UpdateState {
     const { node, name, step } = observedNode;
     const slot = view.started.get(name);
     const isReturning =
@@ -212,7 +212,9 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
       step === undefined &&
       hasSucceeded(slot, observedNode) &&
       node.spec?.unschedulable !== true;
-    if (failureOf(slot, observedNode) !== undefined) return { state: 'failed', isReturning };
+    if (findUpdateFailure(slot, observedNode) !== undefined) {
+      return { state: 'failed', isReturning };
+    }
     // It may end on the previous version, so it must not pass for a canary.
     if (slot?.isSuperseded === true) return { state: 'waiting', isPending: true };
     if (step !== undefined || view.stalled.has(name)) {
@@ -231,7 +233,7 @@ function conductedNodes(view: ConductorView): readonly ConductedNode[] {
   return view.nodes.map((observedNode) =>
     Object.assign(
       { ...observedNode, isWorking: !takesSlot(view, observedNode) },
-      updateStateOf(observedNode),
+      deriveUpdateState(observedNode),
     ),
   );
 }
@@ -242,11 +244,15 @@ const longestReturnMilliseconds = 10 * 60_000;
  * If no conductor was running, the end is seen hours late. Taken as the duration of an update, that
  * would fit into no window.
  */
-const endOf = ({ endedAt = '', updatedAt = endedAt }: ConductedUpdate): string =>
+const estimateUpdateEnd = ({ endedAt = '', updatedAt = endedAt }: ConductedUpdate): string =>
   Date.parse(endedAt) - Date.parse(updatedAt) > longestReturnMilliseconds ? updatedAt : endedAt;
 
 /** Updates that began before the pool was changed again count too. */
-const startOf = ({ startedAt, firstStartedAt = startedAt, slots }: ConductorRecord): number =>
+const rolloutStartTime = ({
+  startedAt,
+  firstStartedAt = startedAt,
+  slots,
+}: ConductorRecord): number =>
   Math.min(Date.parse(firstStartedAt), ...slots.map((slot) => Date.parse(slot.startedAt)));
 
 /** A conductor has always reported these gates under two codes of its own. */

@@ -1,5 +1,5 @@
 import { marks, requireOptions, requireTimestamp } from '@gardener-inplace/api';
-import { notesOf, risksOf } from '../../drain/check.js';
+import { summarizeRisks, findPodRisks } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { closedBy } from '../../node/closed.js';
 import type { PoolNode } from '../../node/pool-node.js';
@@ -8,7 +8,7 @@ import type { CheckResult } from '../../core/record/calls.js';
 import { isAsked } from '../../core/gates/staging.js';
 import { parseProgress } from '../../core/record/progress.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
-import { type Evidence, evidenceOf } from '../../core/status/evidence.js';
+import { type Evidence, createBlockerEvidence } from '../../core/status/evidence.js';
 import {
   absentNodeReport,
   closedWarnings,
@@ -30,7 +30,7 @@ import {
   judgeConducted,
   type ReasonContext,
   reasonContext,
-  reasonOf,
+  explainNodeWait,
 } from './reasons.js';
 import { type ConductorRecord, readConductorRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot, DrainingPlan } from './types.js';
@@ -121,7 +121,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const isInPlace = isRolling || members.some(({ updatedAt }) => updatedAt !== undefined);
   const names = members.map(({ name }) => name);
   const judged = plan?.nodes.filter(keepsSlot) ?? [];
-  const evidence = evidenceOf(cluster);
+  const evidence = createBlockerEvidence(cluster);
   const nodes = [
     ...members.map((member) => memberReport(member, isInPlace, context, evidence)),
     ...judged
@@ -184,17 +184,17 @@ function versionsIn(
 ): Pick<NodePoolReport, 'versions'> {
   const isPending = (member: PoolNode): boolean => member.phase !== 'Idle' || isOutdated(member);
   const outdated = members.filter(isPending);
-  const timesOf = (some: readonly PoolNode[]): readonly number[] =>
+  const readReasonTimes = (some: readonly PoolNode[]): readonly number[] =>
     some
       .map(({ marks: nodeMarks }) => Date.parse(nodeMarks.reasonSince ?? ''))
       .filter((time) => !Number.isNaN(time));
   // An earlier candidate, and the record, may be left from the previous rollout.
-  const labelled = timesOf(outdated.filter(({ phase }) => phase === 'Candidate'));
+  const labelled = readReasonTimes(outdated.filter(({ phase }) => phase === 'Candidate'));
   const began =
     labelled.length > 0
       ? Math.max(...labelled)
       : Math.min(
-          ...timesOf(outdated),
+          ...readReasonTimes(outdated),
           record === undefined ? Infinity : Date.parse(record.startedAt),
         );
   const idle = members.filter((member) => !isPending(member));
@@ -229,7 +229,7 @@ function memberReport(
   evidence: Evidence,
 ): NodeReport {
   const { node, pods, phase } = member;
-  const blocker = reasonOf(member, context);
+  const blocker = explainNodeWait(member, context);
   const isUpdated =
     isInPlace &&
     phase === 'Idle' &&
@@ -237,7 +237,7 @@ function memberReport(
     blocker.code !== 'NODE_WORSE' &&
     blocker.code !== 'NODE_LOST';
   const machine = node.metadata?.labels?.[marks.nodeMachineName] ?? '';
-  const notes = isUpdated ? [] : notesOf(risksOf(podsToDrain(pods), context.facts()));
+  const notes = isUpdated ? [] : summarizeRisks(findPodRisks(podsToDrain(pods), context.facts()));
   return {
     ...nodeReport(node, { machine, phase, isUpdated, blocker, notes, pods }, evidence),
     ...(isTimedOut(member, context) && { isTimedOut: true }),

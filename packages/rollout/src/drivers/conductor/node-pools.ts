@@ -1,7 +1,7 @@
 import { type Input, marks } from '@gardener-inplace/api';
 import { type NodeObjects, readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
-import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
+import { type PoolNode, readPoolNode } from '../../node/pool-node.js';
 import { byName, groupBy, nameOf } from '../../objects/helpers.js';
 
 /** The nodes that share a value of the label `worker.gardener.cloud/pool`. */
@@ -30,7 +30,7 @@ export function nodePools(objects: Input<NodeObjects>): readonly NodePool[] {
   const podsOn = indexPods(cluster.pods);
   return [...groupBy(cluster.nodes, ({ metadata }) => metadata?.labels?.[marks.pool])]
     .map(([name, nodes]) => {
-      const members = nodes.map((node) => poolNodeOf(node, podsOn(nameOf(node))));
+      const members = nodes.map((node) => readPoolNode(node, podsOn(nameOf(node))));
       return { name, members, isRolling: members.some(({ phase }) => phase !== 'Idle'), cluster };
     })
     .sort(byName);

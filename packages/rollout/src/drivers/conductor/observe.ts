@@ -1,7 +1,7 @@
 import type { Node } from '@gardener-inplace/api';
 import type { Phase } from '@gardener-inplace/node-state';
-import { type AwayReason, poolNodeOf } from '../../node/pool-node.js';
-import { outageOf, whyBeingRemoved } from '../../node/taints.js';
+import { type AwayReason, readPoolNode } from '../../node/pool-node.js';
+import { describeNodeOutage, whyBeingRemoved } from '../../node/taints.js';
 import { isTerminating } from '../../objects/helpers.js';
 import type { NodeFacts } from '../../core/node.js';
 
@@ -47,7 +47,8 @@ const outages: ReadonlySet<AwayReason | undefined> = new Set(['not-ready', 'cord
 const longestSuccess = 200;
 
 export function observeNode(node: Node): ObservedNode {
-  const { name, zone, phase, away, isFailed, hasStraySelection, marks, isReady } = poolNodeOf(node);
+  const { name, zone, phase, away, isFailed, hasStraySelection, marks, isReady } =
+    readPoolNode(node);
   const succeededAt = marks.reason === 'UpdateSuccessful' ? marks.reasonSince : undefined;
   return {
     node,
@@ -72,7 +73,7 @@ export function observeNode(node: Node): ObservedNode {
     step: steps[phase],
     stepSince: marks.claim?.since ?? (succeededAt === undefined ? marks.reasonSince : undefined),
     failure: isFailed ? marks.failureMessage || 'the node agent reported a failure' : undefined,
-    outOfService: isTerminating(node) || outages.has(away) ? outageOf(node) : undefined,
+    outOfService: isTerminating(node) || outages.has(away) ? describeNodeOutage(node) : undefined,
     // It goes into the Lease, and a kubelet can write an annotation of any length.
     success: (succeededAt ?? marks.lastUpdate)?.slice(0, longestSuccess),
     succeededAt,

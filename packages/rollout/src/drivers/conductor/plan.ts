@@ -19,8 +19,8 @@ import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { judgeConducted } from './reasons.js';
 import type { ConductorRecord } from './record.js';
 import { hasPolicy, withSettings } from './running-policy.js';
-import { deadlineOf, handingOver, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
-import { courseOf, nodeStatuses, withEvidence } from './status.js';
+import { slotDeadline, handingOver, newSlot, quietMilliseconds, seemsAutomatic } from './slots.js';
+import { judgeConductorState, nodeStatuses, withEvidence } from './status.js';
 import type {
   ConductorPlan,
   ConductorSnapshot,
@@ -133,7 +133,7 @@ export function decideConductor(
   const { canGiveBack: drains } = rollout.disruptions.facts;
   const gate = rollout.starts();
   const nodes = nodeStatuses(view, rollout);
-  const course = courseOf(view, rollout, nodes);
+  const course = judgeConductorState(view, rollout, nodes);
   const judged = judgeConducted(rollout, nodes, course.blocker, gate.start);
 
   const starting = view.nodes.filter(({ name }) => gate.start.includes(name));
@@ -185,7 +185,7 @@ export function decideConductor(
   // comes last, because it may be denied.
   const patched = new Set<string>();
   const others = [...open, ...rest].filter((write) => {
-    const nodeName = nodeOf(write);
+    const nodeName = patchedNodeName(write);
     if (nodeName === undefined) return true;
     if (patched.has(nodeName)) return false;
     patched.add(nodeName);
@@ -197,7 +197,7 @@ export function decideConductor(
   const wanted = [...others, ...requests, ...close];
   // A stray selection that is not removed still counts against the limit, so no other write depends
   // on those that are left out.
-  const writes = wanted.filter((write) => !view.unwritable.has(nodeOf(write) ?? ''));
+  const writes = wanted.filter((write) => !view.unwritable.has(patchedNodeName(write) ?? ''));
   const unwritten = new Set([
     ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
     ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),
@@ -245,7 +245,7 @@ export function decideConductor(
   };
 }
 
-const nodeOf = ({ verb, purpose, object }: DrainingWrite): string | undefined =>
+const patchedNodeName = ({ verb, purpose, object }: DrainingWrite): string | undefined =>
   verb === 'patch' && purpose !== 'record' ? object.name : undefined;
 
 type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
@@ -328,7 +328,7 @@ function requeueAt(
   const times = [
     ...more,
     Date.parse(gate.requeueAt ?? ''),
-    ...[...started.values()].map((slot) => deadlineOf(slot, deadlineMilliseconds)),
+    ...[...started.values()].map((slot) => slotDeadline(slot, deadlineMilliseconds)),
     ...(record !== undefined && seemsAutomatic(record, now)
       ? [Date.parse(now) + quietMilliseconds]
       : []),

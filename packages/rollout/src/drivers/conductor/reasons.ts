@@ -1,14 +1,14 @@
 import { marks, type Pod } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
-import { drainFacts, risksOf } from '../../drain/check.js';
+import { drainFacts, findPodRisks } from '../../drain/check.js';
 import { podsToDrain } from '../../drain/pods.js';
 import type { DrainFacts, DrainRisk } from '../../drain/risks.js';
 import { conductedSince, readyMarkSince } from '../../node/other-programs.js';
 import { holdBlocker } from '../../node/hold.js';
-import { type PoolNode, poolNodeOf } from '../../node/pool-node.js';
+import { type PoolNode, readPoolNode } from '../../node/pool-node.js';
 import { startingTaint } from '../../node/taints.js';
-import { advice, blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { advice, blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { lazy, podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
@@ -16,14 +16,14 @@ import { isJustBack } from '../../core/observe/unreleased-slots.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
 import { awaitsItsTurn, inTurn } from '../../core/status/budget-turns.js';
 import {
-  deadlineOf,
+  futureDeadline,
   drainReason,
   notReadyReason,
   updateReason,
   waitReason,
 } from '../../core/status/reasons.js';
 import { judgePool } from '../../core/status/status.js';
-import { type Line, lineOf, lostLines, unwritableNodes } from '../../core/status/wait.js';
+import { type Line, createStatusLine, lostLines, unwritableNodes } from '../../core/status/wait.js';
 import type { ConductorRollout } from './driver.js';
 import type { NodePool } from './node-pools.js';
 import type { ConductorNode, ConductorPlan, ConductorSnapshot } from './types.js';
@@ -33,7 +33,7 @@ export interface ReasonContext {
   /** Pods that the scheduler cannot place. */
   readonly unplaced: () => readonly Pod[];
   /** What the conductor's own drain of a node waits for. */
-  readonly drainReasonOf: (node: string) => Blocker;
+  readonly explainDrain: (node: string) => Blocker;
   /** Why the policy or the limit lets no node start. */
   readonly blocker: ConductorPlan['blocker'];
   /** How a conductor sees each node. */
@@ -51,7 +51,7 @@ export const keepsSlot = ({ blocker }: Partial<ConductorNode> = {}): boolean =>
   blocker?.code === 'NODE_WORSE' || blocker?.code === 'NODE_LOST';
 
 /** What a node is waiting for, as far as the nodes show it. */
-export function reasonOf(member: PoolNode, context: ReasonContext): Blocker {
+export function explainNodeWait(member: PoolNode, context: ReasonContext): Blocker {
   if (isUpdatedByGardenlet(member.node)) return reasons.gardenlet;
   const conducted = context.conducted.get(member.name);
   // Once an unhealthy node is to get its next update, what that update waits for matters more.
@@ -86,7 +86,7 @@ function reasonByPhase(member: PoolNode, context: ReasonContext): Blocker {
     case 'Draining':
       return conductedSince(member.node) === undefined
         ? drainingReason(member, context)
-        : context.drainReasonOf(member.name);
+        : context.explainDrain(member.name);
     case 'Ready':
     case 'Updating':
     case 'Failed':
@@ -149,7 +149,7 @@ function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext):
   if (hold !== undefined) return hold;
   const risk = isRolling
     ? undefined
-    : risksOf(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
+    : findPodRisks(podsToDrain(member.pods), facts()).find(({ effect }) => effect === 'blocks');
   if (risk !== undefined) return riskReason(risk, 'the next update may stall because ');
   if (isOutdated(member)) {
     return blocked('START', 'outdated', {
@@ -162,7 +162,7 @@ function idleReason(member: PoolNode, { facts, isRolling, now }: ReasonContext):
 }
 
 const riskReason = ({ kind, pod, detail, help }: DrainRisk, lead = ''): Blocker =>
-  blockerOf({ code: kind, cause: `${lead}pod ${pod} ${detail}`, help });
+  createBlocker({ code: kind, cause: `${lead}pod ${pod} ${detail}`, help });
 
 function candidateReason(
   { name, node }: PoolNode,
@@ -185,7 +185,7 @@ function drainingReason(member: PoolNode, context: ReasonContext): Blocker {
   const nodeMarks = member.marks;
   if (nodeMarks.reason === 'DrainSuccessful') return reasons.drained;
   const since = nodeMarks.claim?.since ?? nodeMarks.reasonSince;
-  const until = deadlineOf(since, context.facts().drainTimeoutMilliseconds ?? NaN, context.now);
+  const until = futureDeadline(since, context.facts().drainTimeoutMilliseconds ?? NaN, context.now);
   return { ...leavingReason(member, context, since), ...(until !== undefined && { until }) };
 }
 
@@ -196,7 +196,7 @@ function leavingReason(
 ): Blocker {
   const facts = context.facts();
   const leaving = podsToDrain(pods, since);
-  const risks = risksOf(leaving, facts).filter(({ effect }) => effect !== 'disrupts');
+  const risks = findPodRisks(leaving, facts).filter(({ effect }) => effect !== 'disrupts');
   function isOrdinary({ kind, pod: name }: DrainRisk): boolean {
     const pod =
       kind === 'BUDGET_USED_UP' ? leaving.find((each) => podName(each) === name) : undefined;
@@ -207,7 +207,7 @@ function leavingReason(
   const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks[0];
   if (risk !== undefined) {
     return isReady && risks.every(isOrdinary)
-      ? blockerOf({ ...riskReason(risk), ...inTurn })
+      ? createBlocker({ ...riskReason(risk), ...inTurn })
       : riskReason(risk);
   }
   const [first] = leaving;
@@ -235,7 +235,7 @@ export function reasonContext(
       }),
     ),
     unplaced: rollout.unplaced,
-    drainReasonOf: (node) =>
+    explainDrain: (node) =>
       drainReason(
         rollout,
         rollout.nodes.find(({ name }) => name === node)!,
@@ -262,8 +262,8 @@ export function judgeConducted(
 ) {
   const context = reasonContext(rollout, nodes, blocker);
   const members = rollout.nodes.map((member): Line => {
-    const line = lineOf(member, () =>
-      reasonOf(poolNodeOf(member.node, rollout.podsOn(member.name)), context),
+    const line = createStatusLine(member, () =>
+      explainNodeWait(readPoolNode(member.node, rollout.podsOn(member.name)), context),
     );
     // An update from before the pool was changed again is still one.
     return member.state === 'waiting' && member.step !== undefined

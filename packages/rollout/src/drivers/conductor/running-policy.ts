@@ -1,7 +1,7 @@
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 import { withoutDefinitions } from '../../policy/actions.js';
 import { type CanonicalPolicy, type PoolPolicy, withParsedWindow } from '../../policy/policy.js';
-import { rulesOf } from '../../policy/rules.js';
+import { resolveRules } from '../../policy/rules.js';
 import { canonicalPolicy } from '../../policy/spellings.js';
 import { type ConductorRecord, readConductorRecord, trimRecord } from './record.js';
 import type { ConductorPlan, ConductorSnapshot, ConductorWrite } from './types.js';
@@ -81,7 +81,7 @@ export function withSettings(
   policy: PoolPolicy,
   maxUnavailable: number,
 ): ConductorRecord {
-  const { canary, soak, policy: canonical } = rulesOf(policy);
+  const { canary, soak, policy: canonical } = resolveRules(policy);
   return trimRecord({
     ...record,
     maxUnavailable,

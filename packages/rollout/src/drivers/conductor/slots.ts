@@ -122,7 +122,7 @@ export const isOnlyDrained = ({ isDraining, drainedAt }: ConductorSlot): boolean
 export const hasSucceeded = (slot: ConductorSlot, { success }: ObservedNode): boolean =>
   success !== undefined && success !== slot.earlierSuccess && slot.isSuperseded !== true;
 
-export const deadlineOf = (slot: ConductorSlot, deadlineMilliseconds: number): number =>
+export const slotDeadline = (slot: ConductorSlot, deadlineMilliseconds: number): number =>
   slot.isDraining === true
     ? Infinity
     : Math.max(
@@ -134,7 +134,7 @@ const storedDeadline = ({ deadline }: ConductorSlot): number =>
   deadline === undefined ? 0 : Date.parse(deadline);
 
 /** Why the update counts as failed at the moment. A retry or a late success ends that. */
-export const failureOf = (
+export const findUpdateFailure = (
   slot: ConductorSlot | undefined,
   observed: ObservedNode,
 ): string | undefined => observed.failure ?? (slot?.failure === overdue ? overdue : undefined);
@@ -160,7 +160,7 @@ function withFailure(
   if (slot.failure !== undefined && slot.failure !== overdue && slot.retriedAt === undefined) {
     return { ...slot, retriedAt: now };
   }
-  const deadline = deadlineOf(slot, deadlineMilliseconds);
+  const deadline = slotDeadline(slot, deadlineMilliseconds);
   if (Date.parse(now) < deadline) {
     const wasRaised = slot.failure === overdue && deadline > storedDeadline(slot);
     // A node that was retried has failed before, whatever the timeouts are.

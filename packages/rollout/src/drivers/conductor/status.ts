@@ -1,4 +1,4 @@
-import { agentProblemsOf } from '../../node/agent-problems.js';
+import { readAgentProblems } from '../../node/agent-problems.js';
 import {
   blocked,
   hasTrait,
@@ -12,11 +12,11 @@ import { closedNames } from '../../core/gates/closing.js';
 import { limitUsedUp } from '../../core/gates/limit.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
 import { unreleasedSlotBlocker } from '../../core/observe/tracks.js';
-import { evidenceOf, quoted } from '../../core/status/evidence.js';
-import { drainOf } from '../../core/steps/drain.js';
+import { createBlockerEvidence, quoted } from '../../core/status/evidence.js';
+import { planDrainStep } from '../../core/steps/drain.js';
 import { asConducted, type ConductedNode, type ConductorRollout } from './driver.js';
 import { isWaiting, type ObservedNode } from './observe.js';
-import { failureOf } from './slots.js';
+import { findUpdateFailure } from './slots.js';
 import type { BlockerOfConductor, ConductorNode, ConductorPlan } from './types.js';
 import { type ConductorView, takesSlot } from './view.js';
 
@@ -38,7 +38,7 @@ export function nodeStatuses(
         member,
         firstCause(gate.skipped.get(member.name), obstacle && asConducted(obstacle, member)),
       );
-      const stuck = drainOf(rollout, member)?.stuck[0];
+      const stuck = planDrainStep(rollout, member)?.stuck[0];
       return [member.name, stuck === undefined ? status : { ...status, detail: stuck.cause }];
     }),
   );
@@ -76,7 +76,7 @@ export function withEvidence(
   view: ConductorView,
   nodes: readonly ConductorNode[],
 ): readonly ConductorNode[] {
-  const { about } = evidenceOf({
+  const { about } = createBlockerEvidence({
     nodes: [...view.nodes.map(({ node }) => node), ...view.otherNodes],
   });
   return nodes.map((status) => {
@@ -84,7 +84,7 @@ export function withEvidence(
     const node = isAway ? view.byName.get(name)?.node : undefined;
     if (node === undefined) return status;
     // The message of a failure is the agent's own.
-    const problems = state === 'failed' ? [] : agentProblemsOf(node).slice(0, 1);
+    const problems = state === 'failed' ? [] : readAgentProblems(node).slice(0, 1);
     const facts = [
       ...about({ node }),
       ...problems.map((problem) => `its agent reports: ${quoted(problem.detail)}`),
@@ -119,7 +119,7 @@ function nodeStatus(
   const slot = view.started.get(name);
   const base = { name, zone, isAway: takesSlot(view, observed) };
   if (blocker?.code === 'SET_ASIDE') return { ...base, state: 'waiting', blocker };
-  const failure = failureOf(slot, observed);
+  const failure = findUpdateFailure(slot, observed);
   if (failure !== undefined) return { ...base, state: 'failed', detail: failure };
   if (step !== undefined) return { ...base, state: step };
   if (slot !== undefined) {
@@ -134,7 +134,7 @@ function nodeStatus(
  * Whether the conductor can go on, and why it starts no node. Unlike in the pool's status, a wait
  * without a failure never stops it.
  */
-export function courseOf(
+export function judgeConductorState(
   { maxUnavailable }: ConductorView,
   rollout: ConductorRollout,
   nodes: readonly ConductorNode[],

@@ -14,7 +14,7 @@ import { isGrowthOff, isSameTemplate } from './template.js';
  * // { namespace: 'kube-system', name: 'gardener-node-agent-workers' }
  */
 export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
-  const { deployments, nodes } = sortedSnapshot(readPartOf(pool));
+  const { deployments, nodes } = sortedSnapshot(readWithoutMachines(pool));
   // The planner copies a node template without looking inside, so its metadata has not been checked
   // yet.
   const templates = deployments.map(({ spec }) =>
@@ -32,12 +32,12 @@ export function agentSecretOf(pool: SnapshotInput): ObjectName | undefined {
  * updated by an agent that does not record its attempts.
  */
 export function needsChecksum(pool: SnapshotInput): boolean {
-  const snapshot = readPartOf(pool);
+  const snapshot = readWithoutMachines(pool);
   return snapshot.nodes.some(needsChecksumToConfirm) || isTemplateNew(snapshot);
 }
 
 /** Machines and pods do not matter here, so callers may leave them out. */
-const readPartOf = (pool: SnapshotInput): PoolSnapshot =>
+const readWithoutMachines = (pool: SnapshotInput): PoolSnapshot =>
   readSnapshot(
     'nodes' in pool
       ? {

@@ -1,9 +1,9 @@
 import type { MachineSet } from '@gardener-inplace/api';
-import { countOf } from '../../objects/helpers.js';
+import { countWhere } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import { resolveLimit, useOfLimit } from '../../core/gates/limit.js';
 import type { Budget } from '../../core/types.js';
-import { atLeastOne, type Fenceposts, limitsOf } from './fenceposts.js';
+import { atLeastOne, type Fenceposts, resolveDeploymentLimits } from './fenceposts.js';
 import { isDeleted } from './ownership.js';
 import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView } from './view.js';
 
@@ -12,7 +12,7 @@ import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView } fro
  * pools.
  */
 export const surgeOf = ({ object: deployment }: DeploymentView): number =>
-  limitsOf(deployment)?.surge ?? 0;
+  resolveDeploymentLimits(deployment)?.surge ?? 0;
 
 /** The true size of a set: its machines that are not being deleted. */
 export const numberOwned = ({ owned }: DeploymentView, set: MachineSet | undefined): number =>
@@ -74,7 +74,7 @@ export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean 
 /** Both limits as configured, before the raise to 1. Undefined if there is nothing to limit. */
 function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
   const limits = view.deployments
-    .map(({ object }) => limitsOf(object))
+    .map(({ object }) => resolveDeploymentLimits(object))
     .filter((each) => each !== undefined);
   if (view.replicas === 0 || limits.length === 0) return undefined;
   const unavailable =
@@ -95,8 +95,11 @@ export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   return useOfLimit({
     replicas: view.replicas,
     maxUnavailable: maxUnavailableOf(view, policy),
-    available: countOf(view.members, (member) => isWorking(view, member) || aside.includes(member)),
-    selected: view.slots.size - countOf(aside, (member) => hasSlot(view, member)),
+    available: countWhere(
+      view.members,
+      (member) => isWorking(view, member) || aside.includes(member),
+    ),
+    selected: view.slots.size - countWhere(aside, (member) => hasSlot(view, member)),
     // Machines that a lower number of replicas leaves over are not surge: they are about to go.
     wantedSurge: sum(surgeOf),
     leaving: sum((deployment) =>

@@ -59,7 +59,7 @@ function mustBeUpdatedBack(
   );
 }
 
-export function machineNodeOf(view: PoolView, member: Member): MachineNode | undefined {
+export function buildMachineNode(view: PoolView, member: Member): MachineNode | undefined {
   const { node, state, machine, deployment, phase, isUpdated, isGoing, isAvailable } = member;
   if (node === undefined || state === undefined) return undefined;
   const { spec } = deployment.object;

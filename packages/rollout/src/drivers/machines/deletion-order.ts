@@ -40,10 +40,10 @@ export function deletionOrder(
     preservation,
     (machine) => preservedUntil(machine, now) ?? 0,
     isChosen,
-    priorityOf,
+    parseMachinePriority,
     markedAt,
-    rankOf,
-    ageOf,
+    rankByPhase,
+    rankByAge,
   ];
   const keyed = machines
     .filter((machine) => !isJustMoved(machine))
@@ -59,7 +59,7 @@ function compare(a: readonly (number | string)[], b: readonly (number | string)[
 
 const defaultPriority = 3;
 
-const priorityOf = ({ metadata }: Machine): number => {
+const parseMachinePriority = ({ metadata }: Machine): number => {
   const priority = Number.parseInt(metadata?.annotations?.[marks.machinePriority] ?? '', 10);
   return Number.isNaN(priority) ? defaultPriority : priority;
 };
@@ -68,18 +68,20 @@ const priorityOf = ({ metadata }: Machine): number => {
  * Whether a user or an autoscaler set the machine's priority below the default, so that it goes
  * first in a scale-down.
  */
-export const isMarkedToGo = (machine: Machine): boolean => priorityOf(machine) < defaultPriority;
+export const isMarkedToGo = (machine: Machine): boolean =>
+  parseMachinePriority(machine) < defaultPriority;
 
 const markedAt: Key = ({ metadata }) => {
   const moment = Date.parse(metadata?.annotations?.[deletionMark] ?? '');
   return Number.isNaN(moment) ? Number.POSITIVE_INFINITY : moment;
 };
 
-const rankOf: Key = ({ status }) => {
+const rankByPhase: Key = ({ status }) => {
   const { phase = '' } = status?.currentStatus ?? {};
   // A machine without a phase runs nothing yet.
   const rank = phase === '' ? 0 : phaseRank.indexOf(phase);
   return rank < 0 ? phaseRank.length : rank;
 };
 
-const ageOf: Key = ({ metadata }) => `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`;
+const rankByAge: Key = ({ metadata }) =>
+  `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`;

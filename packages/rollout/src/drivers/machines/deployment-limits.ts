@@ -1,6 +1,6 @@
 import { coversUnavailable, type Limit, limitText } from '../../core/gates/limit.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { countOf, listed, nameOf } from '../../objects/helpers.js';
+import { countWhere, listed, nameOf } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
 import type { Slot } from '../../core/record/record.js';
 import type { NodeGroup } from '../../core/types.js';
@@ -10,7 +10,7 @@ import {
   hasSlot,
   leftOut,
   type Member,
-  nodeNameOf,
+  memberNodeName,
   type PoolView,
 } from './view.js';
 
@@ -80,14 +80,14 @@ function asPool(
 ): PoolView {
   const { members, replicas } = deployment;
   const taken = members.filter(
-    (member) => hasSlot(view, member) || notBack.has(nodeNameOf(member)),
+    (member) => hasSlot(view, member) || notBack.has(memberNodeName(member)),
   );
   return {
     ...view,
     deployments: [deployment],
     members,
     replicas,
-    slots: new Map(taken.map((member) => [nodeNameOf(member), anySlot])),
+    slots: new Map(taken.map((member) => [memberNodeName(member), anySlot])),
   };
 }
 
@@ -106,7 +106,7 @@ export function deploymentGroups(
       const limit = limits.get(deployment);
       const remaining =
         deployment.replicas -
-        countOf(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
+        countWhere(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
       // With no update left to start, its old machines wait for the pool, not for this limit.
       const blocker =
         limit?.free === 0 && remaining > 0

@@ -1,10 +1,10 @@
 import { type MachineSet, marks } from '@gardener-inplace/api';
 import { data, decodeNode } from '@gardener-inplace/node-state/internal';
-import { outageOf, whyBeingRemoved } from '../../node/taints.js';
+import { describeNodeOutage, whyBeingRemoved } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { countOf, lazy, listed, nameOf, own } from '../../objects/helpers.js';
+import { countWhere, lazy, listed, nameOf, own } from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
-import { timeoutOf } from '../../objects/time.js';
+import { parseTimeout } from '../../objects/time.js';
 import { refuseStayingPods } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../core/create.js';
@@ -14,22 +14,27 @@ import { isLeftOut } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Driver, Pool } from '../../core/types.js';
 import { budgetOf, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from './budget.js';
-import { isFailedAndKept, type MachineNode, machineNodeOf, type StepContext } from './context.js';
+import {
+  isFailedAndKept,
+  type MachineNode,
+  buildMachineNode,
+  type StepContext,
+} from './context.js';
 import { deploymentGroups } from './deployment-limits.js';
-import { preservationOf, whyPreserved } from './preservation.js';
+import { decidePreservation, whyPreserved } from './preservation.js';
 import { CheckedSnapshot, type SnapshotInput } from './snapshot.js';
 import { markMachineUpdating, mirrorOnMachine } from './steps/machine-phase.js';
 import { appliedConfiguration, judgeSuccess, whyUnconfirmed } from './success.js';
 import { followTargets } from './targets.js';
-import { hashOfSet, wantedOf } from './template.js';
+import { hashOfSet, parseWantedSince } from './template.js';
 import {
   type DeploymentView,
   hasSlot,
   leftOut,
   type Member,
-  nodeNameOf,
+  memberNodeName,
   type PoolView,
-  setAsideOf,
+  readSetAsideFromView,
   viewPool,
 } from './view.js';
 
@@ -43,7 +48,7 @@ const lastContexts = new WeakMap<
 >();
 
 /** The rollout of a pool of MachineDeployments. */
-export function contextOf(
+export function getOrCreateContext(
   snapshot: SnapshotInput,
   configuredPolicy: PoolPolicy,
   now: string,
@@ -66,7 +71,7 @@ function createContext(
   refuseStayingPods(configuredPolicy);
   const view = viewPool(snapshot);
   const policy = resolvePolicy(configuredPolicy);
-  const memberNodes = view.members.map((member) => machineNodeOf(view, member));
+  const memberNodes = view.members.map((member) => buildMachineNode(view, member));
   const nodes = memberNodes.filter((each) => each !== undefined);
   const {
     replicas: size,
@@ -86,18 +91,18 @@ function createContext(
     slots,
     cluster,
     podsOn,
-    setAside: setAsideOf(view),
+    setAside: readSetAsideFromView(view),
   };
-  const facts = { view, policy, now, preservation: preservationOf(view, now) };
+  const facts = { view, policy, now, preservation: decidePreservation(view, now) };
   const byMember = lazy(() => new Map(nodes.map((each) => [each.member, each])));
-  const rollout = createRollout(pool, driverOf(pool, facts), policy, now);
+  const rollout = createRollout(pool, createMachinesDriver(pool, facts), policy, now);
   return Object.assign(rollout, facts, {
     memberNodes,
     nodeOf: (member: Member) => byMember().get(member),
   });
 }
 
-function driverOf(
+function createMachinesDriver(
   pool: Pool<MachineNode>,
   facts: Pick<StepContext, 'view' | 'policy' | 'now' | 'preservation'>,
 ): UpdateDriver<MachineNode> {
@@ -135,7 +140,7 @@ function driverOf(
         .map(describeOutage);
     },
 
-    absent: () => view.members.filter(hasLostItsNode).map(nodeNameOf),
+    absent: () => view.members.filter(hasLostItsNode).map(memberNodeName),
 
     followTargets: (rules) => followTargets(view, rules, now),
     isKnownTarget: ({ member }, target) =>
@@ -161,11 +166,11 @@ function driverOf(
     mirror: (machineNode, milestone) => mirrorOnMachine(machineNode, milestone, facts),
     whileUpdating: (machineNode) => markMachineUpdating(machineNode, facts),
     isProtected: ({ member }) => preservation.kept.has(member),
-    removalOf: removalsOf(view),
+    classifyRemoval: createRemovalLookup(view),
     missingCount: missingNodes(view),
-    deadlineOf: (_, since) =>
+    lostNodeDeadline: (_, since) =>
       Date.parse(since) +
-      timeoutOf(
+      parseTimeout(
         view.members[0]?.machine.spec.inPlaceUpdateTimeout,
         policy.updateTimeoutMilliseconds,
       ),
@@ -218,7 +223,7 @@ function describeOutage({ node, machine, isGoing, isReady: isUp, machinePhase }:
   if (node === undefined) return `${nameOf(machine)} (no node yet)`;
   if (isGoing) return `${nameOf(node)} (being deleted)`;
   if (isUp && machinePhase === 'Failed') return `${nameOf(node)} (machine failed)`;
-  return `${nameOf(node)} (${outageOf(node)})`;
+  return `${nameOf(node)} (${describeNodeOutage(node)})`;
 }
 
 /**
@@ -233,16 +238,17 @@ function rolloutStart({ deployments }: PoolView): number {
   return Math.min(
     ...sets.map(
       (set) =>
-        Date.parse(wantedOf(set)?.since ?? set.metadata?.creationTimestamp ?? '') || Infinity,
+        Date.parse(parseWantedSince(set)?.since ?? set.metadata?.creationTimestamp ?? '') ||
+        Infinity,
     ),
   );
 }
 
 /** Why a tracked node is leaving or gone, as far as the machines show it. */
-function removalsOf(view: PoolView): Driver['removalOf'] {
+function createRemovalLookup(view: PoolView): Driver['classifyRemoval'] {
   const deletedFirst = (a: Member, b: Member): number => Number(b.isGoing) - Number(a.isGoing);
   const members = lazy(
-    () => new Map(view.members.toSorted(deletedFirst).map((each) => [nodeNameOf(each), each])),
+    () => new Map(view.members.toSorted(deletedFirst).map((each) => [memberNodeName(each), each])),
   );
   return (name, uid) => {
     const member = members().get(name);
@@ -266,8 +272,8 @@ function removalsOf(view: PoolView): Driver['removalOf'] {
 
 /** Replicas without a node, which the pool's limit counts as down. */
 function missingNodes(view: PoolView): number {
-  const setAside = setAsideOf(view);
+  const setAside = readSetAsideFromView(view);
   const isThere = (member: Member): boolean =>
-    !member.isGoing && (member.node !== undefined || isLeftOut(setAside, nodeNameOf(member)));
-  return Math.max(0, view.replicas - countOf(view.members, isThere));
+    !member.isGoing && (member.node !== undefined || isLeftOut(setAside, memberNodeName(member)));
+  return Math.max(0, view.replicas - countWhere(view.members, isThere));
 }

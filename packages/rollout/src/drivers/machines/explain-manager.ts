@@ -1,7 +1,7 @@
 import { marks } from '@gardener-inplace/api';
 import { holdBlocker } from '../../node/hold.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
-import { countOf, nameOf } from '../../objects/helpers.js';
+import { countWhere, nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import type { SelectionStop } from '../../core/gates/gates.js';
 import { isDownOutsideUpdate } from '../../core/gates/limit.js';
@@ -12,8 +12,8 @@ import {
   updateReasonIn,
 } from '../../core/status/reasons.js';
 import type { StepContext } from './context.js';
-import { atLeastOne, limitsOf } from './fenceposts.js';
-import { type DeploymentView, type Member, nodeNameOf, type PoolView } from './view.js';
+import { atLeastOne, resolveDeploymentLimits } from './fenceposts.js';
+import { type DeploymentView, type Member, memberNodeName, type PoolView } from './view.js';
 
 const isSelected = ({ node }: Member): boolean =>
   node?.metadata?.labels?.[marks.selected] !== undefined;
@@ -36,7 +36,7 @@ function numberManagerSelects({
   members,
   isAuto,
 }: DeploymentView): number {
-  const limits = limitsOf(deployment);
+  const limits = resolveDeploymentLimits(deployment);
   if (!isAuto || newSet === undefined || limits === undefined || deployment.spec.paused === true) {
     return 0;
   }
@@ -44,10 +44,10 @@ function numberManagerSelects({
   const updated = newSet.spec.replicas ?? 0;
   const least = replicas - Math.min(atLeastOne(limits), replicas);
   const inOldSets = members.filter(({ isUpdated }) => !isUpdated);
-  const selected = countOf(inOldSets, isSelected);
+  const selected = countWhere(inOldSets, isSelected);
   const down = Math.max(
     0,
-    updated - countOf(members, (member) => member.isUpdated && isRunning(member)),
+    updated - countWhere(members, (member) => member.isUpdated && isRunning(member)),
   );
   if (
     old === 0 ||
@@ -57,8 +57,8 @@ function numberManagerSelects({
   ) {
     return 0;
   }
-  const spare = countOf(members, isRunning) - selected - least;
-  const waiting = countOf(inOldSets, (member) => member.phase === 'Candidate');
+  const spare = countWhere(members, isRunning) - selected - least;
+  const waiting = countWhere(inOldSets, (member) => member.phase === 'Candidate');
   return Math.max(0, Math.min(spare, replicas - updated, waiting));
 }
 
@@ -76,9 +76,9 @@ export function managerStop(view: PoolView): SelectionStop | undefined {
 export const whyNoNode = (member: Member): Blocker =>
   blocked(
     'NODE_MISSING',
-    nodeNameOf(member) === ''
+    memberNodeName(member) === ''
       ? 'the machine has no node yet'
-      : `the Node object ${nodeNameOf(member)} was not found`,
+      : `the Node object ${memberNodeName(member)} was not found`,
   );
 
 /** What a node waits for under machine-controller-manager. */

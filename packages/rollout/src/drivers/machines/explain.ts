@@ -1,13 +1,13 @@
 import { requireTimestamp } from '@gardener-inplace/api';
 import type { Leader } from '@gardener-inplace/node-state';
 import { type Blocker, withFacts } from '../../objects/blocker.js';
-import { compareStrings, countOf, nameOf } from '../../objects/helpers.js';
+import { compareStrings, countWhere, nameOf } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
 import { unreleasedSlotBlocker } from '../../core/observe/tracks.js';
-import { type Evidence, evidenceOf, quoted } from '../../core/status/evidence.js';
+import { type Evidence, createBlockerEvidence, quoted } from '../../core/status/evidence.js';
 import { notesOn, selectionStop } from '../../core/status/explain.js';
 import {
   absentNodeReport,
@@ -22,14 +22,14 @@ import { agreed, poolVersions, type PoolVersions } from '../../core/status/versi
 import type { Starts } from '../../core/outcome.js';
 import type { Budget } from '../../core/types.js';
 import type { StepContext } from './context.js';
-import { contextOf } from './driver.js';
+import { getOrCreateContext } from './driver.js';
 import { managerStop } from './explain-manager.js';
-import { decisionsOf } from './plan.js';
+import { planMachineDecisions } from './plan.js';
 import type { SnapshotInput } from './snapshot.js';
 import { judgeMachines } from './status.js';
 import { templateVersionOf } from './template.js';
-import { type Member, nodeNameOf, type PoolView } from './view.js';
-import { warningsOf } from './warnings.js';
+import { type Member, memberNodeName, type PoolView } from './view.js';
+import { listMachinePoolWarnings } from './warnings.js';
 
 /** The state of a pool, with a reason for everything that waits. */
 export interface PoolReport {
@@ -75,7 +75,7 @@ export interface PoolReport {
  */
 export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | Date): PoolReport {
   const now = requireTimestamp(time, 'explain: now');
-  const context = contextOf(pool, policy, now);
+  const context = getOrCreateContext(pool, policy, now);
   const { view } = context;
   const isManaged = view.snapshot.leader === 'machine-controller-manager';
   const starts = isManaged || view.record?.progress === undefined ? undefined : context.starts();
@@ -83,16 +83,17 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
   // The machine of a node that is gone for good may stay.
   const isOver = ({ node, isUpdated, phase }: Member): boolean =>
     node === undefined || (isUpdated && phase === 'Idle');
-  const shown = view.members.map(nodeNameOf);
+  const shown = view.members.map(memberNodeName);
   const stop = isManaged ? undefined : selectionStop(context);
-  const evidence = evidenceOf(context.cluster);
-  const { status, reasonOf } = judgeMachines(context);
+  const evidence = createBlockerEvidence(context.cluster);
+  const { status, explainMember } = judgeMachines(context);
   const poolStatus = status();
   return {
     budget: budgetWith(unreleasedSlots, context),
-    updated: countOf(
+    updated: countWhere(
       view.members,
-      (member) => member.isUpdated && !member.holdsSlot && !unreleasedSlots.has(nodeNameOf(member)),
+      (member) =>
+        member.isUpdated && !member.holdsSlot && !unreleasedSlots.has(memberNodeName(member)),
     ),
     failed: poolStatus.counts.failed,
     isComplete:
@@ -100,9 +101,9 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     poolStatus,
     ...versionsIn(view),
     ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
-    selection: isManaged ? managerStop(view) : stop && selectionOf(stop.code),
+    selection: isManaged ? managerStop(view) : stop && toSelectionStop(stop.code),
     warnings: [
-      ...warningsOf(context, poolStatus),
+      ...listMachinePoolWarnings(context, poolStatus),
       ...((isManaged ? undefined : context.starts().warnings) ?? []),
       ...setAsideWarnings(context.setAside, shown),
     ],
@@ -112,8 +113,8 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
           member,
           context,
           evidence,
-          reasonOf(member),
-          unreleasedSlots.has(nodeNameOf(member)),
+          explainMember(member),
+          unreleasedSlots.has(memberNodeName(member)),
         ),
       ),
       ...[...unreleasedSlots]
@@ -122,7 +123,9 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
           absentNodeReport(name, unreleasedSlotBlocker(name, unreleasedSlot)),
         ),
     ].sort((a, b) => compareStrings(a.node, b.node)),
-    next: decisionsOf(context).map(({ kind, subject, why }) => `${kind} ${subject}: ${why}`),
+    next: planMachineDecisions(context).map(
+      ({ kind, subject, why }) => `${kind} ${subject}: ${why}`,
+    ),
     unreadable: view.unreadable,
     leader: view.snapshot.leader,
   };
@@ -139,13 +142,15 @@ export const statusOfPool = (
   policy: PoolPolicy,
   time: string | Date,
 ): PoolStatus =>
-  judgeMachines(contextOf(pool, policy, requireTimestamp(time, 'statusOfPool: now'))).status();
+  judgeMachines(
+    getOrCreateContext(pool, policy, requireTimestamp(time, 'statusOfPool: now')),
+  ).status();
 
 /**
  * The type of the pool's gates lets none of them return a code that is missing here. Every other
  * blocker is the policy's.
  */
-function selectionOf(code: string): SelectionStop {
+function toSelectionStop(code: string): SelectionStop {
   if (code === 'RECORD_UNREADABLE') return 'UNREADABLE';
   return selectionStops.find((each) => each === code) ?? 'POLICY';
 }
@@ -174,7 +179,7 @@ function memberReport(
   const machineNode = context.nodeOf(member);
   // A missing node may be there under another name.
   const absent = {
-    metadata: { name: nodeNameOf(member) },
+    metadata: { name: memberNodeName(member) },
     spec: { providerID: machine.spec.providerID ?? '' },
   };
   const blocker = withFacts(reason, [
@@ -191,7 +196,7 @@ function memberReport(
     return {
       ...absentNodeReport('', blocker),
       ...facts,
-      ...(nodeNameOf(member) !== '' && { missingNode: nodeNameOf(member) }),
+      ...(memberNodeName(member) !== '' && { missingNode: memberNodeName(member) }),
     };
   }
   const {

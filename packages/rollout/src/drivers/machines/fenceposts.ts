@@ -81,7 +81,7 @@ export function readConfiguredLimits({
  * A deployment's limits as numbers, before `atLeastOne`. A manual pool has no surge. Undefined for
  * the strategy `Recreate`.
  */
-export function limitsOf(deployment: MachineDeployment): Fenceposts | undefined {
+export function resolveDeploymentLimits(deployment: MachineDeployment): Fenceposts | undefined {
   const configured = readConfiguredLimits(deployment);
   if (configured === undefined) return undefined;
   const { replicas } = configured;

@@ -1,5 +1,5 @@
 import { type Input, requireTime } from '@gardener-inplace/api';
-import { countOf, nameOf } from '../../objects/helpers.js';
+import { countWhere, nameOf } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutAssumptions } from '../../core/forecast/assumptions.js';
@@ -10,12 +10,12 @@ import { planUpdates } from '../../core/steps/update.js';
 import { isLeaving, maxUnavailableOf, surgeOf, wantedMachines } from './budget.js';
 import type { StepContext } from './context.js';
 import { deploymentLimits, usedUp } from './deployment-limits.js';
-import { contextOf } from './driver.js';
+import { getOrCreateContext } from './driver.js';
 import { rehearse } from './rehearse.js';
 import type { SnapshotInput } from './snapshot.js';
 import { distinct, isLost } from './steps/machines.js';
 import { planRollbacks } from './steps/rollback.js';
-import { mayBeDeleted, surplusOf } from './steps/surplus.js';
+import { mayBeDeleted, chooseSurplus } from './steps/surplus.js';
 import type { DeploymentView, Member } from './view.js';
 
 /**
@@ -33,7 +33,7 @@ export function planRollout(
   assumptions: Input<RolloutAssumptions>,
 ): RolloutForecast {
   const now = timestamp(requireTime(assumptions?.now, 'planRollout: now'));
-  const context = afterTurns(contextOf(start, policy, now));
+  const context = afterTurns(getOrCreateContext(start, policy, now));
   const { view } = context;
   const limits = deploymentLimits(view, context.policy, new Set());
   // A deployment that is listed twice is one.
@@ -42,7 +42,7 @@ export function planRollout(
   ];
   const staying = new Set(deployments.flatMap((deployment) => stayingMembers(context, deployment)));
   const groups = new Map(
-    deployments.map((each) => [each, groupOf(context, each, staying, limits.has(each))]),
+    deployments.map((each) => [each, buildForecastGroup(context, each, staying, limits.has(each))]),
   );
   // The set of a new template may not exist yet, but it is created first.
   const nodes = context.nodes
@@ -75,7 +75,7 @@ function afterTurns(context: StepContext): StepContext {
   if (turns.length === 0) return context;
   const rehearsal = rehearse(view.snapshot);
   for (const { writes } of turns) writes.every((write) => rehearsal.perform(write, now));
-  return contextOf(rehearsal.snapshot(), policy, now);
+  return getOrCreateContext(rehearsal.snapshot(), policy, now);
 }
 
 /**
@@ -88,12 +88,14 @@ function stayingMembers(context: StepContext, deployment: DeploymentView): reado
   const kept = living.filter(
     (member) => !isLost(member, context) && !(member.isScaledDown && mayBeDeleted(member, context)),
   );
-  const count = countOf(kept, ({ isScaledDown }) => !isScaledDown) - wantedMachines(deployment);
-  const surplus = new Set(count > 0 ? surplusOf(context, deployment, kept, count, Infinity) : []);
+  const count = countWhere(kept, ({ isScaledDown }) => !isScaledDown) - wantedMachines(deployment);
+  const surplus = new Set(
+    count > 0 ? chooseSurplus(context, deployment, kept, count, Infinity) : [],
+  );
   return kept.filter((member) => !surplus.has(member));
 }
 
-function groupOf(
+function buildForecastGroup(
   { view, policy }: StepContext,
   deployment: DeploymentView,
   staying: ReadonlySet<Member>,
@@ -104,14 +106,14 @@ function groupOf(
   const wanted = object.spec.paused === true ? replicas : wantedMachines(deployment);
   const missing = Math.min(
     wanted - members.length,
-    replicas - countOf(members, ({ isUpdated }) => isUpdated),
+    replicas - countWhere(members, ({ isUpdated }) => isUpdated),
   );
   const created = view.isUnclear || isLeaving(deployment) ? 0 : Math.max(0, missing);
   const maxUnavailable = maxUnavailableOf({ ...view, deployments: [deployment], replicas }, policy);
   return {
     size: replicas,
     surge: surgeOf(deployment),
-    joining: created + countOf(members, isStarting),
+    joining: created + countWhere(members, isStarting),
     limit: hasLimit
       ? { maxUnavailable, usedUp: (limit, unavailable) => usedUp(deployment, limit, unavailable) }
       : undefined,

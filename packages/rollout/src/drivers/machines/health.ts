@@ -1,7 +1,7 @@
 import type { Machine, MachineLastOperation, MachinePhase, Node } from '@gardener-inplace/api';
 import { decodeNode } from '@gardener-inplace/node-state/internal';
 import { isHealthyNode } from '../../node/taints.js';
-import { timeoutOf } from '../../objects/time.js';
+import { parseTimeout } from '../../objects/time.js';
 import { isPreserved } from './preserved.js';
 
 /** Whether a node is ready and shows none of the conditions that its machine lists as problems. */
@@ -58,7 +58,7 @@ export function judgeHealth(input: HealthInput): HealthVerdict | undefined {
   ) {
     return undefined;
   }
-  const timeout = timeoutOf(machine.spec.healthTimeout, healthTimeoutMilliseconds);
+  const timeout = parseTimeout(machine.spec.healthTimeout, healthTimeoutMilliseconds);
   // A malformed time never counts as expired.
   if (!(Date.parse(now) - Date.parse(lastUpdateTime) > timeout)) return undefined;
   const operation = {

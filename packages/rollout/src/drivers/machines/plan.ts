@@ -6,14 +6,14 @@ import { compatible, requeueDelay } from '../../core/create.js';
 import type { Call } from '../../core/record/calls.js';
 import { planCandidates } from '../../core/steps/candidates.js';
 import { planOpenings } from '../../core/steps/closing.js';
-import { drainOf } from '../../core/steps/drain.js';
+import { planDrainStep } from '../../core/steps/drain.js';
 import { planReleases } from '../../core/steps/release.js';
 import { planRepairs } from '../../core/steps/repair.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
 import { planCanceledDrains, planUpdates } from '../../core/steps/update.js';
 import type { StepContext } from './context.js';
-import { contextOf } from './driver.js';
+import { getOrCreateContext } from './driver.js';
 import { planPreservation } from './preservation.js';
 import type { SnapshotInput } from './snapshot.js';
 import { planConfiguration } from './steps/configure.js';
@@ -100,7 +100,9 @@ export function planPool(
   policy: PoolPolicy,
   time: string | Date,
 ): readonly Decision[] {
-  return decisionsOf(contextOf(snapshot, policy, requireTimestamp(time, 'planPool: now')));
+  return planMachineDecisions(
+    getOrCreateContext(snapshot, policy, requireTimestamp(time, 'planPool: now')),
+  );
 }
 
 /**
@@ -116,14 +118,14 @@ export function dueCalls(
 ): readonly Call[] {
   const now = requireTimestamp(time, 'dueCalls: now');
   if (!policy.checks?.length && !policy.hooks?.length) return [];
-  const context = contextOf(snapshot, policy, now);
+  const context = getOrCreateContext(snapshot, policy, now);
   return isOurs(context) && context.driver.unreadable === undefined ? context.starts().calls : [];
 }
 
 const isOurs = ({ view }: StepContext): boolean =>
   !view.isUnclear && view.snapshot.leader !== 'machine-controller-manager';
 
-export function decisionsOf(context: StepContext): readonly Decision[] {
+export function planMachineDecisions(context: StepContext): readonly Decision[] {
   if (!isOurs(context)) return [];
   // Until they are adopted, the pool seems to lack these machines.
   const adoptions = planAdoption(context.view);
@@ -145,9 +147,13 @@ export function planNodeDrain(
   time: string | Date,
   node: string,
 ): DrainPlan | undefined {
-  const context = contextOf(snapshot, policy, requireTimestamp(time, 'planNodeDrain: now'));
+  const context = getOrCreateContext(
+    snapshot,
+    policy,
+    requireTimestamp(time, 'planNodeDrain: now'),
+  );
   const machineNode = context.nodes.find(({ name }) => name === node);
-  return machineNode && drainOf(context, machineNode)?.plan;
+  return machineNode && planDrainStep(context, machineNode)?.plan;
 }
 
 /**

@@ -28,7 +28,7 @@ export interface Preservation {
  *
  * @source machine-controller-manager, machineset.go
  */
-export function preservationOf(view: PoolView, now: string): Preservation {
+export function decidePreservation(view: PoolView, now: string): Preservation {
   const living = view.members.filter(
     ({ isGoing, deployment }) => !isGoing && !isDeleted(deployment.object),
   );
@@ -59,9 +59,10 @@ export function preservationOf(view: PoolView, now: string): Preservation {
   return { kept: new Set([...kept, ...starting]), starting, ending };
 }
 
-const ageOf = ({ machine }: Member): string =>
+const creationSortKey = ({ machine }: Member): string =>
   `${machine.metadata?.creationTimestamp ?? ''}/${nameOf(machine)}`;
-const newestFirst = (a: Member, b: Member): number => (ageOf(a) < ageOf(b) ? 1 : -1);
+const newestFirst = (a: Member, b: Member): number =>
+  creationSortKey(a) < creationSortKey(b) ? 1 : -1;
 
 export function planPreservation({
   preservation,

@@ -1,15 +1,15 @@
 import { type MachineDeployment, marks } from '@gardener-inplace/api';
 import { parseJson } from '../../objects/helpers.js';
-import { type PoolRecord, recordOf, wholeRecordOf } from '../../core/record/record.js';
+import { type PoolRecord, readPoolRecord, readUndamagedRecord } from '../../core/record/record.js';
 
 /** The deployment that holds the pool's record: the first by name that is not being deleted. */
 export const recordHolder = (
   deployments: readonly MachineDeployment[],
 ): MachineDeployment | undefined =>
-  deployments.toSorted((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1))[0];
+  deployments.toSorted((a, b) => (rankAsHolder(a) < rankAsHolder(b) ? -1 : 1))[0];
 
 /** A deployment that is being deleted hands the record over while it can still be read. */
-function rankOf(deployment: MachineDeployment): string {
+function rankAsHolder(deployment: MachineDeployment): string {
   const { name = '', deletionTimestamp } = deployment.metadata ?? {};
   return `${deletionTimestamp === undefined ? 0 : 1} ${name}`;
 }
@@ -17,7 +17,7 @@ function rankOf(deployment: MachineDeployment): string {
 /** Undefined if the record is missing or malformed. */
 export const readRecord = ({ metadata }: MachineDeployment): PoolRecord | undefined => {
   const text = metadata?.annotations?.[marks.poolRecord];
-  return text === undefined ? undefined : recordOf(parseJson(text));
+  return text === undefined ? undefined : readPoolRecord(parseJson(text));
 };
 
 /**
@@ -36,7 +36,7 @@ export function readRecords(deployments: readonly MachineDeployment[]) {
   for (const deployment of deployments) {
     const text = deployment.metadata?.annotations?.[marks.poolRecord];
     if (text === undefined) continue;
-    const whole = wholeRecordOf(parseJson(text));
+    const whole = readUndamagedRecord(parseJson(text));
     if (whole === undefined) damaged ??= deployment;
     const readable = whole ?? readRecord(deployment);
     if (deployment === holder) own = readable;

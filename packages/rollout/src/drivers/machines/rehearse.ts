@@ -59,13 +59,13 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
     [...(tables.get(plural)?.values() ?? [])] as T[];
   /** The namespace may be left out. */
   const find = (plural: string, object: Write['object']): Stored | undefined =>
-    tables.get(plural)?.get(keyOf(plural, object)) ??
+    tables.get(plural)?.get(tableKey(plural, object)) ??
     (object.namespace === undefined
       ? all(plural).find(({ metadata }) => metadata?.name === object.name)
       : undefined);
   const store = (plural: string, object: Stored): void => {
     version += 1;
-    tables.get(plural)?.set(keyOf(plural, object.metadata ?? {}), {
+    tables.get(plural)?.set(tableKey(plural, object.metadata ?? {}), {
       ...object,
       metadata: { ...object.metadata, resourceVersion: String(version) },
     });
@@ -111,7 +111,7 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
       ) {
         return false;
       }
-      return rows.delete(keyOf(plural, existing.metadata ?? {}));
+      return rows.delete(tableKey(plural, existing.metadata ?? {}));
     }
     const expected = (write.body as Stored).metadata?.resourceVersion;
     if (expected !== undefined && expected !== existing.metadata?.resourceVersion) return false;
@@ -121,7 +121,7 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
         : mergePatch(existing, write.body)
     ) as Stored;
     if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) {
-      return rows.delete(keyOf(plural, existing.metadata ?? {}));
+      return rows.delete(tableKey(plural, existing.metadata ?? {}));
     }
     store(plural, patched);
     return true;
@@ -136,13 +136,15 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
 }
 
 /** Only the pods of a pool come from several namespaces. */
-const keyOf = (plural: string, { namespace = '', name = '' }: Partial<Write['object']>): string =>
-  plural === 'pods' ? `${namespace}/${name}` : name;
+const tableKey = (
+  plural: string,
+  { namespace = '', name = '' }: Partial<Write['object']>,
+): string => (plural === 'pods' ? `${namespace}/${name}` : name);
 
 const table = (objects: readonly Stored[], plural = ''): Map<string, Stored> =>
   new Map(
     objects.map((object, index) => [
-      keyOf(plural, readableMetadata(object)),
+      tableKey(plural, readableMetadata(object)),
       {
         ...object,
         metadata: {

@@ -3,14 +3,14 @@ import { nameOf } from '../../objects/helpers.js';
 import type { Decision } from '../../objects/write.js';
 import { deploymentPatch } from './writes.js';
 
-const entriesOf = ({ metadata }: MachineDeployment): readonly string[] =>
+const parseDeletionList = ({ metadata }: MachineDeployment): readonly string[] =>
   metadata?.annotations?.[marks.triggerDeletion]?.split(',') ?? [];
 
 /**
  * An entry is `name~time`, with the time of the autoscaler's decision. machine-controller-manager
  * also accepts a name alone.
  */
-const machineOf = (entry: string): string => entry.split('~', 1)[0]!.trim();
+const parseMachineName = (entry: string): string => entry.split('~', 1)[0]!.trim();
 
 /**
  * Names of the machines that the cluster autoscaler chose for deletion. It writes them and the
@@ -21,7 +21,7 @@ const machineOf = (entry: string): string => entry.split('~', 1)[0]!.trim();
  *   scaleDownMachineDeployment
  */
 export const scaledDownMachines = (deployment: MachineDeployment): ReadonlySet<string> =>
-  new Set(entriesOf(deployment).map(machineOf).filter(Boolean));
+  new Set(parseDeletionList(deployment).map(parseMachineName).filter(Boolean));
 
 /**
  * Removes deleted and terminating machines from the autoscaler's list. That is the job of the
@@ -31,12 +31,12 @@ export function forgetDeleted(
   deployment: MachineDeployment,
   members: readonly { readonly machine: Machine; readonly isGoing: boolean }[],
 ): readonly Decision[] {
-  const entries = entriesOf(deployment);
+  const entries = parseDeletionList(deployment);
   if (entries.length === 0) return [];
   const living = new Set(
     members.filter(({ isGoing }) => !isGoing).map(({ machine }) => nameOf(machine)),
   );
-  const left = entries.filter((entry) => living.has(machineOf(entry)));
+  const left = entries.filter((entry) => living.has(parseMachineName(entry)));
   if (left.length === entries.length) return [];
   const value = left.length === 0 ? null : left.join(',');
   return [

@@ -1,15 +1,15 @@
 // The status of a pool with Machines.
-import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { nameOf } from '../../objects/helpers.js';
 import { reasons } from '../../objects/reasons.js';
 import { phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
 import { judgePool } from '../../core/status/status.js';
-import { type Line, lineOf, lostLines } from '../../core/status/wait.js';
+import { type Line, createStatusLine, lostLines } from '../../core/status/wait.js';
 import { isFailedAndKept, type StepContext } from './context.js';
 import { managerReason, whyNoNode } from './explain-manager.js';
 import { whyPreserved } from './preservation.js';
-import { healthOf } from './steps/health.js';
-import { type Member, nodeNameOf } from './view.js';
+import { judgeMemberHealth } from './steps/health.js';
+import { type Member, memberNodeName } from './view.js';
 import { isPolicyMissing } from './warnings.js';
 
 const incomplete = blocked(
@@ -33,17 +33,17 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
     view.members.every(({ isUpdated, phase }) => isUpdated && phase === 'Idle');
   const starts = isManaged || isIdle ? undefined : context.starts();
   const stop = isManaged || isIdle ? undefined : selectionStop(context)?.blocker;
-  const reasonOf = (member: Member): Blocker =>
+  const explainMember = (member: Member): Blocker =>
     isManaged
       ? managerReason(member, context)
-      : (recordedReason(context, starts, nodeNameOf(member), context.nodeOf(member)) ??
+      : (recordedReason(context, starts, memberNodeName(member), context.nodeOf(member)) ??
         memberReason(member, context, stop));
   const members = view.members.map((member, index): Line => {
     const machineNode = context.memberNodes[index];
-    const reason = (): Blocker => reasonOf(member);
-    if (machineNode !== undefined) return lineOf(machineNode, reason);
+    const reason = (): Blocker => explainMember(member);
+    if (machineNode !== undefined) return createStatusLine(machineNode, reason);
     return {
-      name: nodeNameOf(member) || nameOf(member.machine),
+      name: memberNodeName(member) || nameOf(member.machine),
       phase: member.phase,
       state: member.isUpdated ? 'done' : 'waiting',
       reason,
@@ -63,14 +63,19 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
     unfinished,
   };
   // Nothing keeps the clock under machine-controller-manager.
-  return { ...judgePool(isManaged ? { ...context, record: undefined } : context, input), reasonOf };
+  return {
+    ...judgePool(isManaged ? { ...context, record: undefined } : context, input),
+    explainMember,
+  };
 }
 
 /** What the Machine shows comes before what the node does. */
 function memberReason(member: Member, context: StepContext, stop: Blocker | undefined): Blocker {
-  const replacement = healthOf(context, member)?.blocked;
+  const replacement = judgeMemberHealth(context, member)?.blocked;
   if (replacement !== undefined) return blocked('REPLACEMENT_BLOCKED', replacement);
-  if (isFailedAndKept(context, member) && !member.holdsSlot) return blockerOf(whyPreserved(member));
+  if (isFailedAndKept(context, member) && !member.holdsSlot) {
+    return createBlocker(whyPreserved(member));
+  }
   const machineNode = context.nodeOf(member);
   if (machineNode === undefined) return whyNoNode(member);
   return member.isGoing ? reasons.deleted : phaseReason(context, machineNode, stop);

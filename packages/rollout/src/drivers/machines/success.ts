@@ -3,7 +3,7 @@ import type { NodeMarks } from '@gardener-inplace/node-state';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import type { Success } from '../../core/steps/driver.js';
 import type { PoolSnapshot } from './snapshot.js';
-import { isGrowthOff, templateVersionOf, wantedOf } from './template.js';
+import { isGrowthOff, templateVersionOf, parseWantedSince } from './template.js';
 import type { Member } from './view.js';
 
 /**
@@ -135,7 +135,7 @@ function isConfigurationOfTemplate(
   now: string,
 ): boolean | undefined {
   const { newSet, object } = deployment;
-  const wanted = newSet === undefined || isGrowthOff(newSet) ? undefined : wantedOf(newSet);
+  const wanted = newSet === undefined || isGrowthOff(newSet) ? undefined : parseWantedSince(newSet);
   if (wanted === undefined) return false;
   const age = Date.parse(now) - Date.parse(wanted.since);
   const isChanged = wanted.checksum !== undefined && wanted.checksum !== expected?.checksum;

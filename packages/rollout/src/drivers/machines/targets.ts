@@ -25,15 +25,16 @@ export function followTargets(
 ): Targets {
   const { progress, templateHash } = record ?? {};
   const stored = progress?.targets;
-  const storedOf = ({ object }: DeploymentView): string | undefined => own(stored, nameOf(object));
+  const storedHashOf = ({ object }: DeploymentView): string | undefined =>
+    own(stored, nameOf(object));
   // A record of an earlier release names one template only.
   const isNewRollout =
     stored === undefined
       ? deployments.every(({ hash }) => hash !== templateHash)
-      : deployments.some((each) => (storedOf(each) ?? each.hash) !== each.hash);
+      : deployments.some((each) => (storedHashOf(each) ?? each.hash) !== each.hash);
   const behind =
     isNewRollout && isAuto
-      ? deployments.filter((each) => storedOf(each) === each.hash && !isLeaving(each))
+      ? deployments.filter((each) => storedHashOf(each) === each.hash && !isLeaving(each))
       : [];
   const hasPassed = stageOfSoak(progress) === 'passed';
   // The canary of the new template would vouch for the old one.
@@ -59,7 +60,8 @@ export function followTargets(
   }
   const rolling = deployments.filter(
     (each) =>
-      each.isAuto === isAuto && (storedOf(each) !== undefined || each.members.some(isInRollout)),
+      each.isAuto === isAuto &&
+      (storedHashOf(each) !== undefined || each.members.some(isInRollout)),
   );
   const targets = Object.fromEntries(
     rolling
@@ -68,7 +70,7 @@ export function followTargets(
   );
   const late =
     stored !== undefined && hasPassed
-      ? rolling.find((each) => storedOf(each) === undefined)
+      ? rolling.find((each) => storedHashOf(each) === undefined)
       : undefined;
   if (progress === undefined || late === undefined) return { targets, isNewRollout, progress };
   const why = `MachineDeployment ${nameOf(late.object)} got its template after the soak`;

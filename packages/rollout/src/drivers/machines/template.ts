@@ -9,7 +9,8 @@ import { fnv32a } from '@gardener-inplace/api/helpers';
 import { readableMetadata } from '@gardener-inplace/node-state/internal';
 
 export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean =>
-  a.spec.class.name === b.spec.class.name && identityOf(a) === identityOf(b);
+  a.spec.class.name === b.spec.class.name &&
+  formatTemplateIdentity(a) === formatTemplateIdentity(b);
 
 /**
  * The fields whose change starts an update: labels (except the hash), annotations, provider ID and
@@ -18,7 +19,7 @@ export const isSameTemplate = (a: MachineTemplate, b: MachineTemplate): boolean 
  *
  * @source machine-controller-manager, deployment_util.go
  */
-function identityOf(template: MachineTemplate): string {
+function formatTemplateIdentity(template: MachineTemplate): string {
   const { [marks.templateHash]: _, ...labels } = template.metadata?.labels ?? {};
   const { apiGroup, name } = template.spec.class;
   return canonical({
@@ -32,7 +33,7 @@ function identityOf(template: MachineTemplate): string {
 /** The hash of a deployment's current template. */
 export const templateHashOf = (deployment: MachineDeployment): string => {
   const { spec, status } = deployment;
-  return safeName(fnv32a(identityOf(spec.template) + (status?.collisionCount ?? '')));
+  return safeName(fnv32a(formatTemplateIdentity(spec.template) + (status?.collisionCount ?? '')));
 };
 
 export const setNameOf = (deployment: MachineDeployment): string =>
@@ -83,7 +84,7 @@ export const wantedNote = (
   [marks.wantedSince]: [revision, since, ...(checksum === undefined ? [] : [checksum])].join(' '),
 });
 
-export const revisionOf = ({ metadata }: MachineSet): string =>
+export const readRevisionAnnotation = ({ metadata }: MachineSet): string =>
   metadata?.annotations?.[marks.revision] || '0';
 
 /**
@@ -91,10 +92,10 @@ export const revisionOf = ({ metadata }: MachineSet): string =>
  * template returns, machine-controller-manager raises the revision but does not update the
  * annotation.
  */
-export function wantedOf(set: MachineSet): Wanted | undefined {
+export function parseWantedSince(set: MachineSet): Wanted | undefined {
   const [revision, since = '', checksum] =
     set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
-  return revision !== revisionOf(set) || Number.isNaN(Date.parse(since))
+  return revision !== readRevisionAnnotation(set) || Number.isNaN(Date.parse(since))
     ? undefined
     : { since, checksum };
 }

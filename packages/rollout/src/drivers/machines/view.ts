@@ -12,9 +12,9 @@ import { holdsSlot, type NodeState, type Phase } from '@gardener-inplace/node-st
 import { decodeNode, decodeUnclaimed } from '@gardener-inplace/node-state/internal';
 import { indexPods } from '../../drain/disruptions.js';
 import { startingTaint } from '../../node/taints.js';
-import { countOf, groupBy, isReady, isTerminating } from '../../objects/helpers.js';
+import { countWhere, groupBy, isReady, isTerminating } from '../../objects/helpers.js';
 import type { Unreadable } from '../../objects/read.js';
-import { type PoolRecord, type Slot, slotsOf } from '../../core/record/record.js';
+import { type PoolRecord, type Slot, collectSlots } from '../../core/record/record.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
 import { controllerUidOf, isDeleted, setsOwnedBy } from './ownership.js';
 import { isJustMoved } from './preserved.js';
@@ -123,11 +123,11 @@ export const hasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): bo
   slots.size > 0 && node !== undefined && slots.has(node.metadata?.name ?? '');
 
 /** The name of a member's node, even if that does not exist. */
-export const nodeNameOf = ({ machine }: Pick<Member, 'machine'>): string =>
+export const memberNodeName = ({ machine }: Pick<Member, 'machine'>): string =>
   machine.metadata?.labels?.[marks.machineNode] ?? '';
 
 /** The nodes that a user has set aside. */
-export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
+export const readSetAsideFromView = ({ snapshot, record }: PoolView): SetAsideNodes =>
   setAsideNodes(
     snapshot.deployments.map(({ metadata }) => metadata),
     snapshot.nodes,
@@ -136,10 +136,12 @@ export const setAsideOf = ({ snapshot, record }: PoolView): SetAsideNodes =>
 
 /** The members that take no slot and do not count as down, because a user has set them aside. */
 export function leftOut(view: PoolView): readonly Member[] {
-  const setAside = setAsideOf(view);
+  const setAside = readSetAsideFromView(view);
   return setAside.size === 0
     ? []
-    : view.members.filter((member) => !member.isGoing && isLeftOut(setAside, nodeNameOf(member)));
+    : view.members.filter(
+        (member) => !member.isGoing && isLeftOut(setAside, memberNodeName(member)),
+      );
 }
 
 const byAge = (a: MachineSet, b: MachineSet): number => {
@@ -189,7 +191,7 @@ export function viewPool(pool: SnapshotInput): PoolView {
     damagedHolder: damaged,
     orphanedNodes,
     strays: orphanedNodes,
-    slots: slotsOf(record, (name) => nodes.get(name), holders),
+    slots: collectSlots(record, (name) => nodes.get(name), holders),
     podsOf: indexPods(snapshot.pods ?? []),
   };
 }
@@ -229,7 +231,7 @@ function viewDeployment(
     );
     owned.set(
       set,
-      countOf(ofSet, ({ isGoing }) => !isGoing),
+      countWhere(ofSet, ({ isGoing }) => !isGoing),
     );
     for (const member of ofSet) members.push(member);
   }

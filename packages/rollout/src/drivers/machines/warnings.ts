@@ -1,7 +1,7 @@
 import { type IntOrString, resolveIntOrPercent } from '@gardener-inplace/api';
 import { nameOf } from '../../objects/helpers.js';
 import { policyWarnings, type ResolvedPolicy } from '../../policy/policy.js';
-import { needsHistory, rulesOf } from '../../policy/rules.js';
+import { needsHistory, resolveRules } from '../../policy/rules.js';
 import {
   closedWarnings,
   nothingStartsWarnings,
@@ -13,7 +13,10 @@ import type { StepContext } from './context.js';
 import { readConfiguredLimits } from './fenceposts.js';
 import type { PoolView } from './view.js';
 
-export const warningsOf = (context: StepContext, status: PoolStatus): readonly PoolWarning[] => [
+export const listMachinePoolWarnings = (
+  context: StepContext,
+  status: PoolStatus,
+): readonly PoolWarning[] => [
   ...nothingStartsWarnings(context, status),
   ...closedWarnings(context.nodes),
   ...settingWarnings(context),
@@ -52,7 +55,7 @@ const settingWarnings = ({ view, policy }: StepContext): readonly PoolWarning[] 
 export const isPolicyMissing = ({ record }: PoolView, policy: ResolvedPolicy): boolean =>
   record?.progress?.expected !== undefined &&
   record.progress.podHoldSince === undefined &&
-  !needsHistory(rulesOf(policy));
+  !needsHistory(resolveRules(policy));
 
 const policyUnknown: PoolWarning = {
   code: 'POLICY_UNKNOWN',

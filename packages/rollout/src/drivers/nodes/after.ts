@@ -8,7 +8,7 @@ import { findCondition, isReady, nameOf } from '../../objects/helpers.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import { quoted } from '../../core/status/evidence.js';
 import { hostStateOf, patchesAhead } from './reports.js';
-import { setAsideOf } from './sharing.js';
+import { readSetAsideNodes } from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /**
@@ -29,7 +29,7 @@ export function awaitedPool(
     }
     const complete = findCondition(other, 'Complete');
     const stuck = findCondition(other, 'Blocked');
-    const setAside = setAsideOf(other, nodes);
+    const setAside = readSetAsideNodes(other, nodes);
     const members = nodes.filter(
       (node) => selectsNode(other, node) && !isLeftOut(setAside, nameOf(node)),
     );

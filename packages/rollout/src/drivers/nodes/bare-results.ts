@@ -8,7 +8,7 @@ import {
   isRunOver,
   timeoutMessage,
 } from '@gardener-inplace/node-state/internal';
-import { isoTime, timeOf } from '../../objects/time.js';
+import { isoTime, parseTime } from '../../objects/time.js';
 import { annotateNode, decide, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../../core/node.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
@@ -100,7 +100,7 @@ function confirmSuccess(
   const isNamed = attempt?.ended !== undefined && attempt.target === target;
   if (!isAnswer || isForAnotherTarget || isNamed) return undefined;
   const bootID = node.status?.nodeInfo?.bootID || 'unknown';
-  const claimedAt = timeOf(claim.since) ?? 0;
+  const claimedAt = parseTime(claim.since) ?? 0;
   const ended = Date.parse(now) > claimedAt ? now : isoTime(claimedAt + 1);
   const text = formatAttempt({
     target: claim.target,

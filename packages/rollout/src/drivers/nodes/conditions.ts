@@ -1,7 +1,7 @@
 // The conditions of an InPlacePool. Ready, Reconciling and Stalled follow kstatus
 // (kubernetes-sigs/cli-utils), which Helm and Flux use.
 import type { InPlacePool, InPlacePoolCondition } from '@gardener-inplace/api';
-import { type Blocker, sentenceOf } from '../../objects/blocker.js';
+import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
 import { findCondition } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { type PoolStatus, withNode } from '../../core/status/status.js';
@@ -16,11 +16,11 @@ type Wording = readonly [reason: string, message: string];
 const steps: ReadonlySet<string> = new Set(['QUEUED', 'READY', 'MOVE']);
 
 /** No conductor runs an InPlacePool, so the usual advice for a manual pool does not fit. */
-const wordingOf = (blocker: Blocker, code: string): Wording => [
+const describeWait = (blocker: Blocker, code: string): Wording => [
   steps.has(code) ? 'Updating' : camelCase(code),
   blocker.code === 'MANUAL'
     ? 'waiting for you to select the next node'
-    : sentenceOf(blocker).slice(0, longestMessage),
+    : formatCauseAndHelp(blocker).slice(0, longestMessage),
 ];
 
 /**
@@ -35,7 +35,7 @@ export function wasComplete(pool: InPlacePool): boolean {
 }
 
 /** @param hasCompleted whether this generation has been complete once */
-export function conditionsOf(
+export function buildPoolConditions(
   pool: InPlacePool,
   { state, blocker, needsPerson: stuck }: PoolStatus,
   hasCompleted: boolean,
@@ -69,7 +69,7 @@ export function conditionsOf(
   const open: Wording =
     wait === undefined
       ? ['Updating', 'nodes are being updated']
-      : wordingOf(wait, stuck?.code ?? wait.shownAs ?? wait.code);
+      : describeWait(wait, stuck?.code ?? wait.shownAs ?? wait.code);
   const progress: Wording = state === 'done' ? ['UpToDate', 'every node is up to date'] : open;
   const alert: Wording = stuck === undefined ? ['NotBlocked', 'no manual action is needed'] : open;
   const isReady = hasCompleted && stuck === undefined;

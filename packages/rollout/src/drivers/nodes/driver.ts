@@ -16,10 +16,17 @@ import { readNodeObjects } from '../../drain/cluster.js';
 import { indexPods } from '../../drain/disruptions.js';
 import { podsToDrain } from '../../drain/pods.js';
 import { isHalfUpdated } from '../../node/history.js';
-import { poolNodeOf } from '../../node/pool-node.js';
-import { outageOf, startingTaint, whyBeingRemoved } from '../../node/taints.js';
+import { readPoolNode } from '../../node/pool-node.js';
+import { describeNodeOutage, startingTaint, whyBeingRemoved } from '../../node/taints.js';
 import { blocked } from '../../objects/blocker.js';
-import { countOf, isReady, isTerminating, nameOf, own, parseJson } from '../../objects/helpers.js';
+import {
+  countWhere,
+  isReady,
+  isTerminating,
+  nameOf,
+  own,
+  parseJson,
+} from '../../objects/helpers.js';
 import { recordUnreadable } from '../../objects/reasons.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
@@ -32,8 +39,8 @@ import {
   formatRecord,
   type PoolRecord,
   progressByHand,
-  slotsOf,
-  wholeRecordOf,
+  collectSlots,
+  readUndamagedRecord,
 } from '../../core/record/record.js';
 import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
@@ -82,7 +89,7 @@ const queuedShape = object({ since: text, behind: list(text) }, ['since', 'behin
 /** Undefined if any part is damaged. */
 export function parseNodesRecord(stored: string): NodesRecord | undefined {
   const value = parseJson(stored);
-  const record = wholeRecordOf(value);
+  const record = readUndamagedRecord(value);
   if (record === undefined || !isRecord(value) || value['version'] !== 1) return undefined;
   const { startedAt, id, completed, onlyRequests, memory, queued } = value;
   if (memory !== undefined && !(isRecord(memory) && readProgress({ ...noProgress, ...memory }))) {
@@ -104,7 +111,7 @@ export interface Overlay {
   readonly pool: Pick<Pool, 'id' | 'isPaused'>;
   readonly driver: Partial<UpdateDriver>;
   /** The node without what belongs to other pools. */
-  readonly stateOf: (node: Node) => NodeState & { readonly node: Node };
+  readonly decodeForPool: (node: Node) => NodeState & { readonly node: Node };
   readonly node: (member: NodeFacts) => NodeFacts;
   /** Nodes that another pool has claimed first, so that a slot of ours is void. */
   readonly lost: readonly string[];
@@ -154,10 +161,14 @@ export function rolloutOfNodes(
     isOfPool,
   );
   const setAside = new Map([...decided, ...Object.entries(snapshot.setAside ?? {})]);
-  const stateOf = (node: Node) => ({ node, target, ...(overlay?.stateOf ?? decodeNode)(node) });
+  const decodeWithTarget = (node: Node) => ({
+    node,
+    target,
+    ...(overlay?.decodeForPool ?? decodeNode)(node),
+  });
   const claimed = outside
     .filter((node) => overlay?.hasClaimed(node) ?? hasOurClaim(record, node))
-    .map(stateOf);
+    .map(decodeWithTarget);
   // Changing a label must not erase a failure or leave a request to reboot unanswered, so such a
   // node stays in the pool until a user sets it aside.
   const stays = (state: (typeof claimed)[number]): boolean =>
@@ -165,11 +176,11 @@ export function rolloutOfNodes(
   const kept = claimed.filter((each) => stays(each) && !setAside.has(nameOf(each.node)));
   const left = claimed.filter((each) => !stays(each));
   for (const { node } of kept) names.add(nameOf(node));
-  const states = [...given.map(stateOf), ...kept];
+  const states = [...given.map(decodeWithTarget), ...kept];
   const others = outside.filter((node) => !names.has(nameOf(node)));
   const byName = new Map([...given, ...outside].map((node) => [nameOf(node), node]));
   const slots = new Map(
-    slotsOf(record, (name) => byName.get(name), [
+    collectSlots(record, (name) => byName.get(name), [
       ...states.filter(({ phase }) => holdsSlot(phase)),
       ...left,
     ]),
@@ -177,10 +188,10 @@ export function rolloutOfNodes(
   for (const name of overlay?.lost ?? []) slots.delete(name);
   const podsOn = indexPods(pods);
   const nodes = states
-    .map((state) => rolloutNodeOf(state, { slots, podsOn }, policy, options))
+    .map((state) => buildNodeFacts(state, { slots, podsOn }, policy, options))
     .map((each) => withUpdateState({ slots, record }, overlay?.node(each) ?? each));
   const marked = others
-    .filter((node) => isUpdating(poolNodeOf(node).phase) && overlay?.isUnbacked(node) !== true)
+    .filter((node) => isUpdating(readPoolNode(node).phase) && overlay?.isUnbacked(node) !== true)
     .map(nameOf);
   const awayElsewhere = [...new Set([...marked, ...(overlay?.awayElsewhere ?? [])])];
   const elsewhere = {
@@ -203,7 +214,7 @@ export function rolloutOfNodes(
     ...overlay?.pool,
   };
   const driver: UpdateDriver = {
-    limit: limitOf(pool, policy, left),
+    limit: countLimitUse(pool, policy, left),
     unreadable:
       snapshot.record !== undefined && record === undefined
         ? recordUnreadable('the stored state in "record"')
@@ -219,7 +230,7 @@ export function rolloutOfNodes(
         )
         .map(
           ({ name, node, isInOtherPool }) =>
-            `${name} (${isInOtherPool ? 'with another pool' : outageOf(node)})`,
+            `${name} (${isInOtherPool ? 'with another pool' : describeNodeOutage(node)})`,
         ),
 
     followTargets: () => ({
@@ -229,7 +240,7 @@ export function rolloutOfNodes(
     }),
     disruptions: disruptionsOfPool(pool, policy, Date.parse(record?.startedAt ?? now)),
     staging: {},
-    deadlineOf: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
+    lostNodeDeadline: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
 
     judgeSuccess: (member) => judgeSuccess(member, options),
     whyUnconfirmed: ({ marks: { attempt } }) =>
@@ -238,7 +249,7 @@ export function rolloutOfNodes(
         `it reported success ${attempt?.ended === undefined ? 'without naming its target' : 'but does not run the target yet'}`,
       ),
     hasStored: ({ node }, reached) => reachedTargetOf(node) === reached,
-    removalOf(name, uid) {
+    classifyRemoval(name, uid) {
       const node = byName.get(name);
       // Nothing but the node could have shown that its removal was intended.
       if (node === undefined) return 'unseen';
@@ -292,7 +303,7 @@ const isUpdating = (phase: Phase): boolean => holdsSlot(phase) && phase !== 'Fai
 const reachedTargetOf = ({ metadata }: Node): string | undefined =>
   metadata?.annotations?.[marks.reachedTarget];
 
-function rolloutNodeOf(
+function buildNodeFacts(
   {
     node,
     target,
@@ -343,18 +354,18 @@ function rolloutNodeOf(
 }
 
 /** A node that has left the pool keeps its slot until it is given back. */
-function limitOf(
+function countLimitUse(
   { nodes, size, slots, setAside }: Pool,
   policy: PoolPolicy,
   left: DepartedNodes,
 ): Budget {
   const isAside = (name: string): boolean => isLeftOut(setAside, name);
-  const leaving = countOf(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
+  const leaving = countWhere(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
   return useOfLimit({
     // A lost node keeps its slot, which the core counts.
     replicas: size + leaving,
     maxUnavailable: limitOfPolicy(policy, size),
-    available: countOf(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
-    selected: countOf(nodes, ({ name }) => slots.has(name) && !isAside(name)) + leaving,
+    available: countWhere(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
+    selected: countWhere(nodes, ({ name }) => slots.has(name) && !isAside(name)) + leaving,
   });
 }

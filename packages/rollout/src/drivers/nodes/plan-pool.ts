@@ -28,12 +28,12 @@ import { poolVersions } from '../../core/status/versions.js';
 import { whyUnwanted } from '../../core/steps/cancel-drain.js';
 import { giveBack } from '../../core/steps/release.js';
 import type { Selection } from '../../core/steps/select.js';
-import { conditionsOf, wasComplete } from './conditions.js';
+import { buildPoolConditions, wasComplete } from './conditions.js';
 import { formatUnhealthyMark } from './memory.js';
-import { planOf } from './plan.js';
+import { buildNodesPlan } from './plan.js';
 import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
 import { unacknowledgedSince } from './reports.js';
-import { summaryOf } from './summary.js';
+import { summarizePool } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
 
 /** Reports expire without any change of an object. */
@@ -84,7 +84,7 @@ export function planInPlacePool(
       !poolRollout.leftWaiting.includes(departed) ||
       own(snapshot.unwritable, nameOf(departed.node)) !== undefined,
   );
-  const summary = summaryOf(rollout, awaited, {
+  const summary = summarizePool(rollout, awaited, {
     whyNotUpdated(member) {
       const { name, phase, target } = member;
       if (!member.isUpdated && poolRollout.sharing?.useOf(name)) {
@@ -94,7 +94,7 @@ export function planInPlacePool(
         return unknown(name) ?? waitingForAgent;
       }
       if (phase === 'Draining' && target === undefined) {
-        return unknown(name) ?? poolRollout.refusalOf(name) ?? poolRollout.pauseOf(member);
+        return unknown(name) ?? poolRollout.refusalOf(name) ?? poolRollout.findPauseReason(member);
       }
       return holdsSlot(phase) ? undefined : unknown(name);
     },
@@ -112,13 +112,13 @@ export function planInPlacePool(
   const { state, blocker, counts } = poolStatus;
   const isComplete = state === 'done';
   const completed = isComplete || wasComplete(pool) ? generation : poolRollout.record?.completed;
-  const { record, decisions, requeueAfter, ...plan } = planOf(
+  const { record, decisions, requeueAfter, ...plan } = buildNodesPlan(
     poolRollout,
     poolRollout.stored,
     summary,
     {
       completed,
-      queued: queuedOf(poolRollout, selection),
+      queued: decideQueueEntry(poolRollout, selection),
       onlyRequests: (poolRollout.onlyRequests && !isComplete) || undefined,
     },
   );
@@ -151,7 +151,7 @@ export function planInPlacePool(
       updatingNodes: counts.updating,
       failedNodes: counts.failed,
       ...pendingVersion(pool, poolRollout, selection, isComplete),
-      conditions: conditionsOf(
+      conditions: buildPoolConditions(
         pool,
         { ...poolStatus, blocker: summary.behind(blocker) },
         completed === generation,
@@ -202,7 +202,7 @@ const callOffs = ({
   revision,
   refusalOf,
   unknown,
-  pauseOf,
+  findPauseReason,
   requests,
 }: PoolRollout): readonly Decision[] =>
   decideEach(rollout.nodes, (member) => {
@@ -225,7 +225,9 @@ const callOffs = ({
     if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
     if (!isOutdated) return undefined;
     const blocker =
-      whyUnknown !== undefined && needsManualAction(whyUnknown) ? whyUnknown : pauseOf(member);
+      whyUnknown !== undefined && needsManualAction(whyUnknown)
+        ? whyUnknown
+        : findPauseReason(member);
     return blocker && giveBack(rollout, node, blocker.cause);
   });
 
@@ -241,7 +243,10 @@ const cleanUps = ({ rollout, strangers }: PoolRollout): readonly Decision[] =>
       : giveBack(rollout, node, 'the node is not in the pool');
   });
 
-function queuedOf({ rollout, sharing, record }: PoolRollout, { grants, progress }: Selection) {
+function decideQueueEntry(
+  { rollout, sharing, record }: PoolRollout,
+  { grants, progress }: Selection,
+) {
   if (sharing === undefined || rollout.isPaused || grants.length > 0) return undefined;
   // The turn that has come lasts for the calls that go before a start, unless one fails.
   const isCalling = ['CHECK_PENDING', 'HOOK_DUE'].includes(rollout.starts().blocker?.code ?? '');

@@ -11,7 +11,7 @@ import type { RolloutNode } from '../../core/node.js';
 import { noProgress, type RolloutProgress } from '../../core/record/progress.js';
 import { type Stall, withClock } from '../../core/record/stall.js';
 import { planCandidates } from '../../core/steps/candidates.js';
-import { closingsOf, opening, planOpenings } from '../../core/steps/closing.js';
+import { planClosings, opening, planOpenings } from '../../core/steps/closing.js';
 import { markNode, type UpdateContext } from '../../core/steps/driver.js';
 import { giveBack, planReleases, reachedTarget } from '../../core/steps/release.js';
 import { planRepairs } from '../../core/steps/repair.js';
@@ -28,7 +28,7 @@ import {
   rolloutOfNodes,
 } from './driver.js';
 import { requireValidInput } from './input.js';
-import { type Summary, summaryOf } from './summary.js';
+import { type Summary, summarizePool } from './summary.js';
 import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 
 /** Lets the compiler find the caller's type for a Node. */
@@ -69,14 +69,14 @@ export function planNodes(
   requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
   const nodesRollout = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
-  const summary = summaryOf(nodesRollout.rollout, nodesRollout.left);
+  const summary = summarizePool(nodesRollout.rollout, nodesRollout.left);
   const poolStatus = summary.status();
   return {
     ...summary.report(),
     isComplete: summary.isComplete,
     blocker: poolStatus.blocker,
     poolStatus,
-    ...planOf(nodesRollout, snapshot, summary),
+    ...buildNodesPlan(nodesRollout, snapshot, summary),
   };
 }
 
@@ -85,7 +85,7 @@ export function planNodes(
  *
  * @param ofPool for the record of an InPlacePool
  */
-export function planOf(
+export function buildNodesPlan(
   nodesRollout: NodesRollout,
   snapshot: Pick<NodesSnapshot, 'target' | 'record'>,
   summary: Summary,
@@ -124,7 +124,7 @@ export function planOf(
   const next = withClock(summary.clock, record?.stall, format, (text) => text === snapshot.record);
   const decisions =
     unreadable === undefined
-      ? decisionsOf(nodesRollout, selection)
+      ? planNodeDecisions(nodesRollout, selection)
       : compatible(rollout, planCanceled(rollout));
   return {
     record: unreadable === undefined ? next : snapshot.record!,
@@ -179,7 +179,7 @@ function rejoinings(rollout: UpdateContext): readonly Decision[] {
   });
 }
 
-function decisionsOf(
+function planNodeDecisions(
   { rollout, left, takesBareSuccess }: NodesRollout,
   { closing, grants, progress }: Selection,
 ): readonly Decision[] {
@@ -212,7 +212,7 @@ function decisionsOf(
       decide('select', `Node/${node.name}`, "it is the node's turn, so it is cordoned", writes),
     ),
     ...planStaging(rollout),
-    ...closingsOf(rollout, { progress, grants }),
+    ...planClosings(rollout, { progress, grants }),
     ...planSoftTaints(rollout),
   ]);
 }

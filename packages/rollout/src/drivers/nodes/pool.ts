@@ -20,7 +20,7 @@ import {
   revisionOf,
 } from '@gardener-inplace/node-state/internal';
 import { stageOfSoak } from '../../core/proof/state.js';
-import { blocked, type Blocker, blockerOf } from '../../objects/blocker.js';
+import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
 import { reasons, recordUnreadable } from '../../objects/reasons.js';
@@ -46,11 +46,17 @@ import {
   oldAgentOn,
   overlapOn,
   patchesAhead,
-  targetOf,
+  chooseRoundTarget,
   wasOnlyDrained,
 } from './reports.js';
-import { requestsOf } from './requests.js';
-import { isOutOfService, recordOf, setAsideOf, sharingOf, unbackedClaims } from './sharing.js';
+import { evaluateRequests } from './requests.js';
+import {
+  isOutOfService,
+  readInPlacePoolRecord,
+  readSetAsideNodes,
+  observeSharing,
+  unbackedClaims,
+} from './sharing.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /**
@@ -80,7 +86,7 @@ function readPool({ pool, review }: InPlacePoolSnapshot) {
 
 /** A record that cannot be read may have a slot for any control plane node of its pool. */
 const possiblyUnavailable = (pool: InPlacePool, nodes: readonly Node[]): readonly string[] =>
-  pool.status?.record === undefined || recordOf(pool) !== undefined
+  pool.status?.record === undefined || readInPlacePoolRecord(pool) !== undefined
     ? []
     : nodes.filter((node) => isControlPlaneNode(node) && selectsNode(pool, node)).map(nameOf);
 
@@ -100,8 +106,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const all = inOrder(given.map(readableNode));
   const selected = all.filter((node) => selectsNode(pool, node));
   const revision = revisionOf(pool);
-  const record = recordOf(pool);
-  const setAside = setAsideOf(pool, all);
+  const record = readInPlacePoolRecord(pool);
+  const setAside = readSetAsideNodes(pool, all);
   const memory = record === undefined ? memoryOnNodes(selected) : record.memory;
   const {
     tracked: tracks = [],
@@ -119,14 +125,14 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const hasOurClaim = (node: Node): boolean =>
     parseTarget(readMarks(node).claim?.target)?.pool === name;
   const hasClaimed = (node: Node): boolean => hasOurClaim(node) && !isUnbacked(node);
-  const sharing = sharingOf(pool, otherPools, all, selected, now);
+  const sharing = observeSharing(pool, otherPools, all, selected, now);
   const asSeenByPool = (node: Node): Node => poolView(node, name).node;
   const wanted = {
     revision,
     kubernetesVersion: pool.spec.kubernetesVersion,
     since: askedSince(pool, now),
   };
-  const overlapOf = (node: Node) =>
+  const findOverlap = (node: Node) =>
     sharing?.overlappingPoolsOn(nameOf(node)).length
       ? overlapOn(node, pool, [pool, ...otherPools])
       : undefined;
@@ -142,12 +148,12 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   // An agent that does not replace a variable of `upToDate` has answered another question.
   const toAnswer = agentNeeds({ upToDate: pool.spec.upToDate });
   const answerFor = (node: Node): Answer =>
-    overlapOf(node) ??
+    findOverlap(node) ??
     (hasJoinedAhead(node)
       ? 'up-to-date'
       : (oldAgentOn(node, toAnswer) ?? judgeHostReport(node, wanted, now)));
   const answers = new Map(selected.map((node) => [nameOf(node), answerFor(asSeenByPool(node))]));
-  const requests = requestsOf(
+  const requests = evaluateRequests(
     {
       pool,
       pools: [pool, ...otherPools],
@@ -201,7 +207,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const useOf = (node: string) =>
     isSuspected(node) && answers.get(node) === 'outdated' ? undefined : sharing?.useOf(node);
   const ours = [...members.filter((node) => !useOf(nameOf(node))), ...all.filter(hasClaimed)];
-  const target = targetOf(revision, record, ours, outdated);
+  const target = chooseRoundTarget(revision, record, ours, outdated);
   // Another pool has the node, or has marked it last and we have no use for it. Its marks are that
   // pool's to change.
   function isForeign(node: Node): boolean {
@@ -220,7 +226,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const foreign = new Set(sharing === undefined ? [] : members.filter(isForeign).map(nameOf));
   const usedAs = (...wantedUses: readonly string[]): readonly string[] =>
     [...foreign].filter((each) => wantedUses.includes(useOf(each) ?? ''));
-  function stateOf(node: Node) {
+  function decodeForPool(node: Node) {
     const state = decodeNode(node);
     if (!foreign.has(nameOf(node))) return { ...state, node: asSeenByPool(node) };
     const { cordoned, attempt, lastUpdate } = state.marks;
@@ -249,7 +255,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   );
   const refusalOf = (node: string): Blocker | undefined => {
     const refusal = own(review.refusals, node);
-    return invalid ?? (refusal && blockerOf(refusal)) ?? oldAgents.get(node);
+    return invalid ?? (refusal && createBlocker(refusal)) ?? oldAgents.get(node);
   };
   // The update may be what silenced the agent or broke the command, so no further node follows.
   const isSuspect = (node: Node): boolean =>
@@ -271,7 +277,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const isPaused = pool.spec.paused === true;
   // Other commands are another update, also for a node that holds a slot. But the pools that go
   // first may wait for the repair of a control plane node, or of one that is in their way.
-  function pauseOf({ node, phase, marks: nodeMarks }: NodeFacts): Blocker | undefined {
+  function findPauseReason({ node, phase, marks: nodeMarks }: NodeFacts): Blocker | undefined {
     const isAwaited =
       isControlPlaneNode(node) ||
       sharing?.holdsUp(nameOf(node), poolsBefore(pool, otherPools)) === true;
@@ -307,7 +313,9 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       (member.phase === 'Draining' && hasOpenAttempt(member.marks));
     const mayRetarget =
       isOurs &&
-      !(holdsSlot(member.phase) && (refusalOf(member.name) ?? pauseOf(member)) !== undefined);
+      !(
+        holdsSlot(member.phase) && (refusalOf(member.name) ?? findPauseReason(member)) !== undefined
+      );
     const isDisowned = answer === undefined || unknown(member.name)?.code === 'POOL_OVERLAP';
     const isWithheld =
       member.phase === 'Draining' && (refusalOf(member.name) !== undefined || isDisowned);
@@ -318,7 +326,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       (!isKnown &&
         (hasRun(member.node, target) ||
           (member.phase === 'Idle' && !isNewRollout && canaries.includes(member.name))));
-    const requested = requests.factsOf(member, onlyRequests ? undefined : target);
+    const requested = requests.resolveTarget(member, onlyRequests ? undefined : target);
     return {
       ...member,
       isOnRequest: requested.isOnRequest,
@@ -380,7 +388,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
         hasStored: () => true,
         requestKeyOf: ({ node }) => poolView(node, name).keyOf(marks.stagingRequest),
       },
-      stateOf,
+      decodeForPool,
       node: asReported,
       lost: usedAs('claimed', 'failed'),
       hasClaimed,
@@ -407,7 +415,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     foreign,
     unknown,
     refusalOf,
-    pauseOf,
+    findPauseReason,
     isPlanned: isPlanned && selectionBlocker === awaited,
   };
 }

@@ -23,7 +23,7 @@ import {
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { wasUpForADay } from '../../core/observe/known-versions.js';
 import { stageOfSoak } from '../../core/proof/state.js';
-import { agentProblemsOf } from '../../node/agent-problems.js';
+import { readAgentProblems } from '../../node/agent-problems.js';
 import { successTime } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
@@ -78,7 +78,7 @@ export function overlapOn(
   }
   const isOld =
     report === undefined
-      ? agentProblemsOf(node).some(({ code }) => code === 'SEVERAL_POOLS')
+      ? readAgentProblems(node).some(({ code }) => code === 'SEVERAL_POOLS')
       : (report.agentLevel ?? 1) < 3;
   return isOld && (report !== undefined || obeyed.length === selectingPools.length)
     ? blocked(
@@ -304,7 +304,7 @@ export function isRoundSettled(record: NodesRecord | undefined, nodes: readonly 
  * the update after the last round has ended, or needs it again while that round only waits for
  * nodes that cannot start.
  */
-export function targetOf(
+export function chooseRoundTarget(
   revision: string,
   record: NodesRecord | undefined,
   nodes: readonly Node[],

@@ -49,7 +49,7 @@ interface Request {
 const agentLevel = 5;
 
 /** The requests that concern a pool, and what they make of its nodes. */
-export function requestsOf(facts: Facts, nodes: readonly Node[]) {
+export function evaluateRequests(facts: Facts, nodes: readonly Node[]) {
   const annotated = nodes.filter((node) => marks.updateRequest in annotationsOf(node));
   const requests = annotated.flatMap((node) => readRequest(facts, node) ?? []);
   const valid = new Set(
@@ -80,10 +80,10 @@ export function requestsOf(facts: Facts, nodes: readonly Node[]) {
       return phase === 'Draining' && !valid.has(name) ? 'the request was withdrawn' : undefined;
     },
     /** @param round the target of the round, unless only requests are left */
-    factsOf: (member: NodeFacts, round: string | undefined) =>
+    resolveTarget: (member: NodeFacts, round: string | undefined) =>
       targetFacts(facts, member, round, due.has(member.name)),
     warnings: (reports: NodesPlan['nodes']) =>
-      requests.map((request) => warningOf(request, reports)),
+      requests.map((request) => buildRequestWarning(request, reports)),
   };
 }
 
@@ -96,7 +96,12 @@ function readRequest(facts: Facts, node: Node): Request | undefined {
   if (pool !== undefined && selectedBy.includes(pool)) {
     const nodeInPool = poolView(node, name).node;
     return pool === name
-      ? { node, value, fault: faultOf(facts, nodeInPool), delay: delayOf(facts, nodeInPool) }
+      ? {
+          node,
+          value,
+          fault: whyRequestIsIgnored(facts, nodeInPool),
+          delay: describeDelay(facts, nodeInPool),
+        }
       : undefined;
   }
   if (pool !== name && !selectedBy.includes(name)) return undefined;
@@ -108,7 +113,7 @@ function readRequest(facts: Facts, node: Node): Request | undefined {
   return { node, value, fault: { cause, help }, delay: undefined };
 }
 
-function faultOf({ pool }: Facts, node: Node): Request['fault'] {
+function whyRequestIsIgnored({ pool }: Facts, node: Node): Request['fault'] {
   const isAhead = patchesAhead(node, pool.spec.kubernetesVersion) === 1;
   if (isAhead) {
     return {
@@ -123,7 +128,7 @@ function faultOf({ pool }: Facts, node: Node): Request['fault'] {
  * The pool judges a version by the nodes that are done. A node stays one of them for as long as a
  * judgment depends on it.
  */
-function delayOf(facts: Facts, node: Node): string | undefined {
+function describeDelay(facts: Facts, node: Node): string | undefined {
   const { stored, setAside, answers } = facts;
   const name = nameOf(node);
   const { phase, marks: nodeMarks } = decodeNode(node);
@@ -190,7 +195,7 @@ function targetFacts(
   return { target: hasHadRound ? lastUpdate.split('@')[0] : undefined, isOnRequest };
 }
 
-function warningOf(
+function buildRequestWarning(
   { node, value, fault, delay }: Request,
   reports: NodesPlan['nodes'],
 ): PoolWarning {

@@ -25,12 +25,12 @@ import {
   own,
 } from '../../objects/helpers.js';
 import { checkPolicy } from '../../policy/check.js';
-import { firstOf } from '../../core/gate.js';
+import { findFirstBlocker } from '../../core/gate.js';
 import { closedNames } from '../../core/gates/closing.js';
 import { limitOfPolicy } from '../../core/gates/limit.js';
 import { labelLimitBlocker } from '../../core/gates/neighbours.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
-import { slotsOf } from '../../core/record/record.js';
+import { collectSlots } from '../../core/record/record.js';
 import {
   isLeftOut,
   isReregistered,
@@ -39,11 +39,11 @@ import {
 } from '../../core/record/set-aside.js';
 import { type NodesRecord, parseNodesRecord } from './driver.js';
 
-export const recordOf = ({ status }: InPlacePool) =>
+export const readInPlacePoolRecord = ({ status }: InPlacePool) =>
   status?.record === undefined ? undefined : parseNodesRecord(status.record);
 
 /** Whether the pool selects the node, has claimed it, or still judges what its update did to it. */
-export function isNodeOf(
+export function isNodeOfPool(
   pool: InPlacePool,
   progress: Partial<RolloutProgress> | undefined,
   node: Node,
@@ -62,7 +62,7 @@ export function isNodeOf(
  */
 export function unbackedClaims(pools: readonly InPlacePool[]): (node: Node) => boolean {
   const recordedBy = memoized((pool: InPlacePool): ReadonlySet<string> => {
-    const { selected = {}, progress } = recordOf(pool) ?? {};
+    const { selected = {}, progress } = readInPlacePoolRecord(pool) ?? {};
     return new Set([
       ...Object.keys(selected),
       ...(progress?.tracked ?? []).map(({ name }) => name),
@@ -76,13 +76,15 @@ export function unbackedClaims(pools: readonly InPlacePool[]): (node: Node) => b
   };
 }
 
-export function setAsideOf(
+export function readSetAsideNodes(
   pool: InPlacePool,
   nodes: readonly Node[],
 ): ReadonlyMap<string, StoredSetAside> {
-  const record = recordOf(pool);
+  const record = readInPlacePoolRecord(pool);
   const progress = record?.progress ?? record?.memory;
-  return setAsideNodes([pool.metadata], nodes, progress, (node) => isNodeOf(pool, progress, node));
+  return setAsideNodes([pool.metadata], nodes, progress, (node) =>
+    isNodeOfPool(pool, progress, node),
+  );
 }
 
 /** What a pool has to do with a node, the strongest first. */
@@ -110,7 +112,7 @@ const isInService = (node: Node | undefined): boolean =>
 
 function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
   const name = nameOf(pool);
-  const record = recordOf(pool);
+  const record = readInPlacePoolRecord(pool);
   const all = [...nodes.values()];
   const {
     tracked = [],
@@ -121,7 +123,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   const stops =
     failedWorkloads === undefined
       ? []
-      : activeStops({ setAside: setAsideOf(pool, all) }, failedWorkloads);
+      : activeStops({ setAside: readSetAsideNodes(pool, all) }, failedWorkloads);
   const unhealthy = new Set([
     ...Object.keys(ill),
     ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : [])),
@@ -152,7 +154,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     const isReleased = !isOutOfService(used.get(nodeName)) || isFailingCanary(nodeName);
     used.set(nodeName, suspects.includes(nodeName) && isReleased ? 'suspect' : 'unhealthy');
   }
-  const slots = slotsOf(record, (each) => nodes.get(each), []);
+  const slots = collectSlots(record, (each) => nodes.get(each), []);
   for (const nodeName of [...slots.keys(), ...closedNames(record?.progress, now)]) {
     used.set(nodeName, 'granted');
   }
@@ -222,7 +224,7 @@ const waitForStop = ({ name, stoppedBy }: OverlappingPool): Blocker =>
   );
 
 /** Undefined if no other pool selects one of this pool's nodes. */
-export function sharingOf(
+export function observeSharing(
   pool: InPlacePool,
   others: readonly InPlacePool[],
   nodes: readonly Node[],
@@ -246,7 +248,7 @@ export function sharingOf(
    * The other pool that has the node. A pool's opinion of a node counts here only if it was the
    * last to update it.
    */
-  function holderOf(
+  function findHolder(
     name: string,
     among: readonly OverlappingPool[] = overlappingPools,
   ): { readonly pool: OverlappingPool; readonly use: Use } | undefined {
@@ -292,7 +294,7 @@ export function sharingOf(
 
   /** Whether another pool holds the node only because it is unhealthy. It still runs pods. */
   const awaitsFixElsewhere = (name: string): boolean =>
-    holderOf(name)?.use === 'unhealthy' && isInService(byName.get(name));
+    findHolder(name)?.use === 'unhealthy' && isInService(byName.get(name));
 
   /**
    * The limit of a pool that is complete, or may start no node, binds no other: it says how fast
@@ -356,13 +358,15 @@ export function sharingOf(
    * A pool that has waited longer goes first if we are in its way, or if the slot that it waits for
    * has come free.
    */
-  const keyOf = ({ queued, name }: OverlappingPool): string => `${queued?.since ?? '~'} ${name}`;
+  const queueOrderKey = ({ queued, name }: OverlappingPool): string =>
+    `${queued?.since ?? '~'} ${name}`;
   const isIdle = (name: string): boolean =>
     [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every(
       (use) => !isOutOfService(use),
     );
   const ahead = overlappingPools.filter(
-    (each) => keyOf(each) < keyOf(self) && each.queued?.behind.some(isIdle) === true,
+    (each) =>
+      queueOrderKey(each) < queueOrderKey(self) && each.queued?.behind.some(isIdle) === true,
   );
 
   /**
@@ -380,7 +384,7 @@ export function sharingOf(
       ),
     );
     return (name: string, unavailable: readonly string[]): SharingBlocker | undefined => {
-      const { pool: by, use } = holderOf(name, among) ?? {};
+      const { pool: by, use } = findHolder(name, among) ?? {};
       if (by !== undefined && use !== 'suspect') {
         return waitFor(`${name} ${uses[use!]} pool ${by.name}`, comesBack(use));
       }
@@ -397,7 +401,7 @@ export function sharingOf(
         self.unhealthy.includes(name) || unhealthy.some((each) => each.name === name);
       if (isUnhealthy) {
         return isInService(byName.get(name))
-          ? firstOf(limitsOfFix(), name, unavailable)
+          ? findFirstBlocker(limitsOfFix(), name, unavailable)
           : undefined;
       }
       // All that a stopped pool starts is its own fix.
@@ -413,7 +417,7 @@ export function sharingOf(
       if (first !== undefined) {
         return waitFor(`${first.name} ${uses.unhealthy} pool ${first.by.name}`, false);
       }
-      const byLimit = firstOf(limits, name, unavailable);
+      const byLimit = findFirstBlocker(limits, name, unavailable);
       if (byLimit !== undefined) return byLimit;
       // The next drain may be the canaries' trial, which needs them in service.
       const canaryInOtherPool = hasSlot(name)
@@ -422,7 +426,7 @@ export function sharingOf(
       if (canaryInOtherPool !== undefined) {
         return waitFor(
           `its canary ${canaryInOtherPool} is with another pool`,
-          comesBack(holderOf(canaryInOtherPool, among)?.use),
+          comesBack(findHolder(canaryInOtherPool, among)?.use),
         );
       }
       const isPreparing = (other: OverlappingPool): boolean =>
@@ -453,7 +457,7 @@ export function sharingOf(
 
   /** Whether the node is unavailable only because of a slot that its pool has to withdraw. */
   function isYielded(name: string): boolean {
-    const holder = holderOf(name);
+    const holder = findHolder(name);
     return (
       holder?.use === 'granted' &&
       holder.pool.name > self.name &&
@@ -475,7 +479,7 @@ export function sharingOf(
     gate,
     /** A slot of our own lasts until the other pool has claimed the node. */
     useOf(name: string): Use | undefined {
-      const use = holderOf(name)?.use;
+      const use = findHolder(name)?.use;
       return hasSlot(name) && use !== 'claimed' && use !== 'failed' ? undefined : use;
     },
     /** Whether one of these pools cannot go on until the node is back. */

@@ -10,7 +10,7 @@ import { refusedWrites } from '../../objects/reasons.js';
 import { policyWarnings } from '../../policy/policy.js';
 import type { RolloutNode } from '../../core/node.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
-import { evidenceOf } from '../../core/status/evidence.js';
+import { createBlockerEvidence } from '../../core/status/evidence.js';
 import { notesOn, phaseReason, recordedReason, selectionStop } from '../../core/status/explain.js';
 import {
   closedWarnings,
@@ -21,7 +21,7 @@ import {
 import { judgePool, withNode } from '../../core/status/status.js';
 import {
   type Line,
-  lineOf,
+  createStatusLine,
   lostLines,
   type StatusInput,
   unwritableNodes,
@@ -70,7 +70,7 @@ const isOverdue = ({ policy, now }: RolloutContext, departed: DepartedNodes[numb
  * The selection of a plan, the status that follows from it, and the report, which is computed when
  * it is asked for.
  */
-export function summaryOf(rollout: UpdateContext, left: DepartedNodes, remarks?: Remarks) {
+export function summarizePool(rollout: UpdateContext, left: DepartedNodes, remarks?: Remarks) {
   const { nodes, setAside, podsOn, driver, policy } = rollout;
   const selection = selectNodes(rollout, driver.unreadable === undefined);
   const starts = rollout.starts();
@@ -82,7 +82,7 @@ export function summaryOf(rollout: UpdateContext, left: DepartedNodes, remarks?:
       recordedReason(rollout, starts, member.name, member) ??
       doubt ??
       phaseReason(rollout, member, stop);
-    return lineOf(member, reason, doubt);
+    return createStatusLine(member, reason, doubt);
   });
   const leftAlone = new Map(
     remarks?.leftAlone.map(([node, doubt]) => [nameOf(node), { node, doubt }]),
@@ -118,7 +118,7 @@ export function summaryOf(rollout: UpdateContext, left: DepartedNodes, remarks?:
     isEdited: remarks?.isEdited === true,
   });
   const report = lazy((): Pick<NodesPlan, 'nodes' | 'warnings'> => {
-    const evidence = evidenceOf(rollout.cluster);
+    const evidence = createBlockerEvidence(rollout.cluster);
     const reports = lines.map(({ name, phase, reason, member, doubt }) => {
       const notes = member ? notesOn(rollout, member) : [];
       const pods = member ? podsOn(name) : [];
@@ -161,4 +161,4 @@ export function summaryOf(rollout: UpdateContext, left: DepartedNodes, remarks?:
   return { ...judged, behind, selection, isEmpty: lines.length === 0, report };
 }
 
-export type Summary = ReturnType<typeof summaryOf>;
+export type Summary = ReturnType<typeof summarizePool>;

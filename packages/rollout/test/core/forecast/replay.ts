@@ -3,7 +3,7 @@ import { lastUpdateTimes } from '../../../src/node/history.js';
 import { nameOf } from '../../../src/objects/helpers.js';
 import { day, timestamp } from '../../../src/objects/time.js';
 import { type PoolPolicy, resolvePolicy } from '../../../src/policy/policy.js';
-import { rulesOf } from '../../../src/policy/rules.js';
+import { resolveRules } from '../../../src/policy/rules.js';
 import { closingTimes } from '../../../src/core/gates/closing.js';
 import {
   assume,
@@ -16,7 +16,7 @@ import { nodeInState } from '../../../src/core/node.js';
 import { unreleasedSlotBlocker } from '../../../src/core/observe/tracks.js';
 import { minReadyWaits } from '../../../src/core/gates/limit.js';
 import { maxUnavailableOf } from '../../../src/drivers/machines/budget.js';
-import { contextOf } from '../../../src/drivers/machines/driver.js';
+import { getOrCreateContext } from '../../../src/drivers/machines/driver.js';
 import { explain } from '../../../src/drivers/machines/explain.js';
 import { awaitsAgent, SimulatedCluster } from './simulated-cluster.js';
 import { readSnapshot, type SnapshotInput } from '../../../src/drivers/machines/snapshot.js';
@@ -35,7 +35,7 @@ export function replay(
   const view = viewPool(first);
   // The component that removes this taint is not simulated.
   const resolved = resolvePolicy({ ...policy, taintAfterUpdate: false });
-  const rules = rulesOf(resolved);
+  const rules = resolveRules(resolved);
   const assumed = assume('planRollout', assumptions, {
     rules,
     durations: measuredDurations(view),
@@ -46,7 +46,7 @@ export function replay(
     ? { last: first, now: timestamp(assumed.begun) }
     : play(view, resolved, assumed, recorder);
 
-  const final = contextOf(last, resolved, now);
+  const final = getOrCreateContext(last, resolved, now);
   const known = new Set(view.snapshot.nodes.map(nameOf));
   const reasons = new Map(
     explain(last, resolved, now).nodes.map(({ node, blocker }) => [node, blocker]),
@@ -89,7 +89,7 @@ const measuredDurations = ({ record, members }: PoolView): readonly number[] =>
 
 function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: ForecastRecorder) {
   const cluster = new SimulatedCluster(
-    contextOf(start.snapshot, policy, timestamp(assumed.begun)),
+    getOrCreateContext(start.snapshot, policy, timestamp(assumed.begun)),
     policy,
   );
   /** What agents and the provider are working on, by machine. */
@@ -113,7 +113,7 @@ function play(start: PoolView, policy: PoolPolicy, assumed: Assumed, recorder: F
       if (end <= time && pending.delete(machine)) finish(now);
     }
     cluster.settle(now);
-    const context = contextOf(cluster.snapshot(), policy, now);
+    const context = getOrCreateContext(cluster.snapshot(), policy, now);
     const { view, starts } = context;
     for (const { machine, node, phase, machinePhase, isUpdated } of view.members) {
       const key = nameOf(machine);

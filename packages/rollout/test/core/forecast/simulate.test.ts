@@ -2,7 +2,7 @@ import type { PodDisruptionBudget } from '@gardener-inplace/api';
 import { describe, expect, it } from '@jest/globals';
 import { planRollout } from '../../../src/machines.js';
 import type { PoolPolicy, PoolSnapshot, RolloutForecast } from '../../../src/index.js';
-import { rulesOf } from '../../../src/policy/rules.js';
+import { resolveRules } from '../../../src/policy/rules.js';
 import { nodeInState } from '../../../src/core/node.js';
 import { simulate as simulateNodes } from '../../../src/core/forecast/simulate.js';
 import { pod, poolBeforeUpdate } from '../../support/pool-builder.js';
@@ -66,7 +66,7 @@ describe.each<[string, (snapshot: PoolSnapshot, policy: PoolPolicy) => RolloutFo
         {
           ...snapshot,
           nodes: snapshot.nodes.map((node) => nodeInState(node, 'waiting')),
-          rules: rulesOf(policy),
+          rules: resolveRules(policy),
           maxUnavailable: 2,
           ask,
         },

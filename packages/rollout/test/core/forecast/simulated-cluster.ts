@@ -4,7 +4,7 @@ import { readiness, resultPatch } from '@gardener-inplace/node-state/agent';
 import { nameOf } from '../../../src/objects/helpers.js';
 import { mergePatch } from '../../../src/objects/merge.js';
 import type { PoolPolicy } from '../../../src/policy/policy.js';
-import { rulesOf } from '../../../src/policy/rules.js';
+import { resolveRules } from '../../../src/policy/rules.js';
 import { nodeInState } from '../../../src/core/node.js';
 import { healthyPod, recovered } from '../../../src/core/forecast/assumptions.js';
 import { type BudgetModel, modelBudgets } from '../../../src/core/forecast/budgets.js';
@@ -33,7 +33,7 @@ export class SimulatedCluster {
     this.budgets = modelBudgets({
       ...start,
       nodes: start.nodes.map((node) => nodeInState(node, 'waiting')),
-      rules: rulesOf(policy),
+      rules: resolveRules(policy),
       maxUnavailable: 0,
     });
     this.world = rehearse(start);

@@ -6,7 +6,7 @@ import { planInPlacePool } from '../../../src/nodes.js';
 import { backedOff, podOf } from '../../core/health/rollouts.js';
 import { InPlace } from '../../stories/plain-pools.js';
 import { first, second, third } from '../../stories/world.js';
-import { recordOf, setAsideOf } from '../../../src/drivers/nodes/sharing.js';
+import { readInPlacePoolRecord, readSetAsideNodes } from '../../../src/drivers/nodes/sharing.js';
 import { Cluster, complete, kubelet, label } from './in-place-pools.js';
 import { gpus } from './pool.js';
 
@@ -44,7 +44,7 @@ class Requests extends Cluster {
     return this;
   }
 
-  canaries = () => recordOf(this.pools.get('metal')!)?.progress?.canaries.join('');
+  canaries = () => readInPlacePoolRecord(this.pools.get('metal')!)?.progress?.canaries.join('');
 
   warning = () =>
     this.plan()
@@ -328,7 +328,7 @@ describe('after a workload has failed', () => {
   }
 
   const storedIn = (pool: InPlace) => {
-    const record = recordOf(pool.snapshot().pool);
+    const record = readInPlacePoolRecord(pool.snapshot().pool);
     return { ...record?.memory, ...record?.progress };
   };
 
@@ -383,7 +383,7 @@ describe('after a workload has failed', () => {
     expect(pool.setAside(first, { as: 'accepted' })).toBeUndefined();
     request(pool, first);
     expect([
-      setAsideOf(pool.snapshot().pool, pool.nodes).has(first),
+      readSetAsideNodes(pool.snapshot().pool, pool.nodes).has(first),
       pool.plan().isComplete,
     ]).toEqual([true, true]);
   });

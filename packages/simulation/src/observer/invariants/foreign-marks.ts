@@ -14,8 +14,8 @@ export const foreignMarks: Invariant = {
     ) {
       return undefined;
     }
-    const kept = marksOf(after);
-    const lost = [...marksOf(before)]
+    const kept = collectForeignMarks(after);
+    const lost = [...collectForeignMarks(before)]
       .filter(([mark, value]) => kept.get(mark) !== value)
       .map(([mark]) => mark);
     if (hasForeignSoftTaint(before) && (!hasSoftTaint(after) || taintOwner(after))) {
@@ -50,7 +50,7 @@ function hasForeignSoftTaint(node: Observed): boolean {
 }
 
 /** Every mark of others on a node with what it says. */
-function marksOf({ metadata, spec, status }: Observed): ReadonlyMap<string, string> {
+function collectForeignMarks({ metadata, spec, status }: Observed): ReadonlyMap<string, string> {
   const own = (
     entries: Readonly<Record<string, string>> = {},
   ): readonly (readonly [string, string])[] =>

@@ -23,7 +23,7 @@ export const invariants: readonly Invariant[] = [
   features,
 ];
 
-export const complaintsOf = (sight: Sight): readonly Violation[] =>
+export const findViolations = (sight: Sight): readonly Violation[] =>
   invariants.flatMap(({ number, isBroken }) => {
     const detail = isBroken(sight);
     const object = `${sight.write.resource.plural}/${sight.write.name}`;

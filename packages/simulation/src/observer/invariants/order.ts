@@ -1,4 +1,4 @@
-import { attemptOf, isTaken, mayBegin, type Observed } from '../world.js';
+import { parseAttempt, isTaken, mayBegin, type Observed } from '../world.js';
 import { type Invariant, isNode } from './invariant.js';
 
 export const order: Invariant = {
@@ -17,8 +17,8 @@ export const order: Invariant = {
         .filter((pod) => pod.spec?.nodeName === write.name && mustLeave(pod));
       if (left.length > 0) return `marked ready with ${left.length} pods on it`;
     }
-    const earlier = attemptOf(before);
-    const attempt = attemptOf(after);
+    const earlier = parseAttempt(before);
+    const attempt = parseAttempt(after);
     const begins =
       attempt !== undefined && attempt.ended === undefined && attempt.started !== earlier?.started;
     if (begins && !mayBegin(before)) return 'began to update before it was marked ready';

@@ -1,6 +1,6 @@
 import {
   annotation,
-  attemptOf,
+  parseAttempt,
   hasSoftTaint,
   label,
   mayBegin,
@@ -8,7 +8,7 @@ import {
   ownerOf,
   poolOf,
   type PoolExpectation,
-  slotsOf,
+  parseSlots,
   type World,
 } from '../world.js';
 
@@ -64,7 +64,7 @@ const inPools = (
   world.all(plural).filter((object) => pools.some(({ name }) => name === poolOf(object)));
 
 function leftOn(node: Observed, tainted: ReadonlySet<string>): readonly Complaint[] {
-  const attempt = attemptOf(node);
+  const attempt = parseAttempt(node);
   const left = [
     ...labels.filter((key) => label(node, key) !== undefined),
     ...annotations.filter((key) => annotation(node, key) !== undefined),
@@ -93,7 +93,7 @@ function unmoved(world: World, deployment: Observed): readonly Complaint[] {
     const set = sets.find(({ metadata }) => metadata?.uid === ownerOf(machine));
     return set === undefined ? [] : [{ machine, set }];
   });
-  const slots = Object.keys(slotsOf(deployment));
+  const slots = Object.keys(parseSlots(deployment));
   return [
     ...(slots.length === 0
       ? []
@@ -128,7 +128,7 @@ const classOf = ({ spec }: Observed): string | undefined => spec?.template?.spec
  */
 function isReached(world: World, machine: Observed, set: Observed): boolean {
   const node = world.get('nodes', label(machine, 'node') ?? '');
-  const attempt = attemptOf(node);
+  const attempt = parseAttempt(node);
   return (
     node !== undefined &&
     (attempt === undefined || attempt.target === label(set, 'machine-template-hash'))

@@ -1,5 +1,5 @@
 import { isUser } from '../programs.js';
-import { attemptOf, claimOf, hasSucceeded, isTaken, poolOf, slotsOf } from '../world.js';
+import { parseAttempt, claimOf, hasSucceeded, isTaken, poolOf, parseSlots } from '../world.js';
 import { isNode, type Sight } from './invariant.js';
 
 export const restartTitle = 'Restarts: after a crash, no update is repeated or forgotten';
@@ -13,8 +13,8 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
   const reached = new Map<string, string>();
 
   const repeated = ({ before, after, write }: Sight): string | undefined => {
-    const attempt = attemptOf(after);
-    if (attempt?.started === undefined || attempt.started === attemptOf(before)?.started) {
+    const attempt = parseAttempt(after);
+    if (attempt?.started === undefined || attempt.started === parseAttempt(before)?.started) {
       return undefined;
     }
     const node = after?.metadata?.uid ?? write.name;
@@ -52,8 +52,8 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
     ) {
       return undefined;
     }
-    const kept = slotsOf(after);
-    const lost = Object.entries(slotsOf(before)).filter(([name, { uid, since }]) => {
+    const kept = parseSlots(after);
+    const lost = Object.entries(parseSlots(before)).filter(([name, { uid, since }]) => {
       const node = world.get('nodes', name);
       return (
         kept[name]?.since !== since &&
@@ -86,7 +86,7 @@ export function createRestartJudge(): (sight: Sight) => string | undefined {
       .all('machinedeployments')
       .filter((deployment) => poolOf(deployment) === poolOf(after));
     const isRecorded = deployments.some(
-      (deployment) => slotsOf(deployment)[write.name]?.since === has.since,
+      (deployment) => parseSlots(deployment)[write.name]?.since === has.since,
     );
     return deployments.length === 0 || isRecorded
       ? undefined

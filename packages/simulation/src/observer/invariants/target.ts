@@ -1,5 +1,5 @@
 import {
-  attemptOf,
+  parseAttempt,
   claimOf,
   hasApplied,
   hasSucceeded,
@@ -23,7 +23,7 @@ export const target: Invariant = {
       return undefined;
     }
     const node = world.get('nodes', label(after, 'node') ?? '');
-    const attempt = attemptOf(node);
+    const attempt = parseAttempt(node);
     if (attempt === undefined || isFromBefore(attempt.started, node)) {
       return judgeByNode(sight, node);
     }

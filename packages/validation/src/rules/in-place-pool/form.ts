@@ -3,7 +3,7 @@
 import { type InPlacePool, inPlacePoolDefinition } from '@gardener-inplace/api';
 import { entriesOf, memberAt, membersOf, textOf } from '../../model/input.js';
 import { fieldPath, type FieldPath, forbidden, invalid, required, type Rule } from '../../rule.js';
-import { collect, type Findings, isLabelKey, secondsOf } from '../field-checks.js';
+import { collect, type Findings, isLabelKey, parseSeconds } from '../field-checks.js';
 
 /** An InPlacePool that has the structure of its kind, and what is around it. */
 export interface InPlacePoolState {
@@ -164,7 +164,7 @@ export const poolInterval: Rule<InPlacePoolState> = {
   source: definition,
   messages: { 'V-POOL-04': 'must be from 10s to 12h' },
   check({ pool }) {
-    const seconds = secondsOf(pool.spec.interval ?? '5m');
+    const seconds = parseSeconds(pool.spec.interval ?? '5m');
     return seconds >= 10 && seconds <= 12 * 3600
       ? []
       : [invalid(spec.child('interval'), pool.spec.interval)];

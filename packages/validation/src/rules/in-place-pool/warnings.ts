@@ -160,7 +160,7 @@ function hasOnlyWorkers(pool: InPlacePool, nodes: readonly Node[]): boolean {
 }
 
 /** NaN for a missing or unreadable version, so that no comparison with it holds. */
-function minorOf(text: string | undefined): number {
+function parseMinor(text: string | undefined): number {
   const version = parseVersion(text ?? '');
   return version.ok ? version.value.minor : Number.NaN;
 }
@@ -171,10 +171,10 @@ function workersFirst(
   nodes: readonly Node[],
 ): readonly string[] {
   if (pool.spec.after === undefined || !hasControlPlane(pool, nodes)) return [];
-  const wanted = minorOf(pool.spec.kubernetesVersion);
+  const wanted = parseMinor(pool.spec.kubernetesVersion);
   const running = nodes
     .filter(isControlPlaneNode)
-    .map(({ status }) => minorOf(status?.nodeInfo?.kubeletVersion));
+    .map(({ status }) => parseMinor(status?.nodeInfo?.kubeletVersion));
   if (running.length > 0 && running.every((minor) => minor >= wanted)) return [];
   const earlier = new Set(pool.spec.after);
   for (const name of earlier) {
@@ -183,7 +183,7 @@ function workersFirst(
   return [...earlier].flatMap((name) => {
     const other = others.get(name);
     return other !== undefined &&
-      minorOf(other.spec.kubernetesVersion) >= wanted &&
+      parseMinor(other.spec.kubernetesVersion) >= wanted &&
       hasOnlyWorkers(other, nodes)
       ? `spec.after: reverse the order; a new minor version must reach the control plane before the workers of ${name}`
       : [];

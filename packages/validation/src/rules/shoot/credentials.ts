@@ -10,7 +10,7 @@ import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
 import { isSelfHosted, type ShootView } from '../../model/shoot.js';
 import { isKnownBelow134 } from '../../model/versions.js';
 import { fieldPath, forbidden, invalid, type Finding, type Rule } from '../../rule.js';
-import { collect, secondsOf, stringAt } from '../field-checks.js';
+import { collect, parseSeconds, stringAt } from '../field-checks.js';
 
 const secretBindingPath = fieldPath('spec', 'secretBindingName');
 
@@ -78,7 +78,7 @@ export const rotationPeriods: Rule<ShootState> = {
       ['observability', ...(shoot.pools.length > 0 ? ['sshKeypair'] : []), 'etcdEncryptionKey'],
       (credential) => {
         const period = memberAt(credentials, credential, 'rotationPeriod') ?? '0s';
-        const hours = secondsOf(period) / 3600;
+        const hours = parseSeconds(period) / 3600;
         if (hours === 0 || (hours >= 0.5 && hours <= 2160)) return [];
         return [
           invalid(
@@ -100,7 +100,7 @@ export const rotationPeriods: Rule<ShootState> = {
 
 const encryptionOf = ({ spec }: ShootView): unknown =>
   memberAt(spec, 'kubernetes', 'kubeAPIServer', 'encryptionConfig');
-const resourcesOf = (shoot: ShootView): string =>
+const joinEncryptedResources = (shoot: ShootView): string =>
   [...new Set(textsOf(memberAt(encryptionOf(shoot), 'resources')))].sort().join();
 
 /**
@@ -121,7 +121,7 @@ export const noEncryptionChangeInRotation: Rule<ShootUpdate> = {
     if (phase === '' || phase === 'Completed') return [];
     const [from, to] = [old, shoot].map((each) => stringAt(encryptionOf(each), 'provider', 'type'));
     const changed = [
-      ...(resourcesOf(old) === resourcesOf(shoot) ? [] : ['resources']),
+      ...(joinEncryptedResources(old) === joinEncryptedResources(shoot) ? [] : ['resources']),
       ...(from && to && from !== to ? ['provider.type'] : []),
     ];
     return changed.map((field) =>

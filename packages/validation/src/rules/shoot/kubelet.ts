@@ -2,7 +2,7 @@ import { newestMinor } from '../../model/feature-history.generated.js';
 import { entriesOf, memberAt, textOf, textsOf } from '../../model/input.js';
 import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
 import type { ShootView } from '../../model/shoot.js';
-import { minorOf } from '../../model/versions.js';
+import { parseKubernetesMinor } from '../../model/versions.js';
 import { fieldPath, forbidden, invalid, type FieldPath, type Rule } from '../../rule.js';
 import {
   collect,
@@ -11,7 +11,7 @@ import {
   isImageName,
   numberAt,
   oneOf,
-  secondsOf,
+  parseSeconds,
   spelledInErrors,
   withinLimits,
   type Findings,
@@ -57,7 +57,7 @@ const thresholdFindings = (thresholds: unknown, path: FieldPath): Findings =>
 /** The server drops fractions of a second from these two before it looks at the sign. */
 const ageFindings = (kubelet: unknown, path: FieldPath): Findings =>
   withinLimits(kubelet, path, { imageMinimumGCAge: ['0s'], imageMaximumGCAge: ['0s'] }).filter(
-    ({ value }) => !(secondsOf(value) > -1),
+    ({ value }) => !(parseSeconds(value) > -1),
   );
 
 /** A kubelet with a value out of range does not start. */
@@ -113,7 +113,7 @@ export const kubeletSwap: Rule<ShootState> = {
       // The gate is locked, so a later minor may no longer have it.
       const lacksGate =
         behavior !== undefined &&
-        !(minorOf(version) > newestMinor) &&
+        !(parseKubernetesMinor(version) > newestMinor) &&
         memberAt(kubelet, 'featureGates', 'NodeSwap') !== true;
       return [
         ...(memberAt(kubelet, 'failSwapOn') === true
@@ -131,7 +131,9 @@ const policyFindings = (kubelet: unknown, path: FieldPath, version: string): Fin
   const policy = memberAt(kubelet, policyField);
   if (policy === undefined) return [];
   return [
-    ...(minorOf(version) < 35 ? [forbidden(path, policy, { problem: 'early', version })] : []),
+    ...(parseKubernetesMinor(version) < 35
+      ? [forbidden(path, policy, { problem: 'early', version })]
+      : []),
     ...(memberAt(kubelet, 'featureGates', 'KubeletEnsureSecretPulledImages') === false
       ? [forbidden(path, policy, { problem: 'gate' })]
       : []),

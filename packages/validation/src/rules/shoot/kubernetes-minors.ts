@@ -9,7 +9,7 @@ import {
 import { entriesOf, memberAt, membersOf } from '../../model/input.js';
 import type { ShootState, ShootUpdate } from '../../model/shoot-update.js';
 import { isSelfHosted, type ShootView } from '../../model/shoot.js';
-import { minorOf } from '../../model/versions.js';
+import { parseKubernetesMinor } from '../../model/versions.js';
 import {
   fieldPath,
   forbidden,
@@ -108,7 +108,7 @@ export const fieldsOfMinor: Rule<ShootState & Partial<ShootUpdate>> = {
     'V-SHOOT-53/early': 'needs Kubernetes {minor} or later: remove it or update Kubernetes',
   },
   check: ({ old, shoot }) => {
-    const minor = minorOf(shoot.version);
+    const minor = parseKubernetesMinor(shoot.version);
     return [
       ...autoscalerTaints(shoot, minor),
       ...(minor >= 34 ? goneIn134(old, shoot) : []),
@@ -134,7 +134,7 @@ interface Feature {
 /** Checks the features of every component whose minor the table knows. */
 function inFeatures(shoot: ShootView, check: (feature: Feature) => Findings): Findings {
   const inComponent = (component: unknown, path: FieldPath, version: string): Findings => {
-    const minor = minorOf(version);
+    const minor = parseKubernetesMinor(version);
     if (!(minor >= oldestMinor && minor <= newestMinor)) return [];
     const entries = (field: string) => Object.entries(membersOf(memberAt(component, field)));
     const plugins = path.child('admissionPlugins');
@@ -233,13 +233,13 @@ const removedFields = [
 
 const removedSettings = (shoot: ShootView): Findings => [
   ...collect(removedFields, ([component, name, minor, successor]) =>
-    minorOf(shoot.version) >= minor &&
+    parseKubernetesMinor(shoot.version) >= minor &&
     memberAt(shoot.spec, 'kubernetes', component, name) !== undefined
       ? [gone(`kubernetes.${component}.${name}`, minor, successor)]
       : [],
   ),
   ...inKubelets(shoot, (kubelet, path, version) =>
-    minorOf(version) >= 31 && memberAt(kubelet, 'systemReserved') !== undefined
+    parseKubernetesMinor(version) >= 31 && memberAt(kubelet, 'systemReserved') !== undefined
       ? [
           forbidden(path.child('systemReserved'), undefined, {
             problem: 'replaced',

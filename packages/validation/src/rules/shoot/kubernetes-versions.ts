@@ -4,7 +4,7 @@ import {
   isComparable,
   isDowngrade,
   isMinorSkip,
-  paramsOf,
+  toMessageParams,
   poolChanges,
   unusualPoolChanges,
   type ShootState,
@@ -17,11 +17,11 @@ import { collect } from '../field-checks.js';
 
 const incomparable = (change: VersionChange): readonly Finding[] => {
   if (change.to === '') {
-    return [invalid(change.path, change.to, { problem: 'unset', ...paramsOf(change) })];
+    return [invalid(change.path, change.to, { problem: 'unset', ...toMessageParams(change) })];
   }
   return isComparable(change)
     ? []
-    : [invalid(change.path, change.to, { problem: 'unparsable', ...paramsOf(change) })];
+    : [invalid(change.path, change.to, { problem: 'unparsable', ...toMessageParams(change) })];
 };
 
 const controlPlane = (update: ShootUpdate): readonly Finding[] =>
@@ -69,10 +69,10 @@ export const controlPlaneVersion: Rule<ShootUpdate> = {
     const change = controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version'));
     return [
       ...(isDowngrade(change)
-        ? [forbidden(change.path, change.to, { problem: 'downgrade', ...paramsOf(change) })]
+        ? [forbidden(change.path, change.to, { problem: 'downgrade', ...toMessageParams(change) })]
         : []),
       ...(isMinorSkip(change)
-        ? [forbidden(change.path, change.to, { problem: 'skip', ...paramsOf(change) })]
+        ? [forbidden(change.path, change.to, { problem: 'skip', ...toMessageParams(change) })]
         : []),
     ];
   },
@@ -93,7 +93,7 @@ export const noPoolDowngrade: Rule<ShootUpdate> = {
   check: (update) =>
     unusualPoolChanges(update)
       .filter(isDowngrade)
-      .map((change) => forbidden(change.path, change.to, paramsOf(change))),
+      .map((change) => forbidden(change.path, change.to, toMessageParams(change))),
 };
 
 /**
@@ -115,7 +115,7 @@ export const noMinorVersionSkip: Rule<ShootUpdate> = {
   check: (update) =>
     unusualPoolChanges(update)
       .filter((change) => change.isStepwise && isMinorSkip(change))
-      .map((change) => forbidden(change.path, change.to, paramsOf(change))),
+      .map((change) => forbidden(change.path, change.to, toMessageParams(change))),
 };
 
 /** The first control plane version that is too new for a pool. */
@@ -202,5 +202,5 @@ export const noStepBackToPreRelease: Rule<ShootUpdate> = {
   check: (update) =>
     [controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version')), ...poolChanges(update)]
       .filter(isStepBack)
-      .map((change) => forbidden(change.path, change.to, paramsOf(change))),
+      .map((change) => forbidden(change.path, change.to, toMessageParams(change))),
 };

@@ -13,7 +13,7 @@ import {
   isReachableFrom,
   kubernetesOffersIn,
   runsKubelet,
-  runtimesOf,
+  findRuntimes,
   runtimeTypesOf,
   whyUnreachable,
 } from '../../model/cloud-profile.js';
@@ -272,7 +272,7 @@ export const imageRunsKubelet: Rule<ProfileAdmission> = {
 function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readonly Finding[] {
   if (refused || !offer || pool.cri === undefined) return [];
   const cri = memberAt(pool.worker, 'cri');
-  const offered = runtimesOf(offer, pool.cri);
+  const offered = findRuntimes(offer, pool.cri);
   if (offered && memberAt(cri, 'containerRuntimes') === undefined) return [];
   const path = pool.path.child('cri');
   const missing = (at: FieldPath, runtime: string): Finding =>

@@ -11,7 +11,7 @@ import {
   namesPools,
   needsRunningCluster,
   operationPath,
-  partsOf,
+  rotationParts,
   poolNamesIn,
   reencrypts,
   requestedOperations,
@@ -55,7 +55,10 @@ const operationFindings = (
     : [];
 };
 
-const firstOf = (shoot: ShootView, asked: readonly RequestedOperation[]): readonly Finding[] => {
+const firstOperationFinding = (
+  shoot: ShootView,
+  asked: readonly RequestedOperation[],
+): readonly Finding[] => {
   const unmanaged = asked.length > 0 && isUnmanaged(shoot);
   return asked
     .flatMap((operation) => operationFindings(operation, asked.length > 1, unmanaged))
@@ -83,8 +86,8 @@ export const knownOperation: Rule<ShootState> = {
   },
   check: ({ shoot }) =>
     [
-      ...firstOf(shoot, immediateOperations(shoot)),
-      ...firstOf(shoot, maintenanceOperations(shoot)),
+      ...firstOperationFinding(shoot, immediateOperations(shoot)),
+      ...firstOperationFinding(shoot, maintenanceOperations(shoot)),
     ].slice(0, 1),
 };
 
@@ -140,7 +143,7 @@ const within = (asked: Operations, shoot: ShootView): readonly Finding[] => {
 const across = (whole: Operations, other: Operations): readonly Finding[] => {
   const names = namesIn(other);
   return whole.flatMap(({ name }) => {
-    const parts = (partsOf.get(name) ?? []).filter((part) => names.has(part));
+    const parts = (rotationParts.get(name) ?? []).filter((part) => names.has(part));
     return parts.length > 0
       ? [forbidden(operationPath, name, { problem: 'parts', operation: name, others: parts })]
       : [];

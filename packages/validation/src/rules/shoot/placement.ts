@@ -3,7 +3,7 @@ import { kubernetesOffersIn } from '../../model/cloud-profile.js';
 import { memberAt, textOf } from '../../model/input.js';
 import { semanticallyEqual } from '../../model/semantic-equality.js';
 import { isUnmanaged, zonesOf, type Pool, type ShootView } from '../../model/shoot.js';
-import { stageOf, type Expirable } from '../../model/versions.js';
+import { classifyVersion, type Expirable } from '../../model/versions.js';
 import {
   duplicate,
   fieldPath,
@@ -173,7 +173,7 @@ export const sameProvider: Rule<ProfileAdmission> = {
   },
 };
 
-export const referenceOf = (shoot: ShootView | undefined) => ({
+export const readProfileReference = (shoot: ShootView | undefined) => ({
   name: textOf(
     memberAt(shoot?.spec, 'cloudProfile', 'name') ?? memberAt(shoot?.spec, 'cloudProfileName'),
   ),
@@ -187,7 +187,7 @@ export const referenceOf = (shoot: ShootView | undefined) => ({
 function lostInSwitch(admission: ProfileAdmission, leavesNamespaced: boolean): readonly string[] {
   const { shoot, pools, machineTypes, cloudProfile, settings } = admission;
   const isUnavailable = (offer: Expirable): boolean =>
-    stageOf(offer, settings.now) === 'unavailable';
+    classifyVersion(offer, settings.now) === 'unavailable';
   const versions = new Set([shoot, ...shoot.pools].map(({ version }) => version));
   const kubernetes = kubernetesOffersIn(cloudProfile).filter(
     (offer) => versions.has(offer.version) && isUnavailable(offer),
@@ -228,8 +228,8 @@ export const profileSwitch: Rule<ProfileAdmission> = {
       'profile {to} does not offer {lost}; move the Shoot to what it offers before you switch',
   },
   check: (admission) => {
-    const from = referenceOf(admission.old);
-    const to = referenceOf(admission.shoot);
+    const from = readProfileReference(admission.old);
+    const to = readProfileReference(admission.shoot);
     if (
       !from.name ||
       !to.name ||

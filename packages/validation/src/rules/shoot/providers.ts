@@ -17,7 +17,7 @@ const checkedPairs = (update: ShootUpdate): readonly ExistingPair[] =>
 /**
  * Unlike Gardener, the extensions also compare a pool that switches between automatic and manual.
  */
-const changesOf = (update: ShootUpdate, field: string): readonly Finding[] =>
+const findFieldChanges = (update: ShootUpdate, field: string): readonly Finding[] =>
   checkedPairs(update)
     .filter(({ pool }) => pool.isInPlace)
     .filter(
@@ -50,7 +50,7 @@ export const frozenProviderConfig: Rule<ShootUpdate> = {
     'V-PROV-01':
       'cannot change: the {provider} extension cannot apply it to existing machines; create another pool instead',
   },
-  check: (update) => changesOf(update, 'providerConfig'),
+  check: (update) => findFieldChanges(update, 'providerConfig'),
 };
 
 /** Data volumes are created with their machine, and the machine stays. */
@@ -63,7 +63,7 @@ export const frozenDataVolumes: Rule<ShootUpdate> = {
     'V-PROV-02':
       'cannot change: the {provider} extension keeps the disks of existing machines; create another pool instead',
   },
-  check: (update) => changesOf(update, 'dataVolumes'),
+  check: (update) => findFieldChanges(update, 'dataVolumes'),
 };
 
 /**

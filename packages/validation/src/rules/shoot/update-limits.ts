@@ -3,7 +3,7 @@ import { memberAt } from '../../model/input.js';
 import type { ShootState } from '../../model/shoot-update.js';
 import type { Pool } from '../../model/shoot.js';
 import { forbidden, invalid, type FieldPath, type Finding, type Rule } from '../../rule.js';
-import { boundOf, collect, isZero } from '../field-checks.js';
+import { parseBound, collect, isZero } from '../field-checks.js';
 
 const boundFindings = (
   pool: FieldPath,
@@ -11,7 +11,7 @@ const boundFindings = (
   given: unknown,
   most: number,
 ): readonly Finding[] => {
-  const bound = boundOf(given);
+  const bound = parseBound(given);
   if (bound.kind === 'unreadable') return [invalid(pool.child(name), given, { problem: 'form' })];
   if (bound.kind === 'number' && bound.value < 0) {
     return [invalid(pool.child(name), given, { problem: 'negative' })];

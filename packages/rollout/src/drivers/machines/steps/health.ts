@@ -9,7 +9,7 @@ import { machineStatus } from '../writes.js';
  * What happens to a member whose health timeout has expired. Undefined until then, or if the policy
  * does not replace unhealthy machines.
  */
-export function healthOf(
+export function judgeMemberHealth(
   { view, policy, now, isMeltdown }: StepContext,
   { machine, node }: Member,
 ): HealthVerdict | undefined {
@@ -41,7 +41,7 @@ export function planHealth(context: StepContext): readonly Decision[] {
   if (!context.policy.replaceUnhealthy) return [];
   let isReplacing = false;
   return decideEach(context.view.members, (member) => {
-    const verdict = healthOf(context, member);
+    const verdict = judgeMemberHealth(context, member);
     if (
       verdict === undefined ||
       verdict.blocked !== undefined ||

@@ -6,7 +6,7 @@ import {
 } from '@gardener-inplace/api';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { nameOf } from '../../../objects/helpers.js';
-import { timeoutOf } from '../../../objects/time.js';
+import { parseTimeout } from '../../../objects/time.js';
 import { decide, decideEach, type Decision, type Write } from '../../../objects/write.js';
 import type { ResolvedPolicy } from '../../../policy/policy.js';
 import type { Milestone } from '../../../core/steps/driver.js';
@@ -143,7 +143,9 @@ export const planMachinePhases = (context: StepContext): readonly Decision[] =>
 
 function failIfOverdue({ policy, now }: StepContext, machine: Machine): Decision | undefined {
   const elapsed = Date.parse(now) - Date.parse(machine.status?.currentStatus?.lastUpdateTime ?? '');
-  if (!(elapsed > timeoutOf(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds))) {
+  if (
+    !(elapsed > parseTimeout(machine.spec.inPlaceUpdateTimeout, policy.updateTimeoutMilliseconds))
+  ) {
     return undefined;
   }
   return decide(

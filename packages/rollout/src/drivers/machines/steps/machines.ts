@@ -1,5 +1,5 @@
 import { type Machine, type MachineSet, marks, resources } from '@gardener-inplace/api';
-import { countOf, nameOf } from '../../../objects/helpers.js';
+import { countWhere, nameOf } from '../../../objects/helpers.js';
 import type { Decision, Write } from '../../../objects/write.js';
 import {
   isLeaving,
@@ -12,9 +12,9 @@ import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import { forgetDeleted } from '../scaled-down.js';
 import { machineNameOf } from '../template.js';
-import { type DeploymentView, type Member, nodeNameOf } from '../view.js';
+import { type DeploymentView, type Member, memberNodeName } from '../view.js';
 import { deletion, setSize, unchanged } from '../writes.js';
-import { countsAsUp, mayBeDeleted, surplusOf } from './surplus.js';
+import { countsAsUp, mayBeDeleted, chooseSurplus } from './surplus.js';
 
 /**
  * Creates missing machines, and deletes those that failed permanently, were scaled down or are
@@ -27,7 +27,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
   const { view, policy } = context;
   // Counted for the whole pool, so that two deployments cannot both use the same allowance.
   const working = (members: readonly Member[]): number =>
-    countOf(members, (member) => countsAsUp(member, context));
+    countWhere(members, (member) => countsAsUp(member, context));
   let spare = working(view.members) - (view.replicas - maxUnavailableOf(view, policy));
   const given = (
     deployment: DeploymentView,
@@ -49,7 +49,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     if (failed.length > 0) {
       return given(deployment, 'replace', failed, 'failed permanently').map((decision) => ({
         ...decision,
-        reliesOn: nodesOf(failed),
+        reliesOn: listNodeNames(failed),
       }));
     }
     const scaledDown = distinct(
@@ -68,13 +68,13 @@ export function planMachines(context: StepContext): readonly Decision[] {
       return growing !== undefined && mayGrow(growing) ? create(deployment, growing, missing) : [];
     }
     const isRemovable = ({ isGoing, isJustMoved }: Member): boolean => !isGoing && !isJustMoved;
-    if (countOf(deployment.members, isRemovable) <= wanted) return [];
+    if (countWhere(deployment.members, isRemovable) <= wanted) return [];
     const removable = distinct(deployment.members.filter(isRemovable));
     // A machine that the autoscaler chose but that cannot go yet is deleted later. No other machine
     // is deleted in its place.
     const surplus =
-      removable.length - wanted - countOf(removable, ({ isScaledDown }) => isScaledDown);
-    const chosen = surplus > 0 ? surplusOf(context, deployment, removable, surplus, spare) : [];
+      removable.length - wanted - countWhere(removable, ({ isScaledDown }) => isScaledDown);
+    const chosen = surplus > 0 ? chooseSurplus(context, deployment, removable, surplus, spare) : [];
     return given(deployment, 'delete-surplus', chosen, 'surplus to the desired replicas');
   };
   return view.deployments.flatMap((deployment) => [
@@ -101,8 +101,8 @@ export const isLost = (member: Member, { preservation }: StepContext): boolean =
   !member.isJustMoved;
 
 /** A cached node may not show yet that its owner asked to preserve it. */
-const nodesOf = (members: readonly Member[]): readonly string[] =>
-  members.map(nodeNameOf).filter(Boolean);
+const listNodeNames = (members: readonly Member[]): readonly string[] =>
+  members.map(memberNodeName).filter(Boolean);
 
 /**
  * Whether a deployment is paused with all its machines in one set, even an old one. It still scales
@@ -155,7 +155,7 @@ function create(deployment: DeploymentView, set: MachineSet, count: number): rea
     verb: 'create',
     resource: resources.machines,
     object: { namespace: set.metadata?.namespace, name },
-    body: machineOf(deployment, set, name),
+    body: buildMachine(deployment, set, name),
   }));
   return [
     {
@@ -177,7 +177,7 @@ function create(deployment: DeploymentView, set: MachineSet, count: number): rea
  */
 const creationTimeout = 'node.machine.sapcloud.io/effective-creation-timeout';
 
-function machineOf({ object }: DeploymentView, set: MachineSet, name: string): Machine {
+function buildMachine({ object }: DeploymentView, set: MachineSet, name: string): Machine {
   const {
     labels,
     annotations: templateAnnotations,

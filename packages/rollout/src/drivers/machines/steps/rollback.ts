@@ -40,13 +40,15 @@ export function planRollbacks({ view }: StepContext): readonly Decision[] {
   });
 }
 
-const revisionOf = ({ metadata }: MachineSet): number =>
+const parseSetRevision = ({ metadata }: MachineSet): number =>
   Number.parseInt(metadata?.annotations?.[marks.revision] ?? '0', 10) || 0;
 
 /** Revision 0 means the newest one other than the current. */
 function findRevision({ sets, newSet }: DeploymentView, revision: number): MachineSet | undefined {
-  if (revision > 0) return sets.find((set) => revisionOf(set) === revision);
-  return sets.filter((set) => set !== newSet).sort((a, b) => revisionOf(b) - revisionOf(a))[0];
+  if (revision > 0) return sets.find((set) => parseSetRevision(set) === revision);
+  return sets
+    .filter((set) => set !== newSet)
+    .sort((a, b) => parseSetRevision(b) - parseSetRevision(a))[0];
 }
 
 /**

@@ -3,7 +3,7 @@ import { nameOf, own } from '../../../objects/helpers.js';
 import { decide, decideEach, type Decision, type Write } from '../../../objects/write.js';
 import { formatRecord } from '../../../core/record/record.js';
 import { type Stall, withClock } from '../../../core/record/stall.js';
-import { closingsOf } from '../../../core/steps/closing.js';
+import { planClosings } from '../../../core/steps/closing.js';
 import { type Grant, selectNodes } from '../../../core/steps/select.js';
 import type { MachineNode, StepContext } from '../context.js';
 import { formerHolders } from '../record.js';
@@ -57,8 +57,8 @@ export function planSelection(context: StepContext): readonly Decision[] {
     ...(isStored(text) ? [] : [recordPatch(view.holder, text)]),
     ...former.map((deployment) => recordPatch(deployment, null)),
   ];
-  const closings = closingsOf(context, { progress, grants });
-  const claims = [...claimsOf(view, grants), ...closings.flatMap(({ writes }) => writes)];
+  const closings = planClosings(context, { progress, grants });
+  const claims = [...buildClaimWrites(view, grants), ...closings.flatMap(({ writes }) => writes)];
   if (record.length === 0 && claims.length === 0) return retries;
   const names = grants.flatMap(({ node, writes }) => (writes.length === 0 ? [] : node.name));
   const notes = [...failures, ...closings.map(({ subject, why }) => `${subject}: ${why}`)];
@@ -82,7 +82,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
  * The record's version does not show whether another deployment was paused meanwhile. A live read
  * does.
  */
-function claimsOf(
+function buildClaimWrites(
   { deployments, holder }: PoolView,
   grants: readonly Grant<MachineNode>[],
 ): readonly Write[] {

@@ -8,11 +8,11 @@ import { ownerReference } from '../ownership.js';
 import {
   hashOfSet,
   isGrowthOff,
-  revisionOf,
+  readRevisionAnnotation,
   setNameOf,
   templateHashOf,
   wantedNote,
-  wantedOf,
+  parseWantedSince,
 } from '../template.js';
 import type { DeploymentView } from '../view.js';
 import { deletion, isNotedOtherwise, setPatch, setSize } from '../writes.js';
@@ -63,7 +63,7 @@ function start(deployment: DeploymentView, note: Note): readonly Decision[] {
             verb: 'create',
             resource: resources.machineSets,
             object: { namespace: object.metadata?.namespace, name: setNameOf(object) },
-            body: newSetOf(deployment, note),
+            body: buildNewSet(deployment, note),
           },
         ],
       },
@@ -81,7 +81,7 @@ function start(deployment: DeploymentView, note: Note): readonly Decision[] {
       ];
 }
 
-function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): object {
+function buildNewSet({ object: deployment, oldSets }: DeploymentView, note: Note): object {
   const revision = String(1 + highestRevision(oldSets));
   const hash = templateHashOf(deployment);
   const { template, selector, minReadySeconds, autoPreserveFailedMachineMax } = deployment.spec;
@@ -112,7 +112,7 @@ function newSetOf({ object: deployment, oldSets }: DeploymentView, note: Note): 
 }
 
 const highestRevision = (sets: readonly MachineSet[]): number =>
-  Math.max(0, ...sets.map((set) => Number.parseInt(revisionOf(set), 10) || 0));
+  Math.max(0, ...sets.map((set) => Number.parseInt(readRevisionAnnotation(set), 10) || 0));
 
 /**
  * A template that returns gets the newest revision, so that a rollback leads to the template before
@@ -140,14 +140,16 @@ function regrow({ newSet, oldSets }: DeploymentView, note: Note): readonly Decis
  * changed just now.
  */
 const annotateCurrentSet = ({ newSet }: DeploymentView, note: Note): readonly Decision[] =>
-  newSet === undefined || isGrowthOff(newSet) || wantedOf(newSet) !== undefined
+  newSet === undefined || isGrowthOff(newSet) || parseWantedSince(newSet) !== undefined
     ? []
     : [
         {
           kind: 'start',
           subject: `MachineSet/${nameOf(newSet)}`,
           why: 'the time of the template change is not recorded yet',
-          writes: [setPatch(newSet, { metadata: { annotations: note(revisionOf(newSet)) } })],
+          writes: [
+            setPatch(newSet, { metadata: { annotations: note(readRevisionAnnotation(newSet)) } }),
+          ],
         },
       ];
 
@@ -166,7 +168,7 @@ export function oldSetKeptUntil({ object, newSet, oldSets }: DeploymentView, now
   // A template that has just returned still has the time of its last turn.
   const since = isGrowthOff(newSet)
     ? now
-    : (wantedOf(newSet)?.since ?? newSet.metadata?.creationTimestamp);
+    : (parseWantedSince(newSet)?.since ?? newSet.metadata?.creationTimestamp);
   return (Date.parse(since ?? '') || 0) + 10 * minute;
 }
 

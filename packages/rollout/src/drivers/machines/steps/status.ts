@@ -1,5 +1,5 @@
 import type { Condition, FailedMachine, Machine, MachineSet } from '@gardener-inplace/api';
-import { countOf, groupBy, nameOf } from '../../../objects/helpers.js';
+import { countWhere, groupBy, nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
 import { maxUnavailableOf, numberLiving } from '../budget.js';
 import { isFailedAndKept, type StepContext } from '../context.js';
@@ -56,7 +56,7 @@ interface Counts {
   readonly availableReplicas: number;
 }
 
-const countsOf = (replicas: number, running: number): Counts => ({
+const buildReplicaCounts = (replicas: number, running: number): Counts => ({
   replicas,
   readyReplicas: running,
   availableReplicas: running,
@@ -80,12 +80,15 @@ function setDecision(
   set: MachineSet,
   replicas: number,
 ): readonly Decision[] {
-  const running = countOf(deployment.members, (member) => member.set === set && isRunning(member));
-  const own = countsOf(replicas, running);
+  const running = countWhere(
+    deployment.members,
+    (member) => member.set === set && isRunning(member),
+  );
+  const own = buildReplicaCounts(replicas, running);
   const kept = [...context.preservation.kept].filter((member) => member.set === set);
   const preserved = {
-    preservedFailedReplicas: countOf(kept, (member) => isFailedAndKept(context, member)),
-    autoPreserveFailedMachineCount: countOf(kept, ({ machine }) => isAutoPreserved(machine)),
+    preservedFailedReplicas: countWhere(kept, (member) => isFailedAndKept(context, member)),
+    autoPreserveFailedMachineCount: countWhere(kept, ({ machine }) => isAutoPreserved(machine)),
   };
   const wanted = {
     ...own,
@@ -115,8 +118,8 @@ function deploymentDecision(
     machineCount > 0 || showsAllMachines(context.view)
       ? machineCount
       : (object.status?.replicas ?? 0);
-  const own = countsOf(existing, countOf(members, isRunning));
-  const updatedReplicas = countOf(members, ({ set }) => set === newSet);
+  const own = buildReplicaCounts(existing, countWhere(members, isRunning));
+  const updatedReplicas = countWhere(members, ({ set }) => set === newSet);
   const preserved = members.filter((member) => isFailedAndKept(context, member));
   const numbers = {
     ...own,
@@ -150,7 +153,8 @@ function deploymentDecision(
     object.status?.updatedReplicas !== updatedReplicas,
   );
   const failed = failedMachines(machines, new Set(preserved.map(({ machine }) => machine)));
-  const areFailuresCurrent = textOf(failed) === textOf(object.status?.failedMachines ?? []);
+  const areFailuresCurrent =
+    serializeFailures(failed) === serializeFailures(object.status?.failedMachines ?? []);
   if (isSubset(numbers, object.status) && merged === undefined && areFailuresCurrent) return [];
   const status = {
     ...numbers,
@@ -241,7 +245,7 @@ function failedMachines(
 /**
  * The fields by which failures are compared. The API server may prune others that its schema lacks.
  */
-const textOf = (failures: readonly FailedMachine[]): string =>
+const serializeFailures = (failures: readonly FailedMachine[]): string =>
   JSON.stringify(
     failures.map(({ name, ownerRef, lastOperation }) => [
       name,

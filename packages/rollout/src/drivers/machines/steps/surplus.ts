@@ -1,4 +1,4 @@
-import { countOf } from '../../../objects/helpers.js';
+import { countWhere } from '../../../objects/helpers.js';
 import { isFitForRelease } from '../../../core/observe/nodes.js';
 import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
@@ -29,7 +29,7 @@ export const countsAsUp = (member: Member, { view, preservation }: StepContext):
  * spare them. A preserved machine goes only if there are too few others, even counting those that
  * cannot go yet.
  */
-export function surplusOf(
+export function chooseSurplus(
   context: StepContext,
   deployment: DeploymentView,
   living: readonly Member[],
@@ -51,7 +51,7 @@ export function surplusOf(
   const old = idle.filter((member) => !mayStay(member));
   // An updated machine is deleted only if there are more of them than `replicas`. Otherwise it
   // would be created again.
-  let spare = countOf(living, mayStay) - deployment.replicas;
+  let spare = countWhere(living, mayStay) - deployment.replicas;
   // That also limits low-priority machines, but only with surge. Without surge nothing replaces
   // them, so their priority always counts.
   const isMarked = (member: Member): boolean =>
@@ -72,7 +72,7 @@ export function surplusOf(
     ...inOrder.filter((member) => marked.includes(member)),
     ...rest.filter(hasFailed),
     ...rest.filter((each) => !hasFailed(each) && !isKept(each)),
-    ...rest.filter(isKept).slice(0, Math.max(0, count - countOf(living, goesBeforeKept))),
+    ...rest.filter(isKept).slice(0, Math.max(0, count - countWhere(living, goesBeforeKept))),
   ];
   for (const member of ordered) {
     if (chosen.length === count) break;

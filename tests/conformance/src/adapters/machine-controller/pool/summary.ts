@@ -43,7 +43,7 @@ export function sceneOfCounts({
   const inFlightIn = inFlight(machineSets, undergoing);
   machineSets.forEach((set, index) => {
     const name = setName(set, index);
-    const standings = standingsOf(set, inFlightIn[index]!);
+    const standings = listMachineStates(set, inFlightIn[index]!);
     standings.forEach((state, position) => {
       const isDone = set.role === 'old' && state === 'idle' && toMove > 0;
       if (isDone) toMove -= 1;
@@ -78,7 +78,7 @@ function inFlight(sets: readonly SetForm[], undergoing: number | undefined): rea
   });
 }
 
-function standingsOf(
+function listMachineStates(
   { role, replicas, statusReplicas, available, nodesWithCandidateLabel }: SetForm,
   selected: number,
 ): readonly MachineState[] {
