@@ -4,8 +4,8 @@ import { basename } from 'node:path';
 import { compile, emitTypes } from './stages/build.mjs';
 import { bundle } from './stages/bundle.mjs';
 
-const name = basename(process.cwd());
+const currentPackage = basename(process.cwd());
 process.exitCode =
-  (await compile([`packages/${name}`])) ||
-  (await bundle(undefined, [name])) ||
-  (await emitTypes([name]));
+  (await compile([`packages/${currentPackage}`])) ||
+  (await bundle(undefined, [currentPackage])) ||
+  (await emitTypes([currentPackage]));

@@ -9,7 +9,7 @@ import { collectLicenses } from '../tools/agent-binary/src/licenses.mjs';
 import { inRoot, readJson } from './stages/root.mjs';
 
 const { bin = {}, dependencies = {} } = readJson('package.json');
-const programs = Object.values(bin).map((file) => basename(file, '.js'));
+const binNames = Object.values(bin).map((file) => basename(file, '.js'));
 const sourceOf = (name) => resolve('src', `${name}.ts`);
 
 /** @type {import('rolldown').Plugin} */
@@ -40,7 +40,7 @@ const fromSources = {
 const awaitedPrograms = {
   name: 'awaited-programs',
   transform: {
-    filter: { id: programs.map(sourceOf) },
+    filter: { id: binNames.map(sourceOf) },
     handler(source) {
       const code = source.replace(/^#!.*/, '');
       const end =
@@ -52,7 +52,7 @@ const awaitedPrograms = {
 };
 
 const { output } = await build({
-  input: Object.fromEntries(['index', ...programs].map((name) => [name, sourceOf(name)])),
+  input: Object.fromEntries(['index', ...binNames].map((name) => [name, sourceOf(name)])),
   // File names in the output are relative to this.
   cwd: inRoot(),
   platform: 'node',
@@ -77,13 +77,13 @@ const { output } = await build({
 const chunks = output.filter(({ type }) => type === 'chunk');
 const starter = (name) =>
   `#!/usr/bin/env node\nimport { createRequire } from 'node:module';\n\nawait createRequire(import.meta.url)('./${name}.cjs').done;\n`;
-const files = new Map([
+const distFiles = new Map([
   ...chunks.map(({ fileName, code }) => [fileName, code]),
   [
     'index.js',
     `export { ${chunks.find(({ fileName }) => fileName === 'index.cjs').exports.join(', ')} } from './index.cjs';\n`,
   ],
-  ...programs.map((name) => [`${name}.js`, starter(name)]),
+  ...binNames.map((name) => [`${name}.js`, starter(name)]),
   [
     'THIRD-PARTY-LICENSES.txt',
     collectLicenses(chunks.flatMap(({ moduleIds }) => moduleIds.filter((id) => existsSync(id)))),
@@ -91,10 +91,12 @@ const files = new Map([
 ]);
 
 mkdirSync('dist', { recursive: true });
-for (const [name, text] of files) {
+for (const [name, text] of distFiles) {
   writeFileSync(join('dist', name), text, { mode: text.startsWith('#!') ? 0o755 : 0o644 });
 }
 // Declarations come from scripts/emit-types.mjs.
-for (const name of readdirSync('dist')) {
-  if (name !== 'types' && !files.has(name)) rmSync(join('dist', name), { recursive: true });
+for (const distEntry of readdirSync('dist')) {
+  if (distEntry !== 'types' && !distFiles.has(distEntry)) {
+    rmSync(join('dist', distEntry), { recursive: true });
+  }
 }

@@ -105,12 +105,12 @@ const listFiles = () => {
     .filter((file) => lstatSync(join(root, file), { throwIfNoEntry: false })?.isFile());
 };
 
-const files = listFiles();
-const leaks = files.flatMap(findings);
+const checkedFiles = listFiles();
+const leaks = checkedFiles.flatMap(findings);
 leaks.forEach((line) => console.log(line));
 console.log(
-  files.length === 0
+  checkedFiles.length === 0
     ? 'no git repository here: nothing to look through'
-    : `${files.length} files: ${leaks.length} leaks`,
+    : `${checkedFiles.length} files: ${leaks.length} leaks`,
 );
 process.exitCode = leaks.length === 0 ? 0 : 1;

@@ -53,10 +53,12 @@ function buildDeclarations(name) {
   ];
 }
 
-for (const name of process.argv.slice(2)) {
-  if (!existsSync(inRoot('packages', name, '.tsbuild/src'))) continue;
-  const to = inRoot('packages', name, 'dist/types');
-  const files = new Map(buildDeclarations(name).map(([file, text]) => [join(to, file), text]));
+for (const packageName of process.argv.slice(2)) {
+  if (!existsSync(inRoot('packages', packageName, '.tsbuild/src'))) continue;
+  const to = inRoot('packages', packageName, 'dist/types');
+  const files = new Map(
+    buildDeclarations(packageName).map(([file, text]) => [join(to, file), text]),
+  );
   // Another process may be packing this folder, so it is left alone while nothing has changed.
   const present = existsSync(to)
     ? readdirSync(to, { recursive: true }).filter((file) => /\.d\.c?ts$/.test(file))

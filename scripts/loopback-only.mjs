@@ -2,7 +2,7 @@ import { isIP, Socket } from 'node:net';
 
 // Tests reach nobody beyond this machine: what one needs it brings. A connection elsewhere fails at
 // once, and says so.
-const mark = Symbol.for('gardener-inplace.loopback-only');
+const patchedMarker = Symbol.for('gardener-inplace.loopback-only');
 
 const isLoopback = (host) =>
   host === 'localhost' || host === '::1' || (isIP(host) === 4 && host.startsWith('127.'));
@@ -19,9 +19,9 @@ const hostOf = ([first, second]) => {
   return Number.isInteger(Number(options)) && typeof second === 'string' ? second : 'localhost';
 };
 
-if (!Socket.prototype[mark]) {
+if (!Socket.prototype[patchedMarker]) {
   const { connect } = Socket.prototype;
-  Socket.prototype[mark] = true;
+  Socket.prototype[patchedMarker] = true;
   Socket.prototype.connect = function (...args) {
     const host = hostOf(args);
     if (isLoopback(host)) return connect.apply(this, args);

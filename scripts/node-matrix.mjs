@@ -15,15 +15,15 @@ if (process.argv.length > 2) {
 
 const sum = { passed: 0, failed: 0, skipped: 0 };
 const packed = await pack();
-for (const major of [undefined, '1', '2']) {
+for (const clientNodeMajor of [undefined, '1', '2']) {
   console.log(
-    `[${since()}] a project ${major === undefined ? 'without client-node' : `with client-node ${major}`}`,
+    `[${since()}] a project ${clientNodeMajor === undefined ? 'without client-node' : `with client-node ${clientNodeMajor}`}`,
   );
   try {
     await tryClientNode(
       packed,
-      major === '2' ? await installNode(otherNodes.at(-1)) : process.execPath,
-      major,
+      clientNodeMajor === '2' ? await installNode(otherNodes.at(-1)) : process.execPath,
+      clientNodeMajor,
     );
     sum.passed += 1;
   } catch (error) {
@@ -31,9 +31,9 @@ for (const major of [undefined, '1', '2']) {
     sum.failed += 1;
   }
 }
-for (const version of otherNodes.toReversed()) {
-  console.log(`[${since()}] Node ${version}`);
-  const counts = await jest(['--silent'], { node: await installNode(version) });
+for (const nodeVersion of otherNodes.toReversed()) {
+  console.log(`[${since()}] Node ${nodeVersion}`);
+  const counts = await jest(['--silent'], { node: await installNode(nodeVersion) });
   for (const key of Object.keys(sum)) sum[key] += counts[key];
 }
 console.log(`${sum.passed} passed, ${sum.failed} failed, ${sum.skipped} skipped`);

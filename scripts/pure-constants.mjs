@@ -4,7 +4,7 @@
 /** @import { ESTree } from 'rolldown/utils' */
 import { parseAst } from 'rolldown/parseAst';
 
-const mark = '/* @__PURE__ */ ';
+const pureAnnotation = '/* @__PURE__ */ ';
 
 /**
  * Whether every bundler sees that evaluating an expression has no effect. Reading a property,
@@ -50,9 +50,11 @@ function isPlainCall(node) {
  */
 function marked(code, value) {
   const text = code.slice(value.start, value.end);
-  if (isPlainCall(value)) return code.endsWith(mark, value.start) ? text : mark + text;
+  if (isPlainCall(value)) {
+    return code.endsWith(pureAnnotation, value.start) ? text : pureAnnotation + text;
+  }
   const needsParentheses = text.startsWith('{') || value.type === 'SequenceExpression';
-  return `${mark}(() => ${needsParentheses ? `(${text})` : text})()`;
+  return `${pureAnnotation}(() => ${needsParentheses ? `(${text})` : text})()`;
 }
 
 /**

@@ -1,7 +1,7 @@
 // The project has no address yet: its names on npm, on GitHub and in image registries are free for
 // anybody to take. docs/maintainers/releasing.md says what to change here once they are ours.
 
-const name = 'gardener-inplace';
+const projectName = 'gardener-inplace';
 
 /**
  * Hosts that cannot belong to a stranger: examples, this machine, and services inside a cluster.
@@ -12,33 +12,33 @@ const isReserved = (host) =>
 
 const urls = /\b(?:(?:https?|ssh|git):\/\/(?:[\w.-]+@)?|git@)([\w.-]+)([^\s'"`)]*)/g;
 const withoutScheme = new RegExp(
-  `\\b((?:[\\w-]+\\.)+(?:com|io|org|dev|net|aws|sh))(/@?${name})`,
+  `\\b((?:[\\w-]+\\.)+(?:com|io|org|dev|net|aws|sh))(/@?${projectName})`,
   'g',
 );
 const shorthand = new RegExp(
-  `\\b(?:github|gitlab|npm|jsr):@?${name}|\\b(?:uses:|repo clone|docker (?:pull|run)(?: -\\S+)*) ${name}/|(?:--image|\\bimage:) ${name}[/:]`,
+  `\\b(?:github|gitlab|npm|jsr):@?${projectName}|\\b(?:uses:|repo clone|docker (?:pull|run)(?: -\\S+)*) ${projectName}/|(?:--image|\\bimage:) ${projectName}[/:]`,
 );
 
 /** @param {string} line */
 const hasAddress = (line) =>
   shorthand.test(line) ||
   [...line.matchAll(urls), ...line.matchAll(withoutScheme)].some(
-    ([, host = '', path = '']) => (host + path).includes(name) && !isReserved(host),
+    ([, host = '', path = '']) => (host + path).includes(projectName) && !isReserved(host),
   );
 
 /**
  * A command that takes packages by name, with its arguments up to the end of the command or of the
  * quotation around it.
  */
-const commands =
+const installCommandPattern =
   /\b(?:(?:npm|pnpm|yarn|bun|deno)(?: -\S+| global)* (?:install|i|add|update|exec|x|dlx|pack)|npx|pnpx|bunx)((?: +[^\s`;|&#]+)+)/g;
 const ourName = new RegExp(
-  `^['"]?(?:--package=)?(?:@${name}/|(?:${name}(?:-[a-z-]+)?|kubectl-inplace)(?:$|[@/'",]))`,
+  `^['"]?(?:--package=)?(?:@${projectName}/|(?:${projectName}(?:-[a-z-]+)?|kubectl-inplace)(?:$|[@/'",]))`,
 );
 
 /** @param {string} line */
 const fetchesByName = (line) =>
-  [...line.matchAll(commands)]
+  [...line.matchAll(installCommandPattern)]
     .map(([, words = '']) => words.trim().split(/ +/))
     .some((words) => !words.includes('--no') && words.some((word) => ourName.test(word)));
 
@@ -48,7 +48,7 @@ const fetchesByName = (line) =>
  * @param {string} line
  */
 const setsRegistryFirst = (line) =>
-  line.trim() === `printf '\\n@${name}:registry=%s\\n' "\${REGISTRY:?}" >> .npmrc &&`;
+  line.trim() === `printf '\\n@${projectName}:registry=%s\\n' "\${REGISTRY:?}" >> .npmrc &&`;
 
 /**
  * The lines of a file that name an address that we don't own, or fetch one of our packages from a

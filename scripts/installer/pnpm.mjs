@@ -23,7 +23,7 @@ import { declaredIn, readFields, readTextOrEmpty } from './project.mjs';
  * not a valid URL. It needs the `://`: without that, pnpm 9 and 10 take our tarballs for the
  * registry's and leave their paths out of the lock file.
  */
-const noRegistry = '--config.@gardener-inplace:registry=https://[unpublished]/';
+const noRegistryForPnpm = '--config.@gardener-inplace:registry=https://[unpublished]/';
 
 /**
  * The version to fetch with npx, or undefined for the pnpm on the PATH.
@@ -170,7 +170,7 @@ export const installWithPnpm = async ({ folder, root }, packed, isDev, backup) =
   const install = (...flags) => {
     // Otherwise pnpm would install a workspace above, although the project is not a member of it.
     const alone = isWorkspace(root) ? [] : ['--ignore-workspace'];
-    return run(program, ['install', ...flags, ...alone, noRegistry], { cwd: root });
+    return run(program, ['install', ...flags, ...alone, noRegistryForPnpm], { cwd: root });
   };
   const code = await install('--no-frozen-lockfile');
   if (code === 0 || !hadModules) return code;

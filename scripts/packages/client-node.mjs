@@ -46,7 +46,7 @@ const withGuide = `import { writeFileSync } from 'node:fs';
 const withPlanners = `import { conduct, createMachine, inNewCluster } from './own-controller.js';
   console.log(...(await inNewCluster(conduct)), ...(await inNewCluster(createMachine)));`;
 
-const programs = ['own-controller.ts', 'every-signature.ts', 'lists-and-informers.ts'];
+const userPrograms = ['own-controller.ts', 'every-signature.ts', 'lists-and-informers.ts'];
 
 function writePrograms(project) {
   const guide = readFileSync(inRoot('docs/libraries/node-state.md'), 'utf8');
@@ -55,7 +55,7 @@ function writePrograms(project) {
     /```ts file=update-node\.ts.*\n([^]*?)```/.exec(guide)[1],
   );
   copyFileSync(inRoot('tools/docs/setup/update-node.mjs'), join(project, 'update-node.mjs'));
-  for (const file of programs) {
+  for (const file of userPrograms) {
     copyFileSync(inRoot('tests/conformance/test/clients', file), join(project, file));
   }
 }
@@ -108,7 +108,7 @@ export async function tryClientNode(packed, node, major) {
       '--module',
       'nodenext',
       'update-node.ts',
-      ...programs,
+      ...userPrograms,
     );
     await runModule(withGuide);
     assert.equal(await runModule(withPlanners), 'gpu-1 metal string\n');

@@ -11,7 +11,7 @@ const list = /^((?:import|export)(?: type)?) \{(.*)\} from '(.*)';$/;
 const reference = /(?:^(?:import|export) .* from |\bimport\()['"]([^'"]+)['"](?:\)\.([\w$]+))?/g;
 
 /** Stands for all that a file exports. */
-const all = '*';
+const allExports = '*';
 
 /**
  * A statement has a comment, and parts that can be left out: the names of an import or export list,
@@ -23,7 +23,7 @@ const parseStatement = (comment, text) => {
   const isExported = code.startsWith('export');
   if (from === undefined) {
     const name = (declaration.exec(code) ?? namespaceImport.exec(code))?.[1];
-    const imports = [...code.matchAll(reference)].map(([, path, imported = all]) => [
+    const imports = [...code.matchAll(reference)].map(([, path, imported = allExports]) => [
       path,
       imported,
     ]);
@@ -76,7 +76,7 @@ export const reachableDeclarations = (entries, read, resolve) => {
         const target = resolve(path, module);
         if (target !== undefined) {
           keep(target, ({ name, isExported }) =>
-            imported === all ? isExported : name === imported,
+            imported === allExports ? isExported : name === imported,
           );
         }
       }

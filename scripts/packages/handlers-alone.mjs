@@ -7,19 +7,19 @@ import { installedKilobytes, installTarballs } from './install-tarballs.mjs';
 const handlers = '@gardener-inplace/admission-handlers';
 
 /** What a webhook may install, with every dependency, in kB. */
-const ceiling = 5000;
+const handlersCeiling = 5000;
 
-const withDependencies = (name, packed) =>
+const withPackedDependencies = (name, packed) =>
   packed
     .filter((pkg) => pkg.name === name)
     .flatMap((pkg) => [
       pkg,
       ...Object.keys(pkg.manifest.dependencies ?? {}).flatMap((each) =>
-        withDependencies(each, packed),
+        withPackedDependencies(each, packed),
       ),
     ]);
 
-const program = `
+const webhookSource = `
 import * as everything from '${handlers}';
 const request = { uid: '1', operation: 'CREATE', resource: { resource: 'shoots' }, object: { spec: 1 } };
 globalThis.everything = everything;
@@ -33,18 +33,20 @@ export const checkHandlersAlone = async (packed, parent, say) => {
   const folder = join(parent, 'webhook');
   mkdirSync(folder);
   const problems = await installTarballs(
-    [...new Set(withDependencies(handlers, packed))],
+    [...new Set(withPackedDependencies(handlers, packed))],
     folder,
     say,
   );
   if (problems.length > 0) return problems;
   const size = installedKilobytes(folder);
-  say(`admission-handlers with its dependencies: ${size} kB of ${ceiling} kB`);
-  if (size > ceiling) {
-    problems.push(`admission-handlers installs ${size} kB, above the ceiling of ${ceiling} kB`);
+  say(`admission-handlers with its dependencies: ${size} kB of ${handlersCeiling} kB`);
+  if (size > handlersCeiling) {
+    problems.push(
+      `admission-handlers installs ${size} kB, above the ceiling of ${handlersCeiling} kB`,
+    );
   }
   const { outputFiles } = await build({
-    stdin: { contents: program, resolveDir: folder },
+    stdin: { contents: webhookSource, resolveDir: folder },
     bundle: true,
     platform: 'neutral',
     format: 'iife',

@@ -5,7 +5,7 @@ import { transformSync } from '@swc/core';
 import { inRoot } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 
-const files = ['cordon-labeller', 'cordon-labeller.test'];
+const readmeSamples = ['cordon-labeller', 'cordon-labeller.test'];
 /** Is ESM alone, and is needed for few kubeconfigs: its README says so. */
 const known = ['@kubernetes/client-node'];
 
@@ -24,7 +24,7 @@ export const jestInCommonJS = async (packed, elsewhere) => {
     join(folder, 'entries.test.js'),
     `it.each(${JSON.stringify(entries)})('%s loads', (entry) => void require(entry));`,
   );
-  for (const file of files) {
+  for (const file of readmeSamples) {
     const source = readFileSync(inRoot('packages/kube-runtime/test/readme', `${file}.ts`), 'utf8');
     const options = {
       swcrc: false,

@@ -4,11 +4,11 @@ import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { inRoot, readJson } from '../stages/root.mjs';
 import { execute } from './execute.mjs';
 
-const major = (version) => Number.parseInt(version.replace(/^v/, ''), 10);
+const parseMajor = (version) => Number.parseInt(version.replace(/^v/, ''), 10);
 
 /** The supported versions but that of this process. */
 export const otherNodes = readJson(inRoot('tools/upkeep/support.json')).node.filter(
-  (version) => major(version) !== major(process.version),
+  (version) => parseMajor(version) !== parseMajor(process.version),
 );
 
 /**
@@ -37,6 +37,6 @@ export const installNode = async (version) => {
     if (!ok) throw new Error(`Node ${version} could not be installed: ${stderr.trim()}`);
   }
   const actual = execFileSync(program, ['--version'], { encoding: 'utf8' }).trim();
-  if (major(actual) !== major(version)) throw new Error(`${program} is Node ${actual}`);
+  if (parseMajor(actual) !== parseMajor(version)) throw new Error(`${program} is Node ${actual}`);
   return program;
 };

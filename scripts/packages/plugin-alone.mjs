@@ -10,7 +10,7 @@ import { loadEntries } from './load-entries.mjs';
 import { typeCheckConsumers } from './type-check-consumers.mjs';
 
 /** What the plugin may install, with every dependency, in kB. */
-const ceiling = 20_000;
+const pluginCeiling = 20_000;
 
 const shoot = inRoot('examples/quickstart/shoot.yaml');
 
@@ -62,7 +62,7 @@ const packagesLoadedBy = async (program, args, folder) => {
 
 const checkInstalled = async (plugin, folder, say) => {
   const size = installedKilobytes(folder);
-  say(`the plugin with its dependencies: ${size} kB of ${ceiling} kB`);
+  say(`the plugin with its dependencies: ${size} kB of ${pluginCeiling} kB`);
   const dist = join(folder, 'node_modules', plugin.name, 'dist');
   const everLoaded = new Set();
   const runPlugin = async (...args) => {
@@ -72,8 +72,8 @@ const checkInstalled = async (plugin, folder, say) => {
   };
   const licenses = readFileSync(join(dist, 'THIRD-PARTY-LICENSES.txt'), 'utf8');
   return [
-    ...(size > ceiling
-      ? [`the plugin installs ${size} kB, above the ceiling of ${ceiling} kB`]
+    ...(size > pluginCeiling
+      ? [`the plugin installs ${size} kB, above the ceiling of ${pluginCeiling} kB`]
       : []),
     ...(await loadEntries([plugin], folder)),
     ...(await typeCheckConsumers([plugin], folder)),

@@ -19,8 +19,8 @@ export const pure = [
 export const typeCheckConsumers = async (packed, folder) => {
   const isPure = ({ folder: name }) => pure.includes(name);
   return [
-    ...(await compile(packed.filter(isPure), join(folder, 'pure'), [])),
-    ...(await compile(packed, join(folder, 'whole'), ['node'])),
+    ...(await compileConsumer(packed.filter(isPure), join(folder, 'pure'), [])),
+    ...(await compileConsumer(packed, join(folder, 'whole'), ['node'])),
   ];
 };
 
@@ -33,7 +33,7 @@ export const draw = (timeline: Timeline): string => renderTimeline('Rollout', [t
 renderTimeline('Rollout', [{ pool: 'gpu', nodes: [], bands: 1 }]);
 `;
 
-const compile = async (packed, folder, types) => {
+const compileConsumer = async (packed, folder, types) => {
   const entries = packed.flatMap((pkg) => pkg.entries).filter((entry) => !entry.endsWith('.json'));
   mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });
   for (const name of types) {

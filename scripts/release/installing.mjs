@@ -172,7 +172,7 @@ export const installFromClone = (major) => async (sandbox) => {
 };
 
 /** @param {Sandbox} sandbox */
-export const installTarballs = async ({ repository, project, registry }) => {
+export const installFromPackCommand = async ({ repository, project, registry }) => {
   const line = await runIn(repository, ['npm', 'run', '--silent', 'pack', '--', 'state-machine']);
   assert.ok(
     !existsSync(join(repository, 'dist')),

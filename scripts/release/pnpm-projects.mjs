@@ -19,7 +19,7 @@ const pnpms = {
 const workerPool = ['api', 'declared-features', 'validation', 'worker-pool'];
 
 /** @type {(sandbox: Sandbox, cwd: string, ...args: string[]) => Promise<string>} */
-const install = ({ repository }, cwd, ...args) =>
+const runInstaller = ({ repository }, cwd, ...args) =>
   runIn(cwd, ['node', join(repository, 'scripts/install.mjs'), ...args]);
 
 /**
@@ -40,9 +40,9 @@ export const installIntoPnpmProject = (major) => async (sandbox) => {
     'package.json': { private: true, packageManager: pnpms[major] },
   });
   await runIn(user, [pnpm, 'install']);
-  await install(sandbox, user, 'worker-pool');
+  await runInstaller(sandbox, user, 'worker-pool');
   await runIn(user, [pnpm, 'install', '--frozen-lockfile']);
-  await install(sandbox, user, '--save-dev', 'node-state');
+  await runInstaller(sandbox, user, '--save-dev', 'node-state');
   assert.deepEqual(Object.keys(readJson(join(user, 'package.json')).devDependencies), [
     `${scope}/node-state`,
   ]);
@@ -63,12 +63,12 @@ export const installIntoPnpmWorkspace = (major) => async (sandbox) => {
     'apps/b/package.json': { name: 'b' },
     '.gitignore': 'node_modules\n',
   });
-  await install(sandbox, join(root, 'apps/a'), 'worker-pool');
+  await runInstaller(sandbox, join(root, 'apps/a'), 'worker-pool');
 
   // The same version with other bytes, installed in one member, must reach the other too.
   appendFileSync(join(sandbox.repository, 'packages/api/README.md'), 'Changed.\n');
   try {
-    await install(sandbox, join(root, 'apps/b'), 'api');
+    await runInstaller(sandbox, join(root, 'apps/b'), 'api');
   } finally {
     await runIn(sandbox.repository, ['git', 'restore', 'packages/api/README.md']);
   }
@@ -80,7 +80,7 @@ export const installIntoPnpmWorkspace = (major) => async (sandbox) => {
   };
   await runIn(writeFiles(root, { 'package.json': failing }), ['git', 'init', '--quiet']);
   await runIn(root, ['git', 'add', '--all']);
-  await assert.rejects(install(sandbox, join(root, 'apps/b'), 'node-state'), /pnpm failed/);
+  await assert.rejects(runInstaller(sandbox, join(root, 'apps/b'), 'node-state'), /pnpm failed/);
   assert.doesNotMatch(
     await runIn(root, ['git', 'status', '--porcelain']),
     /^.\S/m,

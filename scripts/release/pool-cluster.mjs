@@ -14,7 +14,7 @@ const journal = 'var/lib/gardener-inplace-node-agent/journal.json';
 const limitMilliseconds = 600_000;
 
 /** The file `held` keeps `apply` running, and `broken` makes it fail. */
-const programs = {
+const hostScripts = {
   'bin/ask': 'test "$(cat running)" = "$TARGET"',
   'bin/prepare': 'echo prepare >> history',
   'bin/apply':
@@ -100,7 +100,9 @@ export const startPoolCluster = async (folder, libraries, spec) => {
     const root = join(folder, name);
     const systemctl = ['sh', join(root, 'bin/systemctl')];
     write(name, {
-      ...Object.fromEntries(Object.entries(programs).map(([file, line]) => [file, script(line)])),
+      ...Object.fromEntries(
+        Object.entries(hostScripts).map(([file, line]) => [file, script(line)]),
+      ),
       installed: 'v1',
       running: 'v1',
       'run/boot-id': 'boot-1',

@@ -69,9 +69,9 @@ if ((await build({ projects: workspacesIn('packages'), types: true })) !== 0) pr
 
 // Dependencies go first, so that a release that fails halfway leaves no package that cannot be
 // installed.
-const all = withDependencies(published());
-const onNpm = await Promise.all(all.map(isOnNpm));
-const pending = all.filter((_, index) => !onNpm[index]);
+const orderedPackages = withDependencies(published());
+const onNpm = await Promise.all(orderedPackages.map(isOnNpm));
+const pending = orderedPackages.filter((_, index) => !onNpm[index]);
 const tagged = pending
   .map(formatReleaseTag)
   .filter((release) => git('tag', '--list', release) !== '');
@@ -97,5 +97,5 @@ for (const pkg of pending.length === 0 ? [] : await pack(pending, scratch)) {
   if (!isDryRun) git('tag', formatReleaseTag(pkg));
 }
 console.log(
-  `${pending.length} of ${all.length} packages had a new version.${isDryRun ? ' This was a dry run.' : ''}`,
+  `${pending.length} of ${orderedPackages.length} packages had a new version.${isDryRun ? ' This was a dry run.' : ''}`,
 );

@@ -34,7 +34,7 @@ export const changelogEntry = (repository, folder) =>
     .find((entry) => entry.startsWith(`${manifestIn(repository, folder).version}\n`)) ?? '';
 
 /** @param {Sandbox} sandbox */
-export const version = async ({ repository }) => {
+export const setVersions = async ({ repository }) => {
   await assert.rejects(
     runIn(repository, ['npm', 'run', 'release:version', '--dry-run']),
     /has no dry run/,

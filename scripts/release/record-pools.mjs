@@ -23,7 +23,7 @@ const isFirstUpdated = (world) => world.pool().status?.updatedNodes === 1;
 
 const hasInRecord = (world, field) => world.pool().status?.record?.includes(`"${field}"`) === true;
 
-const isCordoned = (world, name) =>
+const isNodeCordoned = (world, name) =>
   world
     .nodes()
     .some(({ metadata, spec }) => metadata.name === name && spec?.unschedulable === true);
@@ -106,7 +106,7 @@ const crashBesideHealthyPod = async (world, until) => {
  */
 const cancelFirstDrain = async (world, until) => {
   await until(() => world.pods().some(({ metadata }) => metadata.deletionTimestamp !== undefined));
-  if (!isCordoned(world, 'node-1')) {
+  if (!isNodeCordoned(world, 'node-1')) {
     throw new Error('Another node was drained before node-1. Record this course again.');
   }
   await runPlugin(world, 'hold', 'node-1', '--cancel-drain', '--reason', 'long job');
@@ -151,7 +151,7 @@ const requestTwo = async (world, until) => {
  * Each course ends half way. The pool is paused until all hosts have answered, so that `node-1`
  * goes first.
  */
-const courses = {
+const poolCourses = {
   automatic: { spec: {}, isOver: (world) => world.host('node-2').history.includes('boot') },
   soaking: {
     spec: { policy: { canary: 1, soak: '1h' } },
@@ -189,7 +189,7 @@ const courses = {
   'canceled-drain': {
     spec: {},
     meanwhile: cancelFirstDrain,
-    isOver: (world) => isCordoned(world, 'node-2') || isCordoned(world, 'node-3'),
+    isOver: (world) => isNodeCordoned(world, 'node-2') || isNodeCordoned(world, 'node-3'),
     isForAgent: false,
   },
   'failed-pods': {
@@ -206,7 +206,7 @@ const courses = {
   },
 };
 
-const record = async (
+const recordPool = async (
   name,
   { spec, files = {}, pods = [], meanwhile, isOver, isForAgent = true },
   folder,
@@ -259,16 +259,16 @@ const record = async (
 };
 
 const named = process.argv.slice(3);
-const unknown = named.find((name) => !Object.hasOwn(courses, name));
+const unknown = named.find((name) => !Object.hasOwn(poolCourses, name));
 if (unknown !== undefined) {
   throw new Error(
-    `There is no course ${unknown}. The courses are ${Object.keys(courses).join(', ')}.`,
+    `There is no course ${unknown}. The courses are ${Object.keys(poolCourses).join(', ')}.`,
   );
 }
 
-for (const name of named.length > 0 ? named : Object.keys(courses)) {
+for (const courseName of named.length > 0 ? named : Object.keys(poolCourses)) {
   const folder = mkdtempSync(join(tmpdir(), 'gardener-inplace-pool-'));
-  await record(name, courses[name], folder).finally(() =>
+  await recordPool(courseName, poolCourses[courseName], folder).finally(() =>
     rmSync(folder, { recursive: true, force: true, maxRetries: 3 }),
   );
 }

@@ -25,7 +25,7 @@ const untilAborted = (signal) => once(signal, 'abort').then(() => Promise.reject
  * What `update` does, and when the program is stopped. The states that it writes while it stops are
  * recorded too.
  */
-const courses = {
+const updateCourses = {
   // The last states are those of a stop during the second update.
   stopped: {
     update: ({ name, signal }) => (name === 'node-1' ? sleep(200) : untilAborted(signal)),
@@ -42,7 +42,7 @@ const courses = {
   },
 };
 
-const record = async ({ update, isOver }) => {
+const recordUpdate = async ({ update, isOver }) => {
   const cluster = await startTestCluster();
   const { store } = cluster;
   for (const name of hostNames) {
@@ -94,6 +94,6 @@ const record = async ({ update, isOver }) => {
   return series;
 };
 
-for (const [name, course] of Object.entries(courses)) {
-  storeSeries('controller', `update-${name}`, await record(course));
+for (const [name, course] of Object.entries(updateCourses)) {
+  storeSeries('controller', `update-${name}`, await recordUpdate(course));
 }

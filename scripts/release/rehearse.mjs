@@ -7,16 +7,16 @@ import {
   installByName,
   installFromGit,
   installFromClone,
-  installTarballs,
+  installFromPackCommand,
   npxFromGit,
   quickstartFromRegistry,
 } from './installing.mjs';
 import { mixes } from './mixed-pools.mjs';
 import { installIntoPnpmProject, installIntoPnpmWorkspace } from './pnpm-projects.mjs';
-import { publish, publishFix, version } from './publishing.mjs';
+import { publish, publishFix, setVersions } from './publishing.mjs';
 import { mixWith, previousReleases, rollBackTo } from './rollback.mjs';
 import { createSandbox, support } from './sandbox.mjs';
-import { jest, oldestTypeScript, vite, vitest } from './toolchains.mjs';
+import { tryWithJest, oldestTypeScript, tryWithVite, tryWithVitest } from './toolchains.mjs';
 
 const usage = `Usage: npm run check -- release [--all] [--only TEXT] [--keep]
 
@@ -30,9 +30,9 @@ const noHistory = 'this clone lacks the previous release; run `git fetch --unsha
 const extraSteps = [
   { title: 'install by name with pnpm', run: installByName('pnpm') },
   { title: 'install by name with yarn', run: installByName('yarn') },
-  { title: 'Vite', run: vite },
-  { title: 'jest', run: jest },
-  { title: 'vitest', run: vitest },
+  { title: 'Vite', run: tryWithVite },
+  { title: 'jest', run: tryWithJest },
+  { title: 'vitest', run: tryWithVitest },
   { title: `TypeScript ${support.oldestTypeScript}`, run: oldestTypeScript },
 ];
 
@@ -70,8 +70,8 @@ const stepsFor = (all, previous) => [
     title: "a company's registry: publish twice, and install with pnpm and npm",
     run: publishToCompany,
   },
-  { title: 'npm run pack, and its install line', run: installTarballs },
-  { title: 'versions and changelogs', run: version, isEssential: true },
+  { title: 'npm run pack, and its install line', run: installFromPackCommand },
+  { title: 'versions and changelogs', run: setVersions, isEssential: true },
   { title: 'publish without a token', run: publish, isEssential: true },
   { title: 'the image, the SBOM and the chart', run: publishImageAndChart },
   { title: 'install by name with npm: ESM, CommonJS, types, programs', run: installByName('npm') },

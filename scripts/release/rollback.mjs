@@ -48,7 +48,7 @@ const beforeFirstRelease = [
   'f2acea1cc7407f5ce61664e101a51f69448228e8',
 ];
 
-const programs = ['controller', 'node-agent', 'cli'];
+const rolledBackPrograms = ['controller', 'node-agent', 'cli'];
 
 /**
  * A release that cannot simply be rolled back says what to do in a sentence that begins like this.
@@ -128,7 +128,7 @@ export const rollBackTo = (revision) => async (sandbox) => {
     renameSync(join(dist, file), join(dist, 'current.js'));
     writeFileSync(join(dist, file), text);
   };
-  for (const name of programs) {
+  for (const name of rolledBackPrograms) {
     replace(name, 'bin.js', launcher(name, join(previous, 'packages', name, 'dist/bin.js'), log));
   }
   replace('simulation', 'index.js', simulation(revision));
@@ -138,7 +138,7 @@ export const rollBackTo = (revision) => async (sandbox) => {
     );
   } catch (error) {
     const isNew = (entry, name) => !entry.startsWith(`${versionIn(previous, name)}\n`);
-    const warned = programs.find((name) => {
+    const warned = rolledBackPrograms.find((name) => {
       const entry = changelogEntry(sandbox.repository, name);
       return entry.includes(warning) && isNew(entry, name);
     });

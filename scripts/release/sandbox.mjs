@@ -29,10 +29,10 @@ const toolCacheFolder = (packages) => inRoot('.cache/release-tools', packages.jo
 const toolsFolder = toolCacheFolder(tools);
 
 /** The oldest npm that has trusted publishing and the newest, each with a Node that it supports. */
-const node = `node-${process.platform}-${process.arch}`;
+const nodePackage = `node-${process.platform}-${process.arch}`;
 const npms = {
-  11: ['npm@11.5.1', `${node}@${support.node[0]}`],
-  12: ['npm@12.2.3', `${node}@${support.node.at(-1)}`],
+  11: ['npm@11.5.1', `${nodePackage}@${support.node[0]}`],
+  12: ['npm@12.2.3', `${nodePackage}@${support.node.at(-1)}`],
 };
 
 /**

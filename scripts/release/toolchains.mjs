@@ -14,13 +14,13 @@ const reexports = (packages) =>
   listCodeEntries(packages)
     .map((entry, index) => `export * as entry${index} from '${entry}';\n`)
     .join('');
-const install = (project, packages, ...others) =>
+const installFromRegistry = (project, packages, ...others) =>
   runIn(project, ['npm', 'install', ...packages.map(({ name }) => name), ...others]);
 const runTool = (project, tool, ...args) =>
   runIn(project, [join(project, 'node_modules/.bin', tool), ...args]);
 
 /** @param {Sandbox} sandbox */
-export const vite = async (sandbox) => {
+export const tryWithVite = async (sandbox) => {
   const packages = published().filter(({ folder }) => pure.includes(folder));
   const project = sandbox.project('with-vite', {
     'index.html': '<script type="module" src="./main.js"></script>',
@@ -34,7 +34,7 @@ export const vite = async (sandbox) => {
       build: { modulePreload: false, rollupOptions: { onwarn: ({ message }) => { throw new Error(message); } } },
     };`,
   });
-  await install(project, packages, 'vite@7');
+  await installFromRegistry(project, packages, 'vite@7');
   await runTool(project, 'vite', 'build');
   const assets = join(project, 'dist/assets');
   assert.match(await runIn(assets, ['node', ...readdirSync(assets)]), /kubernetes\W+version/);
@@ -56,25 +56,25 @@ const roundTrip = async () => {
 };
 `;
 
-const suite = (load) => `${roundTrip(load)}
+const userTestSource = (load) => `${roundTrip(load)}
 it.each(${JSON.stringify(listCodeEntries(published()))})('%s loads', async (entry) => expect(Object.keys(await ${load}(entry))).not.toEqual([]));
 it('talks to a test cluster', async () => expect(await roundTrip()).toBe('node-1'));
 `;
 
 /** @param {Sandbox} sandbox */
-export const jest = async (sandbox) => {
+export const tryWithJest = async (sandbox) => {
   const project = sandbox.project('with-jest', {
     'package.json': { private: true },
-    'user.test.js': suite('require'),
+    'user.test.js': userTestSource('require'),
   });
-  await install(project, published(), 'jest@30');
+  await installFromRegistry(project, published(), 'jest@30');
   await runTool(project, 'jest', '--testTimeout=600000');
 };
 
 /** @param {Sandbox} sandbox */
-export const vitest = async (sandbox) => {
-  const project = sandbox.project('with-vitest', { 'user.test.js': suite('import') });
-  await install(project, published(), 'vitest@3');
+export const tryWithVitest = async (sandbox) => {
+  const project = sandbox.project('with-vitest', { 'user.test.js': userTestSource('import') });
+  await installFromRegistry(project, published(), 'vitest@3');
   await runTool(project, 'vitest', 'run', '--globals', '--testTimeout=600000');
 };
 
@@ -86,7 +86,7 @@ export const oldestTypeScript = async (sandbox) => {
     export const wrong: number = comparisonResult('1.0', '<', '2.0');`;
   const project = sandbox.project('with-typescript', { 'esm.mts': source, 'cjs.cts': source });
   // Newer types of Node need a newer compiler themselves.
-  await install(
+  await installFromRegistry(
     project,
     published(),
     `typescript@${support.oldestTypeScript}`,

@@ -5,7 +5,7 @@ import { contentHash } from './content-hash.mjs';
 import { inRoot, packageNames, readJson } from './root.mjs';
 import { node } from './stage.mjs';
 
-const stamp = (name) => inRoot('.cache/bundle', name);
+const bundleStamp = (name) => inRoot('.cache/bundle', name);
 
 const inliningBundler = inRoot('scripts/bundle-inlined.mjs');
 const isInlining = (name) => inlinedIn(name).length > 0;
@@ -26,7 +26,7 @@ const inputsHash = (name) =>
     inRoot('pnpm-lock.yaml'),
   ]);
 
-const outputs = (name) => {
+const bundleFiles = (name) => {
   const { main, module, bin = {} } = readJson(inRoot('packages', name, 'package.json'));
   return [main, module, ...Object.values(bin)]
     .filter(Boolean)
@@ -34,9 +34,9 @@ const outputs = (name) => {
 };
 
 const isFresh = (name, hash) =>
-  existsSync(stamp(name)) &&
-  readFileSync(stamp(name), 'utf8') === hash &&
-  outputs(name).every((path) => existsSync(path));
+  existsSync(bundleStamp(name)) &&
+  readFileSync(bundleStamp(name), 'utf8') === hash &&
+  bundleFiles(name).every((path) => existsSync(path));
 
 /** Whether the package's bundle was made from its present sources. */
 export const isBundled = (name) => isFresh(name, inputsHash(name));
@@ -64,8 +64,8 @@ export const bundle = async (stdio, names = packageNames(), onStart = (_name) =>
         failed ||= code;
         continue;
       }
-      mkdirSync(dirname(stamp(name)), { recursive: true });
-      writeFileSync(stamp(name), hash);
+      mkdirSync(dirname(bundleStamp(name)), { recursive: true });
+      writeFileSync(bundleStamp(name), hash);
     }
   };
   await Promise.all([worker(), worker()]);

@@ -18,7 +18,7 @@ import { shortRunFlags } from './v8-flags.mjs';
  */
 
 /** @type {(file: string, ...fixed: string[]) => Check['run']} */
-const program =
+const programCheck =
   (file, ...fixed) =>
   (args, stdio) =>
     node([...shortRunFlags, inRoot(file), ...fixed, ...args], { stdio });
@@ -27,28 +27,28 @@ const program =
 export const checks = {
   format: {
     about: 'formatting, which `npm run format` corrects',
-    run: program('node_modules/oxfmt/bin/oxfmt', '--check'),
+    run: programCheck('node_modules/oxfmt/bin/oxfmt', '--check'),
     isQuick: true,
   },
   // `site-lint` lints that folder, after it has installed the types that it needs.
   lint: {
     about: 'oxlint, with types',
-    run: program('node_modules/oxlint/bin/oxlint', '--ignore-pattern', '/site/**'),
+    run: programCheck('node_modules/oxlint/bin/oxlint', '--ignore-pattern', '/site/**'),
     isQuick: true,
   },
   form: {
     about: 'widths, links and lengths of the pages',
-    run: program('tools/docs/dist/main.js', '--form'),
+    run: programCheck('tools/docs/dist/main.js', '--form'),
     isQuick: true,
   },
   // It takes longest, so it starts first.
   packages: {
     about: 'the tarballs, as a user installs and loads them',
-    run: program('scripts/check-packages.mjs'),
+    run: programCheck('scripts/check-packages.mjs'),
   },
   leaks: {
     about: "a machine's paths, skipped tests, unfinished work",
-    run: program('scripts/check-leaks.mjs'),
+    run: programCheck('scripts/check-leaks.mjs'),
   },
   bundles: {
     about: 'bundles for a browser stay under their ceilings',
@@ -60,7 +60,7 @@ export const checks = {
   },
   knip: {
     about: 'unused files, exports and dependencies',
-    run: program('node_modules/knip/bin/knip.js', '--no-progress'),
+    run: programCheck('node_modules/knip/bin/knip.js', '--no-progress'),
   },
   generated: {
     about: 'generated files are up to date',
@@ -68,11 +68,11 @@ export const checks = {
   },
   api: {
     about: 'no export, command, flag or configuration key is lost',
-    run: program('tools/public-api/dist/main.js'),
+    run: programCheck('tools/public-api/dist/main.js'),
   },
   floors: {
     about: 'imports between packages and folders, and cycles',
-    run: program('tools/floors/dist/main.js'),
+    run: programCheck('tools/floors/dist/main.js'),
   },
 };
 

@@ -27,21 +27,21 @@ const launch = (name, file, args, quiet = false, flags = []) => {
 /**
  * Builds a folder, then hands over to its program; its output and its exit code are the command's.
  */
-const program =
+const programCommand =
   (name, folder, { file = 'main.js', quiet = false } = {}) =>
   async (args) =>
     (await build({ projects: [folder], quiet })) ||
     launch(name, `${folder}/dist/${file}`, args, quiet);
 
 /** A jest project of tests/suites. */
-const suite = (name) => async (args) =>
+const suiteCommand = (name) => async (args) =>
   (await build({ projects: ['tests/suites'] })) ||
   launch(name, 'tests/suites/dist/main.js', [name, ...args], false, jestFlags);
 
 const afterBuild = (name, run) => async (args) =>
   (await build({ types: true })) || stage(name, () => run(args));
 
-const agentBinary = program('agent-binary', 'tools/agent-binary');
+const agentBinary = programCommand('agent-binary', 'tools/agent-binary');
 
 const docs = async (args) =>
   (await build({ projects: ['tools/docs', ...workspacesIn('packages')], types: true })) ||
@@ -50,7 +50,7 @@ const docs = async (args) =>
 
 const site = async (args) => (await prepareSite()) || launch('site', 'site/.tsbuild/main.js', args);
 
-const checkSite = async (args) => (await prepareSite()) || suite('site')(args);
+const checkSite = async (args) => (await prepareSite()) || suiteCommand('site')(args);
 
 /** What `npm run check` can run. */
 const singles = {
@@ -72,22 +72,28 @@ const singles = {
   },
   explore: {
     about: 'the invariants, in every state of small pools',
-    run: program('explore', 'tests/explore'),
+    run: programCommand('explore', 'tests/explore'),
   },
   years: {
     about: 'seeded years of weekly kernels, in which no alarm is answered',
-    run: program('years', 'tests/mixed-clusters'),
+    run: programCommand('years', 'tests/mixed-clusters'),
   },
   oracle: {
     about: "our answers against those of upstream's Go libraries",
-    run: program('oracle', 'tests/oracle'),
+    run: programCommand('oracle', 'tests/oracle'),
   },
   'server-conformance': {
     about: 'test-cluster against a real kube-apiserver',
-    run: suite('server-conformance'),
+    run: suiteCommand('server-conformance'),
   },
-  garden: { about: "a Shoot's life and our predictions, in a real Gardener", run: suite('garden') },
-  'agent-crashes': { about: 'the node agent, killed at every step', run: suite('agent-crashes') },
+  garden: {
+    about: "a Shoot's life and our predictions, in a real Gardener",
+    run: suiteCommand('garden'),
+  },
+  'agent-crashes': {
+    about: 'the node agent, killed at every step',
+    run: suiteCommand('agent-crashes'),
+  },
   'node-matrix': {
     about: 'all tests of jest, on the other supported versions of Node',
     run: afterBuild('node-matrix', (args) => node([inRoot('scripts/node-matrix.mjs'), ...args])),
@@ -114,8 +120,8 @@ const check = async ([name = '', ...args]) => {
 
 const upkeep = (args) =>
   args[0] === 'picture'
-    ? program('picture', 'tests/suites', { file: 'browser/picture.js' })(args.slice(1))
-    : program('upkeep', 'tools/upkeep')(args);
+    ? programCommand('picture', 'tests/suites', { file: 'browser/picture.js' })(args.slice(1))
+    : programCommand('upkeep', 'tools/upkeep')(args);
 
 const format = async (args) =>
   (await stage('install', install)) || launch('format', 'node_modules/oxfmt/bin/oxfmt', args);
@@ -124,7 +130,7 @@ const typecheck = async () =>
   (await stage('install', install)) || stage('compile', () => compile(['.']));
 
 export const commands = {
-  start: program('start', 'examples/quickstart'),
+  start: programCommand('start', 'examples/quickstart'),
   build: () => build({ types: true }),
   generate,
   format,
@@ -134,14 +140,14 @@ export const commands = {
   'test:all': testAll,
   check,
   verify: (args) => verify(args, () => build({ types: true })),
-  e2e: suite('e2e'),
-  interop: suite('interop'),
-  browser: suite('browser'),
-  conformance: program('conformance', 'tests/conformance', { quiet: true }),
-  bench: program('bench', 'tests/bench', { quiet: true }),
-  'control-plane': program('control-plane', 'tests/cluster/control-plane'),
-  playground: program('playground', 'examples/playground'),
-  dashboard: program('dashboard', 'examples/dashboard'),
+  e2e: suiteCommand('e2e'),
+  interop: suiteCommand('interop'),
+  browser: suiteCommand('browser'),
+  conformance: programCommand('conformance', 'tests/conformance', { quiet: true }),
+  bench: programCommand('bench', 'tests/bench', { quiet: true }),
+  'control-plane': programCommand('control-plane', 'tests/cluster/control-plane'),
+  playground: programCommand('playground', 'examples/playground'),
+  dashboard: programCommand('dashboard', 'examples/dashboard'),
   site,
   'agent-binary': agentBinary,
   pack: packCommand,

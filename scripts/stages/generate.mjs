@@ -7,19 +7,22 @@ import { shortRunFlags } from './v8-flags.mjs';
 const generators = 'tools/generators';
 const floors = 'tools/floors';
 
-const run = (group, flags, stdio) =>
+const runGenerators = (group, flags, stdio) =>
   node([...shortRunFlags, inRoot(generators, 'dist/main.js'), group, ...flags], { stdio });
 
 /** With `--check`, the package graph is left to the check of the floors. */
 const pages = async (flags) => {
   const drawing =
     flags.length === 0 ? node([...shortRunFlags, inRoot(floors, 'dist/main.js'), '--draw']) : 0;
-  return Math.max(...(await Promise.all([run('pages', flags), drawing])));
+  return Math.max(...(await Promise.all([runGenerators('pages', flags), drawing])));
 };
 
 /** `npm run generate -- --check`, where everything is built already. */
 export const checkGenerated = async (stdio) =>
-  Math.max(await run('sources', ['--check'], stdio), await run('pages', ['--check'], stdio));
+  Math.max(
+    await runGenerators('sources', ['--check'], stdio),
+    await runGenerators('pages', ['--check'], stdio),
+  );
 
 /**
  * Types are checked by the build that follows: until the sources are written, the packages may not
@@ -41,7 +44,7 @@ export const generate = async (args) => {
   const flags = args.length > 0 || process.env.npm_config_check === 'true' ? ['--check'] : [];
   const prepared = await stage('generators', async () => (await install()) || compileGenerators());
   if (prepared !== 0) return prepared;
-  const first = await stage('generated sources', () => run('sources', flags));
+  const first = await stage('generated sources', () => runGenerators('sources', flags));
   return (
     (await build({ projects: [generators, floors] })) ||
     (await stage('generated pages', () => pages(flags))) ||

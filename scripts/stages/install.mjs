@@ -4,7 +4,7 @@ import { inRoot, readJson, workspacesIn } from './root.mjs';
 import { run } from './stage.mjs';
 
 // The stamp lies in node_modules, so that deleting the folder also forgets the installation.
-const stamp = () => inRoot('node_modules/.installed');
+const installStamp = () => inRoot('node_modules/.installed');
 
 /** Folders with a package.json of their own. */
 const workspaces = () => ['packages', 'examples', 'tests', 'tools', '.'].flatMap(workspacesIn);
@@ -22,8 +22,8 @@ const hasDependencies = (folder) => {
 };
 
 const isInstalled = (hash) =>
-  existsSync(stamp()) &&
-  readFileSync(stamp(), 'utf8') === hash &&
+  existsSync(installStamp()) &&
+  readFileSync(installStamp(), 'utf8') === hash &&
   workspaces().every(
     (folder) => !hasDependencies(folder) || existsSync(inRoot(folder, 'node_modules')),
   );
@@ -44,6 +44,6 @@ export const install = async (stdio) => {
   const hash = wanted();
   if (isInstalled(hash)) return 0;
   const code = await pnpmInstall({ stdio });
-  if (code === 0) writeFileSync(stamp(), hash);
+  if (code === 0) writeFileSync(installStamp(), hash);
   return code;
 };

@@ -7,7 +7,7 @@ import { chooseStages, closingNotes, parseStages, formatUsage } from './ci-stage
 import { runStages } from './run-stages.mjs';
 
 /** @param {readonly string[]} args */
-const run = async (args) => {
+const runCi = async (args) => {
   const all = parseStages(await text(process.stdin));
   if (args.includes('--help') || args.includes('-h')) {
     console.log(formatUsage(all));
@@ -23,7 +23,7 @@ const run = async (args) => {
 };
 
 requireNode();
-process.exitCode = await run(process.argv.slice(2)).catch(({ message }) => {
+process.exitCode = await runCi(process.argv.slice(2)).catch(({ message }) => {
   console.error(message);
   return 1;
 });

@@ -132,7 +132,7 @@ export const questionProblems = (
     ? [{ path, detail: 'has no effect with inPlacePools', help: 'remove it' }]
     : [];
 
-const format = defineConfig<AdmissionConfig>(
+const configFormat = defineConfig<AdmissionConfig>(
   admissionConfigSchema,
   ({ kubernetesVersion, certificateFile, keyFile, ...rest }) => [
     ...versionProblems('kubernetesVersion', kubernetesVersion),
@@ -169,7 +169,7 @@ const format = defineConfig<AdmissionConfig>(
 export const parseAdmissionConfig = async (
   content: string,
   name: string,
-): Promise<AdmissionConfig> => format.parse(content, name);
+): Promise<AdmissionConfig> => configFormat.parse(content, name);
 
 /** Reads and checks the webhook's configuration file. */
 export const readAdmissionConfig = async (path: string): Promise<AdmissionConfig> =>

@@ -17,14 +17,14 @@ const { group, version, plural } = resources.inPlacePools;
 const path = `/validate/${plural}`;
 
 /** Within the server's deadline of 4 s. */
-const readMilliseconds = 3000;
+const listTimeoutMilliseconds = 3000;
 
 export const poolWebhookAccess: readonly AccessRule[] = [
   { apiGroups: [''], resources: ['nodes'], verbs: ['list'] },
   { apiGroups: [group], resources: [plural], verbs: ['list'] },
 ];
 
-const trimNode = ({ metadata: { name = '', labels = {} } = {}, status }: Node): Node => ({
+const trimNodeForPools = ({ metadata: { name = '', labels = {} } = {}, status }: Node): Node => ({
   metadata: { name, labels },
   status: { nodeInfo: { kubeletVersion: status?.nodeInfo?.kubeletVersion ?? '' } },
 });
@@ -35,10 +35,10 @@ export function poolRoutes(
   controllerNamespace?: string,
 ): Webhook['routes'] {
   const handler = inPlacePoolHandler(async () => {
-    const signal = AbortSignal.timeout(readMilliseconds);
+    const signal = AbortSignal.timeout(listTimeoutMilliseconds);
     try {
       const [nodes, pools] = await Promise.all([
-        listAll<Node>(client, resources.nodes, { signal, transform: trimNode }),
+        listAll<Node>(client, resources.nodes, { signal, transform: trimNodeForPools }),
         listAll<InPlacePool>(client, resources.inPlacePools, { signal }),
       ]);
       return { nodes: nodes.items, pools: pools.items, namespace: controllerNamespace };

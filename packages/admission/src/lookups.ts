@@ -25,7 +25,7 @@ export type WithLookups = <R>(
 ) => Promise<R>;
 
 /** Two reads in a row fit in the server's deadline of 4 s. */
-const readMilliseconds = 1500;
+const readTimeoutMilliseconds = 1500;
 /** Further reads fail at once. The client sends ten at a time. */
 const maximumReads = 64;
 /** More objects than this are read with one list. */
@@ -72,8 +72,8 @@ function createLiveReads(
       // The signal bounds all pages together. With the limit, the client begins no retry that would
       // outlast it.
       const limits = {
-        signal: AbortSignal.timeout(readMilliseconds),
-        timeoutMilliseconds: readMilliseconds,
+        signal: AbortSignal.timeout(readTimeoutMilliseconds),
+        timeoutMilliseconds: readTimeoutMilliseconds,
       };
       const options = { ...selection, ...limits, transform: trimmed(name) };
       const { items } = await listAll(client, served[name], options);

@@ -27,7 +27,7 @@ export interface Matching {
 /** The questions about Gardener's kinds, named after their resource. */
 export type GardenerQuestion = Exclude<WebhookQuestion, 'declared-features'>;
 
-const written = ['CREATE', 'UPDATE'] as const;
+const writeOperations = ['CREATE', 'UPDATE'] as const;
 
 /** Annotations that ask for something that a rule may refuse. */
 export const judgedAnnotations = (question: GardenerQuestion): readonly string[] =>
@@ -88,7 +88,12 @@ function gardenerMatching(question: GardenerQuestion): Matching {
   ].join(' || ');
   return {
     rules: [
-      { apiGroups: [group], apiVersions: [version], resources: [question], operations: written },
+      {
+        apiGroups: [group],
+        apiVersions: [version],
+        resources: [question],
+        operations: writeOperations,
+      },
     ],
     matchConditions: [{ name: 'asks-for-a-change', expression }],
   };
@@ -146,7 +151,7 @@ function declaredFeaturesMatching(server: Component | undefined): Matching {
         apiGroups: ['resource.k8s.io'],
         apiVersions: ['v1'],
         resources: slices,
-        operations: written,
+        operations: writeOperations,
       },
       condition: sliceNeedsFeature,
     },

@@ -149,12 +149,12 @@ async function serve(
   // The deadline includes reading the body, so it covers slow clients too.
   const late = new Promise<Written>((resolve) => {
     timer = after(deadlineMilliseconds, () =>
-      resolve(written(failure(504, 'the request took too long'))),
+      resolve(serializeAnswer(failure(504, 'the request took too long'))),
     );
   });
   // Serializing can fail as well: JSON.parse accepts deeper nesting than JSON.stringify.
   const answered = answer(request, options, share)
-    .then(written)
+    .then(serializeAnswer)
     .then((whole) => fitting(whole, share))
     .catch((err: unknown) => {
       if (!request.complete || response.destroyed) {
@@ -162,7 +162,7 @@ async function serve(
       } else {
         log.error({ err }, 'Admission request failed');
       }
-      return written(failure(500, 'the request could not be answered'));
+      return serializeAnswer(failure(500, 'the request could not be answered'));
     });
   // A route may keep its body after the client has left, and a client may leave the response
   // unread.
@@ -202,12 +202,12 @@ interface Written {
   readonly text: string;
 }
 
-const written = ({ code, body }: Answer): Written => ({ code, text: JSON.stringify(body) });
+const serializeAnswer = ({ code, body }: Answer): Written => ({ code, text: JSON.stringify(body) });
 
 const failure = (code: number, error: string): Answer => ({ code, body: { error } });
 
 const busy = failure(503, 'too many large requests are in progress');
-const busyText = written(busy).text;
+const busyText = serializeAnswer(busy).text;
 /** The limit on connections bounds the memory of these, so probes and errors are always sent. */
 const shortAnswerLength = 4096;
 
@@ -215,7 +215,7 @@ const shortAnswerLength = 4096;
 function fitting(whole: Written, share: Share): Written {
   const room = share.resize(2 * whole.text.length);
   if (room === 'done' || whole.text.length < shortAnswerLength) return whole;
-  return written(room === 'later' ? busy : failure(500, 'the response would be too large'));
+  return serializeAnswer(room === 'later' ? busy : failure(500, 'the response would be too large'));
 }
 
 const pathOf = ({ url }: IncomingMessage): string => (url ?? '').split('?')[0] ?? '';

@@ -35,14 +35,17 @@ export const served: Readonly<Record<SourceName, Resource>> = {
 const asItIs = (object: KubeObject): KubeObject => object;
 
 /** Most of a Node is its list of images, which no check reads. */
-const trimNode = ({ metadata: { annotations: _, ...metadata } = {}, status }: Node): Node => ({
+const trimNodeForFeatures = ({
+  metadata: { annotations: _, ...metadata } = {},
+  status,
+}: Node): Node => ({
   metadata,
   status: status?.declaredFeatures ? { declaredFeatures: status.declaredFeatures } : {},
 });
 
 /** What is kept of an object. */
 export const trimmed = (name: SourceName): ((object: KubeObject) => KubeObject) =>
-  name === 'nodes' ? (trimNode as typeof asItIs) : asItIs;
+  name === 'nodes' ? (trimNodeForFeatures as typeof asItIs) : asItIs;
 
 /** `cloudprofiles.core.gardener.cloud`, as kubectl names it. */
 export const fullName = (name: SourceName): string =>

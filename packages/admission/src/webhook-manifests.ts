@@ -83,7 +83,7 @@ const {
   ...podFields
 } = admissionFields;
 
-const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
+const manifestOptionFields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
   image: configTypes.image('The image that you built from the Dockerfile.'),
   namespace: label('Namespace that the webhook runs in.'),
   config: object(
@@ -111,8 +111,13 @@ const fields: Readonly<Record<keyof WebhookManifestOptions, ConfigSchema>> = {
   memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
 };
 
-const format = defineConfig<WebhookManifestOptions>(
-  object('Options of webhookManifests.', fields, ['image', 'namespace', 'config', 'authority']),
+const manifestOptionsFormat = defineConfig<WebhookManifestOptions>(
+  object('Options of webhookManifests.', manifestOptionFields, [
+    'image',
+    'namespace',
+    'config',
+    'authority',
+  ]),
   ({ config, authority, target, tlsSecret }) => {
     const { kubernetesVersion, ...rest } = (config ?? {}) as Record<string, unknown>;
     return [
@@ -145,7 +150,10 @@ const format = defineConfig<WebhookManifestOptions>(
 export function webhookManifests(
   options: WebhookManifestOptions,
 ): Readonly<Record<'control' | 'target', readonly Manifest[]>> {
-  const { image, namespace, config, authority, target } = format.check(options, 'webhookManifests');
+  const { image, namespace, config, authority, target } = manifestOptionsFormat.check(
+    options,
+    'webhookManifests',
+  );
   const { tlsSecret = `${program}-tls`, memoryMebibytes = 512 } = options;
   const {
     kubernetesVersion: version,

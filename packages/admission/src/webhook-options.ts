@@ -64,7 +64,7 @@ export const questionsSchema: ConfigSchema = {
   description: `What to check: ${allQuestions.join(', ')}.`,
 };
 
-const fields: Readonly<Record<keyof WebhookConfigurationOptions, ConfigSchema>> = {
+const webhookOptionFields: Readonly<Record<keyof WebhookConfigurationOptions, ConfigSchema>> = {
   name: name('Name of the ValidatingWebhookConfiguration.'),
   at: object('Where the API server reaches the webhook.', {
     url: {
@@ -93,7 +93,7 @@ const fields: Readonly<Record<keyof WebhookConfigurationOptions, ConfigSchema>> 
 };
 
 export const webhookOptionsFormat = defineConfig<WebhookConfigurationOptions>(
-  object('Options of webhookConfiguration.', fields, ['at', 'authority']),
+  object('Options of webhookConfiguration.', webhookOptionFields, ['at', 'authority']),
   ({ at, authority, server }) => [
     ...placeProblems(at ?? {}),
     ...authorityProblems(authority),

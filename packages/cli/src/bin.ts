@@ -8,7 +8,7 @@ const { version } = JSON.parse(
 ) as { readonly version: string };
 
 const command = commandToken(process.argv.slice(2))?.value ?? '';
-const interrupted = new AbortController();
+const abortOnInterrupt = new AbortController();
 // A handler would wait for a computation or for stdin, so commands with nothing to finish keep the
 // default and end at once.
 const endsAtOnce =
@@ -24,7 +24,7 @@ if (!endsAtOnce || process.argv.includes('-')) {
 // policy came from stdin.
 const signals = ['SIGINT', 'SIGTERM', ...(command === 'roll' ? ['SIGHUP'] : [])];
 const handleSignals = (): void =>
-  signals.forEach((name) => process.once(name, () => interrupted.abort()));
+  signals.forEach((name) => process.once(name, () => abortOnInterrupt.abort()));
 if (!endsAtOnce) handleSignals();
 else if (command === 'roll') process.stdin.once('end', handleSignals);
 // A reader that has seen enough, such as `head`, is no failure, but must not turn a finding or a
@@ -33,7 +33,7 @@ else if (command === 'roll') process.stdin.once('end', handleSignals);
 for (const stream of [process.stdout, process.stderr]) {
   stream.on('error', (error: NodeJS.ErrnoException) => {
     if (error.code !== 'EPIPE') process.exit(1);
-    if (command === 'roll') interrupted.abort();
+    if (command === 'roll') abortOnInterrupt.abort();
     if (command === 'status' && stream === process.stdout) process.exit(0);
   });
 }
@@ -51,8 +51,8 @@ process.exitCode = await run(process.argv.slice(2), {
   stderr,
   stdin,
   env,
-  signal: interrupted.signal,
+  signal: abortOnInterrupt.signal,
   version,
 });
 // A question that was interrupted would go on waiting for its answer.
-if (interrupted.signal.aborted) process.stdin.destroy();
+if (abortOnInterrupt.signal.aborted) process.stdin.destroy();

@@ -16,7 +16,7 @@ import { Problem, writeProblems } from './problem/problem.js';
 import type { RunOptions } from './run-options.js';
 
 /** Exit code of a program that was interrupted. */
-const interrupted = 130;
+const interruptedExitCode = 130;
 
 /**
  * Runs `kubectl inplace` with its arguments and resolves to the exit code: 0 done, 1 error, 130
@@ -31,7 +31,7 @@ export async function run(argv: readonly string[], options: RunOptions): Promise
   try {
     return await dispatch(argv, options);
   } catch (error) {
-    if (options.signal?.aborted) return interrupted;
+    if (options.signal?.aborted) return interruptedExitCode;
     writeProblems(options.stderr, configProblems(error) ?? [explainFailure(error)]);
     return 1;
   }

@@ -119,9 +119,10 @@ export function* furtherProblems(config: unknown, prefix = ''): Generator<Config
   }
 }
 
-const format = defineConfig<ControllerConfig>(schemaWith(controllerFields.policy), (config) => [
-  ...furtherProblems(config),
-]);
+const controllerConfigFormat = defineConfig<ControllerConfig>(
+  schemaWith(controllerFields.policy),
+  (config) => [...furtherProblems(config)],
+);
 
 /**
  * Parses and checks the controller's configuration. For a file, use `readControllerConfig`.
@@ -133,7 +134,7 @@ export async function parseControllerConfig(
   content: string,
   name: string,
 ): Promise<ControllerConfig> {
-  const config = format.parse(content, name);
+  const config = controllerConfigFormat.parse(content, name);
   const policy = checkPolicy(config.policy);
   return policy.ok ? ({ ...config, policy: policy.value } as ControllerConfig) : config;
 }

@@ -7,14 +7,14 @@ import * as plainPools from '@gardener-inplace/rollout/nodes';
 import { afterEach, describe, expect, it, jest } from '@jest/globals';
 import type { AnyPool } from './any-program.js';
 
-type Seen = Pick<planners.NodesSnapshot, 'heartbeats' | 'resourceSlices'> &
+type PlannerFacts = Pick<planners.NodesSnapshot, 'heartbeats' | 'resourceSlices'> &
   Partial<Record<'pods' | 'otherPods', readonly Pod[]>>;
 
-const snapshots: Seen[] = [];
+const snapshots: PlannerFacts[] = [];
 const noting =
   (plan: (...given: never[]) => unknown) =>
   (...given: never[]): unknown => {
-    const snapshot = given[0] as unknown as Seen & { readonly snapshot?: Seen };
+    const snapshot = given[0] as unknown as PlannerFacts & { readonly snapshot?: PlannerFacts };
     snapshots.push(snapshot.snapshot ?? snapshot);
     return plan(...given);
   };
@@ -88,7 +88,7 @@ async function hang(): Promise<void> {
   await pool.wait(2);
 }
 
-async function plansInAMinute(): Promise<readonly Seen[]> {
+async function plansInAMinute(): Promise<readonly PlannerFacts[]> {
   snapshots.length = 0;
   await pool.wait(1);
   return snapshots;

@@ -12,7 +12,7 @@ export type Requirement = Result<readonly string[]>;
 
 type Version = string | null | undefined;
 
-const nothing: Requirement = { ok: true, value: Object.freeze([]) };
+const nothingRequired: Requirement = { ok: true, value: Object.freeze([]) };
 
 const fail = (code: string, value: unknown, detail: string): Requirement => ({
   ok: false,
@@ -73,7 +73,7 @@ const infer = (
     required ??= [];
     required.push(feature.name);
   }
-  return required === undefined ? nothing : { ok: true, value: required };
+  return required === undefined ? nothingRequired : { ok: true, value: required };
 };
 
 /**

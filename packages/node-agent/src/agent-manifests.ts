@@ -41,7 +41,7 @@ const withoutEffect = (options: Readonly<Record<string, unknown>>): readonly Con
     .filter(([, value]) => value !== undefined && [value].flat().length > 0)
     .map(([path]) => ({ path, detail: 'does not apply to InPlacePools', help: 'leave it out' }));
 
-const format = defineConfig<AgentManifestOptions>(
+const manifestOptionsFormat = defineConfig<AgentManifestOptions>(
   configTypes.object('Options of agentManifests.', {
     pools: { type: 'array', items: configTypes.label('Name of a worker pool.') },
     secrets: { type: 'array', items: configTypes.name('Name of a Secret in kube-system.') },
@@ -78,7 +78,7 @@ export function agentManifests(options: AgentManifestOptions): readonly Manifest
     secrets = [],
     heartbeat = true,
     inPlacePools,
-  } = format.check(options, 'agentManifests');
+  } = manifestOptionsFormat.check(options, 'agentManifests');
   if (inPlacePools !== undefined) return installerManifests(inPlacePools);
   const names = [...pools.map((pool) => `gardener-node-agent-${pool}`), ...secrets];
   return [

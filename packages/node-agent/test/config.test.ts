@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { buildSettings } from '../src/config/settings-of.js';
+import { buildSettings } from '../src/config/build-settings.js';
 import { readAgentConfig } from '../src/index.js';
 
 const good = { nodeName: 'node-1', server: 'http://127.0.0.1:1' };

@@ -74,7 +74,7 @@ export async function runNodeAgent({
     let looks = 0;
     for (;;) {
       reads.begin(isIdle);
-      const outcome = await attempt(agent);
+      const outcome = await tryReconcile(agent);
       isIdle = outcome.then === 'wait' || outcome.then === 'follow';
       looks = outcome.then === 'follow' ? looks + 1 : 0;
       if (outcome.then === 'retry') {
@@ -115,7 +115,7 @@ interface ReconcileFailure {
 }
 
 /** An error is logged, reported and followed by a pause; it never ends the agent. */
-async function attempt(agent: Agent): Promise<Reconciliation | ReconcileFailure> {
+async function tryReconcile(agent: Agent): Promise<Reconciliation | ReconcileFailure> {
   const { logger, problems } = agent.ports;
   try {
     const outcome = await reconcile(agent);
@@ -140,10 +140,10 @@ async function attempt(agent: Agent): Promise<Reconciliation | ReconcileFailure>
   }
 }
 
-const longestPause = 60;
+const maximumBackoffFactor = 60;
 
 const backoff = (failures: number, { poll }: Timeouts): number =>
-  poll * Math.min(2 ** (failures - 1), longestPause);
+  poll * Math.min(2 ** (failures - 1), maximumBackoffFactor);
 
 /** The Node names its Secret, and may come to name another one. */
 function watchNamedSecret(

@@ -152,7 +152,7 @@ const readVersion = (version: unknown): string | undefined =>
 
 const kubeletOf = ({ status }: Node): string | undefined => status?.nodeInfo?.kubeletVersion;
 
-function order(a: string, b: string): number {
+function compareVersionsOrNaN(a: string, b: string): number {
   const result = orderVersions(a, b);
   return result.ok ? result.value : Number.NaN;
 }
@@ -169,7 +169,9 @@ function oldestServer(
     ...(serverVersion === undefined ? [] : [serverVersion]),
     ...nodes.filter(isControlPlaneNode).map(kubeletOf),
   ].map(readVersion);
-  return versions.every((each) => each !== undefined) ? versions.sort(order)[0] : undefined;
+  return versions.every((each) => each !== undefined)
+    ? versions.sort(compareVersionsOrNaN)[0]
+    : undefined;
 }
 
 function findVersionRefusals(
@@ -191,7 +193,7 @@ function findVersionRefusals(
     const members = alike.get(key)!;
     const kubelet = readVersion(kubeletOf(members[0]!));
     const isControlPlane = isControlPlaneNode(members[0]!);
-    if (kubelet !== undefined && order(kubelet, version) === 0) return [];
+    if (kubelet !== undefined && compareVersionsOrNaN(kubelet, version) === 0) return [];
     return runRules(nodeVersionRules, { version, kubelet, isControlPlane, server }).map(
       (error) => ({ error, members }),
     );

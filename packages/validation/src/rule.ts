@@ -137,10 +137,10 @@ export const duplicate = finding('Duplicate');
 
 type Words = Readonly<Record<string, string>>;
 
-const longest = 120;
+const maximumParamLength = 120;
 
 const shorten = (text: string): string =>
-  text.length > longest ? `${text.slice(0, longest)}…` : text;
+  text.length > maximumParamLength ? `${text.slice(0, maximumParamLength)}…` : text;
 
 const showOne = (value: unknown): string => {
   if (typeof value === 'string') return shorten(value);
@@ -189,7 +189,7 @@ export type Runnable<Context> = Omit<Rule<Context>, 'condition' | 'source'> &
 /** Rules that run in order until a decisive one fails. */
 export type Block<Context> = readonly Rule<Context>[];
 
-function toError<Context>(
+function toFieldError<Context>(
   { id: rule, sentence, messages }: Runnable<Context>,
   { type, path, value, params }: Finding,
 ): FieldError {
@@ -223,7 +223,7 @@ export function runRules<Context>(
     if (!Array.isArray(findings as unknown)) {
       throw new TypeError(`the check of rule ${rule.id} must return a list of findings`);
     }
-    for (const ruleFinding of findings) errors.push(toError(rule, ruleFinding));
+    for (const ruleFinding of findings) errors.push(toFieldError(rule, ruleFinding));
     if (rule.decisive) break;
   }
   return errors;

@@ -51,13 +51,13 @@ const words: Readonly<Record<ErrorType, string>> = {
   Duplicate: 'Duplicate value',
 };
 
-const longest = 120;
+const maximumValueLength = 120;
 
 /** Values are shown only where the violation is about the value, and only while they are short. */
 const shown = ({ type, value }: FieldError): string => {
   if (type === 'Forbidden' || type === 'Required') return '';
   if (typeof value === 'string') {
-    return `: ${JSON.stringify(value.length > longest ? `${value.slice(0, longest)}…` : value)}`;
+    return `: ${JSON.stringify(value.length > maximumValueLength ? `${value.slice(0, maximumValueLength)}…` : value)}`;
   }
   return typeof value === 'number' || typeof value === 'boolean' ? `: ${value}` : '';
 };

@@ -184,7 +184,7 @@ function prepareSteps(given: Objects, options: JudgeShootOptions<ShootRule>, set
     unresolved,
     errors: unfilled,
   } = defaults
-    ? withDefaults(given, options)
+    ? defaultShoots(given, options)
     : { shoot: given.shoot, old: given.old, unresolved: [], errors: [] };
   const checks = createChecks({ shoot, old, cloudProfile: given.cloudProfile }, settings);
   // A field that could not be filled in would fail every rule about it, for the same cause.
@@ -309,7 +309,7 @@ export function checkOptions(options: JudgeShootOptions<ShootRule>): Settings {
   return resolveSettings(options, now);
 }
 
-const lookalikes = {
+const misspelledKeyPatterns = {
   old: /(?:^|[^a-z])(?:old|prev(?!iew|ent)|before|stored|current)/i,
   cloudProfile: /prof/i,
 };
@@ -324,7 +324,7 @@ function refuseMisspelt(request: ShootRequest): void {
     const given =
       name in request
         ? undefined
-        : Object.keys(request).find((key) => lookalikes[name].test(splitCamelCase(key)));
+        : Object.keys(request).find((key) => misspelledKeyPatterns[name].test(splitCamelCase(key)));
     if (given !== undefined) throw new TypeError(`unknown key "${given}": did you mean "${name}"?`);
   }
 }
@@ -333,7 +333,10 @@ function refuseMisspelt(request: ShootRequest): void {
 const isNewInStatus = ({ field, params }: FieldError): boolean =>
   field.startsWith('status.') && params['name'] !== undefined;
 
-function withDefaults({ shoot, old: manifest, cloudProfile }: Objects, options: ValidationOptions) {
+function defaultShoots(
+  { shoot, old: manifest, cloudProfile }: Objects,
+  options: ValidationOptions,
+) {
   const old = manifest && completeStoredShoot(manifest, cloudProfile, options);
   return { old, ...completeShoot({ shoot, old, cloudProfile }, options) };
 }

@@ -6,13 +6,14 @@ import { parse } from 'yaml';
 const pool = parse(readFileSync(process.argv[2], 'utf8'));
 const { query } = pool.spec.policy.checks.find(({ name }) => name === 'longhorn');
 
-const sample = (series, value) => ({ series, values: String(value) });
-const manager = (pod, isUp) => sample(`up{job="longhorn-backend", pod="${pod}"}`, Number(isUp));
+const inputSeries = (series, value) => ({ series, values: String(value) });
+const manager = (pod, isUp) =>
+  inputSeries(`up{job="longhorn-backend", pod="${pod}"}`, Number(isUp));
 
 /** Longhorn has a series for each possible state, and the current one has the value 1. */
 const states = (metric, name, possible, current) =>
   possible.map((state) =>
-    sample(`${metric}{volume="${name}", state="${state}"}`, Number(state === current)),
+    inputSeries(`${metric}{volume="${name}", state="${state}"}`, Number(state === current)),
   );
 
 const volume = (name, state, robustness) => [
@@ -63,7 +64,7 @@ const cases = [
   { name: 'Longhorn is not scraped', series: [], passes: false },
   {
     name: 'Longhorn is older than 1.11',
-    series: [manager('a', true), sample('longhorn_volume_robustness{volume="a"}', 2)],
+    series: [manager('a', true), inputSeries('longhorn_volume_robustness{volume="a"}', 2)],
     passes: false,
   },
 ];

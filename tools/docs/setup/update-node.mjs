@@ -18,7 +18,7 @@ const config = new KubeConfig();
 config.loadFromDefault();
 const core = config.makeApiClient(CoreV1Api);
 const policy = config.makeApiClient(PolicyV1Api);
-const merge = () => setHeaderOptions('Content-Type', PatchStrategy.MergePatch);
+const asMergePatch = () => setHeaderOptions('Content-Type', PatchStrategy.MergePatch);
 const name = 'metal-1';
 const namespace = 'default';
 const ready = [{ type: 'Ready', status: 'True' }];
@@ -36,7 +36,7 @@ async function runPod(metadata) {
   const spec = { nodeName: name, containers: [{ name: 'main', image: 'example.com/main' }] };
   await core.createNamespacedPod({ namespace, body: { metadata, spec } });
   const body = { status: { phase: 'Running', conditions: ready } };
-  await core.patchNamespacedPodStatus({ namespace, name: metadata.name, body }, merge());
+  await core.patchNamespacedPodStatus({ namespace, name: metadata.name, body }, asMergePatch());
 }
 await runPod({ name: 'app', labels: { app: 'app' } });
 await runPod({
@@ -60,7 +60,7 @@ const status = {
 };
 await policy.patchNamespacedPodDisruptionBudgetStatus(
   { namespace, name: 'app', body: { status } },
-  merge(),
+  asMergePatch(),
 );
 
 const podNames = async () =>
@@ -94,7 +94,7 @@ const amidConflicts = (send) =>
       await patchNode.call(
         core,
         { name, body: { metadata: { annotations: { beat: String(beats) } } } },
-        merge(),
+        asMergePatch(),
       );
     }
     const stored = await send.call(this, request, options).catch((error) => {
@@ -163,7 +163,7 @@ await assert.rejects(updateNode(name, 'v2', install), /no answer from the BMC/);
 await patchNode.call(
   core,
   { name, body: { metadata: { labels: { 'node.machine.sapcloud.io/update-result': null } } } },
-  merge(),
+  asMergePatch(),
 );
 await updateNode(name, 'v2', install);
 // It has the target now, so this does nothing.

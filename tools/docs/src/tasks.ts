@@ -3,7 +3,7 @@
 import { parse, parseAllDocuments, stringify } from 'yaml';
 import { type Block, isManual, type Page } from './page.js';
 
-const sample = { page: 'docs/without-gardener/reboot.md', file: 'reboot.yaml' };
+const samplePoolSource = { page: 'docs/without-gardener/reboot.md', file: 'reboot.yaml' };
 
 /** This guide has another first pool, not a further step. */
 const alternativeStart = 'docs/without-gardener/kured.md';
@@ -19,7 +19,7 @@ const isTask = ({ attributes }: Block): boolean => attributes['add-to'] !== unde
  * Merges maps and appends lists. Any other value replaces the present one, and `onReplaced` gets
  * its path.
  */
-function merge(
+function mergeFields(
   present: unknown,
   added: unknown,
   onReplaced?: (path: string) => void,
@@ -29,7 +29,7 @@ function merge(
   if (isFields(present) && isFields(added)) {
     const merged = Object.entries(added).map(([key, value]) => [
       key,
-      merge(present[key], value, onReplaced, `${path}.${key}`),
+      mergeFields(present[key], value, onReplaced, `${path}.${key}`),
     ]);
     return { ...present, ...Object.fromEntries(merged) };
   }
@@ -39,7 +39,7 @@ function merge(
 
 /** The YAML of a pool after the reader has added the fields of a task. */
 export const addFields = (pool: string, fields: string): string =>
-  stringify(merge(parse(pool), parse(fields)), { lineWidth: 0 });
+  stringify(mergeFields(parse(pool), parse(fields)), { lineWidth: 0 });
 
 /** Syntax errors are reported when the block runs. */
 const parseDocuments = ({ language, code }: Block): readonly Fields[] =>
@@ -59,12 +59,12 @@ function conflictingTasks(pages: readonly Page[]): string[] {
   for (const { path, block } of listManualBlocks(pages).filter((each) => isTask(each.block))) {
     const report = (problem: string) => problems.push(`${path}:${block.line}: ${problem}`);
     const [fields = {}] = parseDocuments(block);
-    if (block.attributes['add-to'] !== sample.file) {
-      report(`a task adds to ${sample.file}`);
+    if (block.attributes['add-to'] !== samplePoolSource.file) {
+      report(`a task adds to ${samplePoolSource.file}`);
     } else if (Object.keys(fields).join() !== 'spec') {
       report('a task shows only the fields to add, from "spec:" down');
     } else {
-      sum = merge(sum, fields, (field) =>
+      sum = mergeFields(sum, fields, (field) =>
         report(`another task sets ${field} to a different value`),
       );
     }
@@ -83,7 +83,7 @@ function repeatedPools(pages: readonly Page[]): string[] {
   );
   return pools.flatMap(({ path, line, name }) => {
     const twin = pools.find((other) => other.name === name && other.path !== path);
-    if (twin === undefined || path === sample.page) return [];
+    if (twin === undefined || path === samplePoolSource.page) return [];
     return [
       `${path}:${line}: this pool would replace the one of ${twin.path}; rename it, or show only the fields with add-to=`,
     ];
@@ -98,11 +98,11 @@ export const taskProblems = (pages: readonly Page[]): string[] => [
 
 function samplePool(pages: readonly Page[]): Block {
   const block = pages
-    .find(({ path }) => path === sample.page)
-    ?.blocks.find(({ attributes }) => attributes['file'] === sample.file);
+    .find(({ path }) => path === samplePoolSource.page)
+    ?.blocks.find(({ attributes }) => attributes['file'] === samplePoolSource.file);
   if (block === undefined) {
     throw new Error(
-      `${sample.page} has no block with file=${sample.file}, to which the tasks add their fields`,
+      `${samplePoolSource.page} has no block with file=${samplePoolSource.file}, to which the tasks add their fields`,
     );
   }
   return block;
@@ -112,7 +112,9 @@ function samplePool(pages: readonly Page[]): Block {
  * A page that works on the sample pool finds its file, as a reader does who has created the pool.
  */
 export function withSamplePool(page: Page, pages: readonly Page[]): Page {
-  const usesPool = page.blocks.some((block) => isTask(block) || block.code.includes(sample.file));
+  const usesPool = page.blocks.some(
+    (block) => isTask(block) || block.code.includes(samplePoolSource.file),
+  );
   return usesPool ? { ...page, blocks: [samplePool(pages), ...page.blocks] } : page;
 }
 
@@ -121,7 +123,7 @@ export function withSamplePool(page: Page, pages: readonly Page[]): Page {
  * warning.
  */
 export function allTasks(pages: readonly Page[]): Block[] {
-  const code = `kubectl inplace validate -f ${sample.file} 2>&1 | sed '/^note:/d' | diff - <(echo 'inplacepool/reboot valid')`;
+  const code = `kubectl inplace validate -f ${samplePoolSource.file} 2>&1 | sed '/^note:/d' | diff - <(echo 'inplacepool/reboot valid')`;
   const tasks = listManualBlocks(pages)
     .map(({ block }) => block)
     .filter(isTask);

@@ -15,7 +15,7 @@ import { kindsOfPool } from './pages/kinds.js';
 import { labels } from './pages/labels.js';
 import { mainApis } from './pages/main-api.js';
 import { metrics } from './pages/metrics.js';
-import { policy } from './pages/policy.js';
+import { policyPage } from './pages/policy.js';
 import { rules } from './pages/rules.js';
 import { stateMachine } from './pages/state-machine.js';
 
@@ -54,7 +54,7 @@ export const generators = {
   'kinds of pool': kindsOfPool,
   codes,
   'InPlacePool fields': inPlacePool,
-  'policy fields': policy,
+  'policy fields': policyPage,
   'chart values': chartValues,
   labels,
   metrics,

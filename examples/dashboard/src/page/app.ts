@@ -6,12 +6,12 @@ import { cloudProfile } from './objects.js';
 import { ProgressPanel } from './progress-panel.js';
 import { formatChoice, VersionList, type Choice } from './version-list.js';
 
-const titles = {
+const versionTitles = {
   images: 'Machine image',
   controlPlane: 'Kubernetes of the cluster',
   kubernetes: 'Kubernetes of this pool',
 };
-type Field = keyof typeof titles;
+type VersionField = keyof typeof versionTitles;
 
 const strategies = {
   AutoInPlaceUpdate: 'in place',
@@ -19,17 +19,20 @@ const strategies = {
   AutoRollingUpdate: 'rolling',
 };
 
-const pool = ref('workers');
+const selectedPool = ref('workers');
 const pools = computed(() => shoot.value.spec.provider.workers ?? []);
 const choices = computed(() =>
-  versionChoices({ shoot: shoot.value, pool: pool.value, cloudProfile }, { now: new Date() }),
+  versionChoices(
+    { shoot: shoot.value, pool: selectedPool.value, cloudProfile },
+    { now: new Date() },
+  ),
 );
 
 /**
  * Each answer holds for a change of one field, so the form has one selection. It lapses if the
  * Shoot changes and forbids it.
  */
-const selection = ref<{ readonly field: Field; readonly label: string }>();
+const selection = ref<{ readonly field: VersionField; readonly label: string }>();
 const change = computed(() => {
   if (!selection.value) return undefined;
   const { field, label } = selection.value;
@@ -39,7 +42,7 @@ const change = computed(() => {
   return choice && { field, label, choice };
 });
 
-function specWith(spec: ShootSpec, field: Field, { name = '', version }: Choice): ShootSpec {
+function specWith(spec: ShootSpec, field: VersionField, { name = '', version }: Choice): ShootSpec {
   if (field === 'controlPlane') return { ...spec, kubernetes: { ...spec.kubernetes, version } };
   const edit = (worker: ShootWorker): ShootWorker =>
     field === 'images'
@@ -52,7 +55,7 @@ function specWith(spec: ShootSpec, field: Field, { name = '', version }: Choice)
     ...spec,
     provider: {
       ...spec.provider,
-      workers: pools.value.map((each) => (each.name === pool.value ? edit(each) : each)),
+      workers: pools.value.map((each) => (each.name === selectedPool.value ? edit(each) : each)),
     },
   };
 }
@@ -64,13 +67,13 @@ function submit(event: Event): void {
 }
 
 function choosePool({ target }: Event): void {
-  pool.value = (target as HTMLSelectElement).value;
+  selectedPool.value = (target as HTMLSelectElement).value;
   selection.value = undefined;
 }
 
-const list = (field: Field): VNode =>
+const renderVersionList = (field: VersionField): VNode =>
   h(VersionList, {
-    title: titles[field],
+    title: versionTitles[field],
     choices: choices.value[field],
     selected: change.value?.field === field ? change.value.label : undefined,
     onSelect: (label: string) => {
@@ -84,29 +87,29 @@ const option = ({ name, updateStrategy = 'AutoRollingUpdate' }: ShootWorker): VN
 function form(): VNode {
   const { problem } = choices.value;
   const hasOwnVersion = pools.value.some(
-    ({ name, kubernetes }) => name === pool.value && kubernetes?.version !== undefined,
+    ({ name, kubernetes }) => name === selectedPool.value && kubernetes?.version !== undefined,
   );
   return h('form', { class: 'card', 'aria-labelledby': 'versions', onSubmit: submit }, [
     h('div', { class: 'bar' }, [
       h('h2', { id: 'versions' }, 'Versions'),
       h('label', [
         'Pool ',
-        h('select', { value: pool.value, onChange: choosePool }, pools.value.map(option)),
+        h('select', { value: selectedPool.value, onChange: choosePool }, pools.value.map(option)),
       ]),
     ]),
     problem
       ? h('p', { role: 'alert' }, problem.detail)
       : h('div', { class: 'lists' }, [
-          list('images'),
-          list('controlPlane'),
-          hasOwnVersion && list('kubernetes'),
+          renderVersionList('images'),
+          renderVersionList('controlPlane'),
+          hasOwnVersion && renderVersionList('kubernetes'),
         ]),
     h('div', { class: 'bar' }, [
       h(
         'p',
         { class: 'hint' },
         change.value
-          ? `${titles[change.value.field]}: ${change.value.label}`
+          ? `${versionTitles[change.value.field]}: ${change.value.label}`
           : 'Choose one version to update.',
       ),
       h('button', { class: 'primary', disabled: !change.value }, 'Update'),

@@ -51,7 +51,7 @@ export const cloudProfile: CloudProfile = {
   },
 };
 
-const pool = (name: string, nodes: number, updateStrategy: UpdateStrategy): ShootWorker => ({
+const createPool = (name: string, nodes: number, updateStrategy: UpdateStrategy): ShootWorker => ({
   name,
   minimum: nodes,
   maximum: nodes,
@@ -76,9 +76,9 @@ export const storedShoot: Shoot = {
     provider: {
       type: 'metal',
       workers: [
-        pool('workers', 12, 'AutoInPlaceUpdate'),
-        { ...pool('gpu', 3, 'ManualInPlaceUpdate'), kubernetes: { version: '1.34.8' } },
-        pool('batch', 4, 'AutoRollingUpdate'),
+        createPool('workers', 12, 'AutoInPlaceUpdate'),
+        { ...createPool('gpu', 3, 'ManualInPlaceUpdate'), kubernetes: { version: '1.34.8' } },
+        createPool('batch', 4, 'AutoRollingUpdate'),
       ],
     },
     fieldOfANewerGardener: true,

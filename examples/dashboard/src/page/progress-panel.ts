@@ -3,12 +3,12 @@ import { updateProgress, type PoolProgress, type Progress } from '@gardener-inpl
 import { h, type VNode } from 'vue';
 import { selectNodes } from './garden.js';
 
-const badge = ({ state }: Progress): VNode => h('span', { class: ['badge', state] }, state);
+const stateBadge = ({ state }: Progress): VNode => h('span', { class: ['badge', state] }, state);
 
 const poolRow = (pool: PoolProgress): VNode =>
   h('li', { key: pool.name }, [
     h('span', { class: 'version' }, pool.name),
-    badge(pool),
+    stateBadge(pool),
     h('span', { class: 'hint' }, pool.detail),
     pool.code === 'MANUAL_SELECTION' &&
       h('button', { type: 'button', onClick: () => selectNodes(pool.name) }, 'Select all nodes'),
@@ -19,7 +19,7 @@ export function ProgressPanel({ shoot }: { readonly shoot: Shoot }): VNode {
   const progress = updateProgress(shoot);
   return h('section', { class: 'card', 'aria-labelledby': 'progress' }, [
     h('h2', { id: 'progress' }, 'Progress'),
-    h('p', { role: 'status' }, [badge(progress), ' ', progress.detail]),
+    h('p', { role: 'status' }, [stateBadge(progress), ' ', progress.detail]),
     progress.percent !== undefined &&
       h('progress', { max: 100, value: progress.percent, 'aria-labelledby': 'progress' }),
     h('ul', progress.pools.map(poolRow)),

@@ -23,11 +23,11 @@ export interface Texts {
   readonly cloudProfile: string;
 }
 
-export type Field = keyof Texts;
+export type TextField = keyof Texts;
 
 /** Why a field cannot be used. */
 export interface InputProblem {
-  readonly field: Field;
+  readonly field: TextField;
   readonly message: string;
 }
 
@@ -57,7 +57,7 @@ export const describeError = ({ field = '', detail, rule }: FieldError | PathRea
   `${field === '' ? '' : `${field}: `}${detail} (${rule})`;
 
 function read<T>(
-  field: Field,
+  field: TextField,
   text: string,
 ): { readonly value?: T; readonly problems: readonly InputProblem[] } {
   const refuse = (...messages: readonly string[]) => ({

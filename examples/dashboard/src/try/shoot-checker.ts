@@ -1,12 +1,12 @@
 import { computed, defineComponent, h, reactive, ref, type VNode } from 'vue';
 import { badge, button, hint, list, panel } from './elements.js';
 import { reviewPanels } from './review-panels.js';
-import { type Field, type InputProblem, reviewTexts, type Texts } from './review-texts.js';
+import { type TextField, type InputProblem, reviewTexts, type Texts } from './review-texts.js';
 import { shootExamples } from './shoot-examples.js';
 
-const fields: readonly Field[] = ['shoot', 'old', 'cloudProfile'];
+const fields: readonly TextField[] = ['shoot', 'old', 'cloudProfile'];
 
-const titles: Readonly<Record<Field, string>> = {
+const fieldTitles: Readonly<Record<TextField, string>> = {
   shoot: 'Changed Shoot',
   old: 'Current Shoot',
   cloudProfile: 'CloudProfile',
@@ -39,26 +39,26 @@ function loadButtons(): VNode[] {
 const problemPanel = (problems: readonly InputProblem[]): VNode =>
   panel('Verdict', [
     h('p', { role: 'status' }, [badge('Invalid', 'bad'), ' Correct the input to get a verdict:']),
-    list(problems, ({ field, message }) => [h('strong', `${titles[field]}: `), message]),
+    list(problems, ({ field, message }) => [h('strong', `${fieldTitles[field]}: `), message]),
   ]);
 
 /** An editor for a Shoot, with the verdict, the impact on each pool and the update path. */
 export const ShootChecker = defineComponent(() => {
-  const shown = ref<Field>('shoot');
+  const shown = ref<TextField>('shoot');
   const result = computed(() => reviewTexts(texts, new Date()));
 
-  const tab = (field: Field): VNode =>
+  const tab = (field: TextField): VNode =>
     button(
-      titles[field],
+      fieldTitles[field],
       () => {
         shown.value = field;
       },
       { 'aria-pressed': shown.value === field },
     );
 
-  const editor = (field: Field): VNode =>
+  const editor = (field: TextField): VNode =>
     h('textarea', {
-      'aria-label': titles[field],
+      'aria-label': fieldTitles[field],
       hidden: shown.value !== field,
       value: texts[field],
       onInput: ({ target }: Event) => {

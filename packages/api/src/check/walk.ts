@@ -24,11 +24,11 @@ export interface Validator {
   readonly errors?: readonly AjvError[] | null;
 }
 
-const rfc3339 = /^\d{4}-\d\d-\d\dT(?!24)\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
+const strictRfc3339 = /^\d{4}-\d\d-\d\dT(?!24)\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
 export const formats = {
   time: (text: string): boolean =>
-    text.length <= longestText && rfc3339.test(text) && timeOf(text) !== undefined,
+    text.length <= longestText && strictRfc3339.test(text) && timeOf(text) !== undefined,
   duration: (text: string): boolean => parseDuration(text).ok,
   quantity: (text: string): boolean => parseQuantity(text.trim()).ok,
 };

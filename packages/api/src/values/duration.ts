@@ -14,7 +14,8 @@ const nanoseconds: Readonly<Record<string, bigint>> = {
 };
 
 const segment = /(\d+(?:\.\d*)?|\.\d+)(ns|us|\u00b5s|\u03bcs|ms|s|m|h)/g;
-const syntax = /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/;
+const durationSyntax =
+  /^([+-]?)((?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|\u00b5s|\u03bcs|ms|s|m|h))+|0)$/;
 const limit = 9_223_372_036_854_775_808n;
 
 const toNanoseconds = (number: string, unit: string): bigint => {
@@ -36,7 +37,7 @@ export function parseDuration(text: string): Result<bigint> {
   if (typeof text === 'string' && text.length > longestText) {
     return fail('DURATION_OUT_OF_RANGE', text, `is longer than ${longestText} characters`);
   }
-  const match = typeof text === 'string' ? syntax.exec(text) : null;
+  const match = typeof text === 'string' ? durationSyntax.exec(text) : null;
   if (!match) {
     return fail('DURATION_UNPARSABLE', text, 'is not a duration such as 20m, 1h30m or 1.5s');
   }

@@ -13,7 +13,8 @@ export interface Quantity {
 }
 
 const unit = 1_000_000_000n;
-const syntax = /^([+-]?)(\d+(?:\.\d*)?|\.\d+)(?:([eE])([+-]?\d+)|([numkMGTPE]|[KMGTPE]i)?)$/;
+const quantitySyntax =
+  /^([+-]?)(\d+(?:\.\d*)?|\.\d+)(?:([eE])([+-]?\d+)|([numkMGTPE]|[KMGTPE]i)?)$/;
 
 /** Suffixes of 10^-9, 10^-6 and so on. */
 const decimalSuffixes = ['n', 'u', 'm', '', 'k', 'M', 'G', 'T', 'P', 'E'];
@@ -49,7 +50,7 @@ export function parseQuantity(text: string | number): Result<Quantity> {
     return fail('QUANTITY_OUT_OF_RANGE', text, `is longer than ${longestText} characters`);
   }
   const isReadable = typeof text === 'number' || typeof text === 'string';
-  const match = syntax.exec(isReadable ? String(text) : '');
+  const match = quantitySyntax.exec(isReadable ? String(text) : '');
   if (!match) {
     return fail(
       'QUANTITY_UNPARSABLE',

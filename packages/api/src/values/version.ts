@@ -17,7 +17,7 @@ export interface Version {
 const loose =
   /^v?(\d+)(?:\.(\d+))?(?:\.(\d+))?(?:-([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?(?:\+([0-9A-Za-z-]+(?:\.[0-9A-Za-z-]+)*))?$/;
 const zeroLed = /^0\d+$/;
-const longest = 256;
+const longestVersion = 256;
 
 /** @internal */
 export const unparsable = (text: unknown, detail: string) =>
@@ -36,14 +36,14 @@ export function cached<T>(read: (text: string) => Result<T>): (text: string) => 
     if (known) return known;
     const result = read(text);
     if (results.size >= cacheSize) results.clear();
-    if (result.ok && text.length <= longest) results.set(text, result);
+    if (result.ok && text.length <= longestVersion) results.set(text, result);
     return result;
   };
 }
 
 const readVersion = cached((text): Result<Version> => {
-  if (typeof text === 'string' && text.length > longest) {
-    return unparsable(text, `is longer than ${longest} characters`);
+  if (typeof text === 'string' && text.length > longestVersion) {
+    return unparsable(text, `is longer than ${longestVersion} characters`);
   }
   const match = typeof text === 'string' ? loose.exec(text) : null;
   if (!match) {

@@ -1,4 +1,4 @@
-const longest = 120;
+const longestShownValue = 120;
 
 /**
  * Formats a value for a message. A value from a user's manifest may be of any type, even one that
@@ -6,7 +6,7 @@ const longest = 120;
  */
 export function shown(value: unknown): string {
   if (typeof value === 'string') {
-    return value.length > longest ? `${value.slice(0, longest)}…` : value;
+    return value.length > longestShownValue ? `${value.slice(0, longestShownValue)}…` : value;
   }
   if (typeof value === 'number' || typeof value === 'boolean') return String(value);
   return value === undefined || value === null ? 'nothing' : 'no text';

@@ -72,7 +72,7 @@ async function readPoolVersions(
     ) {
       return undefined;
     }
-    return await versionsIn(secret);
+    return await parseSecretVersions(secret);
   } catch (error) {
     if (!options.signal?.aborted && (isKubeError(error) || error instanceof Problem)) {
       return undefined;
@@ -81,7 +81,7 @@ async function readPoolVersions(
   }
 }
 
-async function versionsIn({ data }: Secret): Promise<ConfiguredVersions> {
+async function parseSecretVersions({ data }: Secret): Promise<ConfiguredVersions> {
   const stdin = (async function* () {
     yield Buffer.from(data?.['osc.yaml'] ?? '', 'base64');
   })();

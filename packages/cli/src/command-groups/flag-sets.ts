@@ -3,7 +3,7 @@ import type { FlagName } from '../command-line/flags.js';
 
 type Flags = readonly FlagName[];
 
-export const cluster = [
+export const clusterFlags = [
   'kubeconfig',
   'target-kubeconfig',
   'context',
@@ -11,21 +11,26 @@ export const cluster = [
   'all-namespaces',
   'request-timeout',
 ] as const satisfies Flags;
-export const garden = [
+export const gardenFlags = [
   'kubeconfig',
   'context',
   'namespace',
   'request-timeout',
 ] as const satisfies Flags;
-export const pools = [
-  ...cluster,
+export const poolFlags = [
+  ...clusterFlags,
   'filename',
   'recursive',
   'output',
   'policy',
 ] as const satisfies Flags;
-export const nodes = [...cluster, 'filename', 'recursive', 'output'] as const satisfies Flags;
-export const rules = [
+export const nodeFlags = [
+  ...clusterFlags,
+  'filename',
+  'recursive',
+  'output',
+] as const satisfies Flags;
+export const ruleFlags = [
   'cloudprofile',
   'strict',
   'vocabulary',

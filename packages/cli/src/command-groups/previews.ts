@@ -1,7 +1,7 @@
 // Commands that show what an update would do.
 import type { CommandGroup } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
-import { garden, nodes, pools, rules } from './flag-sets.js';
+import { gardenFlags, nodeFlags, poolFlags, ruleFlags } from './flag-sets.js';
 
 export const previewing: CommandGroup = {
   title: 'Check before an update',
@@ -14,7 +14,7 @@ export const previewing: CommandGroup = {
         'Checks field names and types, versions, pools, images, kubelet settings and rotations. Needs no cluster. Add --old to check an update, and --cloudprofile to check that the versions are offered.',
         'If the files also contain nodes and pods, an InPlacePool is checked against them.',
       ],
-      flags: ['filename', 'recursive', 'old', 'namespace', ...rules],
+      flags: ['filename', 'recursive', 'old', 'namespace', ...ruleFlags],
       example:
         'kubectl inplace validate -f new.yaml --old shoot.yaml --cloudprofile cloudprofile.yaml',
       exitCodes: { 1: 'an object is not valid' },
@@ -27,7 +27,7 @@ export const previewing: CommandGroup = {
       about: [
         'Finds pods without a controller, single replicas, running jobs, do-not-disturb annotations, blocking PodDisruptionBudgets, replacements that no node has room for, finalizers, long grace periods, local data, and pods that need a feature which no other node declares. During a rollout, only nodes that still need the update are checked. Changes nothing.',
       ],
-      flags: [...pools, 'kubernetes-version', 'fail-on'],
+      flags: [...poolFlags, 'kubernetes-version', 'fail-on'],
       example: 'kubectl inplace drain-check workers',
       exitCodes: { 1: 'a pod blocks the drain, or has the effect given with --fail-on' },
       load: () => import('../commands/drain-check.js'),
@@ -41,7 +41,7 @@ export const previewing: CommandGroup = {
         'Assumes that every update succeeds, and that pods leave unless their PodDisruptionBudget allows no disruption. Changes nothing.',
         'If you name a manual pool, the forecast shows how roll would update it. An InPlacePool is forecast with its own policy. Flags change single keys of that policy, and --policy replaces it.',
       ],
-      flags: [...pools, ...policyFlags, 'minutes-per-node'],
+      flags: [...poolFlags, ...policyFlags, 'minutes-per-node'],
       example: 'kubectl inplace simulate -f objects.json --minutes-per-node 15',
       load: () => import('../commands/simulate.js'),
     },
@@ -51,7 +51,7 @@ export const previewing: CommandGroup = {
       about: [
         'A kubelet lists the Kubernetes features that it supports in the status of its Node, and some pods need one of them. With --pod, lists the nodes that can run the pod and what the others lack. With --kubelet-version, lists the pods that a kubelet update would affect.',
       ],
-      flags: [...nodes, 'pod', 'kubelet-version', 'kubernetes-version'],
+      flags: [...nodeFlags, 'pod', 'kubelet-version', 'kubernetes-version'],
       example: 'kubectl inplace features --pod pod.yaml',
       exitCodes: { 1: 'no node can run the pod, or the update would leave pods without a node' },
       load: () => import('../commands/features.js'),
@@ -69,7 +69,7 @@ export const shoots: CommandGroup = {
       about: [
         'With -f, the garden cluster validates the manifests in a dry run. With --old and --new, only files or folders are read.',
       ],
-      flags: ['filename', 'recursive', 'old', 'new', ...rules, ...garden],
+      flags: ['filename', 'recursive', 'old', 'new', ...ruleFlags, ...gardenFlags],
       example:
         'kubectl inplace impact --old shoot.yaml --new new.yaml --cloudprofile cloudprofile.yaml',
       exitCodes: { 1: 'the change is not allowed' },
@@ -99,7 +99,7 @@ export const shoots: CommandGroup = {
       about: [
         'Reads the Shoot and its CloudProfile from the garden, or from files or folders with -f and --cloudprofile.',
       ],
-      flags: ['filename', 'recursive', 'cloudprofile', 'output', ...garden],
+      flags: ['filename', 'recursive', 'cloudprofile', 'output', ...gardenFlags],
       example: 'kubectl inplace next demo -n garden-dev',
       exitCodes: { 1: 'one of several Shoots could not be checked' },
       load: () => import('../commands/next.js'),

@@ -1,7 +1,7 @@
 // Commands for a rollout that is under way.
 import type { CommandGroup } from '../command-line/command.js';
 import { policyFlags } from '../command-line/flags.js';
-import { cluster, nodes, pools } from './flag-sets.js';
+import { clusterFlags, nodeFlags, poolFlags } from './flag-sets.js';
 
 export const following: CommandGroup = {
   title: 'Follow a rollout',
@@ -15,7 +15,7 @@ export const following: CommandGroup = {
         'Start here. Without a pool, it shows all pools. With -o wide, the row of each node also has its versions and its reason in full. The target versions come from updated nodes. Until there is one, they come from the Secret of the node agents, if you may read it.',
         'To work without a cluster, save its objects with "kubectl get nodes,pods,pdb -A -o json" and pass the file with -f. Add inplacepools to that list if you use them.',
       ],
-      flags: [...pools, 'watch', 'wait', 'timeout'],
+      flags: [...poolFlags, 'watch', 'wait', 'timeout'],
       switches: ['wait'],
       flagHelp: {
         wait: 'wait until the pools are complete; exit with 1 if one needs manual action',
@@ -28,7 +28,7 @@ export const following: CommandGroup = {
       name: 'explain',
       positionals: 'NODE|POOL',
       summary: 'explain the state of a node or pool, and what to do about it',
-      flags: pools,
+      flags: poolFlags,
       example: 'kubectl inplace explain gpu-1',
       load: () => import('../commands/explain.js'),
     },
@@ -37,7 +37,7 @@ export const following: CommandGroup = {
       positionals: '[POOL]',
       ignoresExtraArguments: true,
       summary: 'show what the controller would do next, without changing anything',
-      flags: pools,
+      flags: poolFlags,
       example: 'kubectl inplace plan -n shoot--dev--demo -o wide',
       load: () => import('../commands/plan.js'),
     },
@@ -47,7 +47,7 @@ export const following: CommandGroup = {
       about: [
         'Changes nothing. Use it after nodes were edited by hand. To see why a rollout waits or has failed, use status.',
       ],
-      flags: nodes,
+      flags: nodeFlags,
       example: 'kubectl inplace lint',
       exitCodes: { 1: 'problems were found' },
       load: () => import('../commands/lint.js'),
@@ -67,7 +67,7 @@ export const recovering: CommandGroup = {
         'With --cancel-drain, a node that is being drained is uncordoned. Evicted pods do not return. The command refuses if the update has been ordered, if the node may be half updated, or if Gardener drains it. All nodes are checked first.',
         "Gardener's machine-controller-manager ignores holds in automatic pools. The command warns if that may apply, and says what can stop the pool.",
       ],
-      flags: [...cluster, 'until', 'reason', 'cancel-drain', 'dry-run', 'exit-code'],
+      flags: [...clusterFlags, 'until', 'reason', 'cancel-drain', 'dry-run', 'exit-code'],
       example: 'kubectl inplace hold gpu-3 --until 3d --reason "training run"',
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/hold.js'),
@@ -79,7 +79,7 @@ export const recovering: CommandGroup = {
       about: [
         'With --failed, it instead returns a failed node to service after its InPlacePool was deleted or has stopped selecting it. While a pool selects the node, use retry.',
       ],
-      flags: [...cluster, 'failed', 'dry-run', 'exit-code'],
+      flags: [...clusterFlags, 'failed', 'dry-run', 'exit-code'],
       example: 'kubectl inplace release gpu-3',
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/hold.js'),
@@ -91,7 +91,7 @@ export const recovering: CommandGroup = {
       about: [
         'Drains the node again, then updates it to the current configuration of its pool. Fix the cause first; explain shows why the update failed. All nodes are checked first: if one cannot be retried, none is.',
       ],
-      flags: [...cluster, 'yes', 'dry-run'],
+      flags: [...clusterFlags, 'yes', 'dry-run'],
       example: 'kubectl inplace retry gpu-2 --yes',
       load: () => import('../commands/retry.js'),
     },
@@ -106,7 +106,7 @@ export const recovering: CommandGroup = {
         'Use accepted for a node that is in service, although it is degraded since its update. This ends with the next update of the node.',
         'A rollout also stops if a workload fails on updated nodes. To continue anyway, pass the workload as NAMESPACE/NAME in place of the node, with --because accepted. The output of status has that command.',
       ],
-      flags: [...cluster, 'because', 'reason', 'undo', 'pool', 'dry-run', 'exit-code'],
+      flags: [...clusterFlags, 'because', 'reason', 'undo', 'pool', 'dry-run', 'exit-code'],
       flagHelp: {
         undo: 'include the node in the rollout again',
         pool: 'pool of the node, if it is in several pools or was the last node of its pool',
@@ -135,7 +135,7 @@ export const steering: CommandGroup = {
         'An InPlacePool needs no roll, because its controller selects the nodes.',
       ],
       flags: [
-        ...cluster,
+        ...clusterFlags,
         'policy',
         ...policyFlags,
         'wait',
@@ -162,7 +162,7 @@ export const steering: CommandGroup = {
       about: [
         "In a manual pool, a node that needs an update waits until you select it. All selected nodes are drained and updated at the same time, unless the policy limits that. To update a Shoot's pool a few nodes at a time, use roll. Nodes that are already selected stay unchanged.",
       ],
-      flags: [...cluster, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
+      flags: [...clusterFlags, 'all', 'pool', 'yes', 'dry-run', 'exit-code'],
       flagHelp: { all: 'select every node that waits for an update in a manual pool' },
       example: 'kubectl inplace select gpu-1 --yes',
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
@@ -175,7 +175,7 @@ export const steering: CommandGroup = {
       about: [
         "The pool treats the node as outdated, once: it drains the node, runs its commands, and reboots it unless the pool has reboot: Never. The pool's maxUnavailable, window, checks and hooks apply, and status shows what the request waits for.",
       ],
-      flags: [...cluster, 'pool', 'reason', 'undo', 'yes', 'dry-run', 'exit-code'],
+      flags: [...clusterFlags, 'pool', 'reason', 'undo', 'yes', 'dry-run', 'exit-code'],
       flagHelp: {
         pool: 'pool that updates the node, if it is in several pools',
         undo: 'withdraw the request, unless the drain has ended',
@@ -195,7 +195,7 @@ export const steering: CommandGroup = {
         'The pause lasts until you run resume. It sets spec.paused on the InPlacePool, or on the MachineDeployments of the pool. If a program updates the pool with the library function runNodeRollout, the pause is noted on its Lease.',
         "A pause does not stop roll. The MachineDeployments of a Shoot are in its seed, so the Shoot's kubeconfig is not enough to pause a pool.",
       ],
-      flags: [...cluster, 'dry-run', 'exit-code'],
+      flags: [...clusterFlags, 'dry-run', 'exit-code'],
       example: 'kubectl inplace pause workers -n shoot--dev--demo',
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/pause.js'),
@@ -204,7 +204,7 @@ export const steering: CommandGroup = {
       name: 'resume',
       positionals: 'POOL…',
       summary: 'let a paused pool start updates again',
-      flags: [...cluster, 'dry-run', 'exit-code'],
+      flags: [...clusterFlags, 'dry-run', 'exit-code'],
       example: 'kubectl inplace resume workers -n shoot--dev--demo',
       exitCodes: { 3: 'nothing was changed (with --exit-code)' },
       load: () => import('../commands/pause.js'),

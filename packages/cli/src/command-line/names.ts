@@ -20,12 +20,12 @@ const placeholders = {
   namespacedcloudprofile: 'PROFILE',
 } as const satisfies Record<NonNullable<Name['kind']>, string>;
 
-const kinds = Object.keys(placeholders) as readonly (keyof typeof placeholders)[];
+const nameKinds = Object.keys(placeholders) as readonly (keyof typeof placeholders)[];
 
 function split(word: string) {
   const [, prefix, name = word] = /^([^/]+)\/([^/]*)$/.exec(word) ?? [];
   const singular = prefix?.toLowerCase().replace(/s?(\..*)?$/, '');
-  return { prefix, name, kind: kinds.find((each) => each === singular) };
+  return { prefix, name, kind: nameKinds.find((each) => each === singular) };
 }
 
 function readName(word: string, command: Command): Name {

@@ -27,7 +27,7 @@ export async function execute(call: Call): Promise<number> {
   if (pool !== undefined && !isPoolName(pool)) {
     throw usage(`${JSON.stringify(pool)} is not the name of a pool`, poolHelp);
   }
-  const file = await readConfig(call);
+  const file = await readNodeConfig(call);
   const { errors, warnings } = reviewConfigFile(file);
   warnAbout(call, file, warnings);
   if (errors.length > 0) {
@@ -49,7 +49,7 @@ const problemAt = (
 ): Problem => new Problem(code, { where: `${where(field)} ${field}`, detail, help });
 
 /** The config may leave out `apiVersion` and `kind`, as it may for the agent. */
-async function readConfig(call: Call): Promise<FileObject> {
+async function readNodeConfig(call: Call): Promise<FileObject> {
   const [path, ...others] = [...(call.flags.filename ?? []), ...call.positionals];
   if (path === undefined) throw usage('no file specified', 'pass -f FILE, or -f - for stdin');
   if (others.length > 0) {

@@ -161,7 +161,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
   const bounded = (lines: readonly string[]): readonly string[] => atMost(lines, limit, '  ');
   const writer = new ReasonWriter();
   const reasons = grouped(nodes, reasonCodeOf).flatMap((sameCode) =>
-    reasonLines(sameCode, advice, writer, limit),
+    reasonParagraphs(sameCode, advice, writer, limit),
   );
   const state = isComplete ? ', complete' : stopNote(reported);
   return [
@@ -193,7 +193,7 @@ const stopNote = (pool: ReportedPool): string => (isStopped(pool) ? ', stopped' 
  * A paragraph for each reason of nodes with the same code. An unhealthy node can have the same
  * reason as the nodes that wait for it.
  */
-function reasonLines(
+function reasonParagraphs(
   sameCode: readonly NodeReport[],
   advice: Advice,
   writer: ReasonWriter,

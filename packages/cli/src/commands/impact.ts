@@ -26,7 +26,7 @@ import {
   chooseShoot,
   earlierShoot,
   formatShootName,
-  versionsIn,
+  listShootVersions,
   withoutProfile,
 } from '../shoots/shoot-files.js';
 import { identityOf, formatObjectName } from '../validation/identity.js';
@@ -165,7 +165,7 @@ function fromFiles(
   const cloudProfile = profiles.ofShoot(manifest.value);
   const review = reviewShoot({ old, shoot: changedShoot(old, shoot), cloudProfile }, options);
   const { unresolved, old: completed } = review;
-  const assumed = assumedVersions(old, versionsIn(completed));
+  const assumed = assumedVersions(old, listShootVersions(completed));
   if (assumed !== undefined) writeLine(call.stderr, `note: ${assumed}`);
   if (old === undefined) {
     writeLine(

@@ -57,12 +57,12 @@ export async function execute(call: Call): Promise<number> {
 }
 
 /** The pools, or the server's reason for not showing them. */
-type Pools =
+type PoolsOrRefusal =
   | { readonly loaded: LoadedPools; readonly refusal?: never }
   | { readonly loaded?: never; readonly refusal: Problem };
 
 /** The nodes are enough for this command, so no other request may fail it. */
-const tryPools = (call: Call, needed: NeededPods): Promise<Pools> =>
+const tryPools = (call: Call, needed: NeededPods): Promise<PoolsOrRefusal> =>
   loadObjects(call, needed).then(
     (loaded) => ({ loaded }),
     (error: unknown) =>
@@ -70,10 +70,10 @@ const tryPools = (call: Call, needed: NeededPods): Promise<Pools> =>
   );
 
 /** Pods are read only if, without them, a pool seems to need manual action. */
-async function needsIn(call: Call, withoutPods: Pools): Promise<readonly string[]> {
+async function needsIn(call: Call, withoutPods: PoolsOrRefusal): Promise<readonly string[]> {
   // A user who may list only nodes expects no word about pools.
   if (withoutPods.refusal?.code === 'Forbidden') return [];
-  const judge = ({ loaded, refusal }: Pools): readonly string[] =>
+  const judge = ({ loaded, refusal }: PoolsOrRefusal): readonly string[] =>
     loaded === undefined
       ? [`the pools could not be checked (${refusal.code}); see ${commandsFor(call).status()}`]
       : listManualActions(reportPools(call, loaded, {}, nowOf(call)));

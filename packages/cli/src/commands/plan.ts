@@ -24,7 +24,7 @@ export async function execute(call: Call): Promise<void> {
   const plans = loaded.pools.map((pool, index) => {
     const { decisions, leader } = pool.plan!(call, policy, now);
     const { report, advice } = reports[index]!;
-    if (leader !== undefined) writeLine(call.stderr, notes[leader](advice));
+    if (leader !== undefined) writeLine(call.stderr, leaderNotes[leader](advice));
     // A plan has no step for a degraded or lost node. Such a node needs manual action.
     for (const { blocker, detail } of report.nodes) {
       if (blocker.code === 'NODE_WORSE' || blocker.code === 'NODE_LOST') {
@@ -43,7 +43,7 @@ export async function execute(call: Call): Promise<void> {
   });
 }
 
-const notes: Readonly<Record<Leader, (advice: Advice) => string>> = {
+const leaderNotes: Readonly<Record<Leader, (advice: Advice) => string>> = {
   'gardener-inplace-controller': ({ pool }) =>
     `note: pool ${pool.name} is led by gardener-inplace-controller, which applies this plan`,
   'machine-controller-manager': ({ pool: { name }, commands }) =>

@@ -15,7 +15,7 @@ import { nowOf } from '../run-options.js';
 import { confirm } from '../steering/confirm.js';
 import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
-import { attempts } from '../steering/node-write.js';
+import { nodeWriteAttempts } from '../steering/node-write.js';
 import { readReasonFlag } from '../steering/reason.js';
 import { requireNodeRights } from '../steering/require-rights.js';
 import { exitCodeFor } from '../steering/unchanged.js';
@@ -182,7 +182,7 @@ async function annotate(
       await target.patch(resources.nodes, address, { type: 'merge', body }, { ...options, dryRun });
       return true;
     } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
+      if (!isKubeError(error, 'Conflict') || attempt === nodeWriteAttempts) throw error;
       node = await target.get<Node>(resources.nodes, address, options);
     }
   }

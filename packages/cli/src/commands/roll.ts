@@ -45,7 +45,7 @@ import { drainRisks, riskBlocks } from '../pools/drain-risks.js';
 import { onlyPool } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { confirm } from '../steering/confirm.js';
-import { type DryRun, parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
+import { type DryRunMode, parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 
 const onlyHeldNodesLeft = 3;
 
@@ -107,7 +107,7 @@ async function roll(
   call: Call,
   cluster: Cluster,
   rollout: Rollout,
-  dryRun: DryRun,
+  dryRun: DryRunMode,
 ): Promise<number> {
   const { pool, policy, isFinal } = rollout;
   const reporter = new Reporter({ ...call, now: () => new Date(cluster.now()) }, pool, policy);

@@ -19,8 +19,8 @@ import { parseDryRunMode, dryRunSuffix } from '../steering/dry-run.js';
 import { nodeNames } from '../steering/node-names.js';
 import { exitCodeFor } from '../steering/unchanged.js';
 
-const kinds: readonly SetAside['as'][] = ['gone', 'repair', 'accepted'];
-const maxReasonLength = 200;
+const setAsideKinds: readonly SetAside['as'][] = ['gone', 'repair', 'accepted'];
+const maxSetAsideReasonLength = 200;
 /** A rollout writes to the same object. */
 const maxAttempts = 10;
 
@@ -89,7 +89,7 @@ function parseDecision({ flags: { because: given, reason, undo } }: Call): SetAs
     throw usage('--undo cannot be combined with --because or --reason', 'leave them out');
   }
   if (undo) return undefined;
-  const as = kinds.find((kind) => kind === given);
+  const as = setAsideKinds.find((kind) => kind === given);
   const help = 'pass --because gone (for good), --because repair, or --because accepted (as it is)';
   if (as === undefined) {
     throw usage(
@@ -99,13 +99,16 @@ function parseDecision({ flags: { because: given, reason, undo } }: Call): SetAs
       help,
     );
   }
-  if (reason !== undefined && reason.length > maxReasonLength) {
-    throw usage(`the reason has ${reason.length} characters`, `use at most ${maxReasonLength}`);
+  if (reason !== undefined && reason.length > maxSetAsideReasonLength) {
+    throw usage(
+      `the reason has ${reason.length} characters`,
+      `use at most ${maxSetAsideReasonLength}`,
+    );
   }
   return { as, reason };
 }
 
-const helps: Readonly<Record<string, string>> = {
+const setAsideHelps: Readonly<Record<string, string>> = {
   NOT_IN_SERVICE: 'use --because repair or --because gone',
   NOT_A_NODE: 'use --because accepted',
   UPDATE_RUNNING:
@@ -189,7 +192,7 @@ async function decide(
     throw new Problem(result.error.code, {
       where,
       detail: result.error.detail,
-      help: helps[result.error.code] ?? '',
+      help: setAsideHelps[result.error.code] ?? '',
     });
   }
   return { pool, hasLease: lease !== undefined, write: result.value };

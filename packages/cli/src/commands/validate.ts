@@ -15,7 +15,7 @@ import type { PoolCheck } from '../validation/in-place-pools.js';
 import { reviewConfigFile, warnAbout } from '../validation/node-config.js';
 import { readOldObjects } from '../validation/old-objects.js';
 
-interface Line {
+interface ObjectReport {
   readonly where: string;
   readonly object: string;
   readonly checked: Checked['depth'];
@@ -24,7 +24,7 @@ interface Line {
 }
 
 interface Result {
-  readonly line: Line;
+  readonly line: ObjectReport;
   /** For stderr. */
   readonly notes: readonly string[];
 }
@@ -60,7 +60,7 @@ export async function execute(call: Call): Promise<number> {
     if (kind === 'Pod') noteNamespace(podNamespaces, object.value);
     // Only pods that follow a pool are kept for it, so that a dump without one costs little memory.
     if (kind === 'InPlacePool' || (kind === 'Pod' && hasPool)) around.push(object.value);
-    else if (kind === 'Node') around.push(slimNode(object.value));
+    else if (kind === 'Node') around.push(copySlimNode(object.value));
     else if (kind === 'Pod') hasLostPods = true;
     return entries[entries.push(entry) - 1];
   };
@@ -103,7 +103,7 @@ export async function execute(call: Call): Promise<number> {
 const isPool = ({ value }: FileObject): boolean => recognizeKind(value) === 'InPlacePool';
 
 /** A copy, because a string may keep the whole text of its file alive. */
-function slimNode({ metadata, spec, status }: Node): FileObject['value'] {
+function copySlimNode({ metadata, spec, status }: Node): FileObject['value'] {
   const { name, labels } = metadata ?? {};
   return structuredClone({
     kind: 'Node',
@@ -123,7 +123,7 @@ function reportObject(
   call: Call,
   object: FileObject,
   { errors, depth, note, warnings = [] }: Checked,
-): Line {
+): ObjectReport {
   for (const warning of warnings) {
     writeLine(
       call.stderr,
@@ -186,7 +186,7 @@ function requireFiles({ flags, positionals }: Call): readonly string[] {
   });
 }
 
-const formatObjectReport = ({ object, errors, checked }: Line): readonly string[] => {
+const formatObjectReport = ({ object, errors, checked }: ObjectReport): readonly string[] => {
   if (errors.length > 0) {
     return errors.map(
       ({ where, field, detail, rule }) => `${where}: ${field}: ${detail} (${rule})`,

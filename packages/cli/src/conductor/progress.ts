@@ -135,7 +135,7 @@ export function progressView(progress: Progress, height: number, width: number):
     .sort((a, b) => rank(a) - rank(b));
   // An empty line, the titles, and the line that counts the rest.
   const room = height - head.length - 3;
-  const reasons = reasonLines(
+  const reasons = fittingReasonLines(
     notable,
     advice,
     Math.max(1, room - 1 - Math.min(notable.length, room / 2)),
@@ -161,7 +161,7 @@ export function progressView(progress: Progress, height: number, width: number):
 }
 
 /** Each reason once, with its nodes: the first, and as many others as fit. */
-function reasonLines(
+function fittingReasonLines(
   nodes: readonly ConductorNode[],
   advice: Advice,
   height: number,

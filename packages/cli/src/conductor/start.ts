@@ -65,7 +65,7 @@ export async function requireRights(
 
 /** How long the checks at the start wait for an API server. */
 const startMilliseconds = 2 * 60_000;
-const retryMilliseconds = 1000;
+const restartRetryMilliseconds = 1000;
 
 interface Restart {
   /** Whether to wait for the server at all. */
@@ -100,7 +100,7 @@ export async function outlastRestart<T>(
         await requireRights(cluster, pool, policy, { patienceMilliseconds: left, onFailure });
       }
       if (!isMissing) onFailure(error);
-      await sleep(systemClock, retryMilliseconds, cluster.options.signal);
+      await sleep(systemClock, restartRetryMilliseconds, cluster.options.signal);
     }
   }
 }
@@ -263,7 +263,7 @@ async function listVisible<T extends KubeObject>(
       ) {
         return [];
       }
-      await sleep(systemClock, retryMilliseconds, options.signal);
+      await sleep(systemClock, restartRetryMilliseconds, options.signal);
     }
   }
 }

@@ -5,7 +5,7 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 
 /** What reading files needs of a call. Without `stderr` there are no notes. */
-export type Source = Partial<Pick<Call, 'stdin' | 'stderr' | 'flags' | 'signal'>>;
+export type FileSource = Partial<Pick<Call, 'stdin' | 'stderr' | 'flags' | 'signal'>>;
 
 /** A file to read. */
 export interface ListedFile {
@@ -37,7 +37,7 @@ export const isFolder = async (path: string): Promise<boolean> =>
  * @throws Problem `FILE_UNREADABLE`, or `NO_OBJECT` for a folder without YAML and JSON files.
  */
 export async function listFiles(
-  source: Source,
+  source: FileSource,
   values: readonly string[],
   skip?: () => void,
 ): Promise<readonly ListedFile[]> {
@@ -72,7 +72,7 @@ async function pathsIn(value: string): Promise<readonly string[]> {
  * circles.
  */
 async function filesIn(
-  { flags, stderr }: Source,
+  { flags, stderr }: FileSource,
   top: string,
   skip?: () => void,
 ): Promise<readonly string[]> {

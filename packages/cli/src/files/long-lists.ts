@@ -7,8 +7,8 @@ import { mebibyte } from './memory.js';
 import type { FileReader, TextFile } from './read-text.js';
 
 type Plain = Readonly<Record<string, unknown>>;
-type Part = Required<TextFile>;
-type Parse = (part: Part) => readonly FileDocument[];
+type TextPart = Required<TextFile>;
+type Parse = (part: TextPart) => readonly FileDocument[];
 
 export const isListKind = (kind: unknown): kind is string =>
   typeof kind === 'string' && kind.endsWith('List');
@@ -23,14 +23,14 @@ export function withItemKind({ kind, apiVersion }: Plain, item: unknown): unknow
   };
 }
 
-function search(pattern: RegExp, bytes: string, from: number): number {
+function searchFrom(pattern: RegExp, bytes: string, from: number): number {
   pattern.lastIndex = from;
   return pattern.exec(bytes)?.index ?? -1;
 }
 
 /** Where the next YAML document begins, or a log of `kubectl cluster-info dump`. */
 export const yamlEnd = (bytes: string, from: number): number =>
-  search(/(?<![^\n])(?:(?:---|\.\.\.)\s|==== START logs for )/g, bytes, from);
+  searchFrom(/(?<![^\n])(?:(?:---|\.\.\.)\s|==== START logs for )/g, bytes, from);
 
 /**
  * How the text of a List is cut into what comes before its items, each item, and what comes after
@@ -41,17 +41,17 @@ interface Layout {
   /** What makes a document of the head. */
   readonly closing: string;
   /** Undefined after the last item. */
-  readonly nextItem: () => Promise<Part | undefined>;
+  readonly nextItem: () => Promise<TextPart | undefined>;
   readonly parseItem: Parse;
   /** The rest, as a document. */
-  readonly tail: () => Promise<Part>;
+  readonly tail: () => Promise<TextPart>;
 }
 
 /** JSON, and what `kubectl get -o kyaml` writes. */
 function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const head = /[{,]\s*"?items"?\s*:\s*\[/.exec(reader.bytes);
   if (head === null) return undefined;
-  const takeValue = async (opening: string): Promise<Part> => {
+  const takeValue = async (opening: string): Promise<TextPart> => {
     const find = (bytes: string): number => endOfValue(opening + bytes) - opening.length;
     const end = await reader.seek(find);
     if (end < 0) {
@@ -87,7 +87,7 @@ function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const [, key = '', indent = ''] = head;
   const dash = new RegExp(`^${indent}-\\s`);
   const outside = new RegExp(`\\n {0,${indent.length}}[^\\s#\\]}\\xE2]`, 'g');
-  const itemEnd = (bytes: string): number => search(outside, bytes, 0) + 1 || -1;
+  const itemEnd = (bytes: string): number => searchFrom(outside, bytes, 0) + 1 || -1;
   // Two Lists without --- between them: the second key is enough for the error.
   const tailEnd = (bytes: string): number => {
     const end = yamlEnd(bytes, 0);
@@ -175,10 +175,10 @@ async function* readItems(
 class Shelf {
   private readonly packs: Buffer[] = [];
   private packed = 0;
-  private parts: Part[] = [];
+  private parts: TextPart[] = [];
   private length = 0;
 
-  add(part: Part): void {
+  add(part: TextPart): void {
     this.parts.push(part);
     this.length += part.text.length;
     if (this.length < mebibyte / 4) return;
@@ -199,11 +199,11 @@ class Shelf {
     });
   }
 
-  *[Symbol.iterator](): Generator<Part> {
+  *[Symbol.iterator](): Generator<TextPart> {
     for (let pack = this.packs.shift(); pack !== undefined; pack = this.packs.shift()) {
       yield* JSON.parse(
         process.getBuiltinModule('node:zlib').inflateRawSync(pack).toString(),
-      ) as Part[];
+      ) as TextPart[];
     }
     yield* this.parts;
   }

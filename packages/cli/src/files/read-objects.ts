@@ -6,7 +6,7 @@ import { writeLine } from '../output/sanitize.js';
 import { Problem } from '../problem/problem.js';
 import { identityOf, identityKey } from '../validation/identity.js';
 import { parseDocuments, type FileDocument } from './documents.js';
-import { type ListedFile, listFiles, type Source } from './list-files.js';
+import { type ListedFile, listFiles, type FileSource } from './list-files.js';
 import { isListKind, withItemKind } from './long-lists.js';
 import { createMemoryGuard } from './memory.js';
 import { FileReader, type TextFile } from './read-text.js';
@@ -46,7 +46,7 @@ export interface Visitor {
  *   `NO_OBJECT`, `TOO_LARGE`.
  */
 export async function visitObjects(
-  source: Source,
+  source: FileSource,
   paths: readonly string[],
   { visit, skip, mayBeEmpty }: Visitor,
 ): Promise<string[]> {
@@ -109,7 +109,7 @@ const noObject = (path: string): Problem =>
   });
 
 /** Every object of a file or folder. It throws what {@link visitObjects} throws. */
-export async function readObjects(source: Source, path: string): Promise<Objects> {
+export async function readObjects(source: FileSource, path: string): Promise<Objects> {
   const objects: FileObject[] = [];
   await visitObjects(source, [path], { visit: (object) => objects.push(object) && object });
   return objects as unknown as Objects;
@@ -124,7 +124,7 @@ export const isShootOrProfile = ({ kind }: FileObject['value']): boolean =>
  * The first of each other kind is there too, so that an error can say what the files hold instead.
  */
 export async function readFiles(
-  source: Source,
+  source: FileSource,
   paths: readonly string[],
   isWanted = isShootOrProfile,
 ): Promise<Objects> {

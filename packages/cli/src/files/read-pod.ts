@@ -56,7 +56,7 @@ function podSpecsIn(object: FileObject['value']): readonly PodSpecField[] {
     return [specAt(object, 'spec.jobTemplate.spec.template.spec')];
   }
   if (isBuiltIn && builtInWorkloads.has(kind)) return [specAt(object, 'spec.template.spec')];
-  return Object.entries(content).flatMap(([name, value]) => search(value, name, 1));
+  return Object.entries(content).flatMap(([name, value]) => searchPodSpecs(value, name, 1));
 }
 
 function specAt(object: unknown, field: string): PodSpecField {
@@ -76,14 +76,14 @@ function isPodSpec(value: Readonly<Record<string, unknown>>, field: string): boo
   return /(\.spec|[pP]odSpec)$/.test(field) && ('containers' in value || 'initContainers' in value);
 }
 
-function search(value: unknown, field: string, depth: number): readonly PodSpecField[] {
+function searchPodSpecs(value: unknown, field: string, depth: number): readonly PodSpecField[] {
   if (depth > maxDepth) return [{ field, spec: undefined, isTooDeep: true }];
   if (Array.isArray(value)) {
-    return value.flatMap((item, index) => search(item, `${field}[${index}]`, depth + 1));
+    return value.flatMap((item, index) => searchPodSpecs(item, `${field}[${index}]`, depth + 1));
   }
   if (!isRecord(value)) return [];
   const nested = Object.entries(value).flatMap(([name, member]) =>
-    search(member, `${field}.${name}`, depth + 1),
+    searchPodSpecs(member, `${field}.${name}`, depth + 1),
   );
   return isPodSpec(value, field) ? [{ field, spec: value }, ...nested] : nested;
 }

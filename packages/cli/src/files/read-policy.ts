@@ -9,7 +9,7 @@ import { parseDocuments } from './documents.js';
 import { type FileObject, settingsIn } from './read-objects.js';
 import { readTexts, type TextFile } from './read-text.js';
 
-type Source = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
+type PolicySource = Pick<Call, 'flags' | 'stdin' | 'stderr'>;
 type PolicyFlag = (typeof policyFlags)[number];
 
 const toPolicyKey = (flag: PolicyFlag): string =>
@@ -21,7 +21,7 @@ const toPolicyKey = (flag: PolicyFlag): string =>
  *
  * @throws Problem `POLICY_INVALID` with all errors, ConfigError, or what reading throws.
  */
-export async function readPolicy(call: Source): Promise<PoolPolicy> {
+export async function readPolicy(call: PolicySource): Promise<PoolPolicy> {
   const file = call.flags.policy === undefined ? {} : await policyInFile(call, call.flags.policy);
   const given = policyFlags.filter((flag) => call.flags[flag] !== undefined);
   warnOfVariables(call, file);
@@ -69,7 +69,7 @@ export function forGardener(policy: PoolPolicy): PoolPolicy {
   });
 }
 
-async function policyInFile(call: Source, path: string): Promise<PoolPolicy> {
+async function policyInFile(call: PolicySource, path: string): Promise<PoolPolicy> {
   const files = await readTexts(call, path);
   // An empty file is more likely the result of a failed command than a wish to drop all windows and
   // canaries.

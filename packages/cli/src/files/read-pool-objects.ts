@@ -18,7 +18,7 @@ import { cutOff } from './documents.js';
 import { type CheckedKind, kindError, recognizeKind, structureProblem, typed } from './kinds.js';
 import { type FileObject, visitObjects } from './read-objects.js';
 
-const kinds = [
+const poolObjectKinds = [
   'InPlacePool',
   'MachineDeployment',
   'MachineSet',
@@ -28,7 +28,7 @@ const kinds = [
   'PodDisruptionBudget',
 ] as const satisfies readonly CheckedKind[];
 
-type Kind = (typeof kinds)[number] | 'Lease' | 'PersistentVolume' | 'ConfigMap';
+type Kind = (typeof poolObjectKinds)[number] | 'Lease' | 'PersistentVolume' | 'ConfigMap';
 
 const withPodTemplate = ['Deployment', 'StatefulSet', 'DaemonSet', 'ReplicaSet', 'Job', 'CronJob'];
 
@@ -134,7 +134,7 @@ function checkedKind(object: FileObject, warn: (line: () => string) => void): Ki
     throw cutOff(where(), 'the list has no kind');
   }
   if (error !== undefined) warn(() => `${where()}: skipping an object without a kind`);
-  const kind = kinds.find((each) => each === recognized);
+  const kind = poolObjectKinds.find((each) => each === recognized);
   if (kind !== undefined) typed(object, kind);
   if (kind === 'Node' && name === '') warn(() => `${where()}: the Node has no metadata.name`);
   return kind;

@@ -1,7 +1,7 @@
 import { createReadStream } from 'node:fs';
 import { Problem } from '../problem/problem.js';
 import { decodeText, detectEncoding } from './decode-text.js';
-import { type ListedFile, listFiles, type Source, unreadable } from './list-files.js';
+import { type ListedFile, listFiles, type FileSource, unreadable } from './list-files.js';
 import { mebibyte, requireRoomToParse } from './memory.js';
 
 /** A file, or a part of one, with its text. */
@@ -35,7 +35,7 @@ export class FileReader {
 
   /** Opens a file, and closes it when `read` ends. */
   static async use<T>(
-    source: Source,
+    source: FileSource,
     file: ListedFile,
     read: (reader: FileReader) => Promise<T>,
   ): Promise<T> {
@@ -47,7 +47,7 @@ export class FileReader {
     }
   }
 
-  private constructor(source: Source, file: ListedFile) {
+  private constructor(source: FileSource, file: ListedFile) {
     this.name = file.name;
     this.chunks = asUtf8(readChunks(source, file));
   }
@@ -121,7 +121,7 @@ export class FileReader {
 }
 
 async function* readChunks(
-  { stdin, signal }: Source,
+  { stdin, signal }: FileSource,
   { path }: ListedFile,
 ): AsyncGenerator<Buffer> {
   try {
@@ -168,7 +168,7 @@ async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<string> {
  *
  * @throws Problem `FILE_UNREADABLE`, `NOT_TEXT`, `TOO_LARGE`.
  */
-export async function readTexts(source: Source, path: string): Promise<readonly TextFile[]> {
+export async function readTexts(source: FileSource, path: string): Promise<readonly TextFile[]> {
   const files: TextFile[] = [];
   // One after the other: a folder may hold more files than a process may open.
   for (const file of await listFiles(source, [path])) {

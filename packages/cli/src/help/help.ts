@@ -1,5 +1,5 @@
 import { groupBy } from '@gardener-inplace/api/helpers';
-import { cluster } from '../command-groups/flag-sets.js';
+import { clusterFlags } from '../command-groups/flag-sets.js';
 import { type Command, flagAbout } from '../command-line/command.js';
 import { type FlagName, flagText } from '../command-line/flags.js';
 import {
@@ -89,7 +89,7 @@ export function commandHelp(command: Command, output: Output): string {
   const { flags, exitCodes = {} } = command;
   // Where a command connects to no cluster, -n is a flag of its own.
   const connection: readonly FlagName[] = flags.includes('kubeconfig')
-    ? cluster.filter((name) => flags.includes(name))
+    ? clusterFlags.filter((name) => flags.includes(name))
     : [];
   const own = [...flags.filter((name) => !connection.includes(name)), 'help' as const];
   const codes = Object.entries(exitCodes).map(([code, meaning]) => `exit code ${code}: ${meaning}`);

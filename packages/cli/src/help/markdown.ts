@@ -26,7 +26,7 @@ export function markdownHelp(commands: readonly Command[]): string {
       (title) => [`**${title}**`, ''],
       ({ name, summary }) => item(`[${name}](#${name}): ${summary}`),
     ),
-    ...commands.flatMap((command) => section(command, shared)),
+    ...commands.flatMap((command) => commandSection(command, shared)),
     '',
     '## Shared flags',
     '',
@@ -58,7 +58,10 @@ function flagItems(command: Command, shared: ReadonlyMap<string, string>): reado
   ].map(item);
 }
 
-const section = (command: Command, shared: ReadonlyMap<string, string>): readonly string[] => [
+const commandSection = (
+  command: Command,
+  shared: ReadonlyMap<string, string>,
+): readonly string[] => [
   '',
   `## ${command.name}`,
   '',

@@ -32,7 +32,7 @@ export async function controller(call: Call): Promise<readonly Manifest[]> {
       pools: splitList(call.flags.pools),
     } as ControllerManifestOptions);
   };
-  const file = await readConfig(call, generate);
+  const file = await readProgramConfig(call, generate);
   const manifests = locatingProblems(call, file, () => generate(file?.value));
   warnOfVariables(call, (file?.value['policy'] ?? {}) as PoolPolicy);
   const written = ({ ...file?.value, ...policy }.policy ?? {}) as PoolPolicy;
@@ -75,7 +75,7 @@ export async function webhook(call: Call): Promise<readonly Manifest[]> {
       tlsSecret,
     } as WebhookManifestOptions);
   };
-  const file = await readConfig(call, generate);
+  const file = await readProgramConfig(call, generate);
   for (const warning of featureGateWarnings(file?.value['featureGates'] ?? {})) {
     writeLine(call.stderr, `warning: ${warning}`);
   }
@@ -111,7 +111,7 @@ export async function agent(call: Call): Promise<readonly Manifest[]> {
         ...options,
         inPlacePools: { image, namespace, config, uninstall: call.flags.uninstall },
       } as AgentManifestOptions);
-    const file = await readConfig(call, generate);
+    const file = await readProgramConfig(call, generate);
     return locatingProblems(call, file, () => generate(file?.value));
   }
   if (call.flags.uninstall || call.flags.config !== undefined) {
@@ -144,7 +144,7 @@ type Generate = (config?: FileObject['value']) => ControllerManifests;
  * Reads `--config` as the program itself does. A trial run of the generator tells which fields take
  * no boolean.
  */
-async function readConfig(
+async function readProgramConfig(
   call: Call,
   generate: (config?: FileObject['value']) => unknown,
 ): Promise<FileObject | undefined> {

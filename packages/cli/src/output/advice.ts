@@ -128,7 +128,7 @@ const undoHelp = (help: string, advice: Advice): string =>
  * Help that depends on this program, for blockers without an action, warnings and an agent's
  * problems.
  */
-const helps = new Map<string, (help: string, advice: Advice) => string>([
+const helpsByCode = new Map<string, (help: string, advice: Advice) => string>([
   ['UNREADABLE', (help) => `${help} in -o yaml`],
   [
     'RECORD_UNREADABLE',
@@ -165,7 +165,7 @@ export function formatHelp(
   shownWith: readonly string[] = [],
 ): string {
   if (action === undefined && help === blockerCodes.START.help) return advice.wait ?? help;
-  if (action === undefined) return helps.get(code)?.(help, advice) ?? help;
+  if (action === undefined) return helpsByCode.get(code)?.(help, advice) ?? help;
   const subject = action.workload ?? action.node;
   const subjects = subject === undefined ? [] : [subject];
   const isSubjectShown = subject !== undefined && shownWith.includes(subject);

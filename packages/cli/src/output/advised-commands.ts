@@ -7,7 +7,7 @@ import type { Call } from '../command-line/command.js';
 type Words = readonly string[];
 
 /** Keeps a line short in a large pool. The next report names the rest. */
-const mostNodes = 10;
+const mostNodesInCommand = 10;
 
 /** Names may come from files, and paths may have spaces. */
 const quoted = (word: string): string =>
@@ -73,7 +73,7 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
     );
   const kubectl = (...words: Words): string =>
     formatCommand('kubectl', ...words, ...(target ? ['--kubeconfig', target] : control));
-  const some = (nodes: Words): Words => nodes.slice(0, mostNodes);
+  const some = (nodes: Words): Words => nodes.slice(0, mostNodesInCommand);
   return {
     status: (pool?: string) => reading('status', ...(pool === undefined ? [] : [pool])),
     watch: (pool: string) => inCluster('status', pool, '--watch'),

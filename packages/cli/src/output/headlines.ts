@@ -62,7 +62,7 @@ function describePool(pool: ReportedPool): Headline {
   }
   if (blocker?.code === 'PAUSED') return { state: 'paused', cause: progress(pool) };
   if (pool.absence !== undefined) return { state: 'waiting', cause: pool.absence.summary };
-  return isMoving ? describeMovingPool(pool) : { state: 'waiting', cause: describeWait(pool) };
+  return isMoving ? describeMovingPool(pool) : { state: 'waiting', cause: describePoolWait(pool) };
 }
 
 /** A pool stays stopped until a fix is on its way. */
@@ -218,7 +218,7 @@ const phrases: Readonly<Record<string, string>> = {
 /**
  * If nothing blocks the pool as a whole, its blocker is the reason of the first node that waits.
  */
-function describeWait(pool: ReportedPool): string {
+function describePoolWait(pool: ReportedPool): string {
   const { report } = pool;
   // A pool whose strategy is unknown has no blocker while its nodes wait to be selected.
   const blocker =

@@ -7,7 +7,7 @@ export const renderHtmlPage = (title: string, blocks: readonly Block[]): string 
 <meta charset="utf-8">
 <title>${htmlText(title)}</title>
 <style>
-${style}</style>
+${pageStyle}</style>
 <h1>${htmlText(title)}</h1>
 ${blocksHtml(blocks)}</html>
 `;
@@ -22,7 +22,7 @@ export const blocksHtml = (blocks: readonly Block[]): string =>
 /** One line of untrusted text, safe in an element or a quoted attribute. */
 export const htmlText = (text: string): string => escaped(sanitize(text));
 
-const style = `:root { color-scheme: light dark; font-family: system-ui, sans-serif; }
+const pageStyle = `:root { color-scheme: light dark; font-family: system-ui, sans-serif; }
 h1 { font-size: 1.2rem; }
 table { border-collapse: collapse; margin-block: 1rem; }
 th, td { padding: 0.3rem 0.8rem; text-align: start; vertical-align: top; border-block-end: 1px solid #8886; }

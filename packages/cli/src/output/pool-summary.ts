@@ -4,10 +4,10 @@ import type { Block } from './block.js';
 import { progressBar } from './live-view.js';
 import { poolTitles, summarizeState, statusVersions } from './pool-report.js';
 import { requestLines, warningLines } from './pool-warnings.js';
-import { reasonLines } from './reasons.js';
+import { poolReasonLines } from './reasons.js';
 import { stagingOfPool } from './staging.js';
 
-const mostOfOneKind = 2;
+const mostOfOneKindInSummary = 2;
 
 /**
  * A progress bar and the versions per pool, then the reasons of its nodes. Its length does not
@@ -32,14 +32,17 @@ export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] 
     (a, b) => Number(b.advice.needsPerson) - Number(a.advice.needsPerson),
   );
   const reasons = urgentFirst.map((pool) => {
-    const lines = [...reasonLines(pool, mostOfOneKind), ...requestLines(pool, mostOfOneKind)];
+    const lines = [
+      ...poolReasonLines(pool, mostOfOneKindInSummary),
+      ...requestLines(pool, mostOfOneKindInSummary),
+    ];
     return pools.length > 1 && lines.length > 0 ? [`pool ${titleOf(pool)}:`, ...lines] : lines;
   });
   const nodes = pools.flatMap(({ report }) => report.nodes);
   const notes = [
-    ...warningLines(pools, reasons.flat(), mostOfOneKind),
+    ...warningLines(pools, reasons.flat(), mostOfOneKindInSummary),
     ...stagingOfPool(nodes),
-    ...agentWarnings(nodes, mostOfOneKind),
+    ...agentWarnings(nodes, mostOfOneKindInSummary),
   ];
   return [bars, notes, ...reasons].filter((lines) => lines.length > 0);
 }

@@ -40,7 +40,7 @@ const isSaidByCode = ({ waitsFor, blocker }: NodeReport): boolean =>
  * @param mostCauses for each code and at least 2, so that the length does not depend on the number
  *   of nodes
  */
-export function reasonLines(pool: ReportedPool, mostCauses: number): readonly string[] {
+export function poolReasonLines(pool: ReportedPool, mostCauses: number): readonly string[] {
   const open = pool.report.nodes.filter((node) => !isSaidByCode(node));
   const byCode = grouped(open, reasonCodeOf).toSorted(
     (a, b) => rankNode(b[0]) - rankNode(a[0]) || a.length - b.length,

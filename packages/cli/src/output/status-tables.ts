@@ -13,13 +13,13 @@ import {
   waitLines,
 } from './pool-report.js';
 import { isRequest, requestLines, warningLines } from './pool-warnings.js';
-import { reasonLines } from './reasons.js';
+import { poolReasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
 import { stagingOfPool } from './staging.js';
 import { kernelsText, poolVersionText, unknown } from './versions.js';
 
-type Pools = readonly ReportedPool[];
+type ReportedPools = readonly ReportedPool[];
 type Lines = readonly string[];
 
 const mostOfOneKind = 5;
@@ -31,7 +31,7 @@ const withoutEmpty = (...blocks: readonly Lines[]): readonly Lines[] =>
  * A row per pool, a row per node, and a paragraph per pool. The sentences come last, where they
  * stay on the screen below a long table.
  */
-export function statusBlocks(pools: Pools): readonly Block[] {
+export function statusBlocks(pools: ReportedPools): readonly Block[] {
   if (pools.length === 0) return [];
   const titleOf = poolTitles(pools);
   const paragraphs = pools.map((pool) => {
@@ -40,7 +40,7 @@ export function statusBlocks(pools: Pools): readonly Block[] {
       ...leaderLines(pool),
       ...requestLines(pool, mostOfOneKind),
       ...stagingLines(pool),
-      ...reasonLines(pool, mostOfOneKind),
+      ...poolReasonLines(pool, mostOfOneKind),
     ];
     const hasHeading = versions !== '' || (pools.length > 1 && lines.length > 0);
     return hasHeading ? [`pool ${titleOf(pool)}: ${versions}`.trimEnd(), ...lines] : lines;
@@ -58,7 +58,7 @@ export function statusBlocks(pools: Pools): readonly Block[] {
 }
 
 /** Every column and every warning, and each node's own sentence in its row. */
-export function wideStatusBlocks(pools: Pools): readonly Block[] {
+export function wideStatusBlocks(pools: ReportedPools): readonly Block[] {
   if (pools.length === 0) return [];
   const notes = pools.flatMap(({ pool, report }) =>
     softTaintLines(report.nodes).map((line) => `note: pool ${pool}: ${line}`),
@@ -104,7 +104,7 @@ function buildTable<Row>(rows: readonly Row[], columns: readonly Column<Row>[]):
 const hasKernel = ({ target, report }: ReportedPool): boolean =>
   target !== undefined && kernelsText(report.nodes) !== undefined;
 
-const poolTable = (pools: Pools, isWide: boolean): Table =>
+const poolTable = (pools: ReportedPools, isWide: boolean): Table =>
   buildTable(pools, [
     ['NAMESPACE', ({ namespace }) => namespace, spansNamespaces(pools)],
     ['NAME', ({ pool }) => pool],
@@ -129,7 +129,7 @@ const poolTable = (pools: Pools, isWide: boolean): Table =>
     ],
   ]);
 
-function nodeTable(pools: Pools, isWide: boolean): Table {
+function nodeTable(pools: ReportedPools, isWide: boolean): Table {
   const ofSomeKinds = (
     title: keyof ReportedPool['cells'],
   ): Column<{ pool: ReportedPool; node: NodeReport }> => [

@@ -3,7 +3,7 @@
 import type { NodeReport } from '@gardener-inplace/rollout';
 import type { ReportedPool } from '../pools/pool.js';
 
-const refusals: readonly NodeReport['waitsFor'][] = [
+const evictionRefusals: readonly NodeReport['waitsFor'][] = [
   'IMPOSSIBLE_BUDGET',
   'BUDGET_USED_UP',
   'SEVERAL_BUDGETS',
@@ -14,9 +14,9 @@ const refusals: readonly NodeReport['waitsFor'][] = [
 
 /** An ordinary wait, such as that of pods for their turn, is shown under a calmer code. */
 export const isStuck = ({ waitsFor, blocker }: NodeReport): boolean =>
-  refusals.includes(waitsFor) && blocker.shownAs === undefined;
+  evictionRefusals.includes(waitsFor) && blocker.shownAs === undefined;
 
-const mostNodes = 5;
+const mostCancelCommands = 5;
 
 /** @param asked the node that the user has asked about. Default: those whose drain is stuck. */
 export function cancelDrainBlocks(
@@ -27,7 +27,7 @@ export function cancelDrainBlocks(
   const draining = nodes.filter(({ phase }) => phase === 'Draining');
   const commands = draining
     .flatMap(({ node }) => advice.cancelDrain(node) ?? [])
-    .slice(0, mostNodes);
+    .slice(0, mostCancelCommands);
   if (commands.length === 0) return [];
   return [
     [

@@ -3,11 +3,11 @@ import type { ConfiguredVersions } from '../pools/find-pool.js';
 import type { ReportedPool } from '../pools/pool.js';
 
 type Versions = NonNullable<PoolReport['versions']>;
-type Part = keyof Versions;
+type VersionedComponent = keyof Versions;
 
 export const unknown = '<unknown>';
 
-const labels: Readonly<Record<Part, string>> = { kubelet: 'kubelet', os: 'OS' };
+const labels: Readonly<Record<VersionedComponent, string>> = { kubelet: 'kubelet', os: 'OS' };
 const parts = ['kubelet', 'os'] as const;
 
 /** Fills in the targets that no node shows yet. */
@@ -18,7 +18,7 @@ export function withConfiguredTarget<Report extends Pick<PoolReport, 'versions'>
   const { versions } = report;
   if (versions === undefined || configured === undefined) return report;
   const bare = (version: string): string => version.replace(/(\.0)+$/, '');
-  const change = (part: Part): Versions[Part] => {
+  const change = (part: VersionedComponent): Versions[VersionedComponent] => {
     const { from, to = configured[part] } = versions[part];
     // `1592.4.0` is what a node with `Garden Linux 1592.4` runs already.
     return to === undefined
@@ -29,7 +29,9 @@ export function withConfiguredTarget<Report extends Pick<PoolReport, 'versions'>
 }
 
 /** `1.35.4 -> 1.36.2`, or one version if it stays. Undefined if nothing is known. */
-export function changeText({ from, to }: Versions[Part] = { from: [] }): string | undefined {
+export function changeText(
+  { from, to }: Versions[VersionedComponent] = { from: [] },
+): string | undefined {
   const old = from.filter((version) => version !== to);
   const [first] = old;
   if (first === undefined) return to;
@@ -56,7 +58,7 @@ function withoutName(version: string, earlier: string): string {
  */
 export function poolVersionText(
   { target, report: { versions, nodes } }: ReportedPool,
-  part: Part,
+  part: VersionedComponent,
 ): string | undefined {
   const isPending = target === undefined && nodes.some(({ phase }) => phase !== 'Idle');
   const running = [...new Set(nodes.flatMap((node) => node.versions?.[part] ?? []))].sort();
@@ -77,13 +79,15 @@ export function kernelsText(nodes: readonly NodeReport[]): string | undefined {
  * out.
  */
 export function knownChanges({ kubelet, os }: Versions): Versions {
-  const known = (change: Versions[Part]): Versions[Part] =>
+  const known = (change: Versions[VersionedComponent]): Versions[VersionedComponent] =>
     change.to === undefined ? { from: [] } : change;
   return { kubelet: known(kubelet), os: known(os) };
 }
 
 /** `kubelet 1.35.4 -> 1.36.2` and the same for the operating system, as far as they are known. */
-export const versionPhrases = (textOf: (part: Part) => string | undefined): readonly string[] =>
+export const versionPhrases = (
+  textOf: (part: VersionedComponent) => string | undefined,
+): readonly string[] =>
   parts.flatMap((part) => {
     const text = textOf(part);
     return text === undefined ? [] : [`${labels[part]} ${text}`];
@@ -93,7 +97,7 @@ export const versionPhrases = (textOf: (part: Part) => string | undefined): read
 export function nodeVersionText(
   { versions, isUpdated, phase }: NodeReport,
   { target, report }: ReportedPool,
-  part: Part,
+  part: VersionedComponent,
 ): string | undefined {
   const runs = versions?.[part];
   const to = report.versions?.[part].to;

@@ -13,7 +13,7 @@ const isName = (name: string): boolean => /^[a-z\d][a-z\d.-]{0,252}$/.test(name)
 
 type Lines = readonly string[];
 
-const section = (title: string, commands: Lines): readonly Lines[] =>
+const commandsUnderTitle = (title: string, commands: Lines): readonly Lines[] =>
   commands.length === 0 ? [] : [[title, ...commands.map((line) => `  ${line}`)]];
 
 /** The pool for an answer that ends with `wayBackBlocks`. */
@@ -50,11 +50,11 @@ export function wayBackText(
     pods.length > 0 ? 'move the failing applications back to' : 'keep the failing applications on';
   return [
     ...(notes.length === 0 ? [] : [notes.map((note) => `note: pool ${pool}: ${note}`)]),
-    ...section(`To ${aim} the old nodes of pool ${pool}:`, [
+    ...commandsUnderTitle(`To ${aim} the old nodes of pool ${pool}:`, [
       ...commands.cordon(cordon, cordonOwner),
       ...deletions,
     ]),
-    ...section(
+    ...commandsUnderTitle(
       `To undo the way back in pool ${pool}, once you have a repair or a new version:`,
       commands.uncordon(uncordon),
     ),

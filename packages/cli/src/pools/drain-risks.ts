@@ -54,7 +54,7 @@ export function drainRisks(
   return risks;
 }
 
-const effects = {
+const riskEffectTitles = {
   blocks: 'blocks the drain',
   disrupts: 'disrupts the workload',
   delays: 'delays the drain',
@@ -63,7 +63,7 @@ const podsPerGroup = 10;
 
 /** One paragraph per kind of risk, the most serious first. */
 export const riskBlocks = (risks: readonly DrainRisk[], isWide: boolean): readonly Block[] =>
-  Object.entries(effects).flatMap(([effect, title]) =>
+  Object.entries(riskEffectTitles).flatMap(([effect, title]) =>
     grouped(
       risks.filter((risk) => risk.effect === effect),
       ({ kind, help }) => kind + help,

@@ -22,7 +22,7 @@ export interface SimulatedPool extends Pick<PoolForecast, 'isConducted' | 'polic
   readonly risks: readonly DrainRisk[];
 }
 
-const notes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => string>> = {
+const caveatNotes: Readonly<Record<PoolForecast['caveats'][number], (pool: string) => string>> = {
   POLICY_IGNORED: (pool) =>
     `note: machine-controller-manager runs pool ${pool}; unlike this forecast, it ignores policies, holds and do-not-disturb annotations`,
   POLICY_UNKNOWN: (pool) =>
@@ -62,7 +62,7 @@ export function forecastPools(
   };
   return pools.map((pool) => {
     const { isConducted, policy, rollout, caveats } = pool.forecast(call, options);
-    for (const caveat of caveats) writeLine(call.stderr, notes[caveat](pool.name));
+    for (const caveat of caveats) writeLine(call.stderr, caveatNotes[caveat](pool.name));
     const warnings = [
       ...(rollout.warnings ?? []),
       ...(isConducted ? policyWarnings(policy, 'manual') : []),

@@ -12,7 +12,7 @@ export const obeysInPlacePools = (node: Node): boolean =>
   poolView(node, '').keys.some((key) => key.startsWith(marks.hostReport)) &&
   node.metadata?.labels?.[marks.pool] === undefined;
 
-interface Surroundings {
+interface PoolInCluster {
   readonly pool: InPlacePool;
   readonly pools: readonly InPlacePool[];
   readonly nodes: readonly Node[];
@@ -21,7 +21,7 @@ interface Surroundings {
 
 /** Names the pods that need a declared feature which the pool's new kubelets lack. */
 export function lostFeatures(
-  { pool, pools, nodes, pods }: Surroundings,
+  { pool, pools, nodes, pods }: PoolInCluster,
   commands: Commands,
 ): readonly string[] {
   const { kubernetesVersion: kubeletVersion = '' } = pool.spec;

@@ -17,7 +17,7 @@ import { obeysInPlacePools } from './in-place-facts.js';
 import { isLeaseOfPool, poolsIn } from './kinds/kinds.js';
 
 /** The client is loaded only where a cluster is asked. */
-const cluster = () => import('../cluster/from-cluster.js');
+const importClusterReader = () => import('../cluster/from-cluster.js');
 
 /**
  * The pools that are updated in place: from the files given with `-f`, else from the cluster.
@@ -28,7 +28,7 @@ export async function loadPlannablePools(call: Call): Promise<LoadedPools> {
   const { filename } = call.flags;
   const loaded = filename
     ? poolsIn(await readPoolObjects(call, filename))
-    : await (await cluster()).poolsFromCluster(call);
+    : await (await importClusterReader()).poolsFromCluster(call);
   const pools = loaded.pools.filter((pool) => 'plan' in pool);
   const skipped = loaded.pools.filter((pool) => !('plan' in pool));
   tellMissing(call, { ...loaded, pools }, filename && whatIsMissing(loaded.objects));
@@ -89,7 +89,7 @@ export async function loadPools(
 export const loadObjects = async (call: Call, needed: NeededPods): Promise<LoadedPools> =>
   call.flags.filename
     ? poolsIn(await readPoolObjects(call, call.flags.filename))
-    : (await cluster()).visiblePoolsFromCluster(call, needed);
+    : (await importClusterReader()).visiblePoolsFromCluster(call, needed);
 
 export function noteMissingVolumes(
   { stderr }: Call,
@@ -163,7 +163,9 @@ export async function nodesAndPods(
   wantsPods: boolean,
 ): Promise<{ readonly nodes: readonly Node[]; readonly pods: readonly Pod[] }> {
   const { filename } = call.flags;
-  if (filename === undefined) return (await cluster()).nodesFromCluster(call, wantsPods);
+  if (filename === undefined) {
+    return (await importClusterReader()).nodesFromCluster(call, wantsPods);
+  }
   const objects = await readPoolObjects(call, filename);
   const { nodes, pods = [] } = objects;
   noteMissingNodes(call, objects);
@@ -182,5 +184,5 @@ export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObject
 /** Who works on the pools of the namespace; undefined where nobody tells, as in files. */
 export const loadLeader = async (call: Call): Promise<Leader | undefined> =>
   call.flags.filename === undefined
-    ? (await (await cluster()).leadersFromCluster(call)).leader
+    ? (await (await importClusterReader()).leadersFromCluster(call)).leader
     : undefined;

@@ -24,7 +24,7 @@ function withoutManagedFields<T extends Node>(object: T): T {
 }
 
 /** Images are most of a node. Its managed fields show who cordoned it. */
-function slimNode(node: Node): Node {
+function trimNode(node: Node): Node {
   const { images, ...status } = (node.status ?? {}) as NonNullable<Node['status']> & {
     readonly images?: unknown;
   };
@@ -53,5 +53,5 @@ export function slimmed<T extends object>(
 ): T {
   if (kind === 'Pod') return readPod(object).value as T;
   if (kind === 'ResourceSlice') return slimSlice(object) as T;
-  return (kind === 'Node' ? slimNode(object) : withoutManagedFields(object)) as T;
+  return (kind === 'Node' ? trimNode(object) : withoutManagedFields(object)) as T;
 }

@@ -20,7 +20,7 @@ const isLackOfRights = (
 ): error is Error & { readonly code: string; readonly help: string } =>
   error instanceof Error && error.name === 'MissingAccessError' && 'help' in error;
 
-const helps: Readonly<Record<string, string>> = {
+const helpByReason: Readonly<Record<string, string>> = {
   Unauthorized: 'log in again, or use another kubeconfig or context',
   Conflict: 'the object changed in the meantime; check it and try again',
   NotFound: 'check the name, the namespace (-n) and the context (--context)',
@@ -62,7 +62,7 @@ function helpFor({ code, reason, message }: Refusal): string {
   if (code === 0 && /through the proxy|^HTTPS?_PROXY/.test(message)) {
     return `check the proxy (HTTPS_PROXY, NO_PROXY, or proxy-url in the kubeconfig) and ${reason === 'ClientTimeout' ? '--request-timeout' : 'the server'}`;
   }
-  const known = helps[reason];
+  const known = helpByReason[reason];
   if (known !== undefined) return known;
   if (code === 0) return 'check the server in the kubeconfig, and any proxy in front of it';
   if (code >= 500) {

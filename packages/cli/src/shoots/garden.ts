@@ -15,7 +15,7 @@ import { profileReference } from './profiles.js';
 import { parseRefusal } from './refusal.js';
 
 /** What the garden's API server says about a manifest. */
-export interface DryRun {
+export interface ShootDryRun {
   readonly namespace: string;
   /** Undefined if the Shoot doesn't exist yet. */
   readonly old: Shoot | undefined;
@@ -30,14 +30,14 @@ export interface DryRun {
 }
 
 /** gardenlet updates the status of a Shoot every few seconds while it reconciles. */
-const attempts = 5;
+const dryRunAttempts = 5;
 
 const notMergedNote =
   'note: the stored Shoot has no readable last applied configuration, so what the manifest leaves out counts as removed. ' +
   'kubectl apply would keep it.';
 
 /** Lets the server complete and judge a manifest. Nothing is stored. */
-export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRun> =>
+export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<ShootDryRun> =>
   withAnyCluster(call, async (cluster) => {
     const namespace = manifest.metadata?.namespace || (cluster.namespace ?? 'default');
     const placed = { ...manifest, metadata: { ...manifest.metadata, namespace } };
@@ -67,7 +67,7 @@ export const dryRun = (call: Call, name: string, manifest: Shoot): Promise<DryRu
         };
       } catch (error) {
         if (!isKubeError(error)) throw error;
-        if (error.code === 409 && attempt < attempts) continue;
+        if (error.code === 409 && attempt < dryRunAttempts) continue;
         if (error.code === 404) throw notInGarden(namespace, name, error.message);
         const errors = parseRefusal(error);
         if (errors === undefined) throw error;

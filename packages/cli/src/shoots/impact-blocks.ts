@@ -84,16 +84,16 @@ export function impactBlocks({ pools, errors }: ShootChange, isWide: boolean): r
   ];
 }
 
-type Line = Pick<ImpactNote, 'path' | 'detail'>;
+type NoteLine = Pick<ImpactNote, 'path' | 'detail'>;
 
 export const hasNote = ({ notes = [] }: PoolChange, code: ImpactNote['code']): boolean =>
   notes.some((note) => note.code === code);
 
 const isWarning = ({ code }: ImpactNote): boolean => code !== 'other' && code !== 'unknown';
 
-const warningsOf = ({ notes = [] }: PoolChange): readonly Line[] => notes.filter(isWarning);
+const warningsOf = ({ notes = [] }: PoolChange): readonly NoteLine[] => notes.filter(isWarning);
 
-const listOtherChanges = ({ atOnce, unreached, notes = [] }: PoolChange): readonly Line[] => [
+const listOtherChanges = ({ atOnce, unreached, notes = [] }: PoolChange): readonly NoteLine[] => [
   ...atOnce.map(({ path }) => ({ path, detail: 'the kubelets restart without a drain' })),
   ...unreached.map(({ path }) => ({ path, detail: 'is applied to new machines only' })),
   ...notes.filter((note) => !isWarning(note)),
@@ -101,7 +101,7 @@ const listOtherChanges = ({ atOnce, unreached, notes = [] }: PoolChange): readon
 
 const noteLines = (
   pools: readonly PoolChange[],
-  notesOf: (pool: PoolChange) => readonly Line[],
+  notesOf: (pool: PoolChange) => readonly NoteLine[],
 ): readonly string[] =>
   sharedLines(pools, (pool) => notesOf(pool).map(({ path, detail }) => `${path}: ${detail}`));
 

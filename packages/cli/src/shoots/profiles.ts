@@ -43,11 +43,11 @@ const parentReference = (namespaced: unknown): Identity => ({
   namespace: '',
 });
 
-const kinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
+const profileKinds = ['CloudProfile', 'NamespacedCloudProfile'] as const;
 const isNamespaced = ({ value }: FileObject): boolean => value['kind'] === 'NamespacedCloudProfile';
 const formatProfileTitle = ({ kind, name }: Identity): string => `${kind} ${name}`.trim();
 const isSoundProfile = ({ value }: FileObject): boolean =>
-  kinds.some(
+  profileKinds.some(
     (kind) =>
       kind === value['kind'] &&
       checkStructure(kind, value, { unknownFields: 'ignore' }).length === 0,
@@ -60,7 +60,7 @@ export async function readProfiles(
 ): Promise<Profiles> {
   const paths = call.flags.cloudprofile;
   const given: readonly FileObject[] =
-    paths === undefined ? [] : ofKind(await readFiles(call, paths), ...kinds);
+    paths === undefined ? [] : ofKind(await readFiles(call, paths), ...profileKinds);
   const all = [...given, ...beside.filter(isSoundProfile)];
   const parentIn = (namespaced: unknown): FileObject | undefined =>
     findObject(all, parentReference(namespaced));

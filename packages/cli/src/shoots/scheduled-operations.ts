@@ -42,7 +42,7 @@ export function operationLines(
     return [
       ...notStarted,
       'Gardener will refuse this maintenance as a whole until the cause is fixed:',
-      ...reasonLines(refusals),
+      ...fieldErrorLines(refusals),
     ];
   }
   if (shoot.status?.lastOperation?.state === 'Failed') {
@@ -60,7 +60,7 @@ export function operationLines(
   if (unknown.length > 0) {
     lines.push(
       'Only a Gardener that is newer than this plugin could accept this annotation:',
-      ...reasonLines(unknown),
+      ...fieldErrorLines(unknown),
     );
   }
   if (!hasStatus(shoot)) {
@@ -87,11 +87,11 @@ function refusesOperation(shoot: Shoot, { field, rule, params }: FieldError): bo
   return field.startsWith('metadata.annotations') && (hasStatus(shoot) || !needsStatus);
 }
 
-const reasonLines = (errors: readonly FieldError[]): readonly string[] => [
+const fieldErrorLines = (errors: readonly FieldError[]): readonly string[] => [
   ...new Set(errors.map(({ field, detail, rule }) => `  ${field}: ${detail} (${rule})`)),
 ];
 
-const effects: readonly {
+const operationEffects: readonly {
   readonly fate: PoolFate;
   readonly describe: (pools: string) => string;
 }[] = [
@@ -114,7 +114,7 @@ function describeEffect(operation: string, pools: readonly PoolImpact[], shoot: 
   const drained = pools.filter(
     ({ drains, triggers }) => drains && triggers.some(({ after }) => after === operation),
   );
-  const sentences = effects.flatMap(({ fate, describe }) => {
+  const sentences = operationEffects.flatMap(({ fate, describe }) => {
     const names = drained.filter((pool) => pool.fate === fate).map(({ pool }) => pool);
     return names.length === 0 ? [] : [describe(names.join(', '))];
   });

@@ -95,7 +95,7 @@ export function withoutProfile(unresolved: readonly string[]): string {
 }
 
 /** The Kubernetes version of a Shoot, then the Kubernetes and image versions of each pool. */
-export function versionsIn(shoot: Shoot | undefined): readonly string[] {
+export function listShootVersions(shoot: Shoot | undefined): readonly string[] {
   const version = stringAt(shoot, 'spec', 'kubernetes', 'version');
   const pools = [shoot?.spec?.provider?.workers ?? []].flat();
   return [
@@ -112,7 +112,7 @@ export function assumedVersions(
   manifest: Shoot | undefined,
   completed: readonly string[],
 ): string | undefined {
-  const configured = versionsIn(manifest);
+  const configured = listShootVersions(manifest);
   const assumed = new Set(completed.filter((version, index) => version !== configured[index]));
   if (assumed.size === 0) return undefined;
   return `assuming that the Shoot runs ${[...assumed].join(', ')} today, which its file does not specify; pass the stored Shoot to be sure`;

@@ -10,7 +10,7 @@ import { commandsFor } from '../output/advised-commands.js';
 import { type LoadedPools, membersOf } from '../pools/find-pool.js';
 import { Problem } from '../problem/problem.js';
 import { type DrainState, classifyDrain } from './drain-state.js';
-import { attempts } from './node-write.js';
+import { nodeWriteAttempts } from './node-write.js';
 
 /** A node that will get no update once it has the hold. */
 interface Cancelable {
@@ -18,7 +18,7 @@ interface Cancelable {
   readonly state: DrainState;
 }
 
-const refusals: Readonly<
+const cancelRefusals: Readonly<
   Partial<Record<DrainState, readonly [code: string, detail: string, help: string]>>
 > = {
   ordered: [
@@ -67,7 +67,7 @@ export function requireCancelable(
     const name = nameOf(node);
     const member = members.find((each) => each.name === name);
     const state = classifyDrain(node, member);
-    const [code, detail = '', help] = refusals[state] ?? [];
+    const [code, detail = '', help] = cancelRefusals[state] ?? [];
     if (code === undefined) return { node, state };
     const explain = commandsFor(call, member?.pool.namespace).explain(name);
     throw new Problem(code, {
@@ -104,7 +104,7 @@ export async function writeCancellation(
       );
       return state;
     } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
+      if (!isKubeError(error, 'Conflict') || attempt === nodeWriteAttempts) throw error;
       ({ node, state } = requireCancelable(call, await readNodesAndPools(cluster, [name]))[0]!);
     }
   }

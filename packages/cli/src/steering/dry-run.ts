@@ -3,10 +3,10 @@ import { Problem } from '../problem/problem.js';
 
 const modes = ['none', 'client', 'server'] as const;
 
-export type DryRun = (typeof modes)[number];
+export type DryRunMode = (typeof modes)[number];
 
 /** How much of a change is carried out. */
-export function parseDryRunMode({ flags, command }: Call): DryRun {
+export function parseDryRunMode({ flags, command }: Call): DryRunMode {
   const { 'dry-run': given = 'none' } = flags;
   const mode = modes.find((name) => name === given);
   if (mode !== undefined) return mode;
@@ -18,5 +18,5 @@ export function parseDryRunMode({ flags, command }: Call): DryRun {
 }
 
 /** As kubectl ends its lines. */
-export const dryRunSuffix = (mode: DryRun): string =>
+export const dryRunSuffix = (mode: DryRunMode): string =>
   ({ none: '', client: ' (dry run)', server: ' (server dry run)' })[mode];

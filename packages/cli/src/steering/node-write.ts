@@ -11,7 +11,7 @@ import type { PoolMember } from '../pools/pool.js';
  * How often a node is looked at again when something else changed it meanwhile; kubelets write
  * every few seconds.
  */
-export const attempts = 5;
+export const nodeWriteAttempts = 5;
 
 /**
  * Writes what `decide` wants of one node, under the version it was decided on. When the node
@@ -39,7 +39,7 @@ export async function writeNode(
       );
       return true;
     } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
+      if (!isKubeError(error, 'Conflict') || attempt === nodeWriteAttempts) throw error;
       const { name, kind = 'pool', namespace } = first.pool;
       member = indexMembers(
         call,

@@ -7,7 +7,7 @@ import type { Pause } from '../pools/pool.js';
 import { parseDryRunMode, dryRunSuffix } from './dry-run.js';
 
 /** How often an object is looked at again when something else changed it meanwhile. */
-const attempts = 5;
+const pauseWriteAttempts = 5;
 
 type Pausable = Pause['objects'][number];
 
@@ -66,7 +66,7 @@ async function write(
       );
       return true;
     } catch (error) {
-      if (!isKubeError(error, 'Conflict') || attempt === attempts) throw error;
+      if (!isKubeError(error, 'Conflict') || attempt === pauseWriteAttempts) throw error;
       object = await client.get<Pausable>(resource, reference, cluster.options);
     }
   }

@@ -5,7 +5,7 @@ import { grouped } from '../output/summarize.js';
 import { changeText, versionPhrases } from '../output/versions.js';
 import { chartHtml, nodeCount } from './chart.js';
 import { createScale } from './scale.js';
-import { style } from './style.js';
+import { timelineStyle } from './style.js';
 
 /**
  * Draws rollouts as one HTML page that runs no script and loads nothing. Names and reasons are
@@ -31,7 +31,7 @@ export const timelinePage = (
 <meta name="viewport" content="width=device-width, initial-scale=1">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <title>${htmlText(title)}</title>
-<style>${style}</style>
+<style>${timelineStyle}</style>
 <main>
 <h1>${htmlText(title)}</h1>
 ${timelines.map(poolHtml).join('\n') || '<p>No pools found.</p>'}

@@ -20,7 +20,7 @@ import { reviewShoot } from '@gardener-inplace/worker-pool';
 import { type CheckedKind, kindError, recognizeKind } from '../files/kinds.js';
 import { changedShoot } from '../shoots/apply.js';
 import type { Profiles } from '../shoots/profiles.js';
-import { assumedVersions, versionsIn, withoutProfile } from '../shoots/shoot-files.js';
+import { assumedVersions, listShootVersions, withoutProfile } from '../shoots/shoot-files.js';
 import { deploymentDrainWarnings, poolDrainWarnings } from './drain-limits.js';
 
 type Plain = Readonly<Record<string, unknown>>;
@@ -48,7 +48,7 @@ type Check = (request: Request) => readonly FieldError[] | undefined;
  * Rules by kind; undefined where what they need is not given. Each kind's objects have its
  * structure by then.
  */
-const rules: Partial<Readonly<Record<CheckedKind, Check>>> = {
+const checksByKind: Partial<Readonly<Record<CheckedKind, Check>>> = {
   CloudProfile: ({ object, old, options }) =>
     validateCloudProfile(object as CloudProfile, { ...options, old: old as CloudProfile }),
   NamespacedCloudProfile: ({ object, old, profile, options }) =>
@@ -77,7 +77,7 @@ const rules: Partial<Readonly<Record<CheckedKind, Check>>> = {
 
 /** Whether a change of an object is judged by rules, which need its old form. */
 export const hasRules = (kind: CheckedKind | undefined): boolean =>
-  kind === 'Shoot' || kind === 'InPlacePool' || (kind !== undefined && kind in rules);
+  kind === 'Shoot' || kind === 'InPlacePool' || (kind !== undefined && kind in checksByKind);
 
 /**
  * Structure first, then rules: a rule reads a field of the wrong type as absent. Unknown fields are
@@ -108,12 +108,12 @@ export function checkObject(
       depth: 'rules',
       errors,
       warnings,
-      note: assumedVersions(old as Shoot | undefined, versionsIn(completed)),
+      note: assumedVersions(old as Shoot | undefined, listShootVersions(completed)),
     };
   }
   const structure = checkStructure(kind, object);
   if (structure.length > 0) return { depth: 'rules', errors: structure };
-  const check = rules[kind];
+  const check = checksByKind[kind];
   const profile = kind === 'NamespacedCloudProfile' ? profiles?.parentOf(object) : undefined;
   const errors = check === undefined ? [] : check({ object, old, profile, options });
   const warnings =

@@ -11,7 +11,7 @@ import {
 } from '@gardener-inplace/api';
 import { durationText } from '@gardener-inplace/api/helpers';
 
-const retryMilliseconds = 20_000;
+const evictionRetryMilliseconds = 20_000;
 
 /** The default of `maxEvictRetries`. The default timeout, two hours, allows just as many. */
 const defaultRetries = 360;
@@ -31,7 +31,7 @@ export const poolDrainWarnings = (shoot: Shoot): readonly string[] =>
   (shoot.spec?.provider?.workers ?? [])
     .filter(({ updateStrategy }) => isInPlace(updateStrategy))
     .flatMap(({ name, updateStrategy, machineControllerManager: settings }) => {
-      const wait = describeWait(
+      const wait = describeDeletionTime(
         'machineDrainTimeout',
         settings?.machineDrainTimeout,
         settings?.maxEvictRetries,
@@ -45,7 +45,7 @@ export const poolDrainWarnings = (shoot: Shoot): readonly string[] =>
 export function deploymentDrainWarnings(deployment: MachineDeployment): readonly string[] {
   const { spec } = deployment;
   if (spec?.strategy?.type !== 'InPlaceUpdate') return [];
-  const wait = describeWait(
+  const wait = describeDeletionTime(
     'drainTimeout',
     spec.template?.spec?.drainTimeout,
     spec.template?.spec?.maxEvictRetries,
@@ -59,7 +59,7 @@ const warning = (place: string, wait: string, isManual: boolean): string =>
   `${place}: a drain deletes protected pods ${wait}; to keep them, use ${isManual ? '' : 'a manual pool and '}kubectl inplace roll`;
 
 /** When the pods are deleted, and which setting decides that. Undefined if neither is set. */
-function describeWait(
+function describeDeletionTime(
   timeoutName: string,
   timeout: string | null | undefined,
   retries: number | null | undefined,
@@ -69,8 +69,8 @@ function describeWait(
   const byTimeout: Limit = {
     name: timeoutName,
     isConfigured: typeof timeout === 'string',
-    retries: Math.trunc(duration.value / retryMilliseconds),
-    valueFor: (count) => formatDuration(BigInt(count * retryMilliseconds) * 1_000_000n),
+    retries: Math.trunc(duration.value / evictionRetryMilliseconds),
+    valueFor: (count) => formatDuration(BigInt(count * evictionRetryMilliseconds) * 1_000_000n),
   };
   const byRetries: Limit = {
     name: 'maxEvictRetries',
@@ -91,4 +91,4 @@ function describeWait(
   return `${when}, because ${cause} runs out first; raise it to ${shortest.valueFor(longer.retries)} to wait ${waitText(longer)}`;
 }
 
-const waitText = ({ retries }: Limit): string => durationText(retries * retryMilliseconds);
+const waitText = ({ retries }: Limit): string => durationText(retries * evictionRetryMilliseconds);

@@ -20,7 +20,12 @@ function inPlaceGate(call: Call): boolean {
   const text = call.flags['feature-gates'] ?? 'InPlaceNodeUpdates=true';
   const [, value] = /^InPlaceNodeUpdates=(true|false)$/.exec(text) ?? [];
   if (value === undefined) {
-    throw usage(call, 'feature-gates', text, 'InPlaceNodeUpdates=true or InPlaceNodeUpdates=false');
+    throw invalidFlagValue(
+      call,
+      'feature-gates',
+      text,
+      'InPlaceNodeUpdates=true or InPlaceNodeUpdates=false',
+    );
   }
   return value === 'true';
 }
@@ -28,10 +33,10 @@ function inPlaceGate(call: Call): boolean {
 function parseVocabulary(call: Call): Vocabulary {
   const { vocabulary = 'shipped' } = call.flags;
   if (vocabulary === 'gep' || vocabulary === 'shipped') return vocabulary;
-  throw usage(call, 'vocabulary', vocabulary, 'gep or shipped');
+  throw invalidFlagValue(call, 'vocabulary', vocabulary, 'gep or shipped');
 }
 
-const usage = ({ command }: Call, flag: FlagName, text: string, help: string): Problem =>
+const invalidFlagValue = ({ command }: Call, flag: FlagName, text: string, help: string): Problem =>
   new Problem('USAGE', {
     where: `kubectl inplace ${command} --${flag}`,
     detail: `${JSON.stringify(text)} is not a valid value`,

@@ -63,7 +63,7 @@ export async function makeCall(
     output = (output + text).slice(-keptOutputCharacters);
   };
   try {
-    const detail = await Promise.race([aborted, perform(call, caller, onOutput, limit.signal)]);
+    const detail = await Promise.race([aborted, performCall(call, caller, onOutput, limit.signal)]);
     // Timers stand still while a laptop sleeps, and the answer may be from before that.
     if (
       call.kind === 'check' &&
@@ -106,7 +106,7 @@ async function withTarget(
 }
 
 /** Resolves with the detail of a call that has passed. */
-async function perform(
+async function performCall(
   given: PoolCall,
   caller: Caller,
   onOutput: (text: string) => void,

@@ -57,8 +57,8 @@ interface Job {
   readonly ended: Promise<void>;
 }
 
-const repeatMilliseconds = 10_000;
-const longestBackoffMilliseconds = 5 * 60_000;
+const callRepeatMilliseconds = 10_000;
+const longestHookBackoffMilliseconds = 5 * 60_000;
 /** Per pool, so that a server that hangs keeps no other pool waiting. */
 const mostChecksAtOnce = 16;
 
@@ -116,9 +116,12 @@ export function createCallRunner({
     const { call, answer: last } = entry;
     const isHook = call.kind === 'hook';
     entry.answer = { isOk, detail, at };
-    const backoff = Math.min(longestBackoffMilliseconds, repeatMilliseconds * 2 ** entry.failures);
+    const backoff = Math.min(
+      longestHookBackoffMilliseconds,
+      callRepeatMilliseconds * 2 ** entry.failures,
+    );
     const hookDelay = isOk ? Infinity : backoff;
-    entry.dueAt = now + (isHook ? hookDelay : repeatMilliseconds);
+    entry.dueAt = now + (isHook ? hookDelay : callRepeatMilliseconds);
     entry.failures = isOk ? 0 : entry.failures + 1;
     const isNews = isHook || (isOk ? last?.isOk === false : last?.detail !== detail);
     if (isHook || isListed(entry)) onAnswer(call, entry.answer, { isNews, output });

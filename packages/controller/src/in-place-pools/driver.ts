@@ -34,7 +34,7 @@ const orphansKey = 'nodes of deleted pools';
 /** Every change of a node asks for that pass, so it waits for more. */
 const orphansMilliseconds = 2000;
 /** A fallback in case the awaited watch event is lost. */
-const behindMilliseconds = 1000;
+const lostEventRequeueMilliseconds = 1000;
 
 const isComplete = (pool: InPlacePool): boolean =>
   findCondition(pool, 'Complete')?.status === 'True';
@@ -113,7 +113,7 @@ export function createInPlacePoolDriver(
       status.forget(key);
       return poolIsGone();
     }
-    if (status.isBehind()) return nothingToDo(behindMilliseconds);
+    if (status.isBehind()) return nothingToDo(lostEventRequeueMilliseconds);
     const nodes = valuesOf(caches.nodes.list());
     const around = [
       ...nodes.filter((node) => concerns(pool, node) || isControlPlaneNode(node)),

@@ -17,7 +17,7 @@ import type { Interruption } from '../loop/failing-reads.js';
  */
 const paceMilliseconds = 15_000;
 /** After this long, the cache is trusted again even if it has not shown a write. */
-const behindMilliseconds = 10_000;
+const cacheLagTimeoutMilliseconds = 10_000;
 
 const holds = (status: InPlacePoolStatus | undefined, type: string): boolean =>
   findCondition({ status: status ?? {} }, type)?.status === 'True';
@@ -117,7 +117,7 @@ export function createStatusWriter(clock: Clock, cache: Informer<InPlacePool>) {
       [...written].some(
         ([name, { at, replaced }]) =>
           cache.get(name)?.metadata?.resourceVersion === replaced &&
-          clock.monotonic() < at + behindMilliseconds,
+          clock.monotonic() < at + cacheLagTimeoutMilliseconds,
       ),
 
     forget: (name: string): void => {

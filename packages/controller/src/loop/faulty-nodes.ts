@@ -6,12 +6,12 @@ import type { Refusal } from './perform.js';
 
 /** One or two conflicts are routine: kubelets write too. */
 const toleratedRefusals = 2;
-const shortestMilliseconds = 15_000;
+const shortestSkipMilliseconds = 15_000;
 /**
  * A slot whose write was denied is freed by the node's next change, and a kubelet reports at least
  * every five minutes. The range of the alerts on failing requests has to be longer than this.
  */
-const longestMilliseconds = 10 * 60_000;
+const longestSkipMilliseconds = 10 * 60_000;
 /** A restarting API server refuses writes too, but not for this long. */
 const permanentAfterMilliseconds = 90_000;
 /**
@@ -49,7 +49,7 @@ export function createFaultyNodes(
   const skipped = () => [...known].filter(([, { until }]) => until > clock.monotonic());
   /** A step that has not been tried again for so long is no longer needed. */
   const recent = (node: string): Fault | undefined =>
-    clock.monotonic() > (known.get(node)?.until ?? 0) + longestMilliseconds
+    clock.monotonic() > (known.get(node)?.until ?? 0) + longestSkipMilliseconds
       ? undefined
       : known.get(node);
   return {
@@ -66,7 +66,7 @@ export function createFaultyNodes(
         isConflictOrGone &&
         before !== undefined &&
         before.version === version &&
-        now - before.last < shortestMilliseconds
+        now - before.last < shortestSkipMilliseconds
       ) {
         return;
       }
@@ -74,13 +74,14 @@ export function createFaultyNodes(
       const pause =
         refusals < toleratedRefusals
           ? 0
-          : shortestMilliseconds * 2 ** (refusals - toleratedRefusals);
+          : shortestSkipMilliseconds * 2 ** (refusals - toleratedRefusals);
       const cause = isConflictOrGone
         ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
         : `writes to the node fail with ${why}`;
       const isPersistent = pause > 0 && now - since >= permanentAfterMilliseconds;
       const isOutage = outageCodes.has(error?.code);
-      const until = now + Math.min(pause, isOutage ? shortestMilliseconds : longestMilliseconds);
+      const until =
+        now + Math.min(pause, isOutage ? shortestSkipMilliseconds : longestSkipMilliseconds);
       const denied = isConflictOrGone ? undefined : kind;
       const counted = isOutage && pause > 0 ? refusals : refusals + 1;
       known.set(node, {

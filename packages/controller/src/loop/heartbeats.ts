@@ -19,8 +19,8 @@ import { isRefusal, type OnRefused } from './optional-caches.js';
  */
 const refusalMilliseconds = 60_000;
 
-type Lease = Parameters<typeof observeLeases>[0][number] & KubeObject;
-const trim = ({ metadata: { name = '' } = {}, spec = {} }: Lease): Lease => ({
+type KubeletLease = Parameters<typeof observeLeases>[0][number] & KubeObject;
+const trimLease = ({ metadata: { name = '' } = {}, spec = {} }: KubeletLease): KubeletLease => ({
   metadata: { name },
   spec,
 });
@@ -48,7 +48,7 @@ export function createHeartbeatReader(
     try {
       const { items } = await listAll(target, resources.leases, {
         namespace: 'kube-node-lease',
-        transform: trim,
+        transform: trimLease,
         signal,
       });
       heartbeats = observeLeases(items, nodes.list(), heartbeats, new Date(now));

@@ -94,7 +94,7 @@ export interface Loop extends Pick<LoopOptions, 'target' | 'log' | 'clock'> {
 }
 
 /** A rollout continues soon after an outage, however long that was. */
-const longestBackoffMilliseconds = 10_000;
+const longestReconcileBackoffMilliseconds = 10_000;
 /** Looking at a broken watch again costs no request, so it need not wait for the backoff. */
 const brokenMilliseconds = 1000;
 
@@ -112,7 +112,7 @@ export function createLoop(options: LoopOptions): Loop {
   const queue = createWorkQueue({
     clock,
     observer: metrics?.queue('pool'),
-    maximumMilliseconds: longestBackoffMilliseconds,
+    maximumMilliseconds: longestReconcileBackoffMilliseconds,
   });
   const changed = new Set<string>();
   const takeChange = (pool: string): boolean => changed.delete(pool);

@@ -56,7 +56,7 @@ export interface OptionalOptions {
   readonly onRefused: OnRefused;
 }
 
-const trim = ({
+const trimVolume = ({
   metadata: { name = '', uid = '', resourceVersion = '' } = {},
   spec: { claimRef, nodeAffinity, hostPath } = {},
 }: CachedVolume): CachedVolume => ({
@@ -81,7 +81,13 @@ function trimSlice({
 }
 
 export const createOptionalCaches = (target: KubeClient, options: OptionalOptions) => ({
-  volumes: createOptionalCache(target, resources.persistentVolumes, trim, affinityValues, options),
+  volumes: createOptionalCache(
+    target,
+    resources.persistentVolumes,
+    trimVolume,
+    affinityValues,
+    options,
+  ),
   slices: createOptionalCache(
     target,
     resources.resourceSlices,

@@ -51,7 +51,7 @@ export async function performWrites(
 ): Promise<Refusal | undefined> {
   for (const write of writes) {
     signal.throwIfAborted();
-    const performed = await perform(write, performer, signal);
+    const performed = await performWrite(write, performer, signal);
     if (!performed.done) return { ...performed, write };
   }
   return undefined;
@@ -61,7 +61,7 @@ export async function performWrites(
  * Performs one write with its precondition. API errors are returned as refusals, unless the signal
  * has aborted.
  */
-async function perform(
+async function performWrite(
   write: Write,
   performer: Performer,
   signal: AbortSignal,

@@ -42,13 +42,13 @@ interface Surroundings extends Performer {
 }
 
 /** A fallback in case the awaited watch event is lost. */
-const behindMilliseconds = 1000;
+const lostEventRequeueMilliseconds = 1000;
 /** How often to try to free the unused slot of a node that refuses writes. */
 const closingMilliseconds = 60_000;
 
 /** Short, because the watch will soon deliver the change that caused the conflict. */
-const shortestMilliseconds = 20;
-const longestMilliseconds = 30_000;
+const shortestRetryMilliseconds = 20;
+const longestRetryMilliseconds = 30_000;
 
 /** Retries conflicts quickly, and backs off when the server keeps refusing. In milliseconds. */
 export const refusalBackoff = (
@@ -56,7 +56,7 @@ export const refusalBackoff = (
   earlierRounds: number,
 ): number =>
   Math.max(
-    Math.min(longestMilliseconds, shortestMilliseconds * 2 ** earlierRounds),
+    Math.min(longestRetryMilliseconds, shortestRetryMilliseconds * 2 ** earlierRounds),
     ...refusals.map(({ retryAfterSeconds = 0 }) => retryAfterSeconds * 1000),
   );
 
@@ -212,7 +212,9 @@ export function createReconciler(
   }
 
   return async ({ signal }) => {
-    if (around.ownWrites.isBehind()) return { againAfterMilliseconds: behindMilliseconds };
+    if (around.ownWrites.isBehind()) {
+      return { againAfterMilliseconds: lostEventRequeueMilliseconds };
+    }
     const wasIdle = work === undefined;
     const failedTo = (what: string) => async (error: unknown) => {
       await reportFailedRead(error, what, signal);

@@ -30,7 +30,7 @@ export const readShootInfo = async (
  */
 export type ShootInfoReader = (signal: AbortSignal) => Promise<ShootInfo>;
 
-const freshMilliseconds = 30_000;
+const shootInfoCacheMilliseconds = 30_000;
 
 export function createShootInfoReader(
   target: Pick<KubeClient, 'get'>,
@@ -58,7 +58,7 @@ export function createShootInfoReader(
   };
   return async (signal) => {
     if (last === undefined || clock.monotonic() >= last.until) {
-      last = { data: await read(signal), until: clock.monotonic() + freshMilliseconds };
+      last = { data: await read(signal), until: clock.monotonic() + shootInfoCacheMilliseconds };
     }
     return last.data;
   };

@@ -34,7 +34,7 @@ export interface AgentSecrets {
 }
 
 /** Cached, because a pool is reconciled many times a second during a rollout. */
-const freshMilliseconds = 2000;
+const checksumCacheMilliseconds = 2000;
 /** A missing permission or Secret needs a manual fix, so retries are slow. */
 const refusedMilliseconds = 60_000;
 
@@ -82,12 +82,12 @@ export function createAgentSecrets(
       const checksum = metadata?.annotations?.[marks.secretChecksum];
       return {
         checksum,
-        keepMilliseconds: checksum === undefined ? refusedMilliseconds : freshMilliseconds,
+        keepMilliseconds: checksum === undefined ? refusedMilliseconds : checksumCacheMilliseconds,
       };
     } catch (error) {
       if (signal.aborted || !isKubeError(error)) throw error;
       const isPassing = error.code === 0 || error.code === 429 || error.code >= 500;
-      if (isPassing) return { checksum: undefined, keepMilliseconds: freshMilliseconds };
+      if (isPassing) return { checksum: undefined, keepMilliseconds: checksumCacheMilliseconds };
       const name = `${secret.namespace ?? ''}/${secret.name}`;
       if (!told.has(name)) {
         log.warn(

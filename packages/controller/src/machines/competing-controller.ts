@@ -7,7 +7,7 @@ import {
   systemClock,
 } from '@gardener-inplace/kube-runtime';
 
-interface Lease extends KubeObject {
+interface LeaderLease extends KubeObject {
   readonly spec?: {
     readonly renewTime?: string;
     readonly holderIdentity?: string;
@@ -43,7 +43,7 @@ export interface CompetingControllerGuard {
   isMachineControllerRunning(): boolean;
 }
 
-interface Seen {
+interface LeaseObservation {
   readonly renewal: string;
   /** Monotonic time of the last change. */
   readonly changed: number;
@@ -57,10 +57,11 @@ export function createCompetingControllerGuard(
   namespace: string,
   clock: Clock = systemClock,
 ): CompetingControllerGuard {
-  const observations = new Map<string, Seen>();
-  const readLeaseSpec = async (name: string, signal: AbortSignal): Promise<Lease['spec']> => {
+  const observations = new Map<string, LeaseObservation>();
+  const readLeaseSpec = async (name: string, signal: AbortSignal): Promise<LeaderLease['spec']> => {
     try {
-      return (await control.get<Lease>(resources.leases, { namespace, name }, { signal })).spec;
+      return (await control.get<LeaderLease>(resources.leases, { namespace, name }, { signal }))
+        .spec;
     } catch (error) {
       if (isKubeError(error) && error.code === 404) return undefined;
       throw error;

@@ -2,7 +2,7 @@ import type { Clock, EventRecorder, Logger, Metrics } from '@gardener-inplace/ku
 import { type Caches, index } from './caches.js';
 
 /** The API server drops an Event after an hour. */
-const repeatMilliseconds = 30 * 60_000;
+const eventRepeatMilliseconds = 30 * 60_000;
 
 interface Reporters {
   readonly log: Logger;
@@ -40,7 +40,7 @@ export function createUnmanagedReporter(
       .sort()
       .join();
     const last = reported.get(pool);
-    const left = last?.uids === uids ? last.at + repeatMilliseconds - clock.monotonic() : 0;
+    const left = last?.uids === uids ? last.at + eventRepeatMilliseconds - clock.monotonic() : 0;
     if (left > 0) return left;
     reported.set(pool, { uids, at: clock.monotonic() });
     for (const { metadata, poolName, value } of deployments) {
@@ -60,6 +60,6 @@ export function createUnmanagedReporter(
         note,
       });
     }
-    return repeatMilliseconds;
+    return eventRepeatMilliseconds;
   };
 }

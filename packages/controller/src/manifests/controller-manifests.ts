@@ -107,7 +107,7 @@ const fields: Readonly<Record<keyof ControllerManifestOptions, ConfigSchema>> = 
   memoryMebibytes: configTypes.mebibytes('Memory of each container.'),
 };
 
-const format = defineConfig<ControllerManifestOptions>(
+const manifestOptionsFormat = defineConfig<ControllerManifestOptions>(
   object('Options of controllerManifests.', fields, ['image', 'config']),
   ({ config, target, pools }) => [
     ...furtherProblems(config, 'config.'),
@@ -140,7 +140,7 @@ export function controllerManifests(options: ControllerManifestOptions): Control
     target,
     pools = [],
     memoryMebibytes = 512,
-  } = format.check(options, 'controllerManifests');
+  } = manifestOptionsFormat.check(options, 'controllerManifests');
   const { namespace, probePort = 8081 } = config;
   // Each namespace may have its own controller. They share roles that are equal, but not bindings.
   const bindingName = `${program}:${namespace}`;

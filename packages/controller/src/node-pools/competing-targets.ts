@@ -71,7 +71,7 @@ function readLease(lease: KubeObject | undefined) {
   };
 }
 
-type Found = ReturnType<typeof readLease>;
+type LeaseState = ReturnType<typeof readLease>;
 
 /**
  * @param timeoutMilliseconds for how long a replica that has not said that it stopped may be silent
@@ -105,7 +105,7 @@ export function createCompetingTargets(
   }
 
   /** Whether this replica may plan for its target without asking. */
-  function mayPlan({ stored, answered, replaced }: Found, own: string): boolean {
+  function mayPlan({ stored, answered, replaced }: LeaseState, own: string): boolean {
     if (stored === own) return true;
     // Deleting the Lease does not bring a replaced target back.
     if (announcedTarget === own) return stored === undefined && isInCharge;
@@ -118,7 +118,7 @@ export function createCompetingTargets(
    * and has not said that it stopped, may only be cut off. Its nodes must not be updated twice for
    * that.
    */
-  function chooseSilenceTimeout({ stored, answered, stopped }: Found, own: string): number {
+  function chooseSilenceTimeout({ stored, answered, stopped }: LeaseState, own: string): number {
     if (announcedTarget !== own && stored === stopped) return afterStopMilliseconds;
     return Math.max(answerMilliseconds, answered === undefined ? 0 : timeoutMilliseconds);
   }

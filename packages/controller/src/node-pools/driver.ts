@@ -72,7 +72,7 @@ interface Hooks<P, S> extends Required<Pick<LoopDriver, 'onStep' | 'onFailure'>>
 }
 
 /** The Lease and the ConfigMap are not watched, so they are read at least this often. */
-const pollMilliseconds = 10_000;
+const leasePollMilliseconds = 10_000;
 /** A plan is made at least this often, even if nothing has changed. */
 const resyncMilliseconds = 30_000;
 /**
@@ -94,7 +94,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
   let lastApplied: number | undefined;
   /** The last plan, what it read from the server, and until when it holds if nothing changes. */
   let current: { readonly plan: P; readonly polled: string; readonly until: number } | undefined;
-  const nextPoll = (until: number): number => Math.min(pollMilliseconds, until - clock.now());
+  const nextPoll = (until: number): number => Math.min(leasePollMilliseconds, until - clock.now());
   let lastLease: KubeObject | undefined;
   const leaseReference = (storedLease: KubeObject | undefined): KubeObject => ({
     apiVersion: 'coordination.k8s.io/v1',
@@ -110,7 +110,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
     if (instead !== undefined) {
       hooks.onStandBy();
       // The replica in charge reports the pool, so the alerts of this one resolve.
-      return { ...nothingToDo(pollMilliseconds), view: 'gone', begin: () => instead };
+      return { ...nothingToDo(leasePollMilliseconds), view: 'gone', begin: () => instead };
     }
     const leaseVersion = polled.lease?.metadata?.resourceVersion;
     const version = JSON.stringify([leaseVersion, polled.shootInfo, kind.settings?.()]);
@@ -171,7 +171,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
         }
         // A status report frees the slot of a skipped node, but does not count as a change.
         const lifetime =
-          Object.keys(given.unwritable).length > 0 ? pollMilliseconds : resyncMilliseconds;
+          Object.keys(given.unwritable).length > 0 ? leasePollMilliseconds : resyncMilliseconds;
         current = { plan, polled: version, until: Math.min(clock.now() + lifetime, requeueAt) };
         return nextPoll(current.until);
       },
@@ -208,7 +208,7 @@ export function createNodePoolDriver<P extends NodePoolPlan, S>(
   }
 
   const onFailure: LoopDriver['onFailure'] = (error, source) => {
-    if (source === 'reconcile') loop.enqueue(pool, pollMilliseconds);
+    if (source === 'reconcile') loop.enqueue(pool, leasePollMilliseconds);
     hooks.onFailure(error, source);
   };
   const interrupted: LoopDriver['interrupted'] = (_, { blocker }) => {

@@ -38,7 +38,7 @@ interface Run extends Order {
   readonly deaths: number;
 }
 
-const pollMilliseconds = 2000;
+const updatePollMilliseconds = 2000;
 /** The shortest time between two warnings about a call that ignores its signal. */
 const reminderMilliseconds = 60_000;
 /** Once the program is stopping, a result is tried for about ten seconds. */
@@ -105,7 +105,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
         if (!isKubeError(error) || error.code !== 409) {
           onWarning(`node/${name}: ${describeError(error)}; retrying`);
         }
-        await sleep(clock, Math.min(pollMilliseconds, 20 * 2 ** round));
+        await sleep(clock, Math.min(updatePollMilliseconds, 20 * 2 ** round));
       }
     }
   }
@@ -190,7 +190,7 @@ export function startUpdates(options: UpdateOptions, stop: AbortSignal) {
       const run = await persist(name, tryOnce, isStopping);
       if (run === undefined) break;
       if (run !== 'wait') return run;
-      await sleep(clock, Math.max(pollMilliseconds, 100 * workers.size), closing.signal);
+      await sleep(clock, Math.max(updatePollMilliseconds, 100 * workers.size), closing.signal);
     }
     // If its patch was stored, other replicas need not wait for a call that was never made.
     if (sent !== undefined && (isStored || isStopping())) {

@@ -1,7 +1,7 @@
 // The warnings that `runNodeRollout` shows to its user.
 import type { Clock } from '@gardener-inplace/kube-runtime';
 
-const repeatMilliseconds = 5 * 60_000;
+const warningRepeatMilliseconds = 5 * 60_000;
 
 /**
  * Writes to standard error. Plans and retries repeat their warnings, so the same one is written
@@ -15,7 +15,7 @@ export function warnOnStandardError(
   return (text) => {
     const now = clock.monotonic();
     for (const [earlier, at] of written) {
-      if (now - at >= repeatMilliseconds) written.delete(earlier);
+      if (now - at >= warningRepeatMilliseconds) written.delete(earlier);
     }
     if (written.has(text)) return;
     written.set(text, now);

@@ -1,7 +1,7 @@
 import type { Input, Node } from '@gardener-inplace/api';
 import { stringOrEmpty } from '../text.js';
 
-interface Requirement {
+interface SelectorRequirement {
   readonly key?: string;
   readonly operator?: string;
   readonly values?: readonly string[] | null;
@@ -9,8 +9,8 @@ interface Requirement {
 
 /** Requirements on a node's labels and fields, which must all be met. */
 export interface NodeSelectorTerm {
-  readonly matchExpressions?: readonly Requirement[] | null;
-  readonly matchFields?: readonly Requirement[] | null;
+  readonly matchExpressions?: readonly SelectorRequirement[] | null;
+  readonly matchFields?: readonly SelectorRequirement[] | null;
 }
 
 /** Terms are alternatives; the requirements of one term must all be met. */
@@ -21,7 +21,7 @@ export interface NodeSelector {
 const list = <T>(value: readonly T[] | null | undefined): readonly T[] =>
   Array.isArray(value) ? value.filter((item) => item) : [];
 
-const read = ({ key, operator, values }: Requirement) => ({
+const read = ({ key, operator, values }: SelectorRequirement) => ({
   key: stringOrEmpty(key),
   operator: stringOrEmpty(operator),
   given: (Array.isArray(values) ? values : []).map(stringOrEmpty),
@@ -41,7 +41,7 @@ const parseInt64 = (text: string | undefined): bigint | undefined => {
   return BigInt.asIntN(64, value) === value ? value : undefined;
 };
 
-const problemWithExpression = (requirement: Requirement): string | undefined => {
+const problemWithExpression = (requirement: SelectorRequirement): string | undefined => {
   const { key, operator, given } = read(requirement);
   if (!labelKey.test(key)) return `"${key}" is not a label key`;
   switch (operator) {
@@ -66,7 +66,7 @@ const problemWithExpression = (requirement: Requirement): string | undefined => 
   return odd === undefined ? undefined : `"${odd}" is not a label value`;
 };
 
-const problemWithField = (requirement: Requirement): string | undefined => {
+const problemWithField = (requirement: SelectorRequirement): string | undefined => {
   const { key, operator, given } = read(requirement);
   if (key !== 'metadata.name') return `"${key}" is not a selectable node field`;
   if (operator !== 'In' && operator !== 'NotIn') {
@@ -91,7 +91,7 @@ export const problemWith = (selector: NodeSelector): string | undefined => {
 
 const meetsExpression = (
   labels: Readonly<Record<string, string>>,
-  requirement: Requirement,
+  requirement: SelectorRequirement,
 ): boolean => {
   const { key, operator, given } = read(requirement);
   const value = Object.hasOwn(labels, key) ? stringOrEmpty(labels[key]) : undefined;

@@ -19,13 +19,13 @@ import {
 } from './verdict.js';
 
 /** Where devices are: the first of the three that is set. */
-interface Place {
+interface DeviceLocation {
   readonly nodeName?: string | null;
   readonly nodeSelector?: NodeSelector | null;
   readonly allNodes?: boolean | null;
 }
 
-interface Device extends Place {
+interface Device extends DeviceLocation {
   readonly name?: string;
   readonly nodeAllocatableResources?: object | null;
 }
@@ -34,7 +34,7 @@ interface Device extends Place {
 export interface ResourceSlice {
   readonly kind?: string;
   readonly metadata?: { readonly name?: string };
-  readonly spec?: Place & {
+  readonly spec?: DeviceLocation & {
     readonly perDeviceNodeSelection?: boolean | null;
     readonly devices?: readonly Device[] | null;
   };
@@ -92,7 +92,7 @@ export const admitResourceSlice = (
 
 const admitDevice = (
   device: string,
-  place: Place,
+  place: DeviceLocation,
   feature: string,
   nodes: ClusterNodes<Input<Node>>,
   refuse: (message: string) => AdmissionVerdict,

@@ -2,7 +2,7 @@ import { compareQuantities } from '@gardener-inplace/api';
 
 type Amount = string | number | null | undefined;
 
-const readable = (amount: Amount): string | number =>
+const normalizeAmount = (amount: Amount): string | number =>
   typeof amount === 'string' ? amount.trim() : (amount ?? 0);
 
 /**
@@ -11,7 +11,7 @@ const readable = (amount: Amount): string | number =>
  */
 export const areAmountsEqual = (a: Amount, b: Amount): boolean => {
   if (a === b) return true;
-  const order = compareQuantities(readable(a), readable(b));
+  const order = compareQuantities(normalizeAmount(a), normalizeAmount(b));
   return order.ok && order.value === 0;
 };
 

@@ -27,7 +27,7 @@ const toArray = <N>(groups: readonly Group<N>[]): N[] => {
 };
 
 /** @internal */
-export const feasibleNodes = <N>(groups: readonly Group<N>[]): FeasibleNodes<N> => ({
+export const createFeasibleNodes = <N>(groups: readonly Group<N>[]): FeasibleNodes<N> => ({
   get size() {
     return countNodes(groups);
   },

@@ -10,13 +10,13 @@ export interface Group<N> {
   readonly names: ReadonlySet<string>;
   slots: (N | undefined)[];
   /** The occupant of each slot. */
-  places: (Place<N> | undefined)[];
+  places: (GroupPlace<N> | undefined)[];
   /** How many slots hold a node. */
   size: number;
 }
 
 /** A node's group and slot. @internal */
-export interface Place<N> {
+export interface GroupPlace<N> {
   group: Group<N>;
   slot: number;
 }
@@ -31,7 +31,7 @@ export const createGroup = <N>(signature: string, names: readonly string[]): Gro
 });
 
 /** @internal */
-export const put = <N>(group: Group<N>, node: N): Place<N> => {
+export const put = <N>(group: Group<N>, node: N): GroupPlace<N> => {
   const place = { group, slot: group.slots.push(node) - 1 };
   group.places.push(place);
   group.size += 1;
@@ -45,7 +45,7 @@ const minimumForMovingUp = 32;
  *
  * @internal
  */
-export const take = <N>({ group, slot }: Place<N>): void => {
+export const take = <N>({ group, slot }: GroupPlace<N>): void => {
   group.slots[slot] = undefined;
   group.places[slot] = undefined;
   group.size -= 1;

@@ -3,8 +3,8 @@ import { sortedNames } from '../byte-order.js';
 import { declaredFeaturesOf, isOrWarn, nameOf, filterByKind } from '../reading.js';
 import type { Registry } from '../registry/registry.js';
 import { explain, type Explanation } from './explain.js';
-import { createGroupFinder, feasibleNodes, type FeasibleNodes } from './feasible.js';
-import { createGroup, iterateNodes, put, take, type Group, type Place } from './group.js';
+import { createGroupFinder, createFeasibleNodes, type FeasibleNodes } from './feasible.js';
+import { createGroup, iterateNodes, put, take, type Group, type GroupPlace } from './group.js';
 
 /**
  * Nodes grouped by their declared features, so that a query costs one check per distinct list
@@ -63,7 +63,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
 ): NodeFeatureIndex<N> {
   const groups = new Map<string, Group<N>>();
   const finder = createGroupFinder(groups);
-  const places = new Map<string, Place<N>>();
+  const places = new Map<string, GroupPlace<N>>();
 
   const groupFor = (declared: readonly string[]): Group<N> => {
     const all = sortedNames(declared);
@@ -77,7 +77,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
     return group;
   };
 
-  const leave = (place: Place<N>): void => {
+  const leave = (place: GroupPlace<N>): void => {
     take(place);
     if (place.group.size > 0) return;
     groups.delete(place.group.signature);
@@ -121,7 +121,7 @@ export function createNodeFeatureIndex<N extends Input<Node> = Node>(
       return place?.group.slots[place.slot];
     },
     values: () => ({ [Symbol.iterator]: () => iterateNodes([...groups.values()]) }),
-    feasible: (required) => feasibleNodes(finder.find(required)),
+    feasible: (required) => createFeasibleNodes(finder.find(required)),
     explain: (required) => explain([...groups.values()], required),
   };
 }

@@ -22,7 +22,7 @@ export interface Refuges {
   ): readonly Step[];
 }
 
-const nothing: readonly number[] = [];
+const noClasses: readonly number[] = [];
 
 /** @internal */
 export const createRefuges = (classes: readonly PodClass[], classifier: PodClassifier): Refuges => {
@@ -65,7 +65,7 @@ export const createRefuges = (classes: readonly PodClass[], classifier: PodClass
         );
         const { loses, gains } = plan.isOpen
           ? resolveReceptions(plan.prospect)
-          : { loses: nothing, gains: nothing };
+          : { loses: noClasses, gains: noClasses };
         return { node: plan.name, loses, gains, displaces: [...present].sort((a, b) => a - b) };
       }),
   };

@@ -175,7 +175,7 @@ function saidBy({
 }
 
 const isList = (value: unknown): boolean => Array.isArray(value);
-const isTexts = (value: unknown): boolean =>
+const isStringList = (value: unknown): boolean =>
   Array.isArray(value) && value.every((each) => typeof each === 'string');
 
 /** Each once, however many rules ask for it. */
@@ -183,7 +183,9 @@ function singleAccesses(rules: readonly AccessRule[]): readonly SingleAccess[] {
   if (!isList(rules)) throw new TypeError('the access rules must be a list');
   for (const rule of rules) {
     if (
-      ![rule?.apiGroups, rule?.resources, rule?.verbs, rule?.resourceNames ?? []].every(isTexts)
+      ![rule?.apiGroups, rule?.resources, rule?.verbs, rule?.resourceNames ?? []].every(
+        isStringList,
+      )
     ) {
       throw new TypeError(`a rule needs apiGroups, resources and verbs: ${JSON.stringify(rule)}`);
     }

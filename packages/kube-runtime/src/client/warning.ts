@@ -13,12 +13,12 @@ export const parseWarnings = (headers: IncomingHttpHeaders): readonly string[] =
   const text = Array.isArray(header) ? header.join(', ') : header;
   if (typeof text !== 'string') return [];
   return [...text.matchAll(warning)].map((match) =>
-    decoded((match[1] ?? '').replace(/\\(.)/g, '$1')),
+    decodeHeaderValue((match[1] ?? '').replace(/\\(.)/g, '$1')),
   );
 };
 
 /** API servers write UTF-8, and Node reads every byte of a header as one character. */
-const decoded = (text: string): string => {
+const decodeHeaderValue = (text: string): string => {
   const bytes = Buffer.from(text, 'latin1');
   return isUtf8(bytes) ? bytes.toString('utf8') : text;
 };

@@ -122,11 +122,11 @@ const failedChecks = (
     }
     return typeof known === 'function' && known(entry)
       ? []
-      : [{ path: prefix + field, detail: `can't be ${shown(entry)}`, help: '' }];
+      : [{ path: prefix + field, detail: `can't be ${formatAsShortJson(entry)}`, help: '' }];
   });
 
 /** Values that were not parsed from YAML may not be serializable. */
-const shown = (entry: unknown): string => {
+const formatAsShortJson = (entry: unknown): string => {
   try {
     return (
       typeof entry === 'number' ? String(entry) : (JSON.stringify(entry) ?? typeof entry)

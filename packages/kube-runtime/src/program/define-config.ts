@@ -116,7 +116,7 @@ function describeSchemaError({
     schema.title ??
     (schema.enum && `one of ${schema.enum.join(', ')}`) ??
     (keyword === 'type' && typeNames[String(schema.type)]);
-  const detail = `${expected ? `must be ${expected}` : message}${schema.writeOnly ? '' : `, got ${shown(data)}`}`;
+  const detail = `${expected ? `must be ${expected}` : message}${schema.writeOnly ? '' : `, got ${describeValue(data)}`}`;
   const help =
     schema.type === 'string' && typeof data === 'number'
       ? 'put the value in quotes'
@@ -136,7 +136,7 @@ const formatPath = (steps: readonly string[]): string =>
     .map((step) => {
       if (/^\d{1,9}$/.test(step)) return `[${step}]`;
       if (/^[\w-]{1,80}$/.test(step)) return `.${step}`;
-      return `[${shown(step)}]`;
+      return `[${describeValue(step)}]`;
     })
     .join('')
     .replace(/^\./, '');
@@ -147,7 +147,7 @@ const isWithin = (path: string, outer: string): boolean =>
 /**
  * Never the content of an object: it may be a kubeconfig that was pasted where its path belongs.
  */
-function shown(value: unknown): string {
+function describeValue(value: unknown): string {
   if (typeof value === 'string') {
     return JSON.stringify(value.length > 60 ? `${value.slice(0, 60)}…` : value);
   }

@@ -36,7 +36,7 @@ export function createContainerdImages(options: ContainerdImagesOptions = {}): I
       last = next.catch(() => undefined);
       return next;
     },
-    pull: (image, signal) => pull(image, options, signal),
+    pull: (image, signal) => pullImage(image, options, signal),
     has: async (image, signal) => {
       const brief = { ...options, deadlineMilliseconds: briefMilliseconds };
       return (
@@ -74,7 +74,7 @@ async function extract(
   const { root = '/' } = options;
   // A mount that is still busy must not block the update. The next extraction or start tries again.
   await removeImageMounts(options).catch(() => undefined);
-  await pull(file.image, options, signal);
+  await pullImage(file.image, options, signal);
   // One mount point per image: ctr reuses a snapshot of the same name, whichever image it was made
   // from.
   const view = join(
@@ -103,7 +103,7 @@ async function extract(
  * ctr 2 fetches the manifests of all platforms unless told not to, and a mirror may lack them. ctr
  * 1 neither does so nor has the flag.
  */
-async function pull(
+async function pullImage(
   image: string,
   options: ContainerdImagesOptions,
   signal: AbortSignal,

@@ -6,7 +6,7 @@ import { messageOf } from '@gardener-inplace/node-update/internal';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
-const timeout = 2000;
+const probeTimeoutMilliseconds = 2000;
 
 /** Where Debian, SUSE and Red Hat keep the host's CAs. */
 const trustStores = [
@@ -58,10 +58,10 @@ const probe = (
     });
     // Destroying the request would not end its wait for a proxy.
     const stop = (): void => {
-      reject(new Error(`no answer within ${timeout / 1000} s`));
+      reject(new Error(`no answer within ${probeTimeoutMilliseconds / 1000} s`));
       agent.destroy();
     };
-    const timer = setTimeout(stop, timeout);
+    const timer = setTimeout(stop, probeTimeoutMilliseconds);
     signal.addEventListener('abort', stop);
     request.on('error', reject).once('close', () => {
       clearTimeout(timer);

@@ -49,7 +49,7 @@ const token = object(
   ['secretName', 'path'],
 );
 
-const format = defineConfig<GardenerConfigFile>(
+const gardenerConfigFormat = defineConfig<GardenerConfigFile>(
   object({
     apiServer: object({ server: string, caFile: string, caBundle: { type: ['string', 'null'] } }),
     controllers: object({
@@ -76,7 +76,7 @@ export async function readGardenerConfig(root: string): Promise<GardenerConfig> 
   const value = await parseText(await readFile(file.path, 'utf8')).catch(() =>
     refuse('is not valid YAML'),
   );
-  const [problem] = format.problems(value);
+  const [problem] = gardenerConfigFormat.problems(value);
   if (problem !== undefined) refuse(`${problem.path ?? 'the content'} ${problem.detail}`);
   const { apiServer, controllers } = value as GardenerConfigFile;
   const { syncConfigs, syncPeriod } = controllers?.token ?? {};
@@ -103,11 +103,11 @@ export const gardenerAuthorities = (root: string) => async (): Promise<Uint8Arra
  */
 async function newestFile(root: string) {
   const names =
-    (await readdir(await belowRoot(root, directory, 'followed')).catch(unlessAbsent)) ?? [];
+    (await readdir(await belowRoot(root, directory, 'followed')).catch(ignoreMissingPath)) ?? [];
   const files = [];
   for (const name of names.filter((each) => /^config(?:-.+)?\.yaml$/u.test(each))) {
     const path = await belowRoot(root, `${directory}/${name}`, 'followed');
-    const facts = await stat(path).catch(unlessAbsent);
+    const facts = await stat(path).catch(ignoreMissingPath);
     if (facts?.isFile()) {
       files.push({ name: `${directory}/${name}`, path, size: facts.size, written: facts.mtimeMs });
     }
@@ -115,7 +115,7 @@ async function newestFile(root: string) {
   return files.toSorted((a, b) => a.written - b.written).at(-1);
 }
 
-function unlessAbsent(error: NodeJS.ErrnoException): undefined {
+function ignoreMissingPath(error: NodeJS.ErrnoException): undefined {
   if (error.code === 'ENOENT' || error.code === 'ENOTDIR') return undefined;
   throw error;
 }

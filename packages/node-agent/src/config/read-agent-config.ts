@@ -45,7 +45,7 @@ type AgentConfigFile = Omit<
 
 const { string, boolean, serverUrl, port, logLevel, object } = configTypes;
 
-const command = (description: string): ConfigSchema => ({
+const commandSchema = (description: string): ConfigSchema => ({
   type: 'array',
   minItems: 1,
   items: { type: 'string' },
@@ -59,27 +59,27 @@ const duration = (description: string): ConfigSchema => ({
   description,
 });
 
-const timeout = (name: keyof Timeouts, meaning: string): ConfigSchema =>
+const timeoutSchema = (name: keyof Timeouts, meaning: string): ConfigSchema =>
   duration(`${meaning} Default: ${durationText(defaultTimeouts[name])}.`);
 
 const timeouts: Readonly<Record<keyof Timeouts, ConfigSchema>> = {
-  osCommand: timeout('osCommand', 'Limit for one run of the OS update command.'),
-  osRetryPause: timeout(
+  osCommand: timeoutSchema('osCommand', 'Limit for one run of the OS update command.'),
+  osRetryPause: timeoutSchema(
     'osRetryPause',
     'Pause before the command is retried after a network problem.',
   ),
-  osRetryWindow: timeout(
+  osRetryWindow: timeoutSchema(
     'osRetryWindow',
     'How long after its first run the command may be retried.',
   ),
-  reboot: timeout('reboot', 'How long to wait for the reboot after the command succeeded.'),
-  kubeletHealth: timeout(
+  reboot: timeoutSchema('reboot', 'How long to wait for the reboot after the command succeeded.'),
+  kubeletHealth: timeoutSchema(
     'kubeletHealth',
     'How long to wait for a healthy kubelet after a restart or reboot.',
   ),
-  step: timeout('step', 'How long any other step may keep failing before the update fails.'),
-  poll: timeout('poll', 'Interval between checks while the agent waits for something.'),
-  resync: timeout('resync', 'Interval between reconciliations when nothing changes.'),
+  step: timeoutSchema('step', 'How long any other step may keep failing before the update fails.'),
+  poll: timeoutSchema('poll', 'Interval between checks while the agent waits for something.'),
+  resync: timeoutSchema('resync', 'Interval between reconciliations when nothing changes.'),
 };
 
 const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
@@ -124,10 +124,10 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     description:
       'The only field of /etc/os-release that gives the OS version. Default: PRETTY_NAME and VERSION_ID.',
   },
-  osStageCommand: command(
+  osStageCommand: commandSchema(
     'Downloads an OS version before the drain. The agent adds the version as the last argument. The command must not change what the next boot runs. Default: none.',
   ),
-  commandPrefix: command(
+  commandPrefix: commandSchema(
     "A command that wraps the OS update command, or the commands of an InPlacePool. `[systemd-run, --scope, --quiet]` lets the update outlive the agent's unit.",
   ),
   tokens: {
@@ -166,9 +166,9 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
     'Port of /healthz, /readyz and /metrics, in plain HTTP on all addresses. Default: no port is opened.',
   ),
   root: string("Directory that holds the node's files. Default: /."),
-  systemctl: command('Command to run instead of systemctl. Required if `root` is not /.'),
-  ctr: command('Command to run instead of ctr, which extracts files from images.'),
-  containerd: command(
+  systemctl: commandSchema('Command to run instead of systemctl. Required if `root` is not /.'),
+  ctr: commandSchema('Command to run instead of ctr, which extracts files from images.'),
+  containerd: commandSchema(
     'Command to run instead of containerd, to print its version and default config. No default if `root` is not /.',
   ),
   probeRegistries: boolean(
@@ -185,7 +185,7 @@ const fields: Readonly<Record<keyof AgentConfigFile, ConfigSchema>> = {
 /** JSON Schema of the node agent's configuration file. */
 export const agentConfigSchema: ConfigSchema = object('Configuration of the node agent.', fields);
 
-const format = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [
+const agentConfigFormat = defineConfig<AgentConfigFile>(agentConfigSchema, (file) => [
   ...furtherProblems(file),
   ...poolModeProblems(file),
 ]);
@@ -293,7 +293,7 @@ const withDefaults = ({
  * @param value the parsed YAML of the file
  */
 export function readAgentConfig(value: unknown): ConfigReading {
-  const problems = format.problems(value).map((problem) => ({ path: '', ...problem }));
+  const problems = agentConfigFormat.problems(value).map((problem) => ({ path: '', ...problem }));
   const [problem] = problems;
   return problem === undefined
     ? { ok: true, config: withDefaults(value as AgentConfigFile) }
@@ -306,7 +306,7 @@ export const readAgentConfigFile = async (path: string): Promise<AgentConfig> =>
 
 /** The same for a file that has already been read. */
 export async function parseAgentConfig(text: string, path: string): Promise<AgentConfig> {
-  const config = withDefaults(format.parse(text, path));
+  const config = withDefaults(agentConfigFormat.parse(text, path));
   if (config.findByHostName !== true) return config;
   const { root, nodeName } = config;
   return {

@@ -24,7 +24,7 @@ import type { AgentConfig } from './agent-config.js';
 import { readGardenerConfig } from './gardener-config.js';
 import { awaitClient, obeyPools } from './pool-mode.js';
 import { openClient, portsFromConfig, portsWithoutClient } from './ports-from-config.js';
-import { buildSettings } from './settings-of.js';
+import { buildSettings } from './build-settings.js';
 import { type RunningProgram, startPeriodicTasks, startReporting } from './start-periodic-tasks.js';
 
 /** Runs the agent until the signal aborts, or until it asks to be restarted. */

@@ -12,7 +12,7 @@ import { checkDisk } from '../adapters/disk-check.js';
 import { conditionWriter, heartbeat, heartbeatInterval } from '../adapters/health-reports.js';
 import { type AgentConfig, defaultHealth } from './agent-config.js';
 import type { ProgramPorts } from './ports-from-config.js';
-import { buildSettings } from './settings-of.js';
+import { buildSettings } from './build-settings.js';
 
 export interface RunningProgram {
   readonly config: AgentConfig;

@@ -45,13 +45,13 @@ export function createDisk(root: string): Disk {
   const locate = (path: string): Promise<string> => belowRoot(root, path, 'itself');
   return {
     locate,
-    has: async (path) => (await lstat(await locate(path)).catch(unlessAbsent)) !== undefined,
+    has: async (path) => (await lstat(await locate(path)).catch(ignoreMissingFile)) !== undefined,
     text: async (path) => {
       const bytes = await files.read(path);
       return bytes && new TextDecoder().decode(bytes);
     },
     list: async (directory) =>
-      (await readdir(await belowRoot(root, directory, 'followed')).catch(unlessAbsent)) ?? [],
+      (await readdir(await belowRoot(root, directory, 'followed')).catch(ignoreMissingFile)) ?? [],
     linkTarget: async (path) => readlink(await locate(path)).catch(() => undefined),
     write: (path, content, mode) => files.write(path, content, mode),
     copyExecutable: async (source, path) =>
@@ -78,6 +78,6 @@ async function replaceLink(path: string, create: (draft: string) => Promise<void
   await syncDirectory(dirname(path));
 }
 
-function unlessAbsent(error: NodeJS.ErrnoException): undefined {
+function ignoreMissingFile(error: NodeJS.ErrnoException): undefined {
   if (error.code !== 'ENOENT') throw error;
 }

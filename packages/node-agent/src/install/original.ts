@@ -84,7 +84,7 @@ export async function prepareOriginal(
   const isCurrent =
     source === undefined ||
     (source.image === saved.image && (await disk.has(layout.savedOriginal)));
-  const isPulled = !isCurrent && (await pull(target, source, force));
+  const isPulled = !isCurrent && (await extractOriginalAgent(target, source, force));
   if (isPulled) await writeSaved(disk, { ...saved, image: source.image, configs: {} });
   const content = (isCurrent || isPulled ? unit?.content : undefined) ?? saved.unit;
   if (!(await disk.has(layout.savedOriginal))) return undefined;
@@ -108,7 +108,7 @@ export async function prepareOriginal(
   };
 }
 
-async function pull(
+async function extractOriginalAgent(
   { images }: Target,
   source: NonNullable<Described['source']>,
   force: boolean,

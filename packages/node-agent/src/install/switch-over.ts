@@ -63,7 +63,7 @@ export async function removeTemporaries(disk: Disk, service = gardenerService): 
 
 export async function removeUnit(target: Target): Promise<void> {
   const { disk, services, service = gardenerService } = target;
-  if (await disk.has(service.unit)) await command('stop', target);
+  if (await disk.has(service.unit)) await runServiceCommand('stop', target);
   await disk.remove(service.enabled);
   await disk.remove(service.unit);
   await services?.daemonReload();
@@ -89,11 +89,11 @@ async function start(target: Target): Promise<void> {
   if (services === undefined) return disk.symlink(service.unit, service.enabled);
   await services.daemonReload();
   await services.enable(service.name);
-  await command('restart', target);
+  await runServiceCommand('restart', target);
 }
 
 /** Follows a slow job to its end. Whether a restarted agent stays up is checked afterwards. */
-async function command(
+async function runServiceCommand(
   verb: 'stop' | 'restart',
   { services, sleep, service = gardenerService }: Target,
 ): Promise<void> {

@@ -48,7 +48,7 @@ export type TaintEffect =
   | 'disown exclusion'
   | 'forget attempt';
 
-interface Context extends EncodeContext {
+interface WriterContext extends EncodeContext {
   /** Names the pool on its candidates. */
   readonly pool?: string | undefined;
   readonly obstacle?: Obstacle | undefined;
@@ -65,7 +65,7 @@ export function encodeEffects(
   node: Node,
   before: NodeMarks,
   effects: readonly (Effect | TaintEffect)[],
-  context: Context,
+  context: WriterContext,
 ): NodePatch | undefined {
   const draft: Draft = {
     labels: {},
@@ -91,7 +91,7 @@ const resultLabels = [marks.updateResult, marks.updateSuccessful, marks.updateFa
  */
 const resultTexts = [marks.updateFailedReason, marks.updateFailureMessage, marks.updatingOsVersion];
 
-type Writer = (draft: Draft, nodeMarks: NodeMarks, context: Context, node: Node) => void;
+type Writer = (draft: Draft, nodeMarks: NodeMarks, context: WriterContext, node: Node) => void;
 
 const writers: Readonly<Record<Effect | TaintEffect, Writer>> = {
   'add candidate': (draft) => {

@@ -2,14 +2,14 @@ import { type Input, marks, type Node } from '@gardener-inplace/api';
 import { isMoment, parseJson, warnOfKind } from '@gardener-inplace/api/helpers';
 import { flag, integer, object, scalar, text } from '../objects/shape.js';
 
-const states = ['up-to-date', 'outdated', 'error'] as const;
+const hostStates = ['up-to-date', 'outdated', 'error'] as const;
 
 /** The last result of an InPlacePool's `upToDate` check on a node. The agent writes it as JSON. */
 export interface HostReport {
   /** The `revision` of the assignment that was asked. */
   readonly revision: string;
   /** `error`: the command reported neither that the host is up to date nor that it is outdated. */
-  readonly state: (typeof states)[number];
+  readonly state: (typeof hostStates)[number];
   /**
    * When it was asked, RFC 3339. An agent renews an unchanged report every six hours; after a day
    * it no longer counts.
@@ -34,7 +34,7 @@ export interface HostReport {
 const shape = object(
   {
     revision: text,
-    state: scalar(states.join(' or '), (value) => states.some((state) => state === value)),
+    state: scalar(hostStates.join(' or '), (value) => hostStates.some((state) => state === value)),
     at: scalar('a time', (value) => typeof value === 'string' && isMoment(value)),
     detail: text,
     agentLevel: integer,

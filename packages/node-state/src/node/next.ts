@@ -46,7 +46,10 @@ export type NodeTransition =
       };
     };
 
-interface Context extends Pick<EncodeContext, 'vocabulary' | 'owner' | 'now' | 'message'> {
+interface TransitionContext extends Pick<
+  EncodeContext,
+  'vocabulary' | 'owner' | 'now' | 'message'
+> {
   readonly target?: string | undefined;
 }
 
@@ -63,7 +66,11 @@ const helpWithoutCordon: Readonly<Partial<Record<NodeEvent, string>>> = {
   'attempt-started': 'send update-failed; after retry-requested it is drained again',
 };
 
-export function transitionNode(node: Node, event: NodeEvent, context: Context): NodeTransition {
+export function transitionNode(
+  node: Node,
+  event: NodeEvent,
+  context: TransitionContext,
+): NodeTransition {
   const { phase: from, marks: nodeMarks } = decodeNode(node);
   const rows = possibleTransitions(from).filter(isOurs);
   const allowed = rows.map(({ on }) => on);
@@ -180,7 +187,7 @@ function markPatches(
   node: Node,
   before: NodeMarks,
   row: Transition,
-  context: Context,
+  context: TransitionContext,
 ): readonly NodePatch[] {
   const renewed = row.on === 'drained' ? renewedClaim(before, context.now) : undefined;
   const nodeMarks = renewed === undefined ? before : { ...before, claim: renewed };
@@ -213,7 +220,7 @@ function withoutVersion(node: Node): Node {
 function chooseClaim(
   nodeMarks: NodeMarks,
   event: NodeEvent,
-  { now, target = nodeMarks.claim?.target }: Context,
+  { now, target = nodeMarks.claim?.target }: TransitionContext,
 ): Claim {
   if (target === undefined) {
     throw new TypeError(
@@ -234,7 +241,7 @@ function agentPatch(
   node: Node,
   nodeMarks: NodeMarks,
   event: NodeEvent,
-  context: Context,
+  context: TransitionContext,
 ): NodePatch {
   const { now, vocabulary, message = 'The update failed' } = context;
   // A result belongs to the attempt that is running, even if the node has been given another target

@@ -2,7 +2,7 @@ import { marks, type Node } from '@gardener-inplace/api';
 import { isMoment, parseJson } from '@gardener-inplace/api/helpers';
 import { object, scalar, text } from '../objects/shape.js';
 
-const states = ['waiting', 'staging', 'staged', 'skipped', 'failed'] as const;
+const stagingStates = ['waiting', 'staging', 'staged', 'skipped', 'failed'] as const;
 const osStates = ['wanted', 'begun'] as const;
 
 /**
@@ -14,7 +14,7 @@ export interface StagingReport {
    * `waiting`: for its delay to pass, or for a request. `skipped`: the update fetches what is
    * missing. `failed`: it is retried.
    */
-  readonly state: (typeof states)[number];
+  readonly state: (typeof stagingStates)[number];
   /** Checksum of the held-back config. */
   readonly checksum: string;
   /** The Node's applied checksum at the time. Once that has changed, the report is stale. */
@@ -50,12 +50,18 @@ export interface Staging {
 const oneOf = (values: readonly string[]) =>
   scalar(values.join(' or '), (value) => values.some((each) => each === value));
 const short = scalar('a short string', (value) => typeof value === 'string' && value.length <= 200);
-const time = scalar('a time', (value) => typeof value === 'string' && isMoment(value));
+const timestamp = scalar('a time', (value) => typeof value === 'string' && isMoment(value));
 const reportShape = object(
-  { state: oneOf(states), checksum: short, applied: text, detail: text, os: oneOf(osStates) },
+  {
+    state: oneOf(stagingStates),
+    checksum: short,
+    applied: text,
+    detail: text,
+    os: oneOf(osStates),
+  },
   ['state', 'checksum'],
 );
-const requestShape = object({ owner: text, checksum: short, since: time }, [
+const requestShape = object({ owner: text, checksum: short, since: timestamp }, [
   'owner',
   'checksum',
   'since',

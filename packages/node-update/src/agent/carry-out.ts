@@ -16,12 +16,12 @@ import { JobsPending, JobUnknown, slowJobs } from '../steps/unit-jobs.js';
 import { updateOs } from '../steps/update-os.js';
 import type { AgentMemory } from './agent.js';
 import { readDesired } from './observe.js';
-import { isDisproved, otherSystem } from './running-system.js';
+import { isDisproved, findOsMismatch } from './running-system.js';
 
 export type RunEnd = 'finished' | 'pending' | 'following' | 'restart' | 'withdrawn';
 
 /** Runs the remaining steps of the journal's run, until it is finished or cannot continue yet. */
-export async function carryOut(context: StepContext, memory: AgentMemory): Promise<RunEnd> {
+export async function carryOutRun(context: StepContext, memory: AgentMemory): Promise<RunEnd> {
   await noteBoot(context);
   if (await isDisproved(context)) {
     context.ports.logger.info(
@@ -73,7 +73,7 @@ export async function carryOut(context: StepContext, memory: AgentMemory): Promi
 async function checkSystem({ name }: Step, context: StepContext): Promise<void> {
   const { order, failure, done } = context.run();
   if (order === undefined || failure !== undefined || done.includes(name)) return;
-  const other = await otherSystem(context);
+  const other = await findOsMismatch(context);
   if (other !== undefined) await recordFailure(other, context);
 }
 
@@ -99,7 +99,9 @@ async function carryOutStep(
       signal.throwIfAborted();
       const detail = errorDetail(error);
       if (error instanceof JobsPending) {
-        return monotonic(ports.clock) < deadline ? following : overdue(step, detail, context);
+        return monotonic(ports.clock) < deadline
+          ? followingOutcome
+          : overdue(step, detail, context);
       }
       if (context.run().failure !== undefined && step.name !== 'report') {
         // The failure must still be reported. The next attempt repairs what this step could not.
@@ -126,7 +128,7 @@ async function carryOutStep(
   }
 }
 
-const following: StepOutcome = { is: 'following' };
+const followingOutcome: StepOutcome = { is: 'following' };
 
 /**
  * A unit may take arbitrarily long. But a run that no newer config can replace must not block the
@@ -140,10 +142,10 @@ async function overdue(
 ): Promise<StepOutcome> {
   const { order, restores, failure, checksum } = run();
   if (failure !== undefined) return done;
-  if (order === undefined && restores !== true) return following;
+  if (order === undefined && restores !== true) return followingOutcome;
   const desired = await readDesired(ports, settings);
   const isReplaced = (desired.checksum ?? checksum) !== checksum;
-  if (order === undefined) return isReplaced ? done : following;
+  if (order === undefined) return isReplaced ? done : followingOutcome;
   if (isReplaced) return failed('STEP_FAILED', `${name}: ${detail}, and a newer config is waiting`);
   const isWithdrawn = desired.node !== undefined && !readiness(desired.node).ready;
   return isWithdrawn
@@ -151,7 +153,7 @@ async function overdue(
         'STEP_FAILED',
         `${name}: ${detail}, and the node is no longer marked ready for the update`,
       )
-    : following;
+    : followingOutcome;
 }
 
 /**

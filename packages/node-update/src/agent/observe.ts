@@ -40,7 +40,7 @@ export async function readDesired(
   return { node, secretName, text, checksum };
 }
 
-export async function observe(
+export async function observeForConfig(
   journal: Journal,
   ports: Ports,
   settings: Settings,

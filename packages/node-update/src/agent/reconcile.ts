@@ -26,10 +26,10 @@ import type { RunChange, StepContext } from '../steps/step.js';
 import { slowJobs } from '../steps/unit-jobs.js';
 import { abandon, forgetUnstarted, keepFirstConfig } from './abandon.js';
 import type { Agent } from './agent.js';
-import { carryOut, type RunEnd } from './carry-out.js';
+import { carryOutRun, type RunEnd } from './carry-out.js';
 import { checkContainerd, forgetContainerdFault } from './check-containerd.js';
 import { restoreAfterBoot } from './restore-after-boot.js';
-import { observe, type Observation, textToApply } from './observe.js';
+import { observeForConfig, type Observation, textToApply } from './observe.js';
 import { openJournal } from './open-journal.js';
 import { keepShared, takeOver } from './take-over.js';
 
@@ -48,15 +48,15 @@ export type { Agent };
 export async function reconcile(agent: Agent): Promise<Reconciliation> {
   const { ports, settings } = agent;
   const last = await takeOver(await openJournal(agent), ports);
-  if (mustFinish(last) && last.run !== undefined) return continueRun(last, agent);
+  if (mustFinish(last) && last.run !== undefined) return continueConfigRun(last, agent);
   const journal = await restoreAfterBoot(last, ports, settings);
-  const observation = await observe(journal, ports, settings);
+  const observation = await observeForConfig(journal, ports, settings);
   const next = decideNext(observation);
   const { secretName } = observation;
   const delay = remainingDelay(observation, agent);
   switch (next.do) {
     case 'continue':
-      return { ...(await continueRun(journal, agent)), secretName };
+      return { ...(await continueConfigRun(journal, agent)), secretName };
     case 'abandon':
       // Without a Node there are no pods, and no drain would come.
       if (observation.node !== undefined) await keepFirstConfig(next.run, agent);
@@ -74,7 +74,7 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
       if (journal.run?.failure !== undefined && journal.run.checksum !== observation.checksum) {
         await abandon(journal, journal.run, ports);
       } else {
-        await start(journal, observation, next.plan, next.order, agent);
+        await startRun(journal, observation, next.plan, next.order, agent);
       }
       return { then: 'again', secretName };
     case 'report-applied': {
@@ -102,13 +102,13 @@ export async function reconcile(agent: Agent): Promise<Reconciliation> {
         { ...observation, journal: await keepShared(journal, ports.files) },
         ports,
       );
-      return { ...(await wait(next, observation, agent)), secretName };
+      return { ...(await waitAndStage(next, observation, agent)), secretName };
   }
 }
 
 /** Shows what is held back, and stages it one download at a time. */
-async function wait(
-  next: Waiting,
+async function waitAndStage(
+  next: WaitDecision,
   observation: Observation,
   agent: Agent,
 ): Promise<Reconciliation> {
@@ -132,10 +132,10 @@ async function wait(
   return { then: isShown ? 'again' : 'again-soon', waitsFor: 'staging' };
 }
 
-type Waiting = Extract<Next, { readonly do: 'wait' }>;
+type WaitDecision = Extract<Next, { readonly do: 'wait' }>;
 
 /** Why a config is held back, for operators. Undefined if none is. */
-function describeHeldBack({ plan, problem }: Waiting, osHint = ''): string | undefined {
+function describeHeldBack({ plan, problem }: WaitDecision, osHint = ''): string | undefined {
   if (problem !== undefined) return `${problem.code}: ${problem.detail}`;
   return plan === undefined
     ? undefined
@@ -160,7 +160,7 @@ function remainingDelay({ checksum, node }: Observation, { ports, memory = {} }:
   return memory.schedule.dueAt - now;
 }
 
-async function start(
+async function startRun(
   { jobs, ...journal }: Journal,
   observation: Observation,
   plan: Plan,
@@ -201,7 +201,7 @@ async function start(
   await writeJournal(ports.files, { ...journal, run });
 }
 
-async function continueRun(
+async function continueConfigRun(
   journal: Journal,
   { ports, settings, signal, memory = {} }: Agent,
 ): Promise<Reconciliation> {
@@ -216,12 +216,12 @@ async function continueRun(
     await writeJournal(ports.files, next);
     current = next;
   };
-  const end = await carryOut({ ports, settings, signal, config, run, record }, memory);
+  const end = await carryOutRun({ ports, settings, signal, config, run, record }, memory);
   if (end === 'withdrawn') await writeJournal(ports.files, withoutRun(current));
-  return { then: following[end] };
+  return { then: nextAfterRun[end] };
 }
 
-const following: Readonly<Record<RunEnd, Reconciliation['then']>> = {
+const nextAfterRun: Readonly<Record<RunEnd, Reconciliation['then']>> = {
   finished: 'again',
   pending: 'again-soon',
   following: 'follow',

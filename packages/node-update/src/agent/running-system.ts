@@ -29,12 +29,12 @@ export async function isDisproved(context: StepContext): Promise<boolean> {
   }
   return (
     (await context.ports.host.bootID()) !== osUpdate.bootID &&
-    (await otherSystem(context)) === undefined
+    (await findOsMismatch(context)) === undefined
   );
 }
 
 /** Why the running operating system is not what the config wants; undefined when it is. */
-export async function otherSystem(context: StepContext): Promise<Failure | undefined> {
+export async function findOsMismatch(context: StepContext): Promise<Failure | undefined> {
   const wanted = osVersionOf(context.config);
   if (wanted === '') return undefined;
   const running = await readRunningOs(context.config, context);

@@ -174,12 +174,12 @@ function withImport(all: Table, file: Table, release: string | undefined): Table
   const over = upgraded(file, release);
   if (before < 3 && own < 3) return { ...merged(all, over), ...disabled };
   // Before 2.3, an import of version 3 makes containerd skip the conversion of what came before.
-  const under = isAtLeast(release, 2, 3) === true ? split(all) : all;
-  return { ...merged(under, split(over)), ...disabled, version: 3n };
+  const under = isAtLeast(release, 2, 3) === true ? withVersion3CriSettings(all) : all;
+  return { ...merged(under, withVersion3CriSettings(over)), ...disabled, version: 3n };
 }
 
 /** Copies the CRI settings of version 2 to their places in version 3. */
-function split(config: Table): Table {
+function withVersion3CriSettings(config: Table): Table {
   if (config['version'] !== 2n) return config;
   const {
     sandbox_image: sandbox,

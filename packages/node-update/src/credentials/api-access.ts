@@ -3,7 +3,7 @@ import { monotonic } from '../monotonic.js';
 import { paths } from '../paths.js';
 import type { CertificateSubject, FileSystem, Ports } from '../ports.js';
 import type { Settings } from '../settings.js';
-import { type Authorities, type Fields, parseKubeconfigTarget } from './kubeconfig.js';
+import { type Authorities, type KubeconfigFields, parseKubeconfigTarget } from './kubeconfig.js';
 
 /** What it takes to look after credentials; an agent has it all. */
 export interface CredentialContext {
@@ -17,7 +17,7 @@ export interface CredentialContext {
 
 /** Where new kubeconfigs lead. */
 export interface Destination {
-  readonly cluster: Fields;
+  readonly cluster: KubeconfigFields;
   readonly authorities: Authorities | undefined;
 }
 

@@ -38,8 +38,8 @@ export async function writeFirstKubeconfig(context: CredentialContext): Promise<
   }
 }
 
-const firstPause = 1000;
-const longestPause = 60_000;
+const firstRequestPause = 1000;
+const longestRequestPause = 60_000;
 
 /**
  * Retries until it succeeds: the network of a new machine may come up late, and systemd stops
@@ -50,7 +50,11 @@ export async function insist<T>(
   { clock, logger }: { readonly clock: Clock; readonly logger: Pick<Logger, 'error'> },
   signal: AbortSignal,
 ): Promise<T | undefined> {
-  for (let pause = firstPause; !signal.aborted; pause = Math.min(pause * 2, longestPause)) {
+  for (
+    let pause = firstRequestPause;
+    !signal.aborted;
+    pause = Math.min(pause * 2, longestRequestPause)
+  ) {
     try {
       return await ask();
     } catch (error) {

@@ -1,12 +1,12 @@
 import { kubeconfigYaml, parseYamlDocuments } from '@gardener-inplace/kube-runtime/yaml';
 
-export type Fields = Readonly<Record<string, unknown>>;
+export type KubeconfigFields = Readonly<Record<string, unknown>>;
 
 /** What a kubeconfig's current context leads to. */
 export interface KubeconfigTarget {
   /** With `server` and whatever else it takes to reach it: `tls-server-name`, `proxy-url`, … */
-  readonly cluster: Fields;
-  readonly user: Fields;
+  readonly cluster: KubeconfigFields;
+  readonly user: KubeconfigFields;
 }
 
 export type Identity =
@@ -28,7 +28,7 @@ const contextName = 'default-context';
  * @param authorities in place of those that `cluster` has
  */
 export const renderKubeconfig = (
-  cluster: Fields,
+  cluster: KubeconfigFields,
   authorities: Authorities | undefined,
   identity: Identity,
 ): string =>
@@ -70,7 +70,7 @@ export async function withOtherAuthorities(
   return changed === text ? undefined : changed;
 }
 
-function withAuthorities(cluster: Fields, authorities: Authorities): Fields {
+function withAuthorities(cluster: KubeconfigFields, authorities: Authorities): KubeconfigFields {
   const { 'certificate-authority': _, 'certificate-authority-data': __, ...rest } = cluster;
   // Clients refuse a kubeconfig that has both.
   if (cluster['insecure-skip-tls-verify'] === true) return rest;
@@ -79,7 +79,7 @@ function withAuthorities(cluster: Fields, authorities: Authorities): Fields {
     : { ...rest, 'certificate-authority-data': base64(authorities.data) };
 }
 
-const buildUser = (identity: Identity): Fields =>
+const buildUser = (identity: Identity): KubeconfigFields =>
   'token' in identity
     ? { token: identity.token }
     : {
@@ -121,8 +121,8 @@ function findNamedEntry(value: unknown, list: string, name: unknown): unknown {
     : undefined;
 }
 
-const asFields = (value: unknown): Fields =>
-  typeof value === 'object' && value !== null ? (value as Fields) : {};
+const asFields = (value: unknown): KubeconfigFields =>
+  typeof value === 'object' && value !== null ? (value as KubeconfigFields) : {};
 const field = (value: unknown, key: string): unknown => asFields(value)[key];
 
 const base64 = (bytes: string | Uint8Array): string =>

@@ -17,9 +17,9 @@ export interface CredentialManager {
   readonly check: (isRefused: boolean) => Promise<boolean>;
 }
 
-const firstPause = 60_000;
+const firstRenewalPause = 60_000;
 /** Each try leaves a CertificateSigningRequest in the cluster for a day. */
-const longestPause = 4 * 3600_000;
+const longestRenewalPause = 4 * 3600_000;
 
 /**
  * Credentials outside of rotations: the kubelet's first ones, and the agent's, renewed in time. It
@@ -52,7 +52,7 @@ export function createCredentialManager(
       changed();
     } catch (error) {
       if (signal.aborted) return;
-      nextTry = monotonic(clock) + Math.min(firstPause * 2 ** failures, longestPause);
+      nextTry = monotonic(clock) + Math.min(firstRenewalPause * 2 ** failures, longestRenewalPause);
       failures += 1;
       const detail = error instanceof Error ? error.message : String(error);
       const code = isOver ? 'CERTIFICATE_EXPIRED' : 'CERTIFICATE_NOT_RENEWED';

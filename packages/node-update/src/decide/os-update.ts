@@ -66,19 +66,19 @@ export function decideOsUpdate(
   if (record.state === 'running' && facts.hasBegun === false) return { do: 'run' };
   const mayRunAgain = record.runs - (record.knownRuns ?? 0) < interruptedRuns;
   if (hasRebooted) {
-    if (mayRunAgain && finalFailure === undefined && isUnfinished(record, facts)) {
+    if (mayRunAgain && finalFailure === undefined && isCommandUnfinished(record, facts)) {
       return { do: 'run' };
     }
     const reboot = `the node rebooted into ${facts.version} instead of ${facts.wanted}`;
     // Here a reboot by the command cannot be distinguished from a power loss.
     if (record.state === 'running') {
-      return fail(
+      return failOsUpdate(
         'OS_ROLLED_BACK',
         `${reboot} before the OS update command ended${facts.hint ?? ''}`,
       );
     }
     const before = record.failure === undefined ? '' : `; before, ${record.failure.detail}`;
-    return fail(
+    return failOsUpdate(
       'OS_ROLLED_BACK',
       `${reboot}: the update was rolled back${before}${facts.hint ?? ''}`,
     );
@@ -90,7 +90,7 @@ export function decideOsUpdate(
   }
   if (record.state === 'installed') {
     if (elapsed < timeouts.reboot) return { do: 'wait', for: 'reboot' };
-    return fail(
+    return failOsUpdate(
       'OS_NOT_REBOOTED',
       `${facts.wanted} is installed, but the node was not rebooted within ${timeouts.reboot / 1000} s and runs ${facts.version}`,
     );
@@ -102,14 +102,14 @@ export function decideOsUpdate(
   if (record.state === 'interrupted') {
     return mayRunAgain
       ? { do: 'run' }
-      : fail(
+      : failOsUpdate(
           'OS_UPDATE_RETRIES_EXHAUSTED',
           `the OS update command was interrupted ${interruptedRuns} times`,
         );
   }
   if (millisecondsSince(record, 'firstRun', facts) < timeouts.osRetryWindow) return { do: 'run' };
   const lastRun = record.failure === undefined ? '' : `; in the last run, ${record.failure.detail}`;
-  return fail(
+  return failOsUpdate(
     'OS_UPDATE_RETRIES_EXHAUSTED',
     `the OS update did not succeed in ${record.runs} runs within ${timeouts.osRetryWindow / 1000} s${lastRun}`,
   );
@@ -119,7 +119,7 @@ export function decideOsUpdate(
  * The command was interrupted, or asked for a retry. Without a trace it does not count as
  * interrupted: it may have rebooted the node.
  */
-const isUnfinished = ({ state }: OsUpdateRecord, { hasBegun }: OsUpdateFacts): boolean =>
+const isCommandUnfinished = ({ state }: OsUpdateRecord, { hasBegun }: OsUpdateFacts): boolean =>
   state === 'running' ? hasBegun === true : state !== 'installed';
 
 /**
@@ -145,7 +145,7 @@ const millisecondsSince = (
 const interruptedRuns = 3;
 
 const failure = (code: Failure['code'], detail: string): Failure => ({ code, detail });
-const fail = (code: Failure['code'], detail: string): OsUpdateDecision => ({
+const failOsUpdate = (code: Failure['code'], detail: string): OsUpdateDecision => ({
   do: 'fail',
   failure: failure(code, detail),
 });

@@ -51,10 +51,10 @@ function parse(json: string): unknown {
   }
 }
 
-type Fields = Readonly<Record<string, ConfigSchema>>;
+type FieldSchemas = Readonly<Record<string, ConfigSchema>>;
 
 /** Unknown fields are allowed, because a later release may add some to format 1. */
-export const object = (required: Fields, optional: Fields = {}): ConfigSchema => ({
+export const object = (required: FieldSchemas, optional: FieldSchemas = {}): ConfigSchema => ({
   type: 'object',
   properties: { ...required, ...optional },
   required: Object.keys(required),
@@ -78,7 +78,7 @@ const plan = object(
   { containerd: { ...object({ registries: strings }), nullable: true } },
 );
 const jobs = list(object({ unit: string, command: string, phase: string }));
-const run = object(
+const runSchema = object(
   { id: string, checksum: string, plan, done: strings, finished: { type: 'boolean' } },
   {
     order: { ...object({ claim: string, attempt: object({}) }), nullable: true },
@@ -87,7 +87,7 @@ const run = object(
 );
 
 const journalFormat = defineConfig<Journal>({
-  ...object({ format: { const: 1 } }, { applied: string, leftovers: plan, jobs, run }),
+  ...object({ format: { const: 1 } }, { applied: string, leftovers: plan, jobs, run: runSchema }),
   // The agent never writes null.
   additionalProperties: { not: { type: 'null' } },
 });

@@ -2,7 +2,7 @@ import type { Unit } from '@gardener-inplace/api';
 import { diffUnits, type InPlaceFlags } from '@gardener-inplace/worker-pool';
 import type { Plan, TouchedUnit } from './plan.js';
 
-export interface Wanted {
+export interface WantedFilesAndUnits {
   readonly files: readonly string[];
   readonly units: readonly Unit[];
 }
@@ -12,14 +12,14 @@ export interface Wanted {
  * Against the last applied config a revert is no change at all, so the places that the old plan
  * touched are gone through again: wanted ones are written, others removed.
  */
-export function withLeftovers(plan: Plan, leftovers: Plan, wanted: Wanted): Plan {
-  const files = split(
+export function withLeftovers(plan: Plan, leftovers: Plan, wanted: WantedFilesAndUnits): Plan {
+  const files = splitByWanted(
     [...leftovers.files.changed, ...leftovers.files.removed],
     (path) => path,
     wanted.files,
   );
   const touched = byName([...leftovers.units.removed, ...leftovers.units.changed]);
-  const units = split(
+  const units = splitByWanted(
     touched,
     ({ name }) => name,
     wanted.units.map(({ name }) => name),
@@ -127,7 +127,11 @@ export function withoutObsolete(
 const without = (names: readonly string[], others: readonly string[]): readonly string[] =>
   names.filter((name) => !others.includes(name));
 
-function split<T>(entries: readonly T[], nameOf: (entry: T) => string, wanted: readonly string[]) {
+function splitByWanted<T>(
+  entries: readonly T[],
+  nameOf: (entry: T) => string,
+  wanted: readonly string[],
+) {
   const names = new Set(wanted);
   return {
     wanted: entries.filter((entry) => names.has(nameOf(entry))),

@@ -2,11 +2,11 @@ import type { Node } from '@gardener-inplace/api';
 import type { HostReport } from '@gardener-inplace/node-state/agent';
 import type { CommandResult } from '../ports.js';
 import type { Timeouts } from '../settings.js';
-import type { Moment, PoolJournal } from './journal.js';
+import type { MonotonicMoment, PoolJournal } from './journal.js';
 import type { Work } from './work.js';
 
 /** What `decidePoolAction` decides from. Its moment is the present. */
-export interface PoolFacts extends Moment {
+export interface PoolFacts extends MonotonicMoment {
   readonly journal: PoolJournal;
   /** Milliseconds since the epoch. */
   readonly now: number;

@@ -14,7 +14,7 @@ export interface PoolJournal {
   readonly run?: PoolRun | undefined;
   /** The `prepare` or `apply` that has been started, until its end is recorded. */
   readonly command?: Command | undefined;
-  readonly staged?: Staged | undefined;
+  readonly staged?: PrepareOutcome | undefined;
   readonly success?: Success | undefined;
   /**
    * What a failed run has left undone. `upToDate` may not show that. Once its pool is gone, any
@@ -62,13 +62,13 @@ export function journalFor(
  * A point in time that a correction of the clock does not move. `since` is monotonic, so it counts
  * only within that boot.
  */
-export interface Moment {
+export interface MonotonicMoment {
   readonly bootID: string;
   readonly since: number;
 }
 
 /** `resume` follows the second boot that interrupted `apply`. */
-const steps = [
+const poolSteps = [
   'record',
   'ask',
   'prepare',
@@ -80,10 +80,10 @@ const steps = [
 ] as const;
 
 /** One update of the drained node. Its moment is the start of the step. */
-export interface PoolRun extends Moment {
+export interface PoolRun extends MonotonicMoment {
   readonly work: Work;
   readonly order: Order;
-  readonly step: (typeof steps)[number];
+  readonly step: (typeof poolSteps)[number];
   /** How often each command has been started. */
   readonly starts: { readonly prepare: number; readonly apply: number };
   /** A boot has cut `apply` short. */
@@ -107,7 +107,7 @@ export interface PoolRun extends Moment {
   readonly failure?: string | undefined;
 }
 
-export interface Command extends Moment {
+export interface Command extends MonotonicMoment {
   /** What the command runner knows it by. */
   readonly id: string;
   readonly name: 'prepare' | 'apply';
@@ -115,7 +115,7 @@ export interface Command extends Moment {
 }
 
 /** How `prepare` has ended for a revision. */
-interface Staged {
+interface PrepareOutcome {
   readonly revision: string;
   /** In a row; 0 after a success. */
   readonly failures: number;
@@ -154,7 +154,7 @@ const order = object({
   attempt: object({ bootID: string, started: string }),
 });
 const starts = object({ prepare: number, apply: number });
-const report = object({ revision: string, state: string, at: string });
+const reportSchema = object({ revision: string, state: string, at: string });
 const poolEntrySchemas = {
   staged: object({ revision: string, failures: number, at: number }, { detail: string }),
   success: object({ revision: string, relapses: number }, { at: number }),
@@ -166,9 +166,9 @@ const format = defineConfig<PoolJournal>(
     {},
     {
       run: object(
-        { ...moment, work, order, step: { enum: steps }, starts },
+        { ...moment, work, order, step: { enum: poolSteps }, starts },
         {
-          report,
+          report: reportSchema,
           failure: string,
           changedOn: string,
           asksToReboot: { type: 'boolean' },

@@ -23,10 +23,10 @@ import {
 import { journalFor, type PoolJournal, type PoolRun } from './journal.js';
 import { reportNotes } from './node-marks.js';
 import {
-  continueRun,
+  continuePoolRun,
   followCommand,
   isFirstTryOnRequest,
-  isUnfinished,
+  hasUnfinishedWork,
   type PoolFailure,
 } from './run.js';
 import { hour, minute, poolOf, type Work } from './work.js';
@@ -38,7 +38,7 @@ import { hour, minute, poolOf, type Work } from './work.js';
 export function decidePoolAction(given: PoolFacts): PoolAction {
   const { journal, node, duties = [], answers } = given;
   if (journal.command !== undefined) return followCommand(given, journal.command);
-  if (journal.run !== undefined) return continueRun(given, journal.run);
+  if (journal.run !== undefined) return continuePoolRun(given, journal.run);
   if (node === undefined) return wait(Infinity);
   const obeyed = duties.map(({ work }) => poolOf(work));
   const factsFor = (work: Work): PoolFacts => ({
@@ -114,7 +114,7 @@ function shownReport(
   request: string | undefined,
 ): HostReport {
   if (report.state !== 'up-to-date') return report;
-  if (isUnfinished(facts)) return { ...report, state: 'outdated' };
+  if (hasUnfinishedWork(facts)) return { ...report, state: 'outdated' };
   return request === undefined ? report : { ...report, state: 'outdated', onRequest: true };
 }
 

@@ -56,7 +56,7 @@ export interface PoolMemory {
 }
 
 /** Reads only what the decision needs, so that a run does not depend on the API server. */
-export async function observe(
+export async function observeForPools(
   journal: PoolJournal,
   memory: PoolMemory,
   agent: PoolAgent,

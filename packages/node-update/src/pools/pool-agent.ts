@@ -8,7 +8,7 @@ import { isForbidden, messageOf, ProblemError } from '../problems/problem.js';
 import type { PoolAction, PoolFacts } from './facts.js';
 import { type OpenJournal, openPoolJournal, type PoolJournal } from './journal.js';
 import { decidePoolAction } from './next.js';
-import { observe, type PoolAgent, type PoolMemory } from './observe.js';
+import { observeForPools, type PoolAgent, type PoolMemory } from './observe.js';
 import { isUnanswered } from './run.js';
 import { poolOf, quoted, buildHostReport, buildCommandRequest } from './work.js';
 
@@ -31,9 +31,9 @@ export async function runPoolAgent(options: PoolAgent): Promise<void> {
       try {
         if (journal === undefined) await ports.questions.stop(questionId(agent));
         journal ??= await openPoolJournal(ports);
-        const facts = await observe(journal.current(), memory, agent);
+        const facts = await observeForPools(journal.current(), memory, agent);
         showSilence(facts, ports);
-        pause = await carryOut(decidePoolAction(facts), facts, journal, memory, agent);
+        pause = await carryOutAction(decidePoolAction(facts), facts, journal, memory, agent);
         failures = 0;
         ports.problems?.clear('reconcile');
       } catch (error) {
@@ -54,7 +54,7 @@ export async function runPoolAgent(options: PoolAgent): Promise<void> {
 const questionId = ({ nodeName }: PoolAgent): string => `upToDate/${nodeName}`;
 
 /** Resolves to the pause before the next decision, in milliseconds. */
-async function carryOut(
+async function carryOutAction(
   action: PoolAction,
   facts: PoolFacts,
   journal: OpenJournal,
@@ -78,7 +78,7 @@ async function carryOut(
       if (memory.hasAsked) memory.askedAt = facts.since;
       break;
     case 'ask': {
-      const result = await run(
+      const result = await runPoolCommand(
         ports.questions,
         buildCommandRequest(action.work, 'upToDate', questionId(agent)),
         agent,
@@ -171,7 +171,7 @@ async function afterSave(
   }
   if (command === undefined) return;
   logger.info({ command: command.name, revision: command.work.revision }, 'running a command');
-  memory.ended = await run(
+  memory.ended = await runPoolCommand(
     commands,
     buildCommandRequest(command.work, command.name, command.id),
     agent,
@@ -179,7 +179,7 @@ async function afterSave(
 }
 
 /** A command that cannot be started, for example on a full disk, has failed. */
-const run = (
+const runPoolCommand = (
   runner: CommandRunner,
   request: CommandRequest,
   { signal }: PoolAgent,

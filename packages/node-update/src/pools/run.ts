@@ -40,7 +40,7 @@ export type PoolFailure = `${FailureCodeOf<'pool'>}: ${string}`;
 
 const prefixes = { prepare: 'PREPARE', apply: 'APPLY' } as const;
 
-function fail(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction {
+function failRun(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction {
   const { journal, bootID } = facts;
   const { step } = run;
   const left =
@@ -51,7 +51,7 @@ function fail(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction 
   return goTo({ ...facts, journal: { ...journal, unfinished } }, { ...run, failure }, 'report');
 }
 
-export const isUnfinished = ({ journal: { unfinished }, bootID }: PoolFacts): boolean =>
+export const hasUnfinishedWork = ({ journal: { unfinished }, bootID }: PoolFacts): boolean =>
   unfinished?.step === 'apply' || unfinished?.bootID === bootID;
 
 /** Whether the run has done its work, and may yet succeed. */
@@ -66,7 +66,7 @@ const afterCut = (facts: PoolFacts, run: PoolRun): PoolAction =>
   goTo(facts, { ...run, wasCut: true }, run.wasCut === true ? 'resume' : 'apply');
 
 /** The next action of a run that has no command running. */
-export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
+export function continuePoolRun(facts: PoolFacts, run: PoolRun): PoolAction {
   const { node, bootID, timeouts } = facts;
   const { step } = run;
   const isOpen =
@@ -93,13 +93,13 @@ export function continueRun(facts: PoolFacts, run: PoolRun): PoolAction {
     return afterCut(facts, run);
   }
   if (run.bootID !== bootID) return goTo(facts, run, step === 'reboot' ? 'verify' : step);
-  if (step === 'prepare' || step === 'apply') return start(facts, run, step);
+  if (step === 'prepare' || step === 'apply') return startCommand(facts, run, step);
   if (step !== 'reboot') return ask(facts, run);
   const { rebootRequest: request, since } = facts;
   const began = run.asksToReboot === true ? (request?.first ?? since) : run.since;
   if (since - began >= timeouts.reboot) {
     const cause = request?.error ?? 'check what blocks its shutdown';
-    return fail(
+    return failRun(
       facts,
       run,
       `NOT_REBOOTED: the host did not reboot within ${durationText(timeouts.reboot)}: ${cause}`,
@@ -127,14 +127,14 @@ function unlessDrained(
   if (unreadSince !== undefined) {
     return since - unreadSince < nodeReadTimeout(timeouts) ? wait(timeouts.poll) : undefined;
   }
-  return isWithdrawn(node, run.order) ? fail(facts, run, failure) : undefined;
+  return isWithdrawn(node, run.order) ? failRun(facts, run, failure) : undefined;
 }
 
 function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
   const { reboot, poll } = facts.timeouts;
   if (facts.since - run.since < reboot) return wait(poll);
   const cause = `a shutdown is scheduled or has begun, and the host was not back within ${durationText(reboot)}`;
-  return fail(facts, run, `NOT_REBOOTED: ${cause}; reboot it, or run "shutdown -c", then retry`);
+  return failRun(facts, run, `NOT_REBOOTED: ${cause}; reboot it, or run "shutdown -c", then retry`);
 }
 
 /**
@@ -144,13 +144,13 @@ function awaitShutdown(facts: PoolFacts, run: PoolRun): PoolAction {
 function askToReboot(facts: PoolFacts, run: PoolRun): PoolAction {
   const { node, hasAsked } = facts;
   if (node === undefined) return wait(Infinity);
-  if (isWithdrawn(node, run.order)) return fail(facts, run, notRebooted);
+  if (isWithdrawn(node, run.order)) return failRun(facts, run, notRebooted);
   const answer = node.metadata?.annotations?.[marks.reboot];
   if (answer === undefined || (answer === 'agreed' && hasAsked === true)) return { do: 'reboot' };
   // The controller has marked the update as failed without seeing the request. Ending the run
   // reports the reason, and lets an installer replace the agent.
   if (isUnanswered(facts) && readiness(node).result === 'failed') {
-    return fail(facts, run, unanswered);
+    return failRun(facts, run, unanswered);
   }
   if (answer !== 'ask' && hasAsked === true) return wait(10_000);
   return {
@@ -222,7 +222,7 @@ function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   const answer = facts.answers.get(poolOf(run.work));
   if (answer === undefined) return { do: 'ask', work: run.work };
   const { report } = answer;
-  const isDueAnyway = isUnfinished(facts) || run.request !== undefined;
+  const isDueAnyway = hasUnfinishedWork(facts) || run.request !== undefined;
   const isDue = report.state === 'outdated' || (report.state === 'up-to-date' && isDueAnyway);
   if (isDue && run.step === 'ask') return goTo(facts, run, 'prepare');
   if (report.state === 'up-to-date') return goTo(facts, { ...run, report }, 'report');
@@ -234,8 +234,8 @@ function ask(facts: PoolFacts, run: PoolRun): PoolAction {
   }
   // A half-finished `apply` may also have broken what `upToDate` looks at.
   return run.step === 'resume'
-    ? start(facts, run, 'apply')
-    : fail(facts, { ...run, report }, wrongAnswer(facts, run, answer));
+    ? startCommand(facts, run, 'apply')
+    : failRun(facts, { ...run, report }, wrongAnswer(facts, run, answer));
 }
 
 function wrongAnswer(
@@ -253,7 +253,7 @@ function wrongAnswer(
   return `STILL_OUTDATED: upToDate still exits with 1 ${when}; correct the pool or the host, then retry${output}`;
 }
 
-function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolAction {
+function startCommand(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolAction {
   const { work, starts } = run;
   const { staged } = facts.journal;
   if (
@@ -270,7 +270,7 @@ function start(facts: PoolFacts, run: PoolRun, name: Command['name']): PoolActio
   const pause = run.step === name && starts[name] > 0 ? run.since + delay - facts.since : 0;
   if (pause > 0) return wait(pause);
   if (starts[name] >= mostStarts) {
-    return fail(
+    return failRun(
       facts,
       run,
       `${prefixes[name]}_INTERRUPTED: a signal or a reboot ended ${name} ${mostStarts} times; check the host, then retry`,
@@ -342,7 +342,9 @@ export function followCommand(
     if (name === 'prepare') return goTo(ended, run, 'apply');
     return goTo(ended, run, hasBooted ? 'verify' : afterApply(facts, run));
   }
-  if (!wasKilled(end) && !hasBooted) return fail(ended, run, `${prefixes[name]}_FAILED: ${detail}`);
+  if (!wasKilled(end) && !hasBooted) {
+    return failRun(ended, run, `${prefixes[name]}_FAILED: ${detail}`);
+  }
   return hasBooted && name === 'apply' ? afterCut(ended, run) : goTo(ended, run, name);
 }
 
@@ -355,7 +357,7 @@ function deliver(facts: PoolFacts, run: PoolRun, node: Node): PoolAction {
   if (silence !== undefined) {
     const { kubeletHealth = defaultTimeouts.kubeletHealth, poll } = facts.timeouts;
     if (facts.since - facts.kubelet!.since < kubeletHealth) return wait(poll);
-    return fail(
+    return failRun(
       facts,
       run,
       `KUBELET_UNHEALTHY: the kubelet was not back within ${durationText(kubeletHealth)}: ${silence}; repair it, then retry`,

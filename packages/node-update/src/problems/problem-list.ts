@@ -32,7 +32,7 @@ export function createProblemList(clock: Clock, changed: () => void): ProblemLis
   const entries = (): readonly Entry[] => [...bySource.values()].flat();
   const toEntry = ({ code, place, detail, help }: Problem): Entry => {
     const problem = { code, place: shorten(place), detail: shorten(detail), help: shorten(help) };
-    const known = entries().find((entry) => isSame(entry.problem, problem));
+    const known = entries().find((entry) => isSameProblem(entry.problem, problem));
     if (known !== undefined && monotonic(clock) - known.described < keepDetailFor) return known;
     return {
       problem: { ...problem, since: known?.problem.since ?? new Date(clock.now()).toISOString() },
@@ -53,13 +53,15 @@ export function createProblemList(clock: Clock, changed: () => void): ProblemLis
     current: () =>
       entries()
         .map(({ problem }) => problem)
-        .filter((problem, at, all) => all.findIndex((other) => isSame(problem, other)) === at)
+        .filter(
+          (problem, at, all) => all.findIndex((other) => isSameProblem(problem, other)) === at,
+        )
         .slice(0, maximumProblems),
   };
 }
 
 /** Missing rights differ only in the server's message. */
-const isSame = (a: Problem, b: Problem): boolean =>
+const isSameProblem = (a: Problem, b: Problem): boolean =>
   a.code === b.code &&
   a.place === b.place &&
   (a.code !== 'ACCESS_MISSING' || a.detail === b.detail);

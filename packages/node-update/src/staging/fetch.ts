@@ -4,14 +4,18 @@ import { errorDetail } from '../problems/error-detail.js';
 import { ProblemError } from '../problems/problem.js';
 import {
   type FileInImage,
-  type Staged,
+  type StagedDownloads,
   stagedPath,
   stopStageCommand,
   writeStaged,
 } from './store.js';
 
 /** An image that was there before is not ours to remove, nor is one of which that is unknown. */
-async function withImage({ ports, signal }: Agent, staged: Staged, image: string): Promise<Staged> {
+async function withImage(
+  { ports, signal }: Agent,
+  staged: StagedDownloads,
+  image: string,
+): Promise<StagedDownloads> {
   if (staged.images.includes(image)) return staged;
   const isThere = await ports.images?.has?.(image, signal).catch(() => true);
   return isThere === false ? { ...staged, images: [...staged.images, image] } : staged;
@@ -23,7 +27,7 @@ async function withImage({ ports, signal }: Agent, staged: Staged, image: string
  */
 export async function fetchFile(
   agent: Agent,
-  staged: Staged,
+  staged: StagedDownloads,
   { image, filePathInImage }: FileInImage,
 ): Promise<void> {
   const { files, images } = agent.ports;
@@ -42,7 +46,7 @@ export async function fetchFile(
  */
 export async function fetchSandboxImage(
   agent: Agent,
-  before: Staged,
+  before: StagedDownloads,
   image: string,
 ): Promise<void> {
   const { ports, signal } = agent;
@@ -63,7 +67,7 @@ export async function fetchSandboxImage(
  */
 export async function stageOs(
   { ports, settings, signal }: Agent,
-  staged: Staged,
+  staged: StagedDownloads,
   version: string,
 ): Promise<void> {
   const [command = '', ...args] = settings.osStageCommand ?? [];

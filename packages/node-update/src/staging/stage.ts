@@ -22,7 +22,13 @@ import { errorDetail } from '../problems/error-detail.js';
 import { classifyError } from '../problems/problem.js';
 import { fetchFile, fetchSandboxImage, stageOs } from './fetch.js';
 import { listImages, type Needs, findStagingNeeds } from './needs.js';
-import { discardAll, discardOthers, type FileInImage, type Staged, stagedPath } from './store.js';
+import {
+  discardAll,
+  discardOthers,
+  type FileInImage,
+  type StagedDownloads,
+  stagedPath,
+} from './store.js';
 
 export interface StagingStep {
   /** For the Node. Absent if no config is held back. */
@@ -32,13 +38,13 @@ export interface StagingStep {
   readonly requeueAfter?: number;
 }
 
-type Waiting = Extract<Next, { readonly do: 'wait' }>;
+type WaitDecision = Extract<Next, { readonly do: 'wait' }>;
 
 /**
  * Removes what no config needs any more, and says what an agent that is waiting has to stage next.
  */
 export async function nextStaging(
-  next: Waiting,
+  next: WaitDecision,
   observation: Observation,
   agent: Agent,
 ): Promise<StagingStep> {
@@ -117,7 +123,9 @@ export async function nextStaging(
     },
     // After the first look the Secret is watched, so that a newer config can end the download.
     ...(kind && {
-      work: isFirstLook ? async () => undefined : () => attempt(fetch, mayFail, remembered, agent),
+      work: isFirstLook
+        ? async () => undefined
+        : () => tryDownload(fetch, mayFail, remembered, agent),
     }),
     ...(requeueAfter !== undefined && { requeueAfter }),
   };
@@ -127,7 +135,7 @@ export async function nextStaging(
  * The retry of a failed update uses what is staged, unless the kubelet is the cause: its image may
  * have been repaired.
  */
-const isOver = (next: Waiting, { journal }: Observation): boolean =>
+const isOver = (next: WaitDecision, { journal }: Observation): boolean =>
   next.for === 'retry'
     ? journal.run?.failure?.code === 'KUBELET_UNHEALTHY'
     : next.for === 'change' || next.for === 'corrected-config';
@@ -157,7 +165,7 @@ async function missingFile(
 
 function classifyOsStaging(
   { osVersion }: Needs,
-  { os }: Staged,
+  { os }: StagedDownloads,
   command: readonly string[] | undefined,
 ): StagingFacts['os'] {
   if (osVersion === undefined) return undefined;
@@ -188,7 +196,7 @@ async function findDiskShortage(files: FileSystem): Promise<string | undefined> 
  * Runs one download, which a newer config ends at once. A failure is remembered for the next
  * report.
  */
-async function attempt(
+async function tryDownload(
   fetch: (own: Agent) => Promise<void>,
   mayFail: boolean,
   remembered: StagingMemory,

@@ -13,7 +13,7 @@ export type FileInImage = Pick<ImageFile, 'image' | 'filePathInImage'>;
  * What may have been staged. Each entry is written before its download begins, so an agent that is
  * killed leaves nothing unknown.
  */
-export interface Staged {
+export interface StagedDownloads {
   /** Paths of the staged files. A file is complete if it exists. */
   readonly files: readonly string[];
   /** Images that containerd did not have before. */
@@ -32,26 +32,26 @@ const directory = `${stateDirectory}/staged`;
 /** Outside the directory, so that it goes last. */
 const recordPath = `${stateDirectory}/staged.json`;
 
-const nothingStaged: Staged = { files: [], images: [] };
+const nothingStaged: StagedDownloads = { files: [], images: [] };
 
 export const stagedPath = ({ image, filePathInImage }: FileInImage): string =>
   `${directory}/${createHash('sha256').update(`${image}\0${filePathInImage}`).digest('hex').slice(0, 16)}`;
 
-const strings = (value: unknown): readonly string[] =>
+const stringsIn = (value: unknown): readonly string[] =>
   Array.isArray(value) ? value.filter((each) => typeof each === 'string') : [];
 
 /** Undefined if nothing is staged. What cannot be read is staged again. */
-export async function readStaged(files: FileSystem): Promise<Staged | undefined> {
+export async function readStaged(files: FileSystem): Promise<StagedDownloads | undefined> {
   const text = await readText(files, recordPath);
   if (text === undefined) return undefined;
   const value = parseJson(text);
   if (!isRecord(value)) return nothingStaged;
   const { version, attempt, isDone } = isRecord(value['os']) ? value['os'] : {};
   return {
-    files: strings(value['files']).filter((path) => posix.dirname(path) === directory),
-    images: strings(value['images']),
-    sandboxImage: strings([value['sandboxImage']])[0],
-    sandboxFailure: strings([value['sandboxFailure']])[0],
+    files: stringsIn(value['files']).filter((path) => posix.dirname(path) === directory),
+    images: stringsIn(value['images']),
+    sandboxImage: stringsIn([value['sandboxImage']])[0],
+    sandboxFailure: stringsIn([value['sandboxFailure']])[0],
     os:
       typeof version === 'string' && typeof attempt === 'string'
         ? { version, attempt, isDone: isDone === true }
@@ -59,7 +59,7 @@ export async function readStaged(files: FileSystem): Promise<Staged | undefined>
   };
 }
 
-export const writeStaged = (files: FileSystem, staged: Staged): Promise<void> =>
+export const writeStaged = (files: FileSystem, staged: StagedDownloads): Promise<void> =>
   files.write(recordPath, JSON.stringify(staged), 0o600);
 
 /** Puts a staged file in place. Returns false if it is not staged. */
@@ -74,23 +74,26 @@ export async function installStaged(files: FileSystem, file: ImageFile): Promise
 /** The command outlives a killed agent, and must never run beside another one. */
 export async function stopStageCommand(
   { commands }: Ports,
-  staged: Staged | undefined,
+  staged: StagedDownloads | undefined,
 ): Promise<void> {
   if (staged?.os?.isDone === false) await commands.stop(staged.os.attempt);
 }
 
 /** What the current config still has a use for. */
-export interface Wanted {
+export interface WantedDownloads {
   readonly files: readonly string[];
   readonly images: readonly string[];
   readonly osVersion?: string | undefined;
 }
 
 /** Removes what was staged for another config. Returns what is left. */
-export async function discardOthers(ports: Ports, wanted: Wanted): Promise<Staged> {
+export async function discardOthers(
+  ports: Ports,
+  wanted: WantedDownloads,
+): Promise<StagedDownloads> {
   const staged = await readStaged(ports.files);
   if (staged === undefined) return nothingStaged;
-  const kept: Staged = {
+  const kept: StagedDownloads = {
     files: staged.files.filter((path) => wanted.files.includes(path)),
     images: staged.images.filter((image) => wanted.images.includes(image)),
     sandboxImage: wanted.images.find((image) => image === staged.sandboxImage),
@@ -112,7 +115,7 @@ export async function discardAll(ports: Ports, images: readonly string[]): Promi
   await ports.files.remove(recordPath);
 }
 
-async function remove(ports: Ports, staged: Staged, kept: Staged): Promise<void> {
+async function remove(ports: Ports, staged: StagedDownloads, kept: StagedDownloads): Promise<void> {
   if (kept.os === undefined) await stopStageCommand(ports, staged);
   for (const path of staged.files) if (!kept.files.includes(path)) await ports.files.remove(path);
   for (const image of staged.images.filter((each) => !kept.images.includes(each))) {

@@ -29,7 +29,7 @@ export async function untilNodeShows({
     const { operatingSystemVersion = '', kubelet = '' } = inPlaceSpecOf(config).value ?? {};
     const other = [
       ...otherKubelet(node, kubelet),
-      ...otherSystem(node, operatingSystemVersion, await ports.host.osRelease()),
+      ...describeOtherSystem(node, operatingSystemVersion, await ports.host.osRelease()),
     ];
     if (other.length === 0) return done;
     if (monotonic(ports.clock) >= deadline) {
@@ -53,7 +53,7 @@ export function otherKubelet({ status }: Node, wanted: string): readonly string[
  * The kubelet reports only `PRETTY_NAME`, which may not have the wanted version. Then it must agree
  * with the name on the machine.
  */
-function otherSystem({ status }: Node, wanted: string, osRelease = ''): readonly string[] {
+function describeOtherSystem({ status }: Node, wanted: string, osRelease = ''): readonly string[] {
   const shown = versionIn(`PRETTY_NAME=${status?.nodeInfo?.osImage ?? ''}`, 'PRETTY_NAME');
   if (shown === undefined || wanted === '' || isInLine(shown, wanted)) return [];
   return isSameLine(shown, versionIn(osRelease, 'PRETTY_NAME') ?? '')

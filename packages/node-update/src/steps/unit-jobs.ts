@@ -40,7 +40,7 @@ export const readUnitState = async (
   unit: string,
 ): Promise<UnitState | undefined> => (await services.states?.([unit]).catch(() => undefined))?.[0];
 
-const isSame = (one: JobRequest, other: JobRequest): boolean =>
+const isSameJobRequest = (one: JobRequest, other: JobRequest): boolean =>
   one.unit === other.unit && one.command === other.command && one.key === other.key;
 
 /**
@@ -59,7 +59,7 @@ export async function runJobs(
   const { ports, signal, run } = context;
   const bootID = await ports.host.bootID();
   const recorded = (request: JobRequest): UnitJob | undefined =>
-    run().jobs?.find((job) => isSame(job, request));
+    run().jobs?.find((job) => isSameJobRequest(job, request));
   const save = jobRecorder(context);
   const due: JobRequest[] = [];
   const errors: unknown[] = [];

@@ -160,9 +160,9 @@ async function hasLostOrder({
   }
 }
 
-type Moment = Pick<OsUpdateRecord, 'state' | 'failure' | 'knownRuns'>;
+type OsUpdateProgress = Pick<OsUpdateRecord, 'state' | 'failure' | 'knownRuns'>;
 
-function interpretCommandResult(result: CommandResult): Moment {
+function interpretCommandResult(result: CommandResult): OsUpdateProgress {
   const verdict = classifyCommand(result);
   if (verdict === 'installed') return { state: verdict };
   const failure: Failure = {
@@ -194,7 +194,7 @@ const redacted = (result: CommandResult): CommandResult => ({
 async function note(
   { ports, run, record }: StepContext,
   bootID: string,
-  moment: Moment,
+  moment: OsUpdateProgress,
 ): Promise<void> {
   const now = ports.clock.now();
   const ticks = monotonic(ports.clock);

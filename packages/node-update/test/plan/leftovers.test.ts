@@ -1,7 +1,11 @@
 import { describe, expect, it } from '@jest/globals';
 import fc from 'fast-check';
 import { noFlags } from '@gardener-inplace/worker-pool';
-import { mergeLeftovers, type Wanted, withLeftovers } from '../../src/plan/leftovers.js';
+import {
+  mergeLeftovers,
+  type WantedFilesAndUnits,
+  withLeftovers,
+} from '../../src/plan/leftovers.js';
 import { emptyPlan } from '../../src/plan/plan.js';
 import type { Plan, TouchedUnit } from '../../src/index.js';
 
@@ -30,7 +34,7 @@ const touched: Plan = {
 };
 
 describe('what an abandoned run touched', () => {
-  const wanted: Wanted = {
+  const wanted: WantedFilesAndUnits = {
     files: ['/changed', '/removed'],
     units: [
       { name: 'changed.service', content: 'x', dropIns: [{ name: 'kept.conf', content: '' }] },

@@ -6,7 +6,7 @@ import {
   indexDisruptions,
   indexPods,
 } from '../drain/disruptions.js';
-import { hasDrainLimit, isFailing } from '../drain/force.js';
+import { hasDrainLimit, hasForceCondition } from '../drain/force.js';
 import { overriddenBudgets } from '../drain/override.js';
 import { podsToDrain } from '../drain/pods.js';
 import { endOfDelay } from '../node/load-balancers.js';
@@ -24,15 +24,15 @@ import { isMeltdown, resolveLimit, silenceIn } from './gates/limit.js';
 import { findUnavailableNodes } from './gates/neighbours.js';
 import { listCanceledDrains } from './gates/canceled-drains.js';
 import { automatic, type RolloutNode } from './node.js';
-import { drainStartOf, hasSlot } from './observe/nodes.js';
-import type { ClusterFacts, Driver, Pool, RolloutContext } from './types.js';
+import { drainStartOf, hasSlotInPool } from './observe/nodes.js';
+import type { ClusterFacts, Driver, RolloutPool, RolloutContext } from './types.js';
 
 /**
  * The one way into the core: joins what a driver knows with the policy. The costly parts are
  * computed when they are first asked for.
  */
 export function createRollout<N extends RolloutNode, D extends Driver<N>>(
-  pool: Pool<N>,
+  pool: RolloutPool<N>,
   driver: D,
   policy: ResolvedPolicy,
   now: string,
@@ -96,7 +96,7 @@ function resolveEffectivePolicy({
 
 /** The evictions of a pool. `known` is what the driver knows better. */
 export function disruptionsOfPool(
-  pool: Pool,
+  pool: RolloutPool,
   policy: ResolvedPolicy,
   rolloutStart: number | undefined,
   known: Partial<DisruptionFacts> = {},
@@ -112,7 +112,8 @@ export function disruptionsOfPool(
   const members = new Map(budgets.length === 0 ? [] : pool.nodes.map((each) => [each.name, each]));
   const elsewhere = indexPods(otherPods);
   const draining = [...members.values()].filter(
-    (each) => hasSlot(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase),
+    (each) =>
+      hasSlotInPool(pool, each) && ['Draining', 'Candidate', 'Selected'].includes(each.phase),
   );
   return indexDisruptions({
     nodes,
@@ -125,7 +126,8 @@ export function disruptionsOfPool(
     drainSince: (name) => (members.has(name) ? drainStartOf(members.get(name)!) : undefined),
     hasLimit: (name) =>
       members.has(name) &&
-      (hasDrainLimit(policy, members.get(name)!.settings) || isFailing(members.get(name)!.node)),
+      (hasDrainLimit(policy, members.get(name)!.settings) ||
+        hasForceCondition(members.get(name)!.node)),
     draining: [...draining.map(({ name }) => name), ...awayElsewhere],
     override: { budgets: overriddenBudgets(policy, known.canGiveBack), rolloutStart },
     canGiveBack: true,
@@ -163,7 +165,10 @@ export function requeueDelay(
  * write to an object which an earlier decision writes to: their precondition would fail. Closing an
  * unused slot is tried on any node, since nothing else frees it.
  */
-export function compatible({ cluster }: Pool, decisions: readonly Decision[]): readonly Decision[] {
+export function compatible(
+  { cluster }: RolloutPool,
+  decisions: readonly Decision[],
+): readonly Decision[] {
   const leftAlone = new Set(
     cluster.nodes.filter(isUpdatedByGardenlet).map((node) => `Node/${nameOf(node)}`),
   );

@@ -7,7 +7,7 @@ import {
   readMarks,
   wayBackOwner,
 } from '@gardener-inplace/node-state/internal';
-import { type Refusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
+import { type DrainRefusal, successTime, wasUpdatedOnRequest } from '../node/history.js';
 import { nameOf } from '../objects/helpers.js';
 import { type PastFault, isAboutAll } from './record/past-fault.js';
 
@@ -160,7 +160,7 @@ export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
 ): readonly N[] => nodes.filter((each) => !isSelectedByUser(each));
 
 /** A canceled drain whose node was given back. */
-export interface CanceledDrain extends Refusal {
+export interface CanceledDrain extends DrainRefusal {
   readonly name: string;
   readonly member: RolloutNode;
   readonly obstacle: Obstacle | undefined;

@@ -111,7 +111,7 @@ export function observe(given: StartContext): Observation {
     wave.flatMap((name) =>
       given.setAside?.has(name)
         ? []
-        : workloadHealth.against(name, tracks.get(name)).map(({ pod }) => pod),
+        : workloadHealth.regressionsOn(name, tracks.get(name)).map(({ pod }) => pod),
     );
   const recovery = isWaveOver ? recoveryProblem(context, progress, onWave()) : undefined;
   // Kept by a conductor that can read the workload, or it and one that cannot would overwrite each

@@ -38,7 +38,7 @@ export interface ClusterFacts {
 }
 
 /** Which nodes a driver rolls, and what it has stored about them. */
-export interface Pool<N extends RolloutNode = RolloutNode> {
+export interface RolloutPool<N extends RolloutNode = RolloutNode> {
   readonly nodes: readonly N[];
   /** Tells this pool's candidates from those of other pools, for a driver that has no other way. */
   readonly id?: string | undefined;
@@ -140,7 +140,7 @@ export interface UpdatesAround {
 export interface RolloutContext<
   N extends RolloutNode = RolloutNode,
   D extends Driver<N> = Driver<N>,
-> extends Pool<N> {
+> extends RolloutPool<N> {
   readonly driver: D;
   readonly policy: ResolvedPolicy;
   /** The policy as it applies to the starts of this pool. */

@@ -92,7 +92,7 @@ const unreadyHelp =
 
 function refusalHelp(pod: Pod, budget: PodDisruptionBudget): string {
   const change = permanentRefusal(budget) === undefined ? undefined : changeHelp(pod, budget);
-  if (isUnready(pod)) {
+  if (hasUnreadyCondition(pod)) {
     return change === undefined ? unreadyHelp : `${unreadyHelp}; once it is ready, ${change}`;
   }
   if (change === undefined) return 'get the other pods of the PodDisruptionBudget ready again';
@@ -109,7 +109,7 @@ function changeHelp(pod: Pod, budget: PodDisruptionBudget): string {
   return `unless an operator manages the PodDisruptionBudget and opens it during the drain, ${openingHelp(pod, budget)}`;
 }
 
-export const isUnready = ({ status }: Pod): boolean =>
+export const hasUnreadyCondition = ({ status }: Pod): boolean =>
   status?.conditions?.some(
     (condition) => condition.type === 'Ready' && condition.status !== 'True',
   ) === true;
@@ -156,7 +156,7 @@ export const asksBudgets = (pod: Pod, cordonedSince?: string): boolean =>
  * policy `AlwaysAllow`.
  */
 export function passesUnready(pod: Pod, { spec, status = {} }: PodDisruptionBudget): boolean {
-  if (!isUnready(pod)) return false;
+  if (!hasUnreadyCondition(pod)) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = status;
   return (
     spec?.unhealthyPodEvictionPolicy === 'AlwaysAllow' ||
@@ -235,7 +235,7 @@ export const exhaustedSince = ({ status }: PodDisruptionBudget): string | undefi
     ?.lastTransitionTime;
 
 /** Since when it has allowed evictions. Undefined if that is unknown. */
-export const openSince = ({ status }: PodDisruptionBudget): string | undefined =>
+export const allowsEvictionsSince = ({ status }: PodDisruptionBudget): string | undefined =>
   status?.conditions?.find((each) => each.type === 'DisruptionAllowed' && each.status === 'True')
     ?.lastTransitionTime;
 
@@ -279,7 +279,7 @@ export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): P
   if (!limit.ok) return budget;
   const desiredHealthy =
     maxUnavailable === undefined ? limit.value : Math.max(0, covered.length - limit.value);
-  const currentHealthy = covered.filter(isServing).length;
+  const currentHealthy = covered.filter(isHealthyForBudget).length;
   const disruptionsAllowed = Math.max(0, currentHealthy - desiredHealthy);
   const generation = budget.metadata?.generation ?? 1;
   return {
@@ -295,10 +295,10 @@ export function withStatus(budget: PodDisruptionBudget, pods: readonly Pod[]): P
   };
 }
 
-export const isServing = (pod: Pod): boolean =>
+export const isHealthyForBudget = (pod: Pod): boolean =>
   pod.metadata?.deletionTimestamp === undefined &&
   (pod.status?.phase ?? 'Running') === 'Running' &&
-  !isUnready(pod);
+  !hasUnreadyCondition(pod);
 
 export const isExpected = ({ metadata, status }: Pod): boolean =>
   metadata?.deletionTimestamp === undefined &&

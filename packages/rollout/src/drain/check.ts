@@ -8,7 +8,7 @@ import {
 import { controllerOf, groupBy, isReady, podName } from '../objects/helpers.js';
 import { warnOfDroppedFeatures } from '../objects/read.js';
 import { type PoolPolicy, resolvePolicy } from '../policy/policy.js';
-import { indexBudgets, isServing } from './budgets.js';
+import { indexBudgets, isHealthyForBudget } from './budgets.js';
 import { type NodeObjects, readNodeObjects } from './cluster.js';
 import { indexEvictions } from './evictions.js';
 import { longestGrace } from './force.js';
@@ -157,14 +157,14 @@ export function drainFacts(
 const podNodeName = ({ spec }: Pod): string => spec?.nodeName ?? '';
 
 function indexReplicas(pods: readonly Pod[]): DrainFacts['replicasOf'] {
-  const workloads = [...groupBy(pods.filter(isServing), replicatedBy)];
+  const workloads = [...groupBy(pods.filter(isHealthyForBudget), replicatedBy)];
   const replicas = new Map(
     workloads.map(([key, own]) => [
       key,
       { count: own.length, nodes: new Set(own.map(podNodeName)) },
     ]),
   );
-  return (pod) => (isServing(pod) ? replicas.get(replicatedBy(pod) ?? '') : undefined);
+  return (pod) => (isHealthyForBudget(pod) ? replicas.get(replicatedBy(pod) ?? '') : undefined);
 }
 
 /**

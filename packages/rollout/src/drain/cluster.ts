@@ -39,11 +39,13 @@ export function readNodeObjects(
       );
     }
   }
-  const allPods = distinct(pods.map(readablePod));
+  const allPods = distinctObjects(pods.map(readablePod));
   return {
-    nodes: inOrder(distinct(nodes.map(readableNode).filter(({ metadata }) => metadata?.name))),
+    nodes: inOrder(
+      distinctObjects(nodes.map(readableNode).filter(({ metadata }) => metadata?.name)),
+    ),
     pods: allPods,
-    budgets: inOrder(distinct(budgets.map(readableBudget))).map((budget) =>
+    budgets: inOrder(distinctObjects(budgets.map(readableBudget))).map((budget) =>
       withStatus(budget, allPods),
     ),
     volumes: readVolumes(volumes),
@@ -54,7 +56,7 @@ export function readNodeObjects(
  * Overlapping dumps list an object twice, which would make one replica look like two. The later
  * copy wins.
  */
-const distinct = <T extends Node | Pod | PodDisruptionBudget>(
+const distinctObjects = <T extends Node | Pod | PodDisruptionBudget>(
   objects: readonly T[],
 ): readonly T[] => [
   ...new Map(

@@ -66,7 +66,7 @@ export function forceReason({
 }
 
 /** Whether the node's health ends its drain by force, if it stays as it is. */
-export const isFailing = (node: Node): boolean => findForceConditions(node).length > 0;
+export const hasForceCondition = (node: Node): boolean => findForceConditions(node).length > 0;
 
 /**
  * The conditions that lead to force once they have lasted. `Ready=Unknown` counts only for a node

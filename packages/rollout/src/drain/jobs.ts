@@ -69,12 +69,12 @@ export function identifyJob(pod: Pod): JobOfPod | undefined {
   return { kind: owner.kind, name: owner.name };
 }
 
-const isRunning = (pod: Pod): boolean =>
+const isRunningAndMustLeave = (pod: Pod): boolean =>
   pod.status?.phase !== 'Pending' && !isTerminating(pod) && staysBecause(pod) === undefined;
 
-type Amounts = Readonly<Record<string, string | number>>;
+type DeviceAmounts = Readonly<Record<string, string | number>>;
 type Containers = readonly {
-  readonly resources?: { readonly limits?: Amounts; readonly requests?: Amounts };
+  readonly resources?: { readonly limits?: DeviceAmounts; readonly requests?: DeviceAmounts };
 }[];
 
 interface DeviceFields {
@@ -153,7 +153,7 @@ function formatJobTitle({ kind, name }: JobOfPod, pods: readonly Pod[]): string 
   return `${owner?.kind ?? kind} ${owner?.name ?? name}`;
 }
 
-const advice =
+const adviceIfUnmarked =
   'the annotation inplace.gardener.cloud/do-not-disturb=true on its pods gives it podHoldTimeout to finish';
 const adviceIfMarked = 'set podHoldTimeout to the time that it still needs';
 
@@ -164,7 +164,7 @@ export function jobRisks(
   now: string | undefined,
 ): readonly DrainRisk[] {
   const jobKey = (pod: Pod): string | undefined => {
-    const job = pod.spec?.nodeName && isRunning(pod) ? identifyJob(pod) : undefined;
+    const job = pod.spec?.nodeName && isRunningAndMustLeave(pod) ? identifyJob(pod) : undefined;
     return job && `${pod.metadata?.namespace ?? ''}/${job.kind}/${job.name}`;
   };
   const risks = [...groupBy(pods, jobKey).values()].flatMap((all): DrainRisk | [] => {
@@ -193,7 +193,7 @@ export function jobRisks(
       help:
         nodes.length > 1
           ? 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then'
-          : `an eviction loses its unsaved work; ${members.every(hasOwnMark) ? adviceIfMarked : advice}`,
+          : `an eviction loses its unsaved work; ${members.every(hasOwnMark) ? adviceIfMarked : adviceIfUnmarked}`,
       job: { name, nodes },
     };
   });

@@ -1,7 +1,7 @@
 import type { Node, Pod } from '@gardener-inplace/api';
 import { list, object, readAs, text } from '@gardener-inplace/node-state/internal';
 import { nodeSelector } from '../objects/shapes.js';
-import { type NodeSelector, type NodeSelectorTerm, selects } from './placement.js';
+import { type NodeSelector, type NodeSelectorTerm, termSelectsNode } from './placement.js';
 
 /** The fields of a PersistentVolume that give its claim and the nodes that can mount it. */
 export interface PersistentVolume {
@@ -49,7 +49,8 @@ export function indexLocalClaims(
     if (allowed === undefined) return spec?.hostPath !== undefined;
     return !nodes.some(
       (node) =>
-        node.metadata?.name !== pod.spec?.nodeName && allowed.some((term) => selects(term, node)),
+        node.metadata?.name !== pod.spec?.nodeName &&
+        allowed.some((term) => termSelectsNode(term, node)),
     );
   };
   return (pod) => {

@@ -49,7 +49,7 @@ function meets(
   return matches({ matchExpressions: [requirement] }, labels);
 }
 
-export const selects = (
+export const termSelectsNode = (
   { matchExpressions = [], matchFields = [] }: NodeSelectorTerm,
   node: Node,
 ): boolean =>
@@ -71,7 +71,9 @@ export function isSelectedBy(pod: Pod, node: Node): boolean {
   if (matchLabels !== undefined && !matches({ matchLabels }, node.metadata?.labels ?? {})) {
     return false;
   }
-  return requiredAffinity(pod)?.nodeSelectorTerms?.some((term) => selects(term, node)) ?? true;
+  return (
+    requiredAffinity(pod)?.nodeSelectorTerms?.some((term) => termSelectsNode(term, node)) ?? true
+  );
 }
 
 export const toleratesAll = ({ spec }: Pod, taints: readonly Taint[]): boolean =>

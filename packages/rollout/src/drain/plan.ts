@@ -34,11 +34,11 @@ export interface DrainInput {
   /** Set this if the caller does not keep eviction responses. Default: false. */
   readonly isForgetful?: boolean;
   /** Pods that a disruption budget covers or that must not be deleted, by `namespace/name`. */
-  readonly held?: ReadonlyMap<string, Hold>;
+  readonly held?: ReadonlyMap<string, HeldPod>;
 }
 
 /** How the drain treats such a pod. */
-interface Hold {
+interface HeldPod {
   /** The pod is protected: the deadline of the drain does not delete it. */
   readonly isGuarded: boolean;
   /**
@@ -113,7 +113,7 @@ interface Course {
   readonly countsFrom?: string;
 }
 
-type Step = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
+type PodStep = 'evict' | 'end' | 'remove' | Omit<WaitingPod, 'pod'>;
 
 /**
  * The next step of a drain. Evicts the pods that are due, waits for those that are terminating or
@@ -151,7 +151,7 @@ export function planDrain(
     ...remaining.filter((pod) => !isCritical(pod)),
     ...remaining.filter(isCritical),
   ].map((pod) => [pod, stepFor(pod, timed, first, areOthersLeft, asksAll)] as const);
-  const podsFor = (step: Step): readonly Pod[] =>
+  const podsFor = (step: PodStep): readonly Pod[] =>
     steps.filter(([, each]) => each === step).map(([pod]) => pod);
   const waiting = steps.flatMap(([pod, step]) =>
     typeof step === 'string' ? [] : [{ pod: podName(pod), ...step }],
@@ -183,7 +183,7 @@ export function planDrain(
  * A critical pod is evicted out of turn only if a refusal can end the drain. Its budget allows no
  * eviction, so the pod stays anyway.
  */
-const isAskedFirst = (pod: Pod, hold: Hold | undefined): boolean =>
+const isAskedFirst = (pod: Pod, hold: HeldPod | undefined): boolean =>
   hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));
 
 function stepFor(
@@ -192,7 +192,7 @@ function stepFor(
   first: readonly Pod[],
   areOthersLeft: boolean,
   asksAll: boolean,
-): Step {
+): PodStep {
   const { evictions, force, limits, now, time, held } = input;
   const answer = own(evictions, pod.metadata?.uid ?? '');
   if (isDeletedForGood(pod)) return { why: whyLeaving(pod)!, answer: undefined };

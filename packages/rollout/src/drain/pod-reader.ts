@@ -3,7 +3,7 @@ import type { CheckedObject } from '@gardener-inplace/node-state';
 import { plainList, readObject } from '../objects/read.js';
 import { deviceFields, groupAnnotation, identifyJob } from './jobs.js';
 import { schedulingFailure } from './placement.js';
-import { safeToEvict } from './risks.js';
+import { safeToEvictAnnotations } from './risks.js';
 import { placementFields } from './room/needs.js';
 import { trimPod } from './trim-pod.js';
 
@@ -67,7 +67,7 @@ const trimLocalVolumes = ({ spec }: Pod) =>
       })),
   );
 
-const checkedAnnotations = [...safeToEvict, groupAnnotation];
+const checkedAnnotations = [...safeToEvictAnnotations, groupAnnotation];
 
 function withCheckedAnnotations(kept: Annotations, all: Annotations): Annotations {
   const more = checkedAnnotations.flatMap((key) =>

@@ -31,14 +31,16 @@ export function staysBecause(pod: Pod, cordonedSince?: string): StayReason | und
     return 'daemon-set';
   }
   if (pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed') return 'finished';
-  return cordonedSince !== undefined && hasReturned(pod, cordonedSince) ? 'returned' : undefined;
+  return cordonedSince !== undefined && hasReturnedDespiteCordon(pod, cordonedSince)
+    ? 'returned'
+    : undefined;
 }
 
 /** Allows for clock skew, and for the API server's timestamps being whole seconds. */
 export const clocksDifferByMilliseconds = 5000;
 
 /** Such a pod would come back after every eviction. */
-const hasReturned = (pod: Pod, cordonedSince: string): boolean =>
+const hasReturnedDespiteCordon = (pod: Pod, cordonedSince: string): boolean =>
   Date.parse(pod.metadata?.creationTimestamp ?? '') >
     Date.parse(cordonedSince) - clocksDifferByMilliseconds && toleratesCordon(pod);
 
@@ -83,7 +85,7 @@ export const isMoving = ({ metadata }: Pod): boolean =>
  * Pod annotation, set by you. `true` delays the drain of the pod's node, for at most the policy's
  * `podHoldTimeout`.
  */
-const doNotDisturb = 'inplace.gardener.cloud/do-not-disturb';
+const doNotDisturbAnnotation = 'inplace.gardener.cloud/do-not-disturb';
 
 /**
  * Pod annotation, set by you. `true`, or a duration from the pod's start, works like
@@ -95,11 +97,11 @@ const karpenterMark = 'karpenter.sh/do-not-disrupt';
  * Pod annotation, set by you. `false` works like `do-not-disturb`. The policy's `podHoldTimeout`
  * says in which pools.
  */
-const safeToEvict = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
+const safeToEvictAnnotation = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 
 const doNotDisturbAnnotations = [
-  [doNotDisturb, 'true'],
-  [safeToEvict, 'false'],
+  [doNotDisturbAnnotation, 'true'],
+  [safeToEvictAnnotation, 'false'],
   [karpenterMark, 'true'],
 ] as const;
 
@@ -131,4 +133,4 @@ export function doNotDisturbMark(
 }
 
 export const hasOwnMark = ({ metadata }: Pod): boolean =>
-  metadata?.annotations?.[doNotDisturb] === 'true';
+  metadata?.annotations?.[doNotDisturbAnnotation] === 'true';

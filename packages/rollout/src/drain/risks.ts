@@ -64,8 +64,8 @@ export interface DrainRisk {
      */
     | 'SINGLE_REPLICA'
     /**
-     * Disrupts: the pod has an `emptyDir`, `ephemeral` or `hostPath` volume, or a volume that is
-     * tied to its node. Fix: Copy what you need, or use a volume that other nodes can mount.
+     * Disrupts: the pod has an `emptyDir`, `ephemeral` or `checkHostPath` volume, or a volume that
+     * is tied to its node. Fix: Copy what you need, or use a volume that other nodes can mount.
      */
     | 'LOCAL_DATA'
     /**
@@ -116,7 +116,7 @@ export interface DrainFacts {
   readonly missingFeatures: (pod: Pod) => readonly string[];
 }
 
-type Check = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | undefined;
+type RiskCheck = (pod: Pod, facts: DrainFacts) => Omit<DrainRisk, 'node' | 'pod'> | undefined;
 
 /**
  * Whether an operator runs the pod and could move or replace it: it has peers on other nodes, or is
@@ -127,7 +127,7 @@ function hasOperator(pod: Pod, { replicasOf }: DrainFacts): boolean {
   return isCustomKind && (runsToCompletion(pod) || (replicasOf(pod)?.nodes.size ?? 0) > 1);
 }
 
-const budget: Check = (pod, facts) => {
+const checkBudget: RiskCheck = (pod, facts) => {
   const { budgetsOf, deadlockOf, isOverridden } = facts;
   const deadlock = deadlockOf(pod);
   const end = isOverridden(pod) ? ', so it is deleted when the drain times out' : '';
@@ -169,7 +169,7 @@ const budget: Check = (pod, facts) => {
   return { kind, effect: 'delays', detail: `${refuses} right now`, help };
 };
 
-const doNotDisturb: Check = (pod, { now = '' }) => {
+const checkDoNotDisturb: RiskCheck = (pod, { now = '' }) => {
   const mark = doNotDisturbMark(pod, Date.parse(now) || undefined);
   if (mark === undefined) return undefined;
   return {
@@ -183,7 +183,7 @@ const doNotDisturb: Check = (pod, { now = '' }) => {
 /** Every pod of a Job has this finalizer, and the Job controller removes it promptly. */
 const jobTracking = 'batch.kubernetes.io/job-tracking';
 
-const finalizer: Check = ({ metadata }) => {
+const checkFinalizers: RiskCheck = ({ metadata }) => {
   const names = metadata?.finalizers?.filter((name) => name !== jobTracking) ?? [];
   if (names.length === 0) return undefined;
   return {
@@ -196,7 +196,7 @@ const finalizer: Check = ({ metadata }) => {
 
 const longGraceMilliseconds = 10 * 60_000;
 
-const gracePeriod: Check = (pod, { drainTimeoutMilliseconds: timeout }) => {
+const checkGracePeriod: RiskCheck = (pod, { drainTimeoutMilliseconds: timeout }) => {
   const grace = graceOf(pod);
   if (timeout !== undefined && grace > timeout) {
     return {
@@ -215,7 +215,7 @@ const gracePeriod: Check = (pod, { drainTimeoutMilliseconds: timeout }) => {
   };
 };
 
-const barePod: Check = (pod) => {
+const checkBarePod: RiskCheck = (pod) => {
   if (controllerOf(pod) !== undefined) return undefined;
   return {
     kind: 'BARE_POD',
@@ -234,7 +234,7 @@ export function runsToCompletion(pod: Pod): boolean {
   );
 }
 
-const singleReplica: Check = (pod, { replicasOf }) => {
+const checkSingleReplica: RiskCheck = (pod, { replicasOf }) => {
   const owner = controllerOf(pod);
   const replicas = replicasOf(pod);
   if (owner === undefined || runsToCompletion(pod) || replicas?.nodes.size !== 1) return undefined;
@@ -253,7 +253,7 @@ const singleReplica: Check = (pod, { replicasOf }) => {
 };
 
 /** The cluster autoscaler's annotations: for all local volumes of a pod, and for a list of them. */
-export const safeToEvict = [
+export const safeToEvictAnnotations = [
   'cluster-autoscaler.kubernetes.io/safe-to-evict',
   'cluster-autoscaler.kubernetes.io/safe-to-evict-local-volumes',
 ] as const;
@@ -263,7 +263,7 @@ export const safeToEvict = [
  * to lose.
  */
 function disposableIn({ metadata }: Pod): (volume: PodVolume) => boolean {
-  const [all, some = ''] = safeToEvict.map((key) => metadata?.annotations?.[key]);
+  const [all, some = ''] = safeToEvictAnnotations.map((key) => metadata?.annotations?.[key]);
   const declared = new Set<string | undefined>(some.split(',').map((each) => each.trim()));
   return ({ name, emptyDir }) => {
     const isInMemory = /^(Memory|HugePages)/.test(String(emptyDir?.medium));
@@ -271,8 +271,8 @@ function disposableIn({ metadata }: Pod): (volume: PodVolume) => boolean {
   };
 }
 
-const scratch =
-  (type: 'emptyDir' | 'ephemeral'): Check =>
+const createScratchCheck =
+  (type: 'emptyDir' | 'ephemeral'): RiskCheck =>
   (pod) => {
     const isDisposable = disposableIn(pod);
     const names =
@@ -288,7 +288,7 @@ const scratch =
     };
   };
 
-const hostPath: Check = ({ spec }) => {
+const checkHostPath: RiskCheck = ({ spec }) => {
   const names =
     spec?.volumes?.filter((volume) => volume['hostPath'] !== undefined).map(({ name }) => name) ??
     [];
@@ -301,7 +301,7 @@ const hostPath: Check = ({ spec }) => {
   };
 };
 
-const localVolume: Check = (pod, { localClaims }) => {
+const checkLocalVolumes: RiskCheck = (pod, { localClaims }) => {
   const claims = localClaims(pod);
   if (claims.length === 0) return undefined;
   return {
@@ -312,7 +312,7 @@ const localVolume: Check = (pod, { localClaims }) => {
   };
 };
 
-const features: Check = (pod, { missingFeatures }) => {
+const checkFeatures: RiskCheck = (pod, { missingFeatures }) => {
   const missing = missingFeatures(pod);
   if (missing.length === 0) return undefined;
   return {
@@ -323,18 +323,23 @@ const features: Check = (pod, { missingFeatures }) => {
   };
 };
 
-const localData = [scratch('emptyDir'), scratch('ephemeral'), hostPath, localVolume];
+const localDataChecks = [
+  createScratchCheck('emptyDir'),
+  createScratchCheck('ephemeral'),
+  checkHostPath,
+  checkLocalVolumes,
+];
 const allChecks = [
-  budget,
-  doNotDisturb,
-  finalizer,
-  gracePeriod,
-  barePod,
-  singleReplica,
-  ...localData,
-  features,
+  checkBudget,
+  checkDoNotDisturb,
+  checkFinalizers,
+  checkGracePeriod,
+  checkBarePod,
+  checkSingleReplica,
+  ...localDataChecks,
+  checkFeatures,
 ];
 
 /** A drain cannot harm a pod that is already terminating, but still has to wait for it. */
-export const checksFor = ({ metadata }: Pod): readonly Check[] =>
-  metadata?.deletionTimestamp === undefined ? allChecks : [finalizer, gracePeriod];
+export const checksFor = ({ metadata }: Pod): readonly RiskCheck[] =>
+  metadata?.deletionTimestamp === undefined ? allChecks : [checkFinalizers, checkGracePeriod];

@@ -31,10 +31,14 @@ export function drainWrites(
   return {
     why,
     writes: [
-      ...evict.map((pod): Write => ({ ...about(pod), verb: 'evict' })),
-      ...end.map((pod): Write => ({ ...about(pod), verb: 'delete', ...conditionFor(pod) })),
+      ...evict.map((pod): Write => ({ ...podWriteTarget(pod), verb: 'evict' })),
+      ...end.map((pod): Write => ({
+        ...podWriteTarget(pod),
+        verb: 'delete',
+        ...conditionFor(pod),
+      })),
       ...remove.map((pod): Write => ({
-        ...about(pod),
+        ...podWriteTarget(pod),
         verb: 'delete',
         gracePeriodSeconds: 0,
         ...conditionFor(pod),
@@ -61,7 +65,7 @@ export function checkDrained(
     : [podSelector === undefined ? check : { ...check, podSelector }];
 }
 
-const about = (pod: Pod) => ({
+const podWriteTarget = (pod: Pod) => ({
   store: 'target' as const,
   resource: resources.pods,
   object: { namespace: pod.metadata?.namespace, name: nameOf(pod) },

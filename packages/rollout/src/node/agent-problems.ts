@@ -27,14 +27,14 @@ const checkLog = 'check the log of the node agent';
  */
 export function readAgentProblems({ metadata, status }: Node): readonly AgentProblem[] {
   const report = metadata?.annotations?.[marks.agentProblems];
-  if (report !== undefined) return parseReport(report).slice(0, maxProblems).map(bounded);
+  if (report !== undefined) return parseReport(report).slice(0, maxProblems).map(truncateProblem);
   const units = status?.conditions?.find(
     (condition) => condition.type === 'SystemdUnitsReady' && condition.status === 'False',
   );
   if (units === undefined) return [];
   const detail = units.message || 'systemd units are unhealthy';
   return [
-    bounded({
+    truncateProblem({
       code: 'UNIT_FAILED',
       detail,
       help: 'check the units with systemctl status',
@@ -59,7 +59,7 @@ function parseReport(report: string): readonly AgentProblem[] {
   }
 }
 
-const bounded = ({ code, place, detail, help, since }: AgentProblem): AgentProblem => ({
+const truncateProblem = ({ code, place, detail, help, since }: AgentProblem): AgentProblem => ({
   code: code.slice(0, maxLength),
   place: place?.slice(0, maxLength),
   detail: detail.slice(0, maxLength),

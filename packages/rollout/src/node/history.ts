@@ -74,7 +74,7 @@ export function claimTime({ attempt, lastUpdate = '' }: NodeMarks, now: string):
 }
 
 /** Records that a drain was abandoned because the node's pods could not be evicted. */
-export interface Refusal {
+export interface DrainRefusal {
   /** RFC 3339. */
   readonly at: string;
   /** Number of consecutive abandoned drains. */
@@ -89,7 +89,7 @@ const longestPauseMilliseconds = 8 * 60 * 60_000;
  * Parses the annotation `drain-refused`: a time, then the text of `formatRefusal`. Undefined if it
  * is missing or malformed.
  */
-export function parseDrainRefusal(node: Node | undefined): Refusal | undefined {
+export function parseDrainRefusal(node: Node | undefined): DrainRefusal | undefined {
   const [at = '', ...words] = (node?.metadata?.annotations?.[marks.drainRefused] ?? '').split(' ');
   if (!isMoment(at)) return undefined;
   const text = words.join(' ');
@@ -105,6 +105,6 @@ export const formatRefusal = (count: number, reason: string): string =>
  * When the drain may be retried, in milliseconds since the epoch. The backoff doubles each time,
  * from half an hour up to eight hours.
  */
-export const backoffUntil = ({ at, count }: Refusal): number =>
+export const backoffUntil = ({ at, count }: DrainRefusal): number =>
   Date.parse(at) +
   Math.min(longestPauseMilliseconds, shortestPauseMilliseconds * 2 ** (Math.min(count, 20) - 1));

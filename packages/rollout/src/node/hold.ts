@@ -11,7 +11,7 @@ import { shownTime, timestamp } from '../objects/time.js';
  */
 export const holdAnnotation = 'inplace.gardener.cloud/hold';
 
-const longestReason = 500;
+const maximumHoldReasonLength = 500;
 
 /** A request to leave a node out of rollouts. It does not stop an update that has begun. */
 export interface Hold {
@@ -38,7 +38,7 @@ export function holdOf(node: Input<Node>, now: string | Date): Hold | undefined 
   warnOfKind(node, 'Node');
   const text = node?.metadata?.annotations?.[holdAnnotation];
   if (typeof text !== 'string') return undefined;
-  const hold = parseHold(text) ?? { reason: text.slice(0, longestReason) };
+  const hold = parseHold(text) ?? { reason: text.slice(0, maximumHoldReasonLength) };
   return hold.until !== undefined && Date.parse(hold.until) <= time ? undefined : hold;
 }
 
@@ -49,7 +49,7 @@ function parseHold(text: string): Hold | undefined {
     if (until !== undefined && end === undefined) return undefined;
     return {
       ...(end !== undefined && { until: timestamp(end) }),
-      ...(typeof reason === 'string' && { reason: reason.slice(0, longestReason) }),
+      ...(typeof reason === 'string' && { reason: reason.slice(0, maximumHoldReasonLength) }),
       ...(cancelDrain === true && { cancelDrain }),
     };
   } catch {

@@ -35,7 +35,7 @@ const needsUser = (meaning: string, help: string): BlockerCodeEntry => ({
   meaning,
   help,
 });
-const none = (meaning: string): BlockerCodeEntry => ({
+const nothingPending = (meaning: string): BlockerCodeEntry => ({
   needs: 'none',
   meaning,
   help: 'nothing to do',
@@ -416,6 +416,6 @@ export const blockerCodes = {
   ),
 
   // Nothing is pending.
-  DONE: none('the node is up to date'),
-  IDLE: none('no in-place update is pending'),
+  DONE: nothingPending('the node is up to date'),
+  IDLE: nothingPending('no in-place update is pending'),
 } as const satisfies Readonly<Record<string, BlockerCodeEntry>>;

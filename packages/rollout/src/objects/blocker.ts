@@ -128,7 +128,7 @@ export const hasTrait = (blocker: Blocker | undefined, trait: Trait): boolean =>
   blocker !== undefined &&
   own<BlockerCodeEntry>(blockerCodes, blocker.code)?.traits?.includes(trait) === true;
 
-const actions: Readonly<Record<BlockerAction['type'], string>> = {
+const actionPhrases: Readonly<Record<BlockerAction['type'], string>> = {
   retry: 'retry the update',
   resume: 'resume it',
   release: 'release the node',
@@ -148,7 +148,7 @@ export function advice(action: BlockerAction): {
 } {
   const request =
     action.workload === undefined
-      ? actions[action.type]
+      ? actionPhrases[action.type]
       : `set ${action.workload} aside as accepted`;
   return { help: action.intro === undefined ? request : `${action.intro} ${request}`, action };
 }

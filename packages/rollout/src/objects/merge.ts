@@ -5,10 +5,10 @@ export { mergePatch };
 
 type SameScalar = (before: unknown, after: unknown, within: string) => boolean;
 
-const isEmpty = (value: unknown): boolean =>
+const isEmptyValue = (value: unknown): boolean =>
   value === undefined ||
   value === null ||
-  (typeof value === 'object' && Object.values(value).every(isEmpty));
+  (typeof value === 'object' && Object.values(value).every(isEmptyValue));
 
 /**
  * The merge patch that turns one value into the other. Undefined if they are equal. Absent, null
@@ -25,7 +25,7 @@ export function patchBetween(
   name = '',
   within = '',
 ): unknown {
-  if (isEmpty(before) && isEmpty(after)) return undefined;
+  if (isEmptyValue(before) && isEmptyValue(after)) return undefined;
   if (Array.isArray(before) && Array.isArray(after)) {
     const isSame =
       before.length === after.length &&

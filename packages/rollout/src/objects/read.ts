@@ -68,7 +68,7 @@ export function readObject<Kind extends keyof Kinds>(
  * Warns of a promise, text or a Kubernetes list in place of an array. It would read as "there are
  * none".
  */
-function isList<T>(input: readonly T[] | undefined): input is readonly T[] {
+function isListOrWarn<T>(input: readonly T[] | undefined): input is readonly T[] {
   if (Array.isArray(input)) return true;
   warnOfKind(input, 'array');
   return false;
@@ -83,7 +83,7 @@ export function readList<Kind extends keyof Kinds>(
   inputs: readonly ObjectInput<Kinds[Kind]>[] | undefined = [],
   name: string = kind,
 ): { readonly objects: readonly Kinds[Kind][]; readonly unreadable: readonly Unreadable[] } {
-  if (!isList(inputs)) {
+  if (!isListOrWarn(inputs)) {
     return { objects: [], unreadable: [{ object: name, path: '', detail: 'expected a list' }] };
   }
   const objects: Kinds[Kind][] = [];
@@ -137,15 +137,15 @@ export const plainList = <T>(
   kind: keyof Kinds,
   objects: readonly Input<T>[] | undefined,
 ): readonly T[] =>
-  isList(objects)
+  isListOrWarn(objects)
     ? objects.map((each: Input<T>) => (shapes[kind].fits(each) ? (each as T) : toPlain<T>(each)))
     : [];
 
 type Named = { readonly metadata?: ObjectMeta };
 
-const compare = (a = '', b = ''): number => compareStrings(a, b);
+const compareOptionalStrings = (a = '', b = ''): number => compareStrings(a, b);
 const byNamespaceAndName = (a: ObjectMeta | undefined, b: ObjectMeta | undefined): number =>
-  compare(a?.namespace, b?.namespace) || compare(a?.name, b?.name);
+  compareOptionalStrings(a?.namespace, b?.namespace) || compareOptionalStrings(a?.name, b?.name);
 
 /**
  * Sorted as the API server lists them. A cache has another order, and that must not change a plan.

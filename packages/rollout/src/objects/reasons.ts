@@ -2,10 +2,10 @@
 import { advice, blocked } from './blocker.js';
 import { own } from './helpers.js';
 
-const nothing = { help: 'nothing to do' };
+const nothingToDo = { help: 'nothing to do' };
 
 export const reasons = {
-  deleted: blocked('DELETION', 'its machine is being deleted', nothing),
+  deleted: blocked('DELETION', 'its machine is being deleted', nothingToDo),
   gardenlet: blocked('GARDENLET', 'gardenlet updates this node itself'),
   paused: blocked('PAUSED', 'the pool is paused', advice({ type: 'resume' })),
   manual: blocked('MANUAL', 'waiting to be selected', advice({ type: 'select' })),

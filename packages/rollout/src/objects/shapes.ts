@@ -33,7 +33,12 @@ const containerStatuses = list(
   }),
 );
 
-const lastOperation = object({ type: text, state: text, description: text, lastUpdateTime: time });
+const lastOperationShape = object({
+  type: text,
+  state: text,
+  description: text,
+  lastUpdateTime: time,
+});
 
 const machineClass = object({ apiGroup: text, kind: text, name: text });
 
@@ -84,7 +89,9 @@ export const shapes = {
         conditions,
         collisionCount: integer,
         updatedReplicas: integer,
-        failedMachines: list(object({ name: text, ownerRef: text, lastOperation })),
+        failedMachines: list(
+          object({ name: text, ownerRef: text, lastOperation: lastOperationShape }),
+        ),
       }),
     },
     ['spec'],
@@ -110,7 +117,7 @@ export const shapes = {
       spec: object(machineSpec),
       status: object({
         currentStatus: object({ phase: text, lastUpdateTime: text, preserveExpiryTime: text }),
-        lastOperation,
+        lastOperation: lastOperationShape,
       }),
     },
     ['spec'],

@@ -22,13 +22,13 @@ const ownHeader =
  * The characters that a body has as JSON, roughly. It stops counting beyond the limit, so a cycle
  * of YAML aliases ends it too.
  */
-function fits(body: unknown, limit = { left: 20_000 }, depth = 0): boolean {
+function isWithinSizeLimit(body: unknown, limit = { left: 20_000 }, depth = 0): boolean {
   limit.left -= typeof body === 'string' ? body.length + 2 : 2;
   const entries = typeof body === 'object' && body !== null ? Object.entries(body) : [];
   return (
     limit.left >= 0 &&
     depth <= 20 &&
-    entries.every((entry) => entry.every((each) => fits(each, limit, depth + 1)))
+    entries.every((entry) => entry.every((each) => isWithinSizeLimit(each, limit, depth + 1)))
   );
 }
 
@@ -106,7 +106,7 @@ export function* actionErrors(
         if (command !== undefined && value !== undefined) {
           yield [`${at}.${field}`, 'is for requests; remove it or the command'];
         }
-        if (fits(value) && withoutVariables(JSON.stringify(value)).includes('$(')) {
+        if (isWithinSizeLimit(value) && withoutVariables(JSON.stringify(value)).includes('$(')) {
           yield [`${at}.${field}`, unknownPlaceholder];
         }
       }
@@ -124,7 +124,9 @@ export function* actionErrors(
           yield [`${at}.headers`, `must not set ${header}; credentials belong in a Secret`];
         }
       }
-      if (!fits(body)) yield [`${at}.body`, 'must have at most 20,000 characters and 20 levels'];
+      if (!isWithinSizeLimit(body)) {
+        yield [`${at}.body`, 'must have at most 20,000 characters and 20 levels'];
+      }
       if (action['secret'] !== undefined && action['secretDirectory'] !== undefined) {
         yield [`${at}.secretDirectory`, 'is given together with secret; remove one of the two'];
       }

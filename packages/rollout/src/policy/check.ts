@@ -85,7 +85,7 @@ function check(written: unknown, isInUse: boolean): ReturnType<typeof checkPolic
   const matchesSchema: { (value: unknown): boolean; errors?: readonly SchemaError[] } = validate;
   const structural = matchesSchema(value)
     ? []
-    : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describe);
+    : (matchesSchema.errors ?? []).slice(0, maximumErrors).map(describeSchemaError);
   const allErrors = [
     ...misspelt,
     ...structural,
@@ -135,7 +135,7 @@ const invalid = (field: string, detail: string): PolicyError => ({
   detail,
 });
 
-function describe({
+function describeSchemaError({
   instancePath,
   params: { additionalProperty, missingProperty },
   parentSchema,

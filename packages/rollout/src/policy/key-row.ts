@@ -8,7 +8,7 @@ import type { Value } from './values.js';
 export type DriverName = 'machines' | 'manual' | 'nodes' | 'by-hand';
 
 /** One row of the table. */
-export interface Key {
+export interface KeyRow {
   readonly value: Value;
   readonly help: string;
   /** The value that applies if the key is absent. */

@@ -1,7 +1,7 @@
 // The table of policy keys. The types, the schema, its validator and the manual's table follow from
 // it. To add a key: add a row with its `agentLevel`, run `npm run generate`, and read the key with
 // `settingOf` or `millisecondsOf`.
-import type { Key } from './key-row.js';
+import type { KeyRow } from './key-row.js';
 import {
   byLabel,
   checkList,
@@ -16,10 +16,10 @@ import {
   enumValue,
   orComparator,
   share,
-  windows,
+  windowsValue,
 } from './values.js';
 
-export type { DriverName, Key } from './key-row.js';
+export type { DriverName, KeyRow } from './key-row.js';
 
 const managerReleases =
   'machine-controller-manager releases the nodes that kubectl inplace roll selects';
@@ -29,7 +29,7 @@ const noMachines = {
   nodes: 'these nodes have no machines',
 };
 
-const inMilliseconds = (key: string): Key => ({
+const inMilliseconds = (key: string): KeyRow => ({
   value: count(),
   help: `\`${key}\` in milliseconds.`,
   deprecated: `Use \`${key}\`.`,
@@ -40,7 +40,7 @@ const inMilliseconds = (key: string): Key => ({
 /** The keys that say when a node may start. */
 export const scheduleKeys = {
   window: {
-    value: windows,
+    value: windowsValue,
     help: "When nodes may be updated: one window such as `Mon-Thu 22:00-04:00`, a list, or `shoot` for the Shoot's maintenance window. An update starts only if it is expected to finish before the window closes.",
     otherwise: 'always',
     ignoredBy: userChooses,
@@ -146,7 +146,7 @@ export const scheduleKeys = {
     help: 'Requests or commands that run before and after the update of a node, even if it fails. They must be safe to repeat.',
     otherwise: 'none',
   },
-} as const satisfies Record<string, Key>;
+} as const satisfies Record<string, KeyRow>;
 
 /** Every key of a policy. */
 export const policyKeys = {
@@ -298,9 +298,9 @@ export const policyKeys = {
     default: 10,
     isResolved: true,
   },
-} as const satisfies Record<string, Key>;
+} as const satisfies Record<string, KeyRow>;
 
 export type KeyName = keyof typeof policyKeys;
 
 /** The table as a list. */
-export const keyRows = Object.entries(policyKeys) as readonly (readonly [KeyName, Key])[];
+export const keyRows = Object.entries(policyKeys) as readonly (readonly [KeyName, KeyRow])[];

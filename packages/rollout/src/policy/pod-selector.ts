@@ -3,7 +3,7 @@ import { matches } from '@gardener-inplace/api/helpers';
 
 const word = String.raw`[A-Za-z\d](?:[\w.-]{0,61}[A-Za-z\d])?`;
 const key = String.raw`(?:[a-z\d.-]{1,253}/)?${word}`;
-const term = new RegExp(
+const termPattern = new RegExp(
   String.raw`^(?:! *(${key})|(${key})(?: *(!=|==?) *(${word})?| +(in|notin) *\( *(${word}(?: *, *${word})*) *\))?)$`,
 );
 
@@ -13,7 +13,9 @@ const term = new RegExp(
  */
 export function parsePodSelector(text: string): LabelSelector | undefined {
   const terms =
-    text.length > 2000 ? [null] : text.split(/,(?![^()]*\))/).map((each) => term.exec(each.trim()));
+    text.length > 2000
+      ? [null]
+      : text.split(/,(?![^()]*\))/).map((each) => termPattern.exec(each.trim()));
   if (!terms.every((each) => each !== null)) return undefined;
   return {
     matchExpressions: terms.map(

@@ -1,7 +1,7 @@
 import { toPlain } from '@gardener-inplace/api';
 import { readDuration } from '@gardener-inplace/api/helpers';
 import { own } from '../objects/helpers.js';
-import { type DriverName, type Key, type KeyName, keyRows, policyKeys } from './keys.js';
+import { type DriverName, type KeyRow, type KeyName, keyRows, policyKeys } from './keys.js';
 import { matchesEntry } from './patterns.js';
 import { canonicalPolicy } from './spellings.js';
 import type { CanonicalPolicy, PoolPolicy, ResolvedPolicy } from './types.generated.js';
@@ -46,7 +46,7 @@ export const twoSpellings: ReadonlyMap<KeyName, KeyName> = new Map(
   ),
 );
 
-const defaults: Partial<ResolvedPolicy> = Object.fromEntries(
+const resolvedDefaults: Partial<ResolvedPolicy> = Object.fromEntries(
   keyRows
     .filter(([, { isResolved }]) => isResolved)
     .map(([name, key]) => [
@@ -69,7 +69,7 @@ export function withParsedWindow(policy: PoolPolicy): CanonicalPolicy {
 
 /** Fills in the defaults, and converts the timeouts to milliseconds. */
 export function resolvePolicy(policy: PoolPolicy): ResolvedPolicy {
-  const resolved: Record<string, unknown> = Object.assign({}, defaults);
+  const resolved: Record<string, unknown> = Object.assign({}, resolvedDefaults);
   for (const [name, other] of twoSpellings) {
     if (policy[name] !== undefined) resolved[other] = millisecondsOf(policy, name as Duration);
   }
@@ -92,10 +92,10 @@ export interface IgnoredKey {
  */
 export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly IgnoredKey[] {
   const resolved = resolvePolicy(policy);
-  return keyRows.flatMap(([name, key]: readonly [KeyName, Key]) => {
+  return keyRows.flatMap(([name, key]: readonly [KeyName, KeyRow]) => {
     const why = key.ignoredBy?.[driver];
     const compared = twoSpellings.get(name) ?? name;
-    const usual = defaults[compared] ?? key.default;
+    const usual = resolvedDefaults[compared] ?? key.default;
     if (why === undefined || (resolved[compared] ?? usual) === usual) return [];
     return [{ key: policy[name] === undefined ? compared : name, why }];
   });
@@ -105,7 +105,7 @@ export function ignoredKeys(policy: PoolPolicy, driver: DriverName): readonly Ig
 export const withoutIgnored = (policy: PoolPolicy, driver: DriverName): PoolPolicy =>
   Object.fromEntries(
     Object.entries(policy).filter(
-      ([name]) => own<Key>(policyKeys, name)?.ignoredBy?.[driver] === undefined,
+      ([name]) => own<KeyRow>(policyKeys, name)?.ignoredBy?.[driver] === undefined,
     ),
   );
 

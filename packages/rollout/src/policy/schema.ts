@@ -1,14 +1,14 @@
-import { type Key, type KeyName, keyRows } from './keys.js';
+import { type KeyRow, type KeyName, keyRows } from './keys.js';
 
 /** A key's default as the manual writes it. */
-const defaultText = (key: Key): string | undefined =>
+const defaultText = (key: KeyRow): string | undefined =>
   key.otherwise ?? (key.default === undefined ? undefined : `\`${key.default}\``);
 
 /** A key's meaning and default. */
-export const helpText = (key: Key): string =>
+export const helpText = (key: KeyRow): string =>
   defaultText(key) === undefined ? key.help : `${key.help} Default: ${defaultText(key)}.`;
 
-const buildPropertySchema = (key: Key): object => ({
+const buildPropertySchema = (key: KeyRow): object => ({
   ...key.value.schema,
   ...key.value.spelled,
   description: helpText(key),

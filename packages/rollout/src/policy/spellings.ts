@@ -3,7 +3,7 @@
 import { formatDuration, isRecord } from '@gardener-inplace/api';
 import { readDuration, sameContent } from '@gardener-inplace/api/helpers';
 import { keyRows } from './keys.js';
-import { days, duration, timeOfDay, type Value, weekdays, windows } from './values.js';
+import { days, duration, timeOfDay, type Value, weekdays, windowsValue } from './values.js';
 
 /** Reports the part of a value that is wrong. */
 type Refuse = (field: string, detail: string) => void;
@@ -11,23 +11,23 @@ type Refuse = (field: string, detail: string) => void;
 /** Returns the value in its canonical form, or as it is if it cannot be read. */
 type Reader = (value: unknown, field: string, refuse: Refuse) => unknown;
 
-const dayNames = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'];
+const fullDayNames = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday', 'sunday'];
 const dash = /\s*(?:[-\u2010-\u2015\u2212]|\.\.|\bto\b)\s*/gi;
 const longestDuration = 99_999 * 3_600_000;
 
 // What is longer is left to the schema, which refuses it without searching it.
-const isText = (value: unknown): value is string =>
+const isShortString = (value: unknown): value is string =>
   typeof value === 'string' && value.length <= 200;
-const isList = (value: unknown): value is readonly unknown[] =>
+const isShortList = (value: unknown): value is readonly unknown[] =>
   Array.isArray(value) && value.length <= 1000;
 
-const fits = ({ schema }: Value): ((text: string) => boolean) => {
+const createPatternTest = ({ schema }: Value): ((text: string) => boolean) => {
   const pattern = new RegExp(schema['pattern'] as string);
   return (text) => pattern.test(text);
 };
-const isDuration = fits(duration);
-const isTimeOfDay = fits(timeOfDay);
-const isDates = fits(days);
+const isDuration = createPatternTest(duration);
+const isTimeOfDay = createPatternTest(timeOfDay);
+const isDates = createPatternTest(days);
 
 const wrongPart = (part: string, what: string): string =>
   `has ${JSON.stringify(part)}, which is not ${what}`;
@@ -46,13 +46,13 @@ const readDurationKey: Reader = (value, field, refuse) => {
 
 function dayNumber(name: string): number {
   const start = name.toLowerCase().replace(/(?<=day)s$|\.$/, '');
-  return start.length < 2 ? -1 : dayNames.findIndex((each) => each.startsWith(start));
+  return start.length < 2 ? -1 : fullDayNames.findIndex((each) => each.startsWith(start));
 }
 
 /** `Sat`, `saturday`, `Sat, Sun`, `Mon-Fri` or `Fri-Mon`, or a list of those. */
 const readDays: Reader = (value, field, refuse) => {
-  const texts = isList(value) ? value : [value];
-  if (!texts.every(isText)) return value;
+  const texts = isShortList(value) ? value : [value];
+  if (!texts.every(isShortString)) return value;
   const parts = texts.flatMap((text) => text.replace(dash, '-').match(/[^\s,]+/g) ?? [text]);
   const namedDays = parts.flatMap((part) => {
     const names = /^([^-]+)-([^-]+)$/.exec(part)?.slice(1) ?? [part];
@@ -67,7 +67,7 @@ const readDays: Reader = (value, field, refuse) => {
 };
 
 const readTime = (value: unknown): unknown =>
-  isText(value) ? value.trim().replace(/(?<=^\d\d?:\d\d):00$/, '') : value;
+  isShortString(value) ? value.trim().replace(/(?<=^\d\d?:\d\d):00$/, '') : value;
 
 /** An object, or a string such as `Mon-Fri 22:00-04:00`. */
 const readWindow: Reader = (value, field, refuse) => {
@@ -79,7 +79,7 @@ const readWindow: Reader = (value, field, refuse) => {
       ]),
     );
   }
-  if (!isText(value) || value === 'shoot') return value;
+  if (!isShortString(value) || value === 'shoot') return value;
   const at = value.search(/\d/);
   if (at < 0) {
     refuse(field, wrongPart(value, 'a window such as 22:00-04:00, "Mon-Fri 8:00-18:00" or shoot'));
@@ -106,24 +106,24 @@ const readWindow: Reader = (value, field, refuse) => {
 };
 
 const readWindows: Reader = (value, field, refuse) =>
-  isList(value)
+  isShortList(value)
     ? value.map((each, index) => readWindow(each, `${field}[${index}]`, refuse))
     : readWindow(value, field, refuse);
 
 const readDates = (value: unknown): unknown =>
-  isText(value) && !isDates(value)
+  isShortString(value) && !isDates(value)
     ? value.replace(/(?<=^[\d-]{10})\s*(?:[-/\u2010-\u2015]|\.\.|to)\s*/, '/')
     : value;
 
 const readExcludedDays: Reader = (value) => {
-  if (isText(value)) return [readDates(value)];
-  return isList(value) ? value.map(readDates) : value;
+  if (isShortString(value)) return [readDates(value)];
+  return isShortList(value) ? value.map(readDates) : value;
 };
 
 const readers: readonly (readonly [key: string, read: Reader])[] = [
   ['excludedDays', readExcludedDays],
   ...keyRows.flatMap(([name, { value }]) =>
-    value === duration || value === windows
+    value === duration || value === windowsValue
       ? [[name, value === duration ? readDurationKey : readWindows] as const]
       : [],
   ),

@@ -216,7 +216,7 @@ const hookFields = {
   ),
 };
 
-const actions = (type: string, properties: object): Value =>
+const actionList = (type: string, properties: object): Value =>
   listValue(maximumActions, `${type.toLowerCase()}s`, {
     type,
     schema: {
@@ -228,7 +228,7 @@ const actions = (type: string, properties: object): Value =>
     },
   });
 
-export const hookList = actions('Hook', {
+export const hookList = actionList('Hook', {
   ...hookFields,
   notification: field(
     flag,
@@ -241,7 +241,7 @@ export const hookList = actions('Hook', {
   },
 });
 
-export const checkList = actions('Check', {
+export const checkList = actionList('Check', {
   ...hookFields,
   query: field(
     matching('^\\s{0,100}\\S[^]{0,4000}$', 'a PromQL query'),
@@ -291,9 +291,9 @@ const timeWindow = {
   },
 };
 
-const dayNames = timeWindow.properties.days;
-const start = timeWindow.properties.start;
-const end = timeWindow.properties.end;
+const daysSchema = timeWindow.properties.days;
+const startSchema = timeWindow.properties.start;
+const endSchema = timeWindow.properties.end;
 const spelledTime = { pattern: '^\\s*(([01]?\\d|2[0-3]):[0-5]\\d|24:00)(:00)?\\s*$' };
 
 const spelledWindow = {
@@ -302,18 +302,18 @@ const spelledWindow = {
   pattern: '\\d:\\d\\d.+\\d:\\d\\d',
   properties: {
     days: {
-      ...dayNames,
+      ...daysSchema,
       type: ['array', 'string'],
       maxItems: 1000,
       items: { type: 'string' },
       title: 'days such as Mon-Fri or [Sat, Sun]',
     },
-    start: { ...start, ...spelledTime },
-    end: { ...end, ...spelledTime },
+    start: { ...startSchema, ...spelledTime },
+    end: { ...endSchema, ...spelledTime },
   },
 };
 
-export const windows: Value = {
+export const windowsValue: Value = {
   type: "'shoot' | TimeWindow | readonly TimeWindow[]",
   spelledType: 'string | TimeWindow | readonly (string | TimeWindow)[]',
   schema: {

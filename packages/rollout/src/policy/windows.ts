@@ -76,21 +76,21 @@ export function openIntervals(
   }));
 }
 
-interface Calendar {
+interface WindowCalendar {
   readonly rules: Rules;
   readonly shootInfo?: ShootInfo;
   readonly now: string;
 }
 
 /** A time as messages about windows give it. */
-export const windowTime = ({ rules: { policy }, shootInfo }: Calendar, at: number): string =>
+export const windowTime = ({ rules: { policy }, shootInfo }: WindowCalendar, at: number): string =>
   policy.window === 'shoot' && policy.timeZone === undefined
     ? timestampAt(at, parseOffset(shootInfo?.['maintenanceBegin'] ?? ''))
     : timeText(new Date(at), settingOf(policy, 'timeZone'));
 
 /** The open spans between two offsets from now. Undefined if the windows are unknown. */
 function spansAround(
-  { rules, shootInfo, now }: Calendar,
+  { rules, shootInfo, now }: WindowCalendar,
   [from, to]: Span,
   policy = rules.policy,
 ): readonly Span[] | undefined {
@@ -105,7 +105,7 @@ function spansAround(
  * It must occur in two fortnights: the extra hour at the end of daylight saving time is not worth a
  * year's wait.
  */
-export function longestWindow(calendar: Calendar): number {
+export function longestWindow(calendar: WindowCalendar): number {
   const weekly = { ...calendar.rules.policy, excludedDays: [] };
   const longestIn = (range: Span): number =>
     Math.max(
@@ -115,11 +115,11 @@ export function longestWindow(calendar: Calendar): number {
 }
 
 /** When the current window opened, but at most a week ago. Undefined if none is open. */
-export const openSince = (calendar: Calendar): number | undefined =>
+export const windowOpenSince = (calendar: WindowCalendar): number | undefined =>
   spansAround(calendar, [-7 * day, 1])?.find(([, to]) => to > Date.parse(calendar.now))?.[0];
 
 /** When the last window since that time closed. Undefined if one is open now, or none has been. */
-export function closedSince(calendar: Calendar, since: number): number | undefined {
+export function closedSince(calendar: WindowCalendar, since: number): number | undefined {
   const time = Date.parse(calendar.now);
   const end = isAlwaysOpen(calendar.rules.policy)
     ? undefined
@@ -128,7 +128,7 @@ export function closedSince(calendar: Calendar, since: number): number | undefin
 }
 
 /** When the next window that is longer than `needed` opens, RFC 3339. */
-export function nextOpening(calendar: Calendar, needed: number): string | undefined {
+export function nextOpening(calendar: WindowCalendar, needed: number): string | undefined {
   for (const days of searchDays) {
     const spans = spansAround(calendar, [0, Math.min(needed + days * day, longestRange)]);
     const next = spans?.find(([from, to]) => from > Date.parse(calendar.now) && to - from > needed);
@@ -139,7 +139,7 @@ export function nextOpening(calendar: Calendar, needed: number): string | undefi
 
 /** Why a node that takes `needed` milliseconds may not start now. */
 export function windowBlocker(
-  calendar: Calendar,
+  calendar: WindowCalendar,
   needed: number,
 ): Blocker<'WINDOW_CLOSED' | 'WINDOW_TOO_SHORT' | 'WINDOW_UNKNOWN'> | undefined {
   const {
@@ -209,8 +209,8 @@ function openSpans(schedule: Rules['policy'], shootInfo: ShootInfo): OpenSpans |
       ? maintenanceWindow(shootInfo)
       : [schedule.window ?? []].flat().map(({ days, start, end }) => ({
           days,
-          start: timeOfDay(start),
-          end: timeOfDay(end),
+          start: parseTimeOfDay(start),
+          end: parseTimeOfDay(end),
           zone,
         }));
   if (recurrences === undefined) return undefined;
@@ -240,7 +240,7 @@ function occurrences({ days, start, end, zone }: Recurrence, [from, to]: Span): 
   return spans;
 }
 
-function timeOfDay(text: string): number {
+function parseTimeOfDay(text: string): number {
   const [hours = 0, minutes = 0] = text.split(':').map(Number);
   return (hours * 60 + minutes) * minute;
 }

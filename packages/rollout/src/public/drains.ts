@@ -23,7 +23,7 @@ import { isDrainForced } from '../drivers/machines/context.js';
 import { readableBudget, readableMachine, readablePod } from '../objects/read.js';
 
 type Pods = readonly ObjectInput<Pod>[];
-type Budget = ObjectInput<PodDisruptionBudget>;
+type BudgetInput = ObjectInput<PodDisruptionBudget>;
 
 function toTimestamp(time: string | Date | undefined): string | undefined {
   const plain = toPlain<unknown>(time);
@@ -63,14 +63,14 @@ export const podsToDrain = (
  * Whether a disruption budget selects a pod. An absent selector selects nothing, an empty one the
  * whole namespace.
  */
-export const covers = (budget: Budget, pod: ObjectInput<Pod>): boolean =>
+export const covers = (budget: BudgetInput, pod: ObjectInput<Pod>): boolean =>
   budgetRules.covers(readableBudget(budget), readablePod(pod));
 
 /**
  * Whether a disruption budget allows no eviction even though all its pods are healthy, so that
  * waiting does not help.
  */
-export const isImpossible = (budget: Budget): boolean =>
+export const isImpossible = (budget: BudgetInput): boolean =>
   budgetRules.isImpossible(readableBudget(budget));
 
 /**
@@ -79,7 +79,7 @@ export const isImpossible = (budget: Budget): boolean =>
  */
 export const drainBlockers = (
   pods: Pods,
-  budgets: readonly Budget[],
+  budgets: readonly BudgetInput[],
 ): readonly budgetRules.DrainBlocker[] =>
   budgetRules.drainBlockers(pods.map(readablePod), budgets.map(readableBudget));
 

@@ -94,8 +94,8 @@ export function forecastPool(
 ): PoolForecast {
   requireOptions('forecastPool', options, ['now']);
   const now = requireTimestamp(options.now, 'forecastPool: now');
-  if ('review' in pool) return ofInPlacePool(pool, now, options);
-  if ('target' in pool) return ofNodes(pool, now, options);
+  if ('review' in pool) return buildInPlacePoolForecast(pool, now, options);
+  if ('target' in pool) return buildNodesForecast(pool, now, options);
   if (!('snapshot' in pool)) {
     return conducted(pool.name, { ...pool.cluster, otherNodes: [] }, options);
   }
@@ -141,7 +141,7 @@ export function forecastPool(
   };
 }
 
-function ofInPlacePool(
+function buildInPlacePoolForecast(
   snapshot: InPlacePoolSnapshot,
   now: string,
   options: ForecastPoolOptions,
@@ -168,7 +168,7 @@ function ofInPlacePool(
   return { ...forecast, isConducted: false, caveats: isAssumed ? ['NOT_REPORTED'] : [] };
 }
 
-function ofNodes(
+function buildNodesForecast(
   { policy: own, options: asked = {}, ...snapshot }: NodesPool,
   now: string,
   options: ForecastPoolOptions,

@@ -105,12 +105,12 @@ function readPoolFacts(
   options: ExplainNodePoolOptions,
   now: string,
 ): PoolFacts {
-  if ('review' in pool) return ofInPlacePool(pool, now);
+  if ('review' in pool) return readInPlacePoolFacts(pool, now);
   if ('snapshot' in pool) return withMachines(pool, options);
   return fromNodes(pool, options);
 }
 
-function ofInPlacePool(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
+function readInPlacePoolFacts(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
   const { rollout, leftAlone, record, policy = {} } = rolloutOfInPlacePool(snapshot, now);
   const { nodes, budget, versions } = planInPlacePool(snapshot, now);
   const members = [...rollout.nodes.map(({ node }) => node), ...leftAlone]
@@ -156,14 +156,14 @@ function fromNodes(pool: NodePool, options: ExplainNodePoolOptions): PoolFacts {
 }
 
 /** Allows for the difference between the clocks of a conductor and a node. */
-const clockSkew = 60_000;
+const conductorClockSkew = 60_000;
 
 /** The Lease outlives its rollout, and the next one may not be conducted. */
 const hasStartedAfter = (members: readonly PoolNode[], end: string | undefined): boolean =>
   end !== undefined &&
   members.some(
     ({ phase, updatedAt = '' }) =>
-      phase !== 'Idle' || Date.parse(updatedAt) > Date.parse(end) + clockSkew,
+      phase !== 'Idle' || Date.parse(updatedAt) > Date.parse(end) + conductorClockSkew,
   );
 
 const labelled = (

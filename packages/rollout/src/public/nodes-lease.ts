@@ -18,7 +18,7 @@ import { type CanonicalPolicy, type PoolPolicy, configuredEntries } from '../pol
 import type { Gate } from '../core/gate.js';
 import { setAsideKinds } from '../core/record/set-aside.js';
 
-type Refusal = NonNullable<ReturnType<Gate>>;
+type GateRefusal = NonNullable<ReturnType<Gate>>;
 
 /** A pool under `planNodes`, as its Lease describes it. */
 export interface LeasedPool extends Pick<
@@ -58,10 +58,10 @@ interface Description {
    */
   readonly asked?: number;
   readonly outdated?: readonly string[];
-  readonly refusals?: readonly (Refusal & { readonly nodes: readonly string[] })[];
+  readonly refusals?: readonly (GateRefusal & { readonly nodes: readonly string[] })[];
 }
 
-const recordAnnotation = 'inplace.gardener.cloud/nodes-record';
+const nodesRecordAnnotation = 'inplace.gardener.cloud/nodes-record';
 const targetAnnotation = 'inplace.gardener.cloud/nodes-target';
 /** The API server allows 256 KiB of annotations, and the record takes up to 200 kB. */
 const maximumBytes = 24_000;
@@ -90,7 +90,9 @@ const configuredPolicy = (policy: PoolPolicy): object =>
  */
 export function describeNodesLease(
   lease: { readonly metadata?: Input<ObjectMeta> | undefined } | undefined,
-  pool: Omit<LeasedPool, 'record' | 'doubt'> & { readonly refusals: ReadonlyMap<string, Refusal> },
+  pool: Omit<LeasedPool, 'record' | 'doubt'> & {
+    readonly refusals: ReadonlyMap<string, GateRefusal>;
+  },
 ):
   | {
       readonly labels: Readonly<Record<string, string>>;
@@ -144,22 +146,23 @@ function normalizeDescription(text: string | undefined): string | undefined {
   return JSON.stringify({ ...description, refusals });
 }
 
-const isText = (value: unknown): value is string => typeof value === 'string';
-const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
+const isString = (value: unknown): value is string => typeof value === 'string';
+const isStringList = (value: unknown): boolean => Array.isArray(value) && value.every(isString);
 const isMapOf = (value: unknown, fits: (entry: unknown) => boolean): boolean =>
   isRecord(value) && Object.values(value).every(fits);
 const isSetAside = (entry: unknown): boolean =>
   isRecord(entry) &&
   Object.hasOwn(setAsideKinds, String(entry['as'])) &&
-  isText(entry['reason'] ?? '');
-const isTarget = (value: unknown): value is string => isText(value) && /^[!-~]{1,200}$/.test(value);
+  isString(entry['reason'] ?? '');
+const isTarget = (value: unknown): value is string =>
+  isString(value) && /^[!-~]{1,200}$/.test(value);
 
 function isRefusal(value: unknown): boolean {
   const { code, cause, help = '', until, nodes } = isRecord(value) ? value : {};
   return (
-    isTexts([code, cause, help]) &&
-    isTexts(nodes) &&
-    (until === undefined || (isText(until) && isMoment(until)))
+    isStringList([code, cause, help]) &&
+    isStringList(nodes) &&
+    (until === undefined || (isString(until) && isMoment(until)))
   );
 }
 
@@ -173,11 +176,11 @@ function isDescription(value: unknown): value is Description {
   } = isRecord(value) ? value : {};
   const hasAnswers =
     isMapOf(setAside, isSetAside) &&
-    isTexts(outdated) &&
+    isStringList(outdated) &&
     Array.isArray(refusals) &&
     refusals.every(isRefusal);
   return (
-    isMapOf(labels, isText) &&
+    isMapOf(labels, isString) &&
     Object.keys(labels as object).length > 0 &&
     isTarget(target) &&
     hasAnswers
@@ -241,7 +244,7 @@ export function readNodesLease(
       'the program has not seen the last change of nodes, so only those that it updated count as updated',
   ].find((each) => each !== false);
   const stored = {
-    record: annotations[recordAnnotation],
+    record: annotations[nodesRecordAnnotation],
     steering: description.isSteered === true ? annotations : undefined,
   };
   return {

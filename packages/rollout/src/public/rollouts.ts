@@ -40,7 +40,7 @@ export function conductorProgress(lease: ConductorSnapshot['lease']): RolloutPro
   return stored.ok ? parseProgress(stored.value?.progress) : undefined;
 }
 
-const storedProgress = (
+const readStoredProgress = (
   pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>,
 ): RolloutProgress | undefined =>
   'lease' in pool ? conductorProgress(pool.lease) : parseNodesRecord(pool.record ?? '')?.progress;
@@ -54,7 +54,7 @@ const storedProgress = (
  */
 export const evictedWorkloads = (
   pool: Pick<ConductorSnapshot, 'lease'> | Pick<NodesSnapshot, 'record'>,
-): readonly string[] => storedProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
+): readonly string[] => readStoredProgress(pool)?.workloads.map(([uid]) => uid) ?? [];
 
 /**
  * The namespaces of the workloads that have stopped a rollout. A snapshot that leaves out pods of
@@ -116,7 +116,7 @@ export function awaitedWorkloads(
     | Pick<NodesSnapshot, 'record' | 'pods'>,
 ): readonly AwaitedWorkload[] {
   if ('lease' in pool || 'record' in pool) {
-    const progress = storedProgress(pool);
+    const progress = readStoredProgress(pool);
     return progress?.workloadFacts === undefined
       ? []
       : workloadsToRead(progress, pool.pods.map(readablePod));
@@ -130,7 +130,7 @@ export function awaitedWorkloads(
 
 /** These keep the annotation small enough to share an object with a record. */
 const maximumSetAside = 50;
-const longestReason = 200;
+const maximumSetAsideReasonLength = 200;
 
 /** Where a pool's decisions are stored, and what they may be about. */
 interface Place {
@@ -232,7 +232,7 @@ function placeOfLeasedPool(
   return {
     nodes,
     names: nodes.map(nameOf),
-    ...decidedOn(metadata, nodes, storedProgress({ record })),
+    ...decidedOn(metadata, nodes, readStoredProgress({ record })),
     write,
   };
 }
@@ -323,7 +323,7 @@ function acceptAt(
     return refused('NOT_A_NODE', name, 'a workload can only be accepted');
   }
   const { entries } = place;
-  const reason = decision?.reason?.slice(0, longestReason) || undefined;
+  const reason = decision?.reason?.slice(0, maximumSetAsideReasonLength) || undefined;
   if (entries.get(name)?.as === decision?.as && entries.get(name)?.reason === reason) {
     return { ok: true, value: undefined };
   }
@@ -370,7 +370,7 @@ function writeAt(
   if (before === undefined && uid === undefined && !names.includes(name)) {
     return refused('NODE_UNKNOWN', name, 'the pool has no such node');
   }
-  const reason = decision?.reason?.slice(0, longestReason) || undefined;
+  const reason = decision?.reason?.slice(0, maximumSetAsideReasonLength) || undefined;
   if (before?.as === decision?.as && before?.reason === reason) {
     return { ok: true, value: undefined };
   }

@@ -21,7 +21,7 @@ import { day } from '../objects/time.js';
 import { crashedWithin, diagnosePod } from '../core/observe/pods.js';
 import { formatOwner } from '../core/observe/workloads.js';
 import { PodLists, type PodSourceInput, selected } from './pod-lists.js';
-import { type Objects, type Pool, listPools } from './pools.js';
+import { type Objects, type PoolOutline, listPools } from './pools.js';
 import {
   readBudgetPods,
   readEvicted,
@@ -111,11 +111,11 @@ export async function readNeededPods(
   const peers = rolling.some((pool) => pool.members.some(isPeer)) ? nodes.filter(isPeer) : [];
   // Whether the obstacle of a node that was given back has changed depends on the pods of the whole
   // pool.
-  const setBack = rolling.flatMap((pool) =>
+  const inPoolsWithCanceledDrains = rolling.flatMap((pool) =>
     pool.members.some((each) => parseDrainRefusal(each.node)) ? pool.members : [],
   );
   await lists.readNodes([
-    ...nodeNames([...described, ...updating, ...proving, ...peers, ...setBack]),
+    ...nodeNames([...described, ...updating, ...proving, ...peers, ...inPoolsWithCanceledDrains]),
     ...progress.flatMap(followedNodes),
   ]);
   // A pod with a problem is compared with the others of its workload in the pool, and a canary gets
@@ -176,21 +176,25 @@ const updateEnd = ({ updatedAt, marks }: PoolNode): number | undefined =>
     ? lastUpdateTimes(marks)?.ended
     : Math.max(Date.parse(updatedAt), lastUpdateTimes(marks)?.ended ?? 0);
 
-const updatedWithin = ({ members }: Pool, milliseconds: number, now: string): readonly PoolNode[] =>
+const updatedWithin = (
+  { members }: PoolOutline,
+  milliseconds: number,
+  now: string,
+): readonly PoolNode[] =>
   members.filter((each) => (updateEnd(each) ?? -Infinity) + milliseconds > Date.parse(now));
 
-const hasMovedPods = ({ progress }: Pool): boolean =>
+const hasMovedPods = ({ progress }: PoolOutline): boolean =>
   progress.some(({ wasReady }) => wasReady !== undefined);
 
 /** The updated nodes. Once drains have moved pods, those count on nodes that have joined too. */
-const upToDate = (pool: Pool): readonly PoolNode[] =>
+const upToDate = (pool: PoolOutline): readonly PoolNode[] =>
   pool.members.filter(
     ({ phase, marks, updatedAt }) =>
       phase === 'Idle' && (hasMovedPods(pool) || (updatedAt ?? marks.lastUpdate)),
   );
 
 /** The nodes of a rollout, and for a day those of the last one. */
-const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNode[] => [
+const eventful = (pool: PoolOutline, isRolling: boolean, now: string): readonly PoolNode[] => [
   ...pool.pending,
   ...updatedWithin(pool, isRolling ? Infinity : day, now),
 ];
@@ -201,7 +205,7 @@ const eventful = (pool: Pool, isRolling: boolean, now: string): readonly PoolNod
  */
 async function readUntilOneIsFree(
   lists: PodLists,
-  { pending }: Pool,
+  { pending }: PoolOutline,
   subject: PoolNode,
   budgets: readonly PodDisruptionBudget[],
   now: string,

@@ -25,7 +25,7 @@ export type Objects = Input<Omit<PoolObjects, 'pods' | 'volumes'>> & {
   readonly inPlacePools?: readonly InPlacePool[] | undefined;
 };
 
-export interface Pool {
+export interface PoolOutline {
   readonly name: string;
   /**
    * Whether the core drains its nodes. That is not assumed of a pool that is known by its label
@@ -42,7 +42,7 @@ export const listPools = (
   objects: Objects,
   nodes: readonly PoolNode[],
   now: string,
-): readonly Pool[] => [
+): readonly PoolOutline[] => [
   ...gardenerPools(objects),
   ...(objects.inPlacePools ?? []).map((pool) => {
     const wanted = { revision: revisionOf(pool), kubernetesVersion: pool.spec.kubernetesVersion };
@@ -73,7 +73,7 @@ function leasedPool(
   lease: NonNullable<ConductorSnapshot['lease']>,
   nodes: readonly PoolNode[],
   objects: Objects,
-): Pool | [] {
+): PoolOutline | [] {
   const read = readNodesLease(lease, objects.nodes);
   if (!read.ok) return [];
   const names = new Set(read.value.nodes.map(({ metadata }) => metadata?.name));
@@ -89,7 +89,7 @@ function leasedPool(
   };
 }
 
-function gardenerPools(objects: Objects): readonly Pool[] {
+function gardenerPools(objects: Objects): readonly PoolOutline[] {
   const conducted = (pool: string): readonly RolloutProgress[] =>
     (objects.leases ?? []).flatMap(
       (lease) =>

@@ -1,5 +1,5 @@
 import type { LabelSelector, Node, Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, indexBudgets, isServing } from '../drain/budgets.js';
+import { allowedBy, indexBudgets, isHealthyForBudget } from '../drain/budgets.js';
 import { replicatedBy } from '../drain/check.js';
 import { indexPods } from '../drain/disruptions.js';
 import { indexTiedClaims, readVolumes } from '../drain/local-volumes.js';
@@ -62,11 +62,14 @@ export async function readWorkloads(
  */
 export async function readReplicasElsewhere(lists: PodLists, pods: readonly Pod[]): Promise<void> {
   const replicated = pods.filter(
-    (pod) => isServing(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod),
+    (pod) => isHealthyForBudget(pod) && staysBecause(pod) === undefined && !runsToCompletion(pod),
   );
   const [...firsts] = groupBy(replicated, replicatedBy);
   const alone = (): readonly Pod[] => {
-    const serving = groupBy(lists.isComplete ? [] : lists.pods.filter(isServing), replicatedBy);
+    const serving = groupBy(
+      lists.isComplete ? [] : lists.pods.filter(isHealthyForBudget),
+      replicatedBy,
+    );
     return firsts.flatMap(([key, [pod]]) =>
       serving.get(key)?.every(({ spec }) => spec?.nodeName === pod!.spec?.nodeName) ? pod! : [],
     );
@@ -155,7 +158,7 @@ const buildBudgetQuery = (...budgets: readonly PodDisruptionBudget[]): PodQuery 
  * Budgets that select by the same keys share a list across namespaces, if that makes it long enough
  * to be compressed.
  */
-function podsOfEach(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[] {
+function buildBudgetQueries(budgets: readonly PodDisruptionBudget[]): readonly PodQuery[] {
   const labelsOf = ({ spec }: PodDisruptionBudget) => spec?.selector?.matchLabels ?? {};
   const alike = groupBy([...new Set(budgets)], (budget) =>
     JSON.stringify(Object.keys(labelsOf(budget)).sort()),
@@ -193,7 +196,7 @@ export function readBudgetPods(
   const isNeeded = (budget: PodDisruptionBudget): boolean =>
     allowedBy(budget) === undefined || (allowedBy(budget) === 0 && isLacking(budget));
   const needed = lists.isComplete ? [] : pods.flatMap(indexBudgets(budgets.filter(isNeeded)));
-  return lists.read(podsOfEach(needed), usualReplicas);
+  return lists.read(buildBudgetQueries(needed), usualReplicas);
 }
 
 /** More lists than this take too long, although nearly all are empty. */
@@ -229,7 +232,7 @@ export async function readUnevictable(
   );
   const isFew = pairs.length <= maximumPairs;
   await lists.read(
-    podsOfEach([...budgets.filter(isSuspect), ...(isFew ? [] : pairs.flat())]),
+    buildBudgetQueries([...budgets.filter(isSuspect), ...(isFew ? [] : pairs.flat())]),
     usualReplicas,
   );
   await lists.read(isFew ? pairs.map((pair) => buildBudgetQuery(...pair)) : [], 0);

@@ -9,7 +9,7 @@ import type { GardenletOptions } from './options.js';
 const requeueMilliseconds = 500;
 
 /** Like gardenlet, the stand-in repeats a failed operation only after the Shoot has changed. */
-const hasFailed = ({ metadata, status }: Shoot): boolean =>
+const hasOperationFailed = ({ metadata, status }: Shoot): boolean =>
   status?.lastOperation?.state === 'Failed' && status.observedGeneration === metadata?.generation;
 
 /**
@@ -50,7 +50,7 @@ export function startGardenlet(
     if (
       shoot === undefined ||
       shoot.metadata?.deletionTimestamp !== undefined ||
-      hasFailed(shoot)
+      hasOperationFailed(shoot)
     ) {
       return;
     }

@@ -7,7 +7,7 @@ export function accepts(node: Node, pod: Pod): boolean {
   const isSelected = Object.entries(pod.spec?.nodeSelector ?? {}).every(
     ([key, value]) => labels[key] === value,
   );
-  const taints = [...(node.spec?.taints ?? []), ...(node.spec?.unschedulable ? [cordon] : [])];
+  const taints = [...(node.spec?.taints ?? []), ...(node.spec?.unschedulable ? [cordonTaint] : [])];
   return (
     isReady(node) &&
     isSelected &&
@@ -16,7 +16,7 @@ export function accepts(node: Node, pod: Pod): boolean {
   );
 }
 
-const cordon: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
+const cordonTaint: Taint = { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' };
 
 const isHarmless = (taint: Taint, tolerations: readonly Toleration[]): boolean =>
   taint.effect === 'PreferNoSchedule' ||

@@ -7,7 +7,7 @@ import type { StoreEngine } from '../store/store.js';
 import type { ExpectedScale } from './budget-arithmetic.js';
 
 /** Kinds that have a scale: what they want is in `spec.replicas`. */
-const scalable: ReadonlySet<string> = new Set([
+const scalableKinds: ReadonlySet<string> = new Set([
   'ReplicaSet',
   'Deployment',
   'StatefulSet',
@@ -31,7 +31,7 @@ export const expectedScaleFrom =
     for (const pod of pods) {
       const owner = controllerOf(pod);
       if (!owner) continue;
-      const set = scalable.has(owner.kind) ? find(owner, pod.metadata.namespace) : undefined;
+      const set = scalableKinds.has(owner.kind) ? find(owner, pod.metadata.namespace) : undefined;
       if (!set) return { error: `found no controllers for pod "${pod.metadata.name}"` };
       const parent = controllerOf(set);
       const controller =

@@ -25,7 +25,7 @@ const immutable: Readonly<Record<string, string>> = {
   reportingInstance: 'reportingInstance',
 };
 
-const types = {
+const eventFieldTypes = {
   eventTime: isMicroTime,
   series: isObject,
   regarding: isObject,
@@ -39,7 +39,7 @@ const types = {
 
 export const eventRules: KindRules = {
   decode: (object, cannot) => {
-    demandTypes(object, types, '', cannot);
+    demandTypes(object, eventFieldTypes, '', cannot);
     demandTypes(
       objectAt(object, 'series'),
       { count: isWhole, lastObservedTime: isMicroTime },

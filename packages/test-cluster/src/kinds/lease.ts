@@ -4,7 +4,7 @@ import { demandTypes, isObject, isText, isWhole } from '../objects/type-checks.j
 import type { KindRules } from './kind-rules.js';
 import { isMicroTime } from './micro-time.js';
 
-const types = {
+const leaseSpecTypes = {
   holderIdentity: isText,
   leaseDurationSeconds: isWhole,
   acquireTime: isMicroTime,
@@ -16,7 +16,7 @@ export const leaseRules: KindRules = {
   settle: (lease) => ({ ...lease, spec: objectAt(lease, 'spec') }),
   decode: (object, cannot) => {
     demandTypes(object, { spec: isObject }, '', cannot);
-    demandTypes(objectAt(object, 'spec'), types, 'spec.', cannot);
+    demandTypes(objectAt(object, 'spec'), leaseSpecTypes, 'spec.', cannot);
   },
   validate: (object) => {
     const { leaseDurationSeconds: duration, leaseTransitions: transitions } = objectAt(

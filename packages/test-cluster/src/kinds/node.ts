@@ -31,14 +31,14 @@ const noInfo = {
   systemUUID: '',
 };
 
-const specTypes = {
+const nodeSpecTypes = {
   unschedulable: isFlag,
   providerID: isText,
   podCIDR: isText,
   podCIDRs: listOf(isText),
   taints: listOf(isObject),
 };
-const statusTypes = {
+const nodeStatusTypes = {
   capacity: mapOf(isQuantity),
   allocatable: mapOf(isQuantity),
   conditions: listOf(isObject),
@@ -56,8 +56,8 @@ export const nodeRules: KindRules = {
     demandTypes(node, { spec: isObject, status: isObject }, '', cannot);
     const spec = objectAt(node, 'spec');
     const status = objectAt(node, 'status');
-    demandTypes(spec, specTypes, 'spec.', cannot);
-    demandTypes(status, statusTypes, 'status.', cannot);
+    demandTypes(spec, nodeSpecTypes, 'spec.', cannot);
+    demandTypes(status, nodeStatusTypes, 'status.', cannot);
     for (const taint of arrayAt(spec, 'taints')) {
       demandTypes(taint as JsonObject, { timeAdded: isTime }, 'spec.taints.', cannot);
     }
@@ -78,8 +78,8 @@ export const nodeRules: KindRules = {
   settle: (node) =>
     ({
       ...node,
-      spec: settledSpec(objectAt(node, 'spec')),
-      status: settledStatus(objectAt(node, 'status')),
+      spec: settledNodeSpec(objectAt(node, 'spec')),
+      status: settledNodeStatus(objectAt(node, 'status')),
     }) as KubeObject,
   validate: nodeProblems,
   validateUpdate: updatedNodeProblems,
@@ -100,7 +100,7 @@ function completePodCidrs({ podCIDR, podCIDRs }: JsonObject): JsonObject {
   return {};
 }
 
-function settledSpec(spec: JsonObject): JsonObject {
+function settledNodeSpec(spec: JsonObject): JsonObject {
   const networks = completePodCidrs(spec);
   const taints = arrayAt(spec, 'taints').filter(isJsonObject);
   return withoutUnset({
@@ -110,7 +110,7 @@ function settledSpec(spec: JsonObject): JsonObject {
   });
 }
 
-function settledStatus(status: JsonObject): JsonObject {
+function settledNodeStatus(status: JsonObject): JsonObject {
   const amounts = Object.fromEntries(
     ['capacity', 'allocatable']
       .filter((field) => isJsonObject(status[field]))
@@ -127,8 +127,8 @@ function settledStatus(status: JsonObject): JsonObject {
     ...allocatable,
     ...(conditions.length > 0 && {
       conditions: conditions.map((condition) => ({
-        ...noTimes,
-        ...withPlainTimes(condition, Object.keys(noTimes)),
+        ...unsetNodeConditionTimes,
+        ...withPlainTimes(condition, Object.keys(unsetNodeConditionTimes)),
       })),
     }),
     nodeInfo: { ...noInfo, ...objectAt(status, 'nodeInfo') },
@@ -136,7 +136,7 @@ function settledStatus(status: JsonObject): JsonObject {
 }
 
 /** A condition shows the times that it has not. */
-const noTimes = { lastHeartbeatTime: null, lastTransitionTime: null };
+const unsetNodeConditionTimes = { lastHeartbeatTime: null, lastTransitionTime: null };
 
 const quantities = (amounts: JsonObject): JsonObject =>
   Object.fromEntries(

@@ -11,7 +11,7 @@ import { labelValueProblems, qualifiedNameProblems } from '../objects/names.js';
 import { demandTypes, isObject, isText, isWhole, listOf, mapOf } from '../objects/type-checks.js';
 import type { KindRules } from './kind-rules.js';
 
-const policies = ['AlwaysAllow', 'IfHealthyBudget'];
+const unhealthyPodEvictionPolicies = ['AlwaysAllow', 'IfHealthyBudget'];
 const isShare = (value: unknown) => isText(value) || isWhole(value);
 
 export const podDisruptionBudgetRules: KindRules = {
@@ -49,9 +49,15 @@ export const podDisruptionBudgetRules: KindRules = {
         shareProblems(`spec.${field}`, spec[field]),
       ),
       ...selectorProblems(objectAt(spec, 'selector')),
-      ...(policy === undefined || policies.includes(toText(policy))
+      ...(policy === undefined || unhealthyPodEvictionPolicies.includes(toText(policy))
         ? []
-        : [notSupportedValue('spec.unhealthyPodEvictionPolicy', policy, policies)]),
+        : [
+            notSupportedValue(
+              'spec.unhealthyPodEvictionPolicy',
+              policy,
+              unhealthyPodEvictionPolicies,
+            ),
+          ]),
     ];
   },
 };

@@ -27,8 +27,8 @@ import { podUpdateProblems } from './pod-update-problems.js';
 
 export const defaultGracePeriodSeconds = 30;
 
-const types = { spec: isObject, status: isObject };
-const specTypes = {
+const podFieldTypes = { spec: isObject, status: isObject };
+const podSpecTypes = {
   nodeName: isText,
   containers: listOf(isObject),
   initContainers: listOf(isObject),
@@ -39,13 +39,13 @@ const specTypes = {
   activeDeadlineSeconds: isWhole,
 };
 const amountTypes = { requests: mapOf(isQuantity), limits: mapOf(isQuantity) };
-const statusTypes = { phase: isText, conditions: listOf(isObject), startTime: isTime };
+const podStatusTypes = { phase: isText, conditions: listOf(isObject), startTime: isTime };
 
 export const podRules: KindRules = {
   decode: (pod, cannot) => {
-    demandTypes(pod, types, '', cannot);
-    demandTypes(objectAt(pod, 'spec'), specTypes, 'spec.', cannot);
-    demandTypes(objectAt(pod, 'status'), statusTypes, 'status.', cannot);
+    demandTypes(pod, podFieldTypes, '', cannot);
+    demandTypes(objectAt(pod, 'spec'), podSpecTypes, 'spec.', cannot);
+    demandTypes(objectAt(pod, 'status'), podStatusTypes, 'status.', cannot);
     for (const field of ['containers', 'initContainers']) {
       for (const container of arrayAt(objectAt(pod, 'spec'), field).filter(isJsonObject)) {
         demandTypes(container, { resources: isObject }, `spec.${field}.`, cannot);
@@ -78,8 +78,8 @@ export const podRules: KindRules = {
   },
   settle: (pod) => ({
     ...pod,
-    spec: settledSpec(objectAt(pod, 'spec')),
-    status: settledStatus(objectAt(pod, 'status')),
+    spec: settledPodSpec(objectAt(pod, 'spec')),
+    status: settledPodStatus(objectAt(pod, 'status')),
   }),
   validate: podProblems,
   validateCreate: createdPodProblems,
@@ -103,23 +103,23 @@ const gated = (pod: KubeObject, now: Date): JsonObject =>
       };
 
 /** A condition shows the times that it has not. */
-const noTimes = { lastProbeTime: null, lastTransitionTime: null };
+const unsetPodConditionTimes = { lastProbeTime: null, lastTransitionTime: null };
 
-function settledStatus(status: JsonObject): JsonObject {
+function settledPodStatus(status: JsonObject): JsonObject {
   const conditions = arrayAt(status, 'conditions').filter(isJsonObject);
   const plain = withPlainTimes(status, ['startTime']);
   if (conditions.length === 0) return without(plain, 'conditions');
   return {
     ...plain,
     conditions: conditions.map((condition) => ({
-      ...noTimes,
-      ...withPlainTimes(condition, Object.keys(noTimes)),
+      ...unsetPodConditionTimes,
+      ...withPlainTimes(condition, Object.keys(unsetPodConditionTimes)),
     })),
   };
 }
 
 /** Fields that say nothing are as good as absent; less than no time is a second. */
-function settledSpec(spec: JsonObject): JsonObject {
+function settledPodSpec(spec: JsonObject): JsonObject {
   const isUnset = (value: unknown) =>
     value === '' || value === false || (Array.isArray(value) && value.length === 0);
   const said = without(spec, ...Object.keys(spec).filter((field) => isUnset(spec[field])));

@@ -24,7 +24,7 @@ const rules: Readonly<Record<string, KindRules>> = {
   'certificates.k8s.io/certificatesigningrequests': certificateSigningRequestRules,
 };
 
-const none: KindRules = {};
+const noRules: KindRules = {};
 
 export const rulesOf = (resource: ResourceDefinition): KindRules =>
-  rules[storageKeyOf(resource)] ?? none;
+  rules[storageKeyOf(resource)] ?? noRules;

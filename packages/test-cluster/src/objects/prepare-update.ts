@@ -66,7 +66,7 @@ export function prepareUpdate({
       `Precondition failed: UID in precondition: ${toText(sent['uid'])}, UID in object meta: ${current.metadata.uid ?? ''}`,
     );
   }
-  checkVersion(resource, sent, current.metadata);
+  checkUpdateVersion(resource, sent, current.metadata);
   const rules = rulesOf(resource);
   const sentPart = merged(resource, current, incoming, subresource);
   const plain = rules.keep?.(current, sentPart, subresource) ?? sentPart;
@@ -91,7 +91,7 @@ export function checkIdentity(sent: JsonObject, { name, namespace }: Reference):
   demandNamespace(sent, namespace);
 }
 
-function checkVersion(
+function checkUpdateVersion(
   resource: ResourceDefinition,
   sent: JsonObject,
   { name, resourceVersion }: Metadata,

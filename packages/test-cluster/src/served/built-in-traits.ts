@@ -18,7 +18,7 @@ export interface Traits {
 }
 
 const workload: Traits = { status: true, generation: true, categories: ['all'] };
-const scalable: Traits = { ...workload, subresources: ['scale'] };
+const scalableWorkload: Traits = { ...workload, subresources: ['scale'] };
 
 /** By `group/plural`. A resource that is not here is a custom one. */
 export const builtInTraits: Readonly<Record<string, Traits>> = {
@@ -45,10 +45,10 @@ export const builtInTraits: Readonly<Record<string, Traits>> = {
     conditionalOnly: true,
     shortNames: ['pdb'],
   },
-  'apps/deployments': { ...scalable, shortNames: ['deploy'] },
-  'apps/replicasets': { ...scalable, shortNames: ['rs'] },
+  'apps/deployments': { ...scalableWorkload, shortNames: ['deploy'] },
+  'apps/replicasets': { ...scalableWorkload, shortNames: ['rs'] },
   'apps/daemonsets': { ...workload, shortNames: ['ds'] },
-  'apps/statefulsets': { ...scalable, shortNames: ['sts'] },
+  'apps/statefulsets': { ...scalableWorkload, shortNames: ['sts'] },
   'storage.k8s.io/volumeattachments': {
     status: true,
     conditionalOnly: true,

@@ -11,7 +11,7 @@ import { dryRunProblems } from './check-write-options.js';
 import { optionsOfKind } from './options-of-kind.js';
 import { flagAt, wholeNumberAt } from './query-values.js';
 
-const policies = ['Background', 'Foreground', 'Orphan'] as const;
+const propagationPolicies = ['Background', 'Foreground', 'Orphan'] as const;
 const isText = (value: unknown): value is string => typeof value === 'string';
 const isFlag = (value: unknown): value is boolean => typeof value === 'boolean';
 
@@ -39,7 +39,7 @@ export function readDeleteOptions(sent: JsonObject): DeleteOptions {
   const asked = isFlag(orphans) ? impliedPolicy : policy;
   return {
     gracePeriodSeconds: readGracePeriod(grace),
-    propagationPolicy: policies.find((each) => each === asked),
+    propagationPolicy: propagationPolicies.find((each) => each === asked),
     saysAccepted: orphans === false,
     preconditions: {
       uid: isText(uid) ? uid : undefined,
@@ -66,9 +66,9 @@ const propagationProblems = (policy: unknown, orphans: unknown): readonly FieldP
               ),
             ]
           : []),
-        ...(policies.some((each) => each === policy)
+        ...(propagationPolicies.some((each) => each === policy)
           ? []
-          : [notSupportedValue('propagationPolicy', policy, policies)]),
+          : [notSupportedValue('propagationPolicy', policy, propagationPolicies)]),
       ]
     : [];
 

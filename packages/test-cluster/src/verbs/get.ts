@@ -12,7 +12,7 @@ import { answerStored } from './answers.js';
 export function get(context: ServerContext, request: ApiRequest, at?: number): Answer {
   const { resource, namespace } = request;
   const name = nameOf(request);
-  checkVersion(context, request.query.get('resourceVersion'));
+  checkGetVersion(context, request.query.get('resourceVersion'));
   const entry =
     at === undefined
       ? context.store.entry(resource, { namespace, name })
@@ -22,7 +22,7 @@ export function get(context: ServerContext, request: ApiRequest, at?: number): A
 }
 
 /** What is not a version breaks this read, where of a list it is a bad request. */
-function checkVersion({ store }: ServerContext, version: string | null): void {
+function checkGetVersion({ store }: ServerContext, version: string | null): void {
   if (!version) return;
   if (!/^\d+$/.test(version)) throw unreadableVersion(version);
   if (Number(version) > store.revision) throw tooLargeResourceVersion(version, store.revision);

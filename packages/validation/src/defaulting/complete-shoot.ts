@@ -14,7 +14,7 @@ import { withApiDefaults } from './default-shoot.js';
 import {
   gathered,
   mapPools,
-  withDefaults,
+  withDeepDefaults,
   withValueAt,
   type Completion,
   type Sources,
@@ -39,7 +39,7 @@ export interface CompletedShoot {
 /** The server reads a maximum that is left out as 0. */
 const withMaximum = (shoot: Shoot): Shoot =>
   mapPools(shoot, (pool) =>
-    memberAt(pool, 'minimum') ? withDefaults(pool, { maximum: 0 }) : pool,
+    memberAt(pool, 'minimum') ? withDeepDefaults(pool, { maximum: 0 }) : pool,
   ) as Shoot;
 
 /** Gardener's mutating admission plugins, in their order. */
@@ -110,7 +110,7 @@ export function completeStoredShoot(
   return withProfileReference(value, undefined) as Shoot;
 }
 
-const operationPath = ['metadata', 'annotations', 'gardener.cloud/operation'];
+const operationAnnotationPath = ['metadata', 'annotations', 'gardener.cloud/operation'];
 const maintenanceOperationPath = [
   'metadata',
   'annotations',
@@ -165,7 +165,7 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
   if (memberAt(last, 'state') === 'Failed') {
     return withoutOperations(
       shoot,
-      operationPath,
+      operationAnnotationPath,
       (each, all) => each === 'retry' && all.size === 1,
     );
   }
@@ -175,7 +175,7 @@ function withoutConsumedOperations(shoot: unknown, old: unknown): unknown {
     memberAt(provider, 'workersSettings', 'sshAccess', 'enabled') === true;
   return withoutOperations(
     shoot,
-    operationPath,
+    operationAnnotationPath,
     (operation, all) =>
       operation === 'reconcile' ||
       (operation === 'rotate-ssh-keypair' && !hasSsh) ||
@@ -234,7 +234,7 @@ function withGeneration(shoot: unknown, old: unknown, increases: boolean): unkno
 }
 
 const asksToReconcile = (shoot: unknown): boolean =>
-  /\b(reconcile|retry)\b/.test(textOf(memberAt(shoot, ...operationPath)) ?? '');
+  /\b(reconcile|retry)\b/.test(textOf(memberAt(shoot, ...operationAnnotationPath)) ?? '');
 
 /**
  * The last changes before validation. A client can neither set the status nor undo a deletion.
@@ -244,7 +244,7 @@ function prepareForStorage(sent: unknown, old: unknown): unknown {
   const shoot = withValueAt(sent, ['status'], memberAt(old, 'status'));
   if (old === undefined) return withProfileReference(shoot, old);
   const distinct = withoutOperations(
-    withoutOperations(shoot, operationPath),
+    withoutOperations(shoot, operationAnnotationPath),
     maintenanceOperationPath,
   );
   const hasChanged = startsReconciliation(shoot, old);

@@ -8,7 +8,7 @@ import {
 } from '@gardener-inplace/api';
 import { entriesOf, isMembers, memberAt, textOf, type Members } from '../model/input.js';
 import { isUnmanaged, readShoot } from '../model/shoot.js';
-import { mapPools, withDefaults } from './edits.js';
+import { mapPools, withDeepDefaults } from './edits.js';
 
 const poolsOf = (shoot: unknown): readonly unknown[] =>
   entriesOf(memberAt(shoot, 'spec', 'provider', 'workers'));
@@ -44,7 +44,7 @@ function strategyDefaults(pool: Members, defaultStrategy: string): Members {
 export function defaultPool(pool: Input<ShootWorker>): ShootWorker {
   const plain = toPlain<ShootWorker>(pool);
   return isMembers(plain)
-    ? (withDefaults(plain, strategyDefaults(plain, 'AutoRollingUpdate')) as ShootWorker)
+    ? (withDeepDefaults(plain, strategyDefaults(plain, 'AutoRollingUpdate')) as ShootWorker)
     : plain;
 }
 
@@ -73,7 +73,7 @@ function withPoolDefaults(shoot: Shoot): Shoot {
     : 'AutoRollingUpdate';
   return mapPools(shoot, (pool) => {
     const kubelet = memberAt(pool, 'kubernetes', 'kubelet');
-    return withDefaults(pool, {
+    return withDeepDefaults(pool, {
       ...strategyDefaults(pool, strategy),
       ...ifAbsent(pool, 'cri', { name: 'containerd' }),
       ...(isMembers(kubelet) && { kubernetes: { kubelet: swapDefaults(kubelet) } }),
@@ -144,11 +144,11 @@ export function withApiDefaults(shoot: Shoot, old?: unknown): unknown {
   const maintenance = ifAbsent(memberAt(spec, 'maintenance'), 'autoUpdate', {
     kubernetesVersion: true,
   });
-  const defaulted = withDefaults(withPoolDefaults(shoot), {
+  const defaulted = withDeepDefaults(withPoolDefaults(shoot), {
     spec: { ...controlPlaneDefaults, maintenance, networking: { ipFamilies: ['IPv4'] } },
   });
   if (poolsOf(shoot).length === 0) return defaulted;
-  return withDefaults(defaulted, {
+  return withDeepDefaults(defaulted, {
     spec: {
       kubernetes: {
         kubelet: kubeletDefaults(memberAt(spec, 'kubernetes', 'kubelet')),

@@ -43,13 +43,13 @@ export interface Completion<Value = unknown> {
  * A copy with the defaults wherever it has no value, at any depth. A value of the wrong type stays,
  * for the rules to report.
  */
-export function withDefaults(value: unknown, defaults: unknown): unknown {
+export function withDeepDefaults(value: unknown, defaults: unknown): unknown {
   if (!isMembers(defaults)) return value ?? defaults;
   const given = value ?? {};
   if (!isMembers(given)) return value;
   const filled = Object.entries(defaults).map(([name, defaultValue]) => [
     name,
-    withDefaults(memberAt(given, name), defaultValue),
+    withDeepDefaults(memberAt(given, name), defaultValue),
   ]);
   return { ...given, ...Object.fromEntries(filled) };
 }
@@ -69,18 +69,18 @@ export function withValueAt(root: unknown, path: readonly string[], value: unkno
   return others;
 }
 
-const poolsPath = ['spec', 'provider', 'workers'];
+const workersPath = ['spec', 'provider', 'workers'];
 
 /** A copy of a Shoot with each pool changed. */
 export function mapPools(
   shoot: unknown,
   change: (pool: Members, index: number) => unknown,
 ): unknown {
-  const pools = memberAt(shoot, ...poolsPath);
+  const pools = memberAt(shoot, ...workersPath);
   if (!Array.isArray(pools)) return shoot;
   return withValueAt(
     shoot,
-    poolsPath,
+    workersPath,
     pools.map((pool: unknown, index) => (isMembers(pool) ? change(pool, index) : pool)),
   );
 }

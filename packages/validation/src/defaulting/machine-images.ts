@@ -9,7 +9,7 @@ import {
   isOfferedFor,
   isUsableInPlace,
   readImageCatalog,
-  type Image,
+  type CatalogImage,
   type ImageVersion,
 } from '../model/cloud-profile.js';
 import {
@@ -69,7 +69,7 @@ const best = (versions: readonly ImageVersion[], now: number | undefined): strin
 export function chooseImage(
   pool: Pool,
   type: MachineType | undefined,
-  images: readonly Image[],
+  images: readonly CatalogImage[],
   now: number | undefined,
 ): ChosenImage {
   const { name = '', version = '' } = pool.image ?? {};
@@ -77,7 +77,7 @@ export function chooseImage(
     isOfferedFor(offer, pool.architecture ?? 'amd64');
   // Either is enough for the server. In a profile without capabilities, a known machine type
   // therefore always gets the first image.
-  const isDefault = ({ versions }: Image): boolean =>
+  const isDefault = ({ versions }: CatalogImage): boolean =>
     versions.some((offer) => hasArchitecture(offer) || type?.canRun(offer));
   const image = images.find((each) => (name === '' ? isDefault(each) : each.name === name));
   if (!image) return { ok: false, problem: name === '' ? 'no-image' : 'unknown-image', name };
@@ -156,7 +156,7 @@ function keptImage(pool: Pool, before: Pool | undefined): Completion | undefined
 function offeredImage(
   pool: Pool,
   type: MachineType | undefined,
-  images: readonly Image[],
+  images: readonly CatalogImage[],
   { now }: Settings,
 ): Completion {
   const chosen = chooseImage(pool, type, images, now);
@@ -207,7 +207,7 @@ export function completeMachines(
   const types = machineTypesIn(cloudProfile);
   const leavesImages = sent.isInDeletion || isUnmanaged(sent);
   const wasUnmanaged = old !== undefined && isUnmanaged(old);
-  let images: readonly Image[] | undefined;
+  let images: readonly CatalogImage[] | undefined;
   const completeImage = (pool: Pool, before: Pool | undefined): Completion => {
     if (leavesImages) return { value: imageOf(pool) };
     // Only unmanaged machines are stored without a version. Any other such pool comes from a

@@ -6,7 +6,7 @@ import {
   completionErrors,
   gathered,
   mapPools,
-  withDefaults,
+  withDeepDefaults,
   type Completion,
   type CompletionRule,
   type Sources,
@@ -89,7 +89,7 @@ export function reserveResources(shoot: unknown, { sent, old, cloudProfile }: So
   if (sent.isInDeletion || sent.pools.length === 0) return { value: shoot };
   if (!old || !showsFormula(old) || reservedIn(sent.spec) !== undefined) {
     return {
-      value: withDefaults(shoot, {
+      value: withDeepDefaults(shoot, {
         spec: { kubernetes: { kubelet: { kubeReserved: fixedAmounts } } },
       }),
     };
@@ -125,7 +125,7 @@ export function reserveResources(shoot: unknown, { sent, old, cloudProfile }: So
     };
   });
   const reserve = (pool: Members, index: number): unknown =>
-    withDefaults(pool, {
+    withDeepDefaults(pool, {
       kubernetes: { kubelet: { failSwapOn: true, kubeReserved: amounts[index]?.value } },
     });
   return gathered(mapPools(shoot, reserve), amounts);

@@ -1,4 +1,4 @@
-import { order } from '../model/versions.js';
+import { compareVersionTexts } from '../model/versions.js';
 import { weights } from '../planning/path-search.js';
 import { isOnlyTooFar, type ChoiceReason } from './reasons.js';
 
@@ -46,7 +46,7 @@ export interface ChoiceField<Offer extends { readonly version: string }, State> 
 }
 
 /** A version that can be reached, as the start of a further update. */
-interface Stop<State> {
+interface ReachableVersion<State> {
   readonly version: string;
   readonly state: State;
   readonly path: readonly string[];
@@ -59,10 +59,10 @@ interface Stop<State> {
  */
 function lastStop<Offer extends { readonly version: string }, State>(
   { judge, isNear }: ChoiceField<Offer, State>,
-  stops: readonly Stop<State>[],
+  stops: readonly ReachableVersion<State>[],
   offer: Offer,
   state: State,
-): Stop<State> | undefined {
+): ReachableVersion<State> | undefined {
   const near = stops
     .slice(stops.findLastIndex(({ version }) => !isNear(version, offer)) + 1)
     .reverse();
@@ -84,9 +84,9 @@ export function judgeOffers<Offer extends { readonly version: string }, State>(
   const { offers, stored, draft, choose, judge, classify, hasPaths } = field;
   const ascending = offers
     .map((offer, index) => ({ offer, index }))
-    .sort((a, b) => order(a.offer.version, b.offer.version));
+    .sort((a, b) => compareVersionTexts(a.offer.version, b.offer.version));
   const choices = Array.from<VersionChoice>({ length: offers.length });
-  const stops: Stop<State>[] = [];
+  const stops: ReachableVersion<State>[] = [];
   for (const { offer, index } of ascending) {
     const { version } = offer;
     const state = choose(offer);

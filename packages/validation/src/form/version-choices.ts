@@ -230,7 +230,7 @@ function listChoices(
 }
 
 /** Keys that are likely to be meant as one of the optional keys. */
-const lookalikes = {
+const requestKeyLookalikes = {
   old: /^(old|stored|previous)(Shoot|Object)?$/,
   pool: /^(pool|worker|workerPool)(Name)?$/,
 };
@@ -245,7 +245,7 @@ function checkRequest(request: Parameters<typeof versionChoices>[0], options: Op
   if (typeof (pool ?? '') !== 'string') {
     throw new TypeError('versionChoices: "pool" must be the name of a pool');
   }
-  for (const [name, lookalike] of Object.entries(lookalikes)) {
+  for (const [name, lookalike] of Object.entries(requestKeyLookalikes)) {
     const slip =
       name in request ? undefined : Object.keys(request).find((key) => lookalike.test(key));
     if (slip !== undefined) {

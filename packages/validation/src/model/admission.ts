@@ -82,9 +82,12 @@ export const regionOf = (shoot: ShootView | undefined): string =>
 const keepsImage = (pool: Pool, before: Pool | undefined): boolean =>
   before !== undefined &&
   before.architecture === pool.architecture &&
-  isSameImage(before.image, pool.image);
+  isSamePoolImage(before.image, pool.image);
 
-export const isSameImage = (before: PoolImage | undefined, image: PoolImage | undefined): boolean =>
+export const isSamePoolImage = (
+  before: PoolImage | undefined,
+  image: PoolImage | undefined,
+): boolean =>
   before?.name === image?.name &&
   before?.version === image?.version &&
   (before?.providerConfig === image?.providerConfig ||
@@ -199,7 +202,7 @@ export function lacksSupport({ pool, before, offer }: ImageChoice): boolean {
   return before ? !isReachableFrom(offer, before.image?.version ?? '') : !isUsableInPlace(offer);
 }
 
-const isStepBack = ({ pool, before }: ImageChoice): boolean => {
+const choosesLowerImageVersion = ({ pool, before }: ImageChoice): boolean => {
   const lower = comparisonResult(pool.image?.version ?? '', '<', before?.image?.version ?? '');
   return lower.ok && lower.value;
 };
@@ -216,7 +219,9 @@ export function unavailability(
   if (!offer) return undefined;
   if (!isOfferedFor(offer, pool.architecture ?? 'amd64')) return 'architecture';
   const reason = whyInactive(offer, now);
-  return reason && (reason === 'unavailable' || !before || isStepBack(choice)) ? reason : undefined;
+  return reason && (reason === 'unavailable' || !before || choosesLowerImageVersion(choice))
+    ? reason
+    : undefined;
 }
 
 /** Why a pool can't have a machine type or volume type. */

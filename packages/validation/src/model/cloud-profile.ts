@@ -53,7 +53,7 @@ export interface ImageVersion {
 }
 
 /** Only what has the right type: the reader of `api` trusts its input. */
-function section(
+function readInPlaceSection(
   entry: unknown,
   parent: FieldPath,
   name: string,
@@ -82,8 +82,8 @@ function readImageVersion(
   const { expirationDate, classification, lifecycle } = readLifeCycle(entry);
   const config = inPlaceConfigOf({
     version,
-    inPlaceUpdates: section(entry, path, 'inPlaceUpdates', read),
-    inPlaceUpdateConfig: section(entry, path, 'inPlaceUpdateConfig', read),
+    inPlaceUpdates: readInPlaceSection(entry, path, 'inPlaceUpdates', read),
+    inPlaceUpdateConfig: readInPlaceSection(entry, path, 'inPlaceUpdateConfig', read),
   } as MachineImageVersion);
   return {
     path,
@@ -158,12 +158,12 @@ export function whyUnreachable({ inPlace }: ImageVersion): string {
   return `it needs ${inPlace.minimum} or later`;
 }
 
-export interface Image {
+export interface CatalogImage {
   readonly name: string;
   readonly versions: readonly ImageVersion[];
 }
 
-interface ImageEntry extends Image {
+interface ImageEntry extends CatalogImage {
   readonly path: FieldPath;
   readonly updateStrategy: string | undefined;
 }

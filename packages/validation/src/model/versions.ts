@@ -66,7 +66,7 @@ const prereleaseKey = ({ prerelease }: Version): string =>
         .map((part) => (digits.test(part) ? `0${part.padStart(20, '0')}` : `1${part}`))
         .join(' ');
 
-const isHigher = (a: Version, b: Version): boolean => {
+const isHigherParsedVersion = (a: Version, b: Version): boolean => {
   const order = a.major - b.major || a.minor - b.minor || a.patch - b.patch;
   return order === 0 ? prereleaseKey(a) > prereleaseKey(b) : order > 0;
 };
@@ -78,7 +78,7 @@ export function highestVersion(
   let best: { readonly version: string; readonly parsed: Version } | undefined;
   for (const { version } of offers) {
     const parsed = parseVersion(version);
-    if (parsed.ok && (!best || isHigher(parsed.value, best.parsed))) {
+    if (parsed.ok && (!best || isHigherParsedVersion(parsed.value, best.parsed))) {
       best = { version, parsed: parsed.value };
     }
   }
@@ -88,7 +88,7 @@ export function highestVersion(
 const comparisonPattern =
   /^\s*(!=|>=|=>|<=|=<|~>|[=<>~^])?\s*v?(\d+|[xX*])(?:\.(\d+|[xX*]))?(?:\.(\d+|[xX*]))?(?:[-+][0-9A-Za-z.+-]*)?\s*,?/;
 
-const spellings: Readonly<Record<string, string>> = { '=>': '>=', '=<': '<=', '~>': '~' };
+const operatorAliases: Readonly<Record<string, string>> = { '=>': '>=', '=<': '<=', '~>': '~' };
 
 /**
  * One comparison. `numbers` with missing parts stand for a range: `[1, 26]` covers every 1.26, none
@@ -129,7 +129,7 @@ const allMet = (version: string, text: string): boolean | undefined => {
     const operator = match[1] ?? '=';
     met &&= isMet(
       version,
-      spellings[operator] ?? operator,
+      operatorAliases[operator] ?? operator,
       parseLeadingNumbers([match[2], match[3], match[4]]),
     );
     rest = rest.slice(match[0].length);
@@ -260,7 +260,7 @@ export function whyInactive(
 }
 
 /** Text that is not a version comes before every version. */
-export const order = (a: string, b: string): number => {
+export const compareVersionTexts = (a: string, b: string): number => {
   const result = orderVersions(a, b);
   return result.ok ? result.value : Number(orderVersions(a, a).ok) - Number(orderVersions(b, b).ok);
 };

@@ -94,7 +94,7 @@ export function chooseVersion(
     return parsed.ok ? [{ ...parsed.value, version: offer.version, stage }] : [];
   });
   const higher = listed.filter(
-    (each) => each.stage !== 'preview' && isHigher(each.version, version),
+    (each) => each.stage !== 'preview' && isHigherVersion(each.version, version),
   );
   const by = (way: typeof forced): string | undefined =>
     current.ok ? way(higher, current.value, strategy, listed) : undefined;
@@ -105,7 +105,7 @@ export function chooseVersion(
   return to === undefined ? undefined : { reason: 'autoUpdate', to };
 }
 
-export const isHigher = (version: string, other: string): boolean =>
+export const isHigherVersion = (version: string, other: string): boolean =>
   highestVersion([{ version: other }, { version }]) !== other;
 
 const day = 86_400_000;

@@ -26,12 +26,17 @@ import { byName, machineTypesIn, type MachineTypes } from '../model/machine-type
 import { immediateOperations, maintenanceOperations } from '../model/operations.js';
 import { holds } from '../model/shoot-update.js';
 import { isUnmanaged, readShoot, type Pool, type ShootView } from '../model/shoot.js';
-import { parseInstant, parseKubernetesMinor, order, classifyVersion } from '../model/versions.js';
+import {
+  parseInstant,
+  parseKubernetesMinor,
+  compareVersionTexts,
+  classifyVersion,
+} from '../model/versions.js';
 import type { FieldError } from '../rule.js';
 import { judgeShoot } from '../verdict.js';
 import {
   chooseVersion,
-  isHigher,
+  isHigherVersion,
   windowFrom,
   type Choice,
   type MaintenanceReason,
@@ -223,7 +228,7 @@ function unreachableImage(
   const newer = catalog.versions
     .filter((offer) => offer.image === name && holds(comparisonResult(offer.version, '>', current)))
     .filter((offer) => !['preview', 'unavailable'].includes(classifyVersion(offer, time)))
-    .sort((a, b) => order(a.version, b.version));
+    .sort((a, b) => compareVersionTexts(a.version, b.version));
   const usable = newer.filter(
     (offer) => isUsableInPlace(offer) && isOfferedFor(offer, pool.architecture ?? 'amd64'),
   );
@@ -287,7 +292,7 @@ function maintain(
   const ceiling = controlPlane?.to ?? shoot.version;
   const pinned = (version: string): Choice | undefined => {
     const choice = kubernetes(version);
-    if (choice?.to === undefined || !isHigher(choice.to, ceiling)) return choice;
+    if (choice?.to === undefined || !isHigherVersion(choice.to, ceiling)) return choice;
     return ceiling === version ? undefined : { ...choice, to: ceiling };
   };
   const image = (pool: Pool): Choice | undefined => {

@@ -11,7 +11,7 @@ import { isMembers, membersOf, resolveSettings, textsOf } from '../model/input.j
 import {
   beginsWith,
   highestVersion,
-  order,
+  compareVersionTexts,
   parseVersionPrefix,
   classifyVersion,
 } from '../model/versions.js';
@@ -36,7 +36,7 @@ import {
 import { cheapestWay, weights } from './path-search.js';
 
 const between = (offers: readonly string[], ...ends: readonly string[]): readonly string[] =>
-  [...new Set(offers)].filter((version) => !ends.includes(version)).sort(order);
+  [...new Set(offers)].filter((version) => !ends.includes(version)).sort(compareVersionTexts);
 
 /**
  * The Kubernetes versions that a path may use, from the current one to the target. Just one if they
@@ -146,7 +146,7 @@ function findStops(
   );
 }
 
-const missing = (name: string): TypeError =>
+const missingArgumentError = (name: string): TypeError =>
   new TypeError(
     `planUpdatePath: ${name} is required. Pass { current, target, cloudProfile }, with versions such as { kubernetes: '1.34.7', image: { name: 'gardenlinux', version: '1877.3.0' } }.`,
   );
@@ -159,10 +159,12 @@ function readPathEnd(
   end: 'current' | 'target',
   catalog: ImageCatalog,
 ): Partial<PoolVersions> {
-  if (!isMembers(given)) throw missing(end);
+  if (!isMembers(given)) throw missingArgumentError(end);
   const stringAt = (...path: readonly string[]): string => {
     const value = path.reduce<unknown>((parent, name) => membersOf(parent)[name], given);
-    if (typeof value !== 'string') throw missing(`${end}.${path.join('.')} (a string)`);
+    if (typeof value !== 'string') {
+      throw missingArgumentError(`${end}.${path.join('.')} (a string)`);
+    }
     return value.trim();
   };
   const plain = (version: string): string => version.replace(/^v(?=\d)/i, '');
@@ -203,7 +205,7 @@ function completedImage(
     isSameImage(image, current) || offers.some(({ version }) => version === image.version);
   if (typeof prefix === 'string' || !isShort(image.version) || isComplete) return image;
   const isUseful = ({ version }: Pick<Image, 'version'>): boolean =>
-    order(version, current.version) > 0 && !pools.refusesImage({ ...image, version });
+    compareVersionTexts(version, current.version) > 0 && !pools.refusesImage({ ...image, version });
   const chosen = pools.complete(image);
   if (chosen.ok && isUseful(chosen)) return { ...image, version: chosen.version };
   const fitting = offers.filter(({ version }) => beginsWith(version, prefix));
@@ -276,8 +278,10 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
       ? {}
       : readPathEnd(given.current, 'current', catalog);
   const asked = readPathEnd(given.target, 'target', catalog);
-  if (Object.keys(asked).length === 0) throw missing('target.kubernetes or target.image');
-  if (cloudProfile === undefined) throw missing('cloudProfile');
+  if (Object.keys(asked).length === 0) {
+    throw missingArgumentError('target.kubernetes or target.image');
+  }
+  if (cloudProfile === undefined) throw missingArgumentError('cloudProfile');
   if (errors.length > 0) {
     return {
       possible: false,
@@ -292,7 +296,7 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
 
   function readPools(): PathPools {
     if (given.shoot) {
-      if (asked.image?.version === '') throw missing('target.image.version');
+      if (asked.image?.version === '') throw missingArgumentError('target.image.version');
       const now = new Date(requireTime(given.now, 'planUpdatePath: now'));
       const objects = {
         shoot: toPlain<Shoot>(given.shoot),
@@ -302,7 +306,9 @@ export function planUpdatePath(request: Input<PathRequest>): UpdatePath {
     }
     const { kubernetes, image } = current;
     if (kubernetes === undefined || image === undefined) {
-      throw missing(`current.${kubernetes === undefined ? 'kubernetes' : 'image.name'} (a string)`);
+      throw missingArgumentError(
+        `current.${kubernetes === undefined ? 'kubernetes' : 'image.name'} (a string)`,
+      );
     }
     return barePool({ kubernetes, image }, catalog, settings);
   }

@@ -180,7 +180,11 @@ export const workerFields: Rule<ExtensionState> = {
   ],
 };
 
-const missing = (parent: unknown, path: FieldPath, names: readonly string[]): readonly Finding[] =>
+const requireFields = (
+  parent: unknown,
+  path: FieldPath,
+  names: readonly string[],
+): readonly Finding[] =>
   names
     .filter((name) => memberAt(parent, name) === undefined)
     .map((name) => required(path.child(name), undefined, { field: name }));
@@ -193,13 +197,16 @@ const specFindings = ({ current: { spec }, settings }: ExtensionState): readonly
   const shipped =
     section === undefined
       ? []
-      : missing(section, specPath.child('inPlaceUpdates'), ['kubelet', 'operatingSystemVersion']);
+      : requireFields(section, specPath.child('inPlaceUpdates'), [
+          'kubelet',
+          'operatingSystemVersion',
+        ]);
   const gepNames = ['osVersion', 'kubeletVersion'];
   const isGep =
     settings.vocabulary === 'gep' &&
     section === undefined &&
     gepNames.some((name) => memberAt(spec, name) !== undefined);
-  return [...shipped, ...(isGep ? missing(spec, specPath, gepNames) : [])];
+  return [...shipped, ...(isGep ? requireFields(spec, specPath, gepNames) : [])];
 };
 
 const statusFindings = ({ current: { object } }: ExtensionState): readonly Finding[] => {
@@ -207,9 +214,11 @@ const statusFindings = ({ current: { object } }: ExtensionState): readonly Findi
   if (given === undefined) return [];
   // GEP-0031 shows a list.
   if (Array.isArray(given)) {
-    return given.flatMap((each, index) => missing(each, updatePath.index(index), ['command']));
+    return given.flatMap((each, index) =>
+      requireFields(each, updatePath.index(index), ['command']),
+    );
   }
-  return missing(given, updatePath, ['command']);
+  return requireFields(given, updatePath, ['command']);
 };
 
 /**

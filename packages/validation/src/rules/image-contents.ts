@@ -20,7 +20,7 @@ const outside = (
       : notSupported(at(index), value, { problem: 'unknown', value, supported }),
   );
 
-function runtimeFindings({
+function imageRuntimeFindings({
   path,
   entry,
   kubeletVersionConstraint: constraint,
@@ -77,7 +77,7 @@ export const knownImageSettings: Rule<VersionLists> = {
     ...own.images.flatMap(({ path, updateStrategy = 'major' }) =>
       outside([updateStrategy], strategies, () => path.child('updateStrategy')),
     ),
-    ...own.versions.flatMap(runtimeFindings),
+    ...own.versions.flatMap(imageRuntimeFindings),
   ],
 };
 

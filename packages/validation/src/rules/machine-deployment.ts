@@ -114,7 +114,7 @@ const countMachines = (given: unknown, total: unknown): number => {
   return Math.ceil((Number.parseFloat(given) * (typeof total === 'number' ? total : 0)) / 100);
 };
 
-const boundFindings = (
+const deploymentBoundFindings = (
   path: FieldPath,
   bound: string,
   given: unknown,
@@ -152,8 +152,8 @@ export const inPlaceBounds: Rule<MachineDeploymentState> = {
     const path = isInPlace ? inPlacePath : fieldPath('spec', 'strategy', 'rollingUpdate');
     if (lacksSection) return [required(path, undefined, { problem: 'section', strategy })];
     return [
-      ...boundFindings(path, 'maxUnavailable', maxUnavailable, total),
-      ...boundFindings(path, 'maxSurge', maxSurge, total),
+      ...deploymentBoundFindings(path, 'maxUnavailable', maxUnavailable, total),
+      ...deploymentBoundFindings(path, 'maxSurge', maxSurge, total),
     ];
   },
 };

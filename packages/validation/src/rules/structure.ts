@@ -82,7 +82,7 @@ const typeNames: Readonly<Record<string, string>> = {
 };
 
 /** Fields of an InPlacePool for which quotes would only lead to the next error. */
-const spellings: Readonly<Record<string, string>> = {
+const formatHints: Readonly<Record<string, string>> = {
   'spec.reboot': 'write Always, IfRequired or Never',
   'spec.kubernetesVersion': 'write all three numbers, as in 1.34.3',
   'spec.interval': 'add a unit, as in 5m',
@@ -132,7 +132,7 @@ function explain({
       return [
         'Invalid',
         { expected: expected.map((type) => typeNames[type]).join(' or ') },
-        own(spellings, formatFieldPath({ path })) ?? typeHint(value, expected.join()),
+        own(formatHints, formatFieldPath({ path })) ?? typeHint(value, expected.join()),
       ];
     case 'enum':
       return ['NotSupported', { supported: expected }];
@@ -143,7 +143,7 @@ function explain({
   }
 }
 
-function toError(kind: string, structureProblem: StructureProblem): FieldError {
+function toStructureError(kind: string, structureProblem: StructureProblem): FieldError {
   const [type, details, hint] = explain(structureProblem);
   const params = { problem: structureProblem.problem, ...details };
   const message = describe(
@@ -183,7 +183,7 @@ function toErrors(
   const isReported = problems.some(({ path }) => path.length === 0 || path[0] === 'kind');
   const problem = isReported ? undefined : kindProblem(object, kind);
   return problem === undefined
-    ? problems.map((each) => toError(kind, each))
+    ? problems.map((each) => toStructureError(kind, each))
     : [kindError(kind, problem)];
 }
 

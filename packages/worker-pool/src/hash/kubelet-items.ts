@@ -21,14 +21,17 @@ export function kubeletItems(
 ): Result<readonly HashItem[]> {
   const { kubeReserved, evictionHard, cpuManagerPolicy } = kubelet ?? {};
   const parts = [
-    item('kubeReserved', kubeReserved && reservedText(kubeReserved)),
-    item('evictionHard', evictionHard && evictionText(evictionHard)),
-    item('cpuManagerPolicy', isAbsent(cpuManagerPolicy) ? undefined : readText(cpuManagerPolicy)),
+    optionalKubeletItem('kubeReserved', kubeReserved && reservedText(kubeReserved)),
+    optionalKubeletItem('evictionHard', evictionHard && evictionText(evictionHard)),
+    optionalKubeletItem(
+      'cpuManagerPolicy',
+      isAbsent(cpuManagerPolicy) ? undefined : readText(cpuManagerPolicy),
+    ),
   ];
   return map(all(parts), (lists) => lists.flat());
 }
 
-const item = (
+const optionalKubeletItem = (
   name: HashItem['name'],
   text: Result<string> | null | undefined,
 ): Result<readonly HashItem[]> => (text ? map(text, (found) => [{ name, text: found }]) : ok([]));

@@ -59,15 +59,15 @@ export function rollingHashItems(
   const input = toPlain<OperatingSystemConfigKeyInput>(options);
   const { machineImage: image, volume, criName } = input;
   const machine = [
-    item('machineType', input.machineType ?? ''),
+    optionalTextItem('machineType', input.machineType ?? ''),
     image
       ? map(all([image.name, image.version].map(readText)), (texts) =>
           named('machineImage', texts.join('')),
         )
       : ok([]),
-    item('volumeSize', volume?.size),
-    item('volumeType', volume?.type),
-    item('cri', criName),
+    optionalTextItem('volumeSize', volume?.size),
+    optionalTextItem('volumeType', volume?.type),
+    optionalTextItem('cri', criName),
   ];
   const version = map(kubernetesItem(input.kubernetesVersion), (found) => [found]);
   const parts = [
@@ -82,7 +82,7 @@ export function rollingHashItems(
 
 const named = (name: HashItem['name'], text: string): readonly HashItem[] => [{ name, text }];
 
-const item = (name: HashItem['name'], text: unknown): Result<readonly HashItem[]> =>
+const optionalTextItem = (name: HashItem['name'], text: unknown): Result<readonly HashItem[]> =>
   isAbsent(text) ? ok([]) : map(readText(text), (found) => named(name, found));
 
 /**
@@ -96,7 +96,7 @@ function nodeLocalDNSItems({
   if (!nodeLocalDNS) return ok([]);
   const isIPVS = kubeProxy?.mode === 'IPVS' && kubeProxy.enabled !== false;
   return chain(comparisonResult(kubernetesVersion, '<', '1.34'), (isOld) =>
-    isOld || isIPVS ? item('nodeLocalDNS', 'node-local-dns') : ok([]),
+    isOld || isIPVS ? optionalTextItem('nodeLocalDNS', 'node-local-dns') : ok([]),
   );
 }
 

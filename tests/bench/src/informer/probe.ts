@@ -126,11 +126,11 @@ const measureLatencies = async ({ nodes }: Caches): Promise<readonly number[]> =
     },
   });
   for (let index = 0; index < 500; index += 1) {
-    const told = new Promise<void>((resolve) => {
+    const updateArrived = new Promise<void>((resolve) => {
       onUpdate = resolve;
     });
     await read(`${server}/touch?node=${index}`);
-    await told;
+    await updateArrived;
   }
   return latencies.sort((a, b) => a - b);
 };

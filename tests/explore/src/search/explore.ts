@@ -36,7 +36,7 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
   const start = model.world.start(model);
   const numbers = new Map<string, number>();
   const origins: Origins = { parent: [], ordinal: [], faults: [] };
-  const paths: Paths = { from: [], to: [], rests: [] };
+  const paths: Paths = { from: [], to: [], statesAtRest: [] };
   const layers = Array.from({ length: configuration.faults + 1 }, () => new Map<string, Found>());
   layers[0]!.set(stateKey(start), { state: start, parent: -1, ordinal: -1 });
   let transitions = 0;
@@ -102,7 +102,7 @@ export function explore(subject: Subject, configuration: Configuration): Outcome
       if (isAtRest) {
         const problems = model.world.judge(model, state, isHelped);
         if (problems.length > 0) return broken(problems, number);
-        if (!isHelped) paths.rests.push(number);
+        if (!isHelped) paths.statesAtRest.push(number);
       }
       if (examined >= configuration.cap) return outcome('capped');
     }

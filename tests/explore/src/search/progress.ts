@@ -7,14 +7,14 @@ export interface Paths {
   readonly from: number[];
   readonly to: number[];
   /** The states in which no actor has anything left to do, and rightly so. */
-  readonly rests: number[];
+  readonly statesAtRest: number[];
 }
 
 /**
  * The first of `count` states from which no path without a fault leads to rest. All others come to
  * rest if every actor keeps getting turns.
  */
-export function restless({ from, to, rests }: Paths, count: number): number | undefined {
+export function restless({ from, to, statesAtRest }: Paths, count: number): number | undefined {
   const first = new Int32Array(count).fill(-1);
   const next = new Int32Array(from.length);
   for (let path = 0; path < to.length; path += 1) {
@@ -22,7 +22,7 @@ export function restless({ from, to, rests }: Paths, count: number): number | un
     first[to[path]!] = path;
   }
   const comesToRest = new Uint8Array(count);
-  const queue = [...rests];
+  const queue = [...statesAtRest];
   for (const state of queue) comesToRest[state] = 1;
   for (let state = queue.pop(); state !== undefined; state = queue.pop()) {
     for (let path = first[state]!; path >= 0; path = next[path]!) {

@@ -7,7 +7,7 @@ import { type Setting, Suspicion, type ExpectedStop } from './expected-stop.js';
 
 /** Ten minutes, and two to spare because the world moves by the minute. */
 const minutesFromStopToAlert = 12;
-const keepsCalling = 'a stopped pool keeps calling a person';
+const keepsAlerting = 'a stopped pool keeps calling a person';
 
 export class StopJudge {
   /** The first breach of each promise. */
@@ -75,12 +75,12 @@ export class StopJudge {
     );
     if (stop.hasLaterVersion) return;
     // Once a pool has gone on, its drains are not workload trials.
-    if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsCalling)) {
+    if (!this.breaches.has(this.promiseOfStop()) && !this.breaches.has(keepsAlerting)) {
       this.watchLastPods(stop);
     }
     this.hold('a stopped pool is not complete', state !== 'done');
     if (world.minute >= stop.at + minutesFromStopToAlert) {
-      this.hold(keepsCalling, needsPerson !== undefined);
+      this.hold(keepsAlerting, needsPerson !== undefined);
     }
   }
 

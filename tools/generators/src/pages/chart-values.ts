@@ -4,7 +4,7 @@ import { isCollection, parseDocument, stringify } from 'yaml';
 import { blocks, page, prose, table } from '../markdown.js';
 import { type Generated, root } from '../output.js';
 
-const source = 'charts/gardener-inplace/values.yaml';
+const valuesFile = 'charts/gardener-inplace/values.yaml';
 
 interface Value {
   /** Such as `webhook.certManager.enabled`. */
@@ -41,7 +41,7 @@ function defaultText(value: unknown): string {
 }
 
 export function chartValues(): Generated {
-  const text = readFileSync(join(root, source), 'utf8');
+  const text = readFileSync(join(root, valuesFile), 'utf8');
   const defaults = parseDocument(text);
   const values = documentedValues(text);
   const inside = (parent: Value): Value[] =>
@@ -68,5 +68,5 @@ export function chartValues(): Generated {
         blocks([`## ${group.path}`], prose(group.description), renderTable(inside(group))),
       ),
   );
-  return { outputs: [page('docs/reference/chart-values.md', source, lines)] };
+  return { outputs: [page('docs/reference/chart-values.md', valuesFile, lines)] };
 }

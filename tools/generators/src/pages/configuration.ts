@@ -32,7 +32,7 @@ const renderRoles = (manifests: readonly Manifest[], cluster = ''): string[] =>
       : [],
   );
 
-const pools = ['workers'];
+const samplePools = ['workers'];
 const config = {
   namespace: 'shoot--dev--demo',
   policy: { window: 'shoot', hooks: [{ name: 'chat', secret: 'ops/chat' }] },
@@ -40,7 +40,7 @@ const config = {
 const { control, target } = controllerManifests({
   image: 'image',
   config,
-  pools,
+  pools: samplePools,
   target: { user: 'user', secret: 'secret' },
 });
 
@@ -78,7 +78,7 @@ const sections = (): string[] =>
     ['### Roles of the webhook'],
     renderAccessRules('Cluster-wide', admissionAccess()),
     ['### Roles of the node agent'],
-    renderRoles(agentManifests({ pools })),
+    renderRoles(agentManifests({ pools: samplePools })),
   );
 
 export const configuration = (): Generated => ({

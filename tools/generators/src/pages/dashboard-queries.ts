@@ -1,12 +1,12 @@
 // The queries of the dashboard. Two leaders may report a pool for a moment, so each query first
 // reduces them to one.
 
-const pools = 'namespace=~"$namespace", pool=~"$pool"';
+const poolSelector = 'namespace=~"$namespace", pool=~"$pool"';
 const programs = 'namespace=~"$namespace", job=~"gardener-inplace-.+|inplace-conductor-.+"';
 const perPool = 'namespace, pool';
 
 const metric = (name: string, filter?: string): string =>
-  `gardener_inplace_${name}{${[pools, filter].filter(Boolean).join(', ')}}`;
+  `gardener_inplace_${name}{${[poolSelector, filter].filter(Boolean).join(', ')}}`;
 const nodesIn = (state: string): string =>
   `max by (${perPool}) (${metric('pool_nodes', `state="${state}"`)})`;
 const allNodes = `sum by (${perPool}) (max by (${perPool}, state) (${metric('pool_nodes')}))`;

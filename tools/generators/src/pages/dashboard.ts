@@ -110,7 +110,7 @@ function stat(
 }
 
 /** A row for each series, and a column for each of these labels. */
-function table(
+function tablePanel(
   title: string,
   description: string,
   expr: string,
@@ -226,21 +226,21 @@ const panels = [
   stat('Nodes waiting', 'They need an update, and have not started.', queries.nodesIn('waiting'), {
     color: colors.waiting,
   }),
-  table(
+  tablePanel(
     'Progress of each pool',
     'The reason says why no further node starts. A pool that no program reports has no row.',
     queries.progress,
     ['pool', 'updated', 'state', 'reason', 'namespace'],
     poolColors,
   ),
-  table(
+  tablePanel(
     'What needs manual action',
     `${explainNode} A row without a node is about its pool.`,
     queries.problems,
     nodeColumns,
     nodeColors,
   ),
-  table(
+  tablePanel(
     'Unavailable nodes',
     'They are being updated, are cordoned or are not ready.',
     queries.unavailable,

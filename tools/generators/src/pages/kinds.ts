@@ -7,7 +7,7 @@ import { type Generated, root } from '../output.js';
  * The stories beside this file fail unless each row is true, and every difference that they show
  * has a row.
  */
-const source = 'packages/rollout/test/stories/differences.json';
+const differencesFile = 'packages/rollout/test/stories/differences.json';
 
 interface Difference {
   readonly kinds: readonly string[];
@@ -30,7 +30,9 @@ const meanings = {
 
 export function kindsOfPool(): Generated {
   const differences = Object.values(
-    JSON.parse(readFileSync(join(root, source), 'utf8')) as Readonly<Record<string, Difference>>,
+    JSON.parse(readFileSync(join(root, differencesFile), 'utf8')) as Readonly<
+      Record<string, Difference>
+    >,
   );
   const lines = blocks(
     ['# Kinds of pool'],
@@ -38,7 +40,7 @@ export function kindsOfPool(): Generated {
       page lists the intended exceptions, for maintainers who change the planner.
 
       The tests in \`packages/rollout/test/stories\` run the same scenarios against each kind. They fail if a difference is missing from
-      [\`differences.json\`](../../${source}), or if no scenario shows a listed difference. To add a difference, edit that file and run
+      [\`differences.json\`](../../${differencesFile}), or if no scenario shows a listed difference. To add a difference, edit that file and run
       \`npm run generate\`.`),
     ['## Names in the tests'],
     table(
@@ -51,5 +53,5 @@ export function kindsOfPool(): Generated {
       differences.map(({ kinds, what, why }) => [codeList(kinds), what, why]),
     ),
   );
-  return { outputs: [page('docs/maintainers/kinds-of-pool.md', source, lines)] };
+  return { outputs: [page('docs/maintainers/kinds-of-pool.md', differencesFile, lines)] };
 }

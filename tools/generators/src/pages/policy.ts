@@ -121,7 +121,7 @@ const timeZones = `As exceptions, the abbreviations \`UTC\`, \`CET\`, \`EST\`, \
   Messages give times in the policy's time zone, and name the zone. With \`window: shoot\`, and in \`kubectl inplace next\`,
   they use the offset of the Shoot's window. Time fields in JSON and the timestamps of \`roll\` are always in UTC.`;
 
-export async function policy(): Promise<Generated> {
+export async function policyPage(): Promise<Generated> {
   const { policySchema, keyRows } = await policyTable();
   const noteOn = ({ path }: Field): string => {
     const pools = keyRows.flatMap(([name, key]) => (name === path ? ignoredBy(key) : []));

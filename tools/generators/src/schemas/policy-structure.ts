@@ -69,7 +69,7 @@ const longestString = 5000;
  */
 const localKeys = ['command', 'secretDirectory'];
 
-function convert(schema: Schema): Schema {
+function convertPolicySchema(schema: Schema): Schema {
   const {
     title: _,
     deprecated: __,
@@ -85,7 +85,7 @@ function convert(schema: Schema): Schema {
   // than 0.
   if (rest['maximum'] === 0) {
     return withRule(
-      convert({ ...schema, minimum: undefined, maximum: undefined }),
+      convertPolicySchema({ ...schema, minimum: undefined, maximum: undefined }),
       'type(self) == string || self == 0',
       'needs a unit, as in 600s or 10m',
     );
@@ -96,10 +96,10 @@ function convert(schema: Schema): Schema {
     ...(types.includes('string') && rest.enum === undefined && { maxLength: longestString }),
     ...buildTypeSchema(types),
     ...(typeof pattern === 'string' && { pattern: forGo(pattern) }),
-    ...(items && { items: convert(items) }),
-    ...(properties && { properties: mapValues(properties, convert) }),
+    ...(items && { items: convertPolicySchema(items) }),
+    ...(properties && { properties: mapValues(properties, convertPolicySchema) }),
     // Without this, an API server empties a map.
-    ...(typeof values === 'object' && { additionalProperties: convert(values) }),
+    ...(typeof values === 'object' && { additionalProperties: convertPolicySchema(values) }),
   };
 }
 
@@ -115,7 +115,7 @@ function actionList({ items = {}, ...list }: Schema): Schema {
 
 /** `spec.policy` of an InPlacePool, from the `policySchema` of rollout. */
 export function policyStructure(policySchema: Schema): Schema {
-  const { properties = {}, ...policy } = convert(policySchema);
+  const { properties = {}, ...policy } = convertPolicySchema(policySchema);
   const forPools = (key: Schema, name: string): Schema =>
     name === 'checks' || name === 'hooks' ? actionList(key) : key;
   return closed(

@@ -31,7 +31,10 @@ const mapped = (
   definitions: Definitions,
 ): Record<string, object> =>
   Object.fromEntries(
-    Object.entries(properties).map(([name, schema]) => [name, convert(schema, definitions)]),
+    Object.entries(properties).map(([name, schema]) => [
+      name,
+      toStructuralSchema(schema, definitions),
+    ]),
   );
 
 const required = ({ required: names = [] }: Schema): object => {
@@ -39,11 +42,14 @@ const required = ({ required: names = [] }: Schema): object => {
   return wanted.length === 0 ? {} : { required: wanted };
 };
 
-function convert(schema: Schema, definitions: Definitions): object {
+function toStructuralSchema(schema: Schema, definitions: Definitions): object {
   const described = schema.description === undefined ? {} : { description: schema.description };
   if (schema.$ref !== undefined) {
     return {
-      ...convert(definitions[schema.$ref.replace('#/definitions/', '')] ?? {}, definitions),
+      ...toStructuralSchema(
+        definitions[schema.$ref.replace('#/definitions/', '')] ?? {},
+        definitions,
+      ),
       ...described,
     };
   }
@@ -54,7 +60,7 @@ function convert(schema: Schema, definitions: Definitions): object {
   if (base !== undefined) {
     return more.length > 0
       ? { ...open, ...described }
-      : { ...convert(base, definitions), ...described };
+      : { ...toStructuralSchema(base, definitions), ...described };
   }
   const types = [schema.type ?? []].flat();
   const isNullable = types.includes('null');
@@ -75,7 +81,7 @@ function alternatives(ways: readonly Schema[], definitions: Definitions): object
   const nullable = ways.some(({ type }) => type === 'null') ? { nullable: true } : {};
   return way === undefined || more.length > 0
     ? { ...open, ...nullable }
-    : { ...convert(way, definitions), ...nullable };
+    : { ...toStructuralSchema(way, definitions), ...nullable };
 }
 
 function typed(types: readonly string[], schema: Schema, definitions: Definitions): object {
@@ -89,7 +95,7 @@ function typed(types: readonly string[], schema: Schema, definitions: Definition
     };
   }
   if (type === 'object') return convertObject(schema, definitions);
-  if (type === 'array') return { type, items: convert(schema.items ?? {}, definitions) };
+  if (type === 'array') return { type, items: toStructuralSchema(schema.items ?? {}, definitions) };
   const values = (schema.const === undefined ? schema.enum : [schema.const])?.filter(
     (value) => value !== null,
   );
@@ -101,7 +107,10 @@ function typed(types: readonly string[], schema: Schema, definitions: Definition
 function convertObject(schema: Schema, definitions: Definitions): object {
   const { properties, additionalProperties } = schema;
   if (properties === undefined && typeof additionalProperties === 'object') {
-    return { type: 'object', additionalProperties: convert(additionalProperties, definitions) };
+    return {
+      type: 'object',
+      additionalProperties: toStructuralSchema(additionalProperties, definitions),
+    };
   }
   return {
     type: 'object',

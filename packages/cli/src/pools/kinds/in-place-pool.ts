@@ -133,13 +133,14 @@ function errorsInStatus(
   const blocked = findCondition(pool, 'Blocked');
   const policy = checkPolicy(pool.spec.policy ?? {});
   const hasCalls = policy.ok && (policy.value.checks ?? policy.value.hooks) !== undefined;
-  const isRefused = hasCalls && blocked?.reason === 'PoolInvalid' && doubtAbout(pool) === undefined;
+  const isRefused =
+    hasCalls && blocked?.reason === 'PoolInvalid' && findGenerationDoubt(pool) === undefined;
   return isRefused
     ? [{ field: 'status', detail: `the controller reports "${blocked.message}"` }]
     : [];
 }
 
-function doubtAbout({ metadata, status }: InPlacePool): Doubt | undefined {
+function findGenerationDoubt({ metadata, status }: InPlacePool): Doubt | undefined {
   const observedGeneration = status?.observedGeneration;
   // Only a manifest that has not been applied has no generation.
   if (
@@ -181,7 +182,7 @@ function buildInPlacePoolFigures(
   const { pool, review } = snapshot;
   const plan = planInPlacePool(snapshot, now);
   const { budget, versions, checks, nodes } = plan;
-  const doubt = doubtAbout(pool);
+  const doubt = findGenerationDoubt(pool);
   const report = {
     budget,
     ...reportOfPlan(plan, absence ?? doubt),
@@ -247,7 +248,7 @@ function buildInPlacePoolFigures(
 function warnAhead(call: Call, snapshot: Snapshot, absence: Doubt | undefined): void {
   const { stderr } = call;
   const { pool, review } = snapshot;
-  const doubt = doubtAbout(pool);
+  const doubt = findGenerationDoubt(pool);
   const note = absence?.detail ?? (doubt && `${doubt.detail}; ${doubt.help}`);
   if (note !== undefined) writeLine(stderr, `note: pool ${nameOf(pool)}: ${note}`);
   const refused = review.versionErrors.map(({ field, detail }) => `${field}: ${detail}`);

@@ -63,7 +63,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
   };
 
   function report(policy: PoolPolicy, now: string): PoolFigures {
-    const doubt = doubtAbout(source, objects.nodes);
+    const doubt = findLeasedPoolDoubt(source, objects.nodes);
     const absence = source.lapsed && describeProgramAbsence(source.lapsed);
     const own = reportOfPlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
     const unavailableCount = alone.members.filter((each) => each.away).length;
@@ -150,7 +150,10 @@ function withHelpForLabels(plan: NodesPlan, { labels }: LeasedPool): NodesPlan {
   };
 }
 
-function doubtAbout({ doubt, labels }: LeasedPool, nodes: readonly Node[]): Doubt | undefined {
+function findLeasedPoolDoubt(
+  { doubt, labels }: LeasedPool,
+  nodes: readonly Node[],
+): Doubt | undefined {
   if (doubt !== undefined) {
     return {
       detail: doubt,

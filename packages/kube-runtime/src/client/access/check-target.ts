@@ -6,13 +6,13 @@ interface Kind {
   readonly name: string;
 }
 
-const isText = (value: unknown): boolean => typeof value === 'string';
-const text: Kind = { is: isText, name: 'a string' };
+const isString = (value: unknown): boolean => typeof value === 'string';
+const text: Kind = { is: isString, name: 'a string' };
 const truth: Kind = { is: (value) => typeof value === 'boolean', name: 'true or false' };
-const isTexts = (value: unknown): boolean => Array.isArray(value) && value.every(isText);
-const texts: Kind = { is: isTexts, name: 'a list of strings' };
+const isStringList = (value: unknown): boolean => Array.isArray(value) && value.every(isString);
+const texts: Kind = { is: isStringList, name: 'a list of strings' };
 const listsByName: Kind = {
-  is: (value) => isRecord(value) && Object.values(value).every(isTexts),
+  is: (value) => isRecord(value) && Object.values(value).every(isStringList),
   name: 'a map of string lists',
 };
 const object: Kind = { is: isRecord, name: 'an object' };
@@ -50,7 +50,10 @@ const userFields: Readonly<Record<string, Kind>> = {
 
 /** A variable without a value is empty, as in kubectl. */
 const isVariable = (entry: unknown): boolean =>
-  isRecord(entry) && isText(entry['name']) && entry['name'] !== '' && isText(entry['value'] ?? '');
+  isRecord(entry) &&
+  isString(entry['name']) &&
+  entry['name'] !== '' &&
+  isString(entry['value'] ?? '');
 const pluginFields: Readonly<Record<string, Kind>> = {
   apiVersion: text,
   command: text,

@@ -3,9 +3,9 @@ import { kubeconfigYaml } from '../../yaml/values.js';
 
 /** Windows PowerShell writes redirected output as UTF-16 with a byte order mark. */
 export const decodeText = (bytes: Uint8Array): string =>
-  new TextDecoder(detectEncoding(bytes)).decode(bytes);
+  new TextDecoder(detectEncodingByFirstByte(bytes)).decode(bytes);
 
-const detectEncoding = (bytes: Uint8Array): string => {
+const detectEncodingByFirstByte = (bytes: Uint8Array): string => {
   if (bytes[0] === 0xff) return 'utf-16le';
   if (bytes[0] === 0xfe) return 'utf-16be';
   return 'utf-8';

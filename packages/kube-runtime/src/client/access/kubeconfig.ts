@@ -139,7 +139,7 @@ const withPluginPath = (user: KubeconfigUser, directory: string | undefined): Ku
  * Reads a kubeconfig's text, YAML or JSON. Relative paths in it are resolved against `directory`.
  */
 export const parseKubeconfig = (text: string, directory?: string): Kubeconfig => {
-  const document = parseYaml(text);
+  const document = parseKubeconfigDocument(text);
   const current = document['current-context'];
   return {
     ...(typeof current === 'string' && current !== '' && { 'current-context': current }),
@@ -153,7 +153,7 @@ export const parseKubeconfig = (text: string, directory?: string): Kubeconfig =>
   };
 };
 
-const parseYaml = (text: string): Fields => {
+const parseKubeconfigDocument = (text: string): Fields => {
   let document: unknown;
   try {
     document = firstDocument(text) ?? {};

@@ -34,7 +34,7 @@ export interface AccessOptions {
 const unusable = (message: string): KubeError =>
   new KubeError({ code: 0, reason: 'ClientConfiguration', message });
 
-const isText = (source: string): boolean =>
+const isKubeconfigText = (source: string): boolean =>
   source.includes('\n') || source.trimStart().startsWith('{');
 
 /** Finds the way to the API server that the options, or else the surroundings, describe. */
@@ -53,7 +53,7 @@ export const openAccess = async (
   if (typeof kubeconfig !== 'string') {
     throw unusable('the kubeconfig must be YAML, a path or a KubeConfig');
   }
-  if (isText(kubeconfig)) {
+  if (isKubeconfigText(kubeconfig)) {
     return accessToTarget(resolveTarget(parseKubeconfig(kubeconfig), context), env);
   }
   const access = await accessThroughFiles(kubeconfigPaths(kubeconfig, env), context, (target) =>
@@ -196,22 +196,22 @@ const resolveServerUrl = ({ cluster, user }: KubeconfigTarget): string => {
   return `${hasCertificate || (cluster['insecure-skip-tls-verify'] && !isLocal) ? 'https' : 'http'}://${server}`;
 };
 
-const decoded = (data: string | undefined): string | undefined =>
+const decodeBase64 = (data: string | undefined): string | undefined =>
   data === undefined || data === '' ? undefined : Buffer.from(data, 'base64').toString('utf8');
 
 const buildServerOptions = ({ cluster, user }: KubeconfigTarget): ServerOptions => ({
   url: cluster.server ?? '',
   insecure: cluster['insecure-skip-tls-verify'],
   serverName: cluster['tls-server-name'],
-  caData: decoded(cluster['certificate-authority-data']),
+  caData: decodeBase64(cluster['certificate-authority-data']),
   caFile: cluster['certificate-authority'],
   token: user.token,
   tokenFile: user.tokenFile,
   username: user.username,
   password: user.password,
-  certificate: decoded(user['client-certificate-data']),
+  certificate: decodeBase64(user['client-certificate-data']),
   certificateFile: user['client-certificate'],
-  key: decoded(user['client-key-data']),
+  key: decodeBase64(user['client-key-data']),
   keyFile: user['client-key'],
   impersonate:
     user.as === undefined

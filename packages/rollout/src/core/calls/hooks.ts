@@ -59,7 +59,7 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
     const target = (event === 'before' ? undefined : entry?.target) ?? nodeNamed(node)?.target;
     const next =
       entry?.event === event
-        ? answered(facts.given, entry, names)
+        ? applyHookAnswer(facts.given, entry, names)
         : { node, target, event, since: now, due: names };
     return isFinal(event) && next.due.length === 0 ? [] : [next];
   });
@@ -68,20 +68,20 @@ export function followHooks(facts: HookFacts, starting: readonly string[]): read
 function decideHookEvent(
   { given, context, unreleasedSlots }: HookFacts,
   node: string,
-  told: HookEvent | undefined,
+  lastEvent: HookEvent | undefined,
 ): HookEvent | undefined {
   const member = context.nodeNamed(node);
   const unreleasedSlot = unreleasedSlots.get(node);
   if (member?.state === 'failed') return 'failed';
   // It has not ended: it may recover or fail.
-  if (unreleasedSlot !== undefined && unreleasedSlot.isCheck !== true) return told;
+  if (unreleasedSlot !== undefined && unreleasedSlot.isCheck !== true) return lastEvent;
   if (
     unreleasedSlot === undefined &&
     (member?.state === 'updating' || (member?.isPending === true && !member.isWorking))
   ) {
     return 'before';
   }
-  if (told === undefined || isFinal(told)) return told;
+  if (lastEvent === undefined || isFinal(lastEvent)) return lastEvent;
   return member?.state !== 'waiting' && given.nodeNamed(node)?.isOfThisRollout === true
     ? 'updated'
     : 'cancelled';
@@ -91,7 +91,7 @@ function decideHookEvent(
  * @param names the policy's hooks for the entry's event. One that was taken out of the policy is no
  *   longer due.
  */
-function answered(
+function applyHookAnswer(
   { answers, policy }: StartContext,
   entry: HookedNode,
   names: readonly string[],

@@ -145,7 +145,7 @@ export const openingFor = (gates: ForecastGates, name: string, from: string): st
   firstOpening((now) => gates.ofPool(now) ?? gates.ofNode(name, now, noneUnavailable), from)
     .opensAt;
 
-interface Wait {
+interface TimedWait {
   readonly blocker: Blocker;
   readonly end: number;
   /** The wait applies no matter which nodes are unavailable. */
@@ -159,7 +159,7 @@ interface Wait {
  * not asked again before that.
  */
 export class NodeWaits {
-  private readonly timed = new Map<string, Wait>();
+  private readonly timed = new Map<string, TimedWait>();
 
   constructor(private readonly gates: ForecastGates) {}
 

@@ -116,18 +116,19 @@ export function forecastInput<N extends RolloutNode>(
     gates: driver.gates,
     isNewRollout: isNewRollout ?? changing?.blocker?.until !== undefined,
     pods: cluster.pods?.filter(({ metadata }) => metadata?.deletionTimestamp === undefined),
-    budgets: hasBegun(rollout) ? cluster.budgets?.map(recovered) : cluster.budgets,
+    budgets: hasRolloutBegun(rollout) ? cluster.budgets?.map(recovered) : cluster.budgets,
     drains: rollout.disruptions.facts,
     durations: measuredDurations(rollout),
   };
 }
 
 /** A budget that was used up before the rollout began is not expected to recover. */
-export const hasBegun = ({ nodes, cluster }: RolloutContext): boolean =>
-  nodes.some((each) => isUnderWay(each) || (each.isUpdated && each.isReady)) ||
+export const hasRolloutBegun = ({ nodes, cluster }: RolloutContext): boolean =>
+  nodes.some((each) => isUpdateUnderWay(each) || (each.isUpdated && each.isReady)) ||
   (cluster.awayElsewhere?.length ?? 0) > 0;
 
-const isUnderWay = ({ phase }: RolloutNode): boolean => holdsSlot(phase) && phase !== 'Failed';
+const isUpdateUnderWay = ({ phase }: RolloutNode): boolean =>
+  holdsSlot(phase) && phase !== 'Failed';
 
 function forecastFacts(rollout: UpdateContext, member: RolloutNode): Partial<ForecastNode> {
   const { policy } = rollout;

@@ -283,9 +283,9 @@ export class SimulatedPool {
     const open = new Map(
       [...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]),
     );
-    const absent = this.away;
+    const unavailable = this.away;
     const isOpen = (member: SimulatedNode): boolean => {
-      const wait = this.findNodeWait(member, absent);
+      const wait = this.findNodeWait(member, unavailable);
       // `decideStarts` applies holds itself, which saves a look at every held node.
       return member.isBlocked !== true && (wait === undefined || wait.code === 'HELD');
     };
@@ -347,7 +347,7 @@ export class SimulatedPool {
       isCounted,
       admit,
       isSurplus,
-      away: absent,
+      away: unavailable,
       gates: this.input.gates,
     });
   }

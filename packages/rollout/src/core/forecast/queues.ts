@@ -21,7 +21,7 @@ const substitutes = 8;
 type IsOpen = (member: SimulatedNode) => boolean;
 
 /** Waiting nodes that the gates treat alike, in the policy's order. */
-class Queue {
+class SimulatedQueue {
   readonly nodes: Set<SimulatedNode>;
   /** How many of the nodes need each disruption budget. */
   private readonly users = new Map<string, number>();
@@ -92,7 +92,7 @@ class Queue {
  * a forecast would take quadratic time.
  */
 export class Queues {
-  private readonly queues: Queue[];
+  private readonly queues: SimulatedQueue[];
 
   constructor(
     waiting: readonly SimulatedNode[],
@@ -122,12 +122,12 @@ export class Queues {
     };
     const ordered = orderCandidates([...byNode.keys()], context).map((node) => byNode.get(node)!);
     this.queues = [...groupBy(ordered, queueKey).values()].map(
-      (nodes) => new Queue(nodes, budgets),
+      (nodes) => new SimulatedQueue(nodes, budgets),
     );
   }
 
   add(member: SimulatedNode): void {
-    this.queues.push(new Queue([member], this.budgets));
+    this.queues.push(new SimulatedQueue([member], this.budgets));
   }
 
   delete(member: SimulatedNode): void {

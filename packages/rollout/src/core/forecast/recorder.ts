@@ -13,7 +13,7 @@ import { isWaitedFor } from './gates.js';
 import type { NodeForecast, RolloutForecast, Wave } from './types.js';
 
 /** The pool at the end of a simulation. */
-interface Outcome extends Pick<StartInput, 'nodes' | 'shootInfo'> {
+interface SimulationOutcome extends Pick<StartInput, 'nodes' | 'shootInfo'> {
   readonly limit: number;
   /** Why nodes count as failed, by name, where that is known. */
   readonly failures: ReadonlyMap<string, Blocker>;
@@ -60,7 +60,7 @@ export class ForecastRecorder {
     }
   }
 
-  forecast(outcome: Outcome): RolloutForecast {
+  forecast(outcome: SimulationOutcome): RolloutForecast {
     const { begun, perNode } = this.assumed;
     const nodes = outcome.nodes.map((node) => this.nodeForecast(node, outcome));
     const left = nodes
@@ -86,7 +86,7 @@ export class ForecastRecorder {
 
   private nodeForecast(
     { node, state }: Pick<RolloutNode, 'node' | 'state'>,
-    { whyLeft, failures }: Outcome,
+    { whyLeft, failures }: SimulationOutcome,
   ): NodeForecast {
     const name = nameOf(node);
     const facts = { name, zone: zoneOf(node), isCanary: this.canaries.has(name), phases: [] };
@@ -132,7 +132,7 @@ export class ForecastRecorder {
       .sort((a, b) => a.afterMinutes - b.afterMinutes);
   }
 
-  private bands(end: number, { shootInfo }: Outcome): RolloutForecast['bands'] {
+  private bands(end: number, { shootInfo }: SimulationOutcome): RolloutForecast['bands'] {
     const canary = [...this.canaries]
       .map((name) => this.updates.get(name)?.span)
       .filter((span) => span !== undefined);

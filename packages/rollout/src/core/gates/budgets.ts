@@ -6,7 +6,7 @@ import { makeRoomHelp } from '../../drain/budget-help.js';
 import {
   describeDrainBlocker,
   exhaustedSince,
-  isUnready,
+  hasUnreadyCondition,
   permanentRefusal,
 } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
@@ -17,7 +17,7 @@ import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, listed, memoized } from '../../objects/helpers.js';
 import { isoTime, minute, shownTime } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
-import type { Pool, RolloutContext, UpdatesAround } from '../types.js';
+import type { RolloutPool, RolloutContext, UpdatesAround } from '../types.js';
 import { waitingSince } from './order.js';
 import { canceledDrainBlocker, unplacedClause } from './canceled-drains.js';
 
@@ -29,7 +29,7 @@ export function budgetBlocker(rollout: RolloutContext, member: RolloutNode): Blo
     usedByUpdates(rollout, member) ??
     awaitsRoom(rollout, member);
   if (waiting !== undefined) return waiting;
-  const last = goesLast(rollout, member);
+  const last = whyDrainGoesLast(rollout, member);
   if (last !== undefined) return rollout.mayTry() ? undefined : last;
   const short = rollout.disruptions.short(member.name);
   const why = 'does not allow all the pods that are tied to the node to leave now';
@@ -68,7 +68,8 @@ function futile({ disruptions, policy }: RolloutContext, member: RolloutNode): B
 
 /** Whether a budget that is used up may still refuse the pod once the running updates are over. */
 const outlastsUpdates = ({ pod, budgets, blocker }: Eviction): boolean =>
-  blocker?.code === 'BUDGET_USED_UP' && (isUnready(pod) || budgets.some(permanentRefusal));
+  blocker?.code === 'BUDGET_USED_UP' &&
+  (hasUnreadyCondition(pod) || budgets.some(permanentRefusal));
 
 /** How long after an update its evicted pods may take to become ready again. */
 const recoveryMilliseconds = 30 * minute;
@@ -137,7 +138,7 @@ function awaitsRoom(rollout: RolloutContext, { name }: RolloutNode): Blocker | u
   );
 }
 
-export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
+export function updatesAround({ nodes, slots, cluster }: RolloutPool): UpdatesAround {
   // A failed node keeps its slot until a user acts, so it is not waited for.
   const idle = new Set(
     nodes
@@ -173,7 +174,7 @@ export function updatesAround({ nodes, slots, cluster }: Pool): UpdatesAround {
  * Set if a budget refuses a pod of the node now and is not simply overridden, or if an earlier
  * drain of the node is likely to end the same way again.
  */
-export function goesLast(
+export function whyDrainGoesLast(
   { disruptions, policy, canceledDrains }: RolloutContext,
   { name, node, settings }: RolloutNode,
 ): Blocker | undefined {
@@ -226,7 +227,7 @@ export function awaitsOtherHosts(
   const longest = driver.hostCheckInterval + hostReportMilliseconds;
   const end = (waitingSince(member.node) ?? 0) + longest;
   // A time in the future is from a wrong clock.
-  const last = time < end && end <= time + longest ? goesLast(rollout, member) : undefined;
+  const last = time < end && end <= time + longest ? whyDrainGoesLast(rollout, member) : undefined;
   const mayAsk = ({ phase, isOfThisRollout }: RolloutNode): boolean =>
     phase === 'Idle' && isOfThisRollout !== true;
   if (last === undefined || !nodes.some(mayAsk)) return undefined;
@@ -253,7 +254,7 @@ export function* fitting(
 ): Iterable<Node> {
   const reservations = rollout.disruptions.reservations();
   const ranked = nodes.map((member) => {
-    const resists = goesLast(rollout, member) !== undefined;
+    const resists = whyDrainGoesLast(rollout, member) !== undefined;
     const refusal = parseDrainRefusal(member.node);
     // Nodes that were given back go last, in the order in which their drains were canceled. One
     // whose obstacle has gone is nearly empty, and gets one turn ahead.

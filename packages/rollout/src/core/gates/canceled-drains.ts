@@ -4,7 +4,7 @@ import { fnv32a } from '@gardener-inplace/api/helpers';
 import { drainNoteOf, type Obstacle, type Room } from '@gardener-inplace/node-state/internal';
 import { allowedBy, budgetName, covers, exhaustedSince } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
-import { isFailing } from '../../drain/force.js';
+import { hasForceCondition } from '../../drain/force.js';
 import { permanentTaints } from '../../drain/placement.js';
 import { clocksDifferByMilliseconds, podsToDrain } from '../../drain/pods.js';
 import { formatRefusal, parseDrainRefusal, backoffUntil } from '../../node/history.js';
@@ -202,7 +202,7 @@ export function canceledDrainBlocker(
   if (
     rollout.policy.onDrainTimeout === 'force' ||
     rollout.policy.onDrainTimeout === 'wait' ||
-    isFailing(candidate.node)
+    hasForceCondition(candidate.node)
   ) {
     return undefined;
   }

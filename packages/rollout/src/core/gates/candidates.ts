@@ -5,12 +5,12 @@ import { type Blocker, needsManualAction } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { needsHistory } from '../../policy/rules.js';
 import { automatic, isSelectedByUser, type RolloutNode } from '../node.js';
-import { hasSlot, isTracked, needsSlot } from '../observe/nodes.js';
+import { hasSlotInPool, isTracked, needsSlot } from '../observe/nodes.js';
 import { extractMemory } from '../observation.js';
 import { proofWithoutCanaries } from '../proof/state.js';
 import { noProgress, type RolloutProgress } from '../record/progress.js';
 import type { Starts } from '../outcome.js';
-import type { NodeGroup, Pool, RolloutContext, StartInput } from '../types.js';
+import type { NodeGroup, RolloutPool, RolloutContext, StartInput } from '../types.js';
 import { awaitsOtherHosts, budgetBlocker, fitting } from './budgets.js';
 import { closedNames } from './closing.js';
 import { controlPlaneGate } from './control-plane.js';
@@ -149,7 +149,7 @@ function surplusAmong(
 ): ReadonlySet<Node> {
   const busy = new Set(
     rollout.nodes
-      .filter((each) => hasSlot(rollout, each))
+      .filter((each) => hasSlotInPool(rollout, each))
       .map((each) => nodeGroupOf(rollout, each)),
   );
   const isFull = (group: NodeGroup): boolean => group.remaining <= 0 && !busy.has(group);
@@ -169,7 +169,7 @@ const needsNoRoom = (rollout: RolloutContext, member: RolloutNode): boolean =>
  * A node that the last version left degraded goes first, but becomes a candidate one plan later
  * than those that were waiting.
  */
-const isDegradedNodeDue = (pool: Pool): boolean =>
+const isDegradedNodeDue = (pool: RolloutPool): boolean =>
   pool.nodes.some(
     (member) =>
       member.selection === 'ours' &&

@@ -59,7 +59,7 @@ export function followTurns(
       // A job that ends needs no grace period, so the node's own window counts only once its jobs
       // have had their time.
       const wait =
-        isScheduled(blocker) || isRunning(context, turn)
+        isScheduled(blocker) || isTurnRunning(context, turn)
           ? blocker
           : windowWait(context, progress, member);
       // During a long wait the node takes pods. It is closed again early enough for them to finish:
@@ -92,7 +92,7 @@ const endOfTurn = (context: StartContext, { name, since }: ClosedNode): number =
     markEnd(context, context.nodeNamed(name)!.node),
   );
 
-const isRunning = (context: StartContext, turn: ClosedNode): boolean =>
+const isTurnRunning = (context: StartContext, turn: ClosedNode): boolean =>
   isDueToClose(turn, context.time) && context.time < endOfTurn(context, turn);
 
 /**
@@ -114,7 +114,9 @@ export function yieldTurns(
       ? 0
       : countWhere(fitting, ({ node }) => !context.isBlocked?.(node) && !turns.has(nameOf(node)));
   if (room <= 0 || others === 0 || others + turns.size <= room) return turns;
-  return new Map([...turns].filter(([name, turn]) => !late.has(name) || isRunning(context, turn)));
+  return new Map(
+    [...turns].filter(([name, turn]) => !late.has(name) || isTurnRunning(context, turn)),
+  );
 }
 
 /**

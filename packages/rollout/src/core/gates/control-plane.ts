@@ -41,7 +41,7 @@ const permanentProblem = (cause: string, help: string): ControlPlaneProblem => (
 });
 
 const updating: ControlPlaneProblem = { cause: 'is being updated' };
-const unproven: ControlPlaneProblem = { cause: 'has not proved healthy since its update' };
+const notYetHealthy: ControlPlaneProblem = { cause: 'has not proved healthy since its update' };
 const silent: ControlPlaneProblem = {
   cause: 'has not renewed its Lease',
   help: 'if this lasts, check its kubelet',
@@ -152,7 +152,7 @@ function findTrackProblems(
     if (!exists(name)) {
       if (isControlPlane === true) problems.set(name, lost);
     } else if (state !== 'unhealthy') {
-      problems.set(name, state === 'updating' ? updating : unproven);
+      problems.set(name, state === 'updating' ? updating : notYetHealthy);
     }
   }
   return problems;
@@ -162,7 +162,7 @@ function findTrackProblems(
  * The exported types list only the codes that they began with, because widening them would break
  * exhaustive switches.
  */
-const waitingFor = (name: string, { cause, help }: ControlPlaneProblem) =>
+const peerBlocker = (name: string, { cause, help }: ControlPlaneProblem) =>
   blocked('CONTROL_PLANE', `control plane node ${name} ${cause}`, {
     help,
   }) as unknown as BlockerOfPolicy;
@@ -218,7 +218,7 @@ export function controlPlaneGate(
     );
     const unavailablePeer = others.find((name) => findProblem(name) !== undefined);
     if (unavailablePeer !== undefined) {
-      return waitingFor(unavailablePeer, findProblem(unavailablePeer)!);
+      return peerBlocker(unavailablePeer, findProblem(unavailablePeer)!);
     }
     // Two nodes that are both next must not wait for each other. The caller starts only one.
     const next = isNext(nameOf(node)) ? undefined : others.find(isNext);
@@ -242,7 +242,7 @@ export function quorumBlocker(
   if (!isControlPlaneNode(node) || !isUp) return undefined;
   for (const [other, { problem, isDraining }] of controlPlane() ?? []) {
     if (other !== name && problem !== undefined && !(isDraining === true && other > name)) {
-      return waitingFor(other, problem);
+      return peerBlocker(other, problem);
     }
   }
   return twoMembersBlocker(controlPlane(), name);
@@ -313,7 +313,7 @@ export function rebootBlocker(
   // Its agent has asked, so its etcd may be voting even if its kubelet is down.
   const blocker =
     quorumBlocker(rollout, member, true) ??
-    (silentPeer === undefined ? undefined : waitingFor(silentPeer, silent));
+    (silentPeer === undefined ? undefined : peerBlocker(silentPeer, silent));
   return (
     blocker && because(blocker.code, `${member.name} waits to reboot: ${blocker.cause}`, blocker)
   );
@@ -330,7 +330,7 @@ export const winsTie = (controlPlane: ControlPlane, name: string): boolean =>
   );
 
 export const goesFirst = (name: string): BlockerOfPolicy =>
-  waitingFor(name, { cause: 'goes first' });
+  peerBlocker(name, { cause: 'goes first' });
 
 /**
  * The workers, and the first control plane node that `admit` lets through. The others must not use

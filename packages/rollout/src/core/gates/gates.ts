@@ -20,7 +20,7 @@ import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { RolloutContext, StartContext } from '../types.js';
 import { findFirstBlocker, type Gate, type GateFacts } from '../gate.js';
-import { failureBudgetSpent, noFreeSlot } from './limit.js';
+import { failureBudgetSpent, noFreeSlotBlocker } from './limit.js';
 import { neighbourBlocker } from './neighbours.js';
 import { markCause, markedPod, markEnd } from './pod-marks.js';
 import { stagingFailure } from './staging.js';
@@ -87,7 +87,7 @@ const slotGates: readonly PoolGate[] = [
   unlessSelectedByUser((_, candidates) =>
     candidates.length === 0 ? reasons.nothingToSelect : undefined,
   ),
-  unlessSelectedByUser(noFreeSlot),
+  unlessSelectedByUser(noFreeSlotBlocker),
 ];
 
 // 2. The rollout policy, and the health of the updated nodes: table.ts.

@@ -3,7 +3,7 @@
 import { blocked } from '../../objects/blocker.js';
 import { podName } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
-import { isFailing } from '../observe/failed-workloads.js';
+import { showsFailure } from '../observe/failed-workloads.js';
 import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import type { Observation } from '../observation.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
@@ -56,7 +56,7 @@ export function confirmedUnhealthyNode({ findings }: Observation): BlockerOfPoli
 
 /** A workload that was well before has begun to fail, for however short a time. */
 export function failingPods({ findings }: Observation): BlockerOfPolicy | undefined {
-  const finding = findings.find((each) => each.wasWell === true && isFailing(each));
+  const finding = findings.find((each) => each.wasHealthy === true && showsFailure(each));
   return finding && unhealthyNodeBlocker(finding);
 }
 

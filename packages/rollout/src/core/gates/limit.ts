@@ -10,10 +10,10 @@ import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { RolloutNode } from '../node.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
-import { hasSlot } from '../observe/nodes.js';
+import { hasSlotInPool } from '../observe/nodes.js';
 import { isLeftOut } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
-import type { Budget, NodeGroup, Pool, RolloutContext } from '../types.js';
+import type { Budget, NodeGroup, RolloutPool, RolloutContext } from '../types.js';
 
 /**
  * The most nodes that may be unavailable at once without Machines. The slots have to fit into an
@@ -36,7 +36,7 @@ export function limitOfPolicy({ maxUnavailable = 1 }: PoolPolicy, size: number):
   return Math.min(Math.max(atLeast, resolveLimit(maxUnavailable, size)), maxSlots);
 }
 
-interface Counts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'> {
+interface LimitCounts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'selected'> {
   /** Nodes that work or are set aside. */
   readonly available: number;
   /**
@@ -55,7 +55,7 @@ export function useOfLimit({
   available,
   wantedSurge = 0,
   leaving = 0,
-}: Counts): Budget {
+}: LimitCounts): Budget {
   const spare = Math.max(0, available + selected - replicas);
   const surge = Math.min(wantedSurge, spare);
   const down = Math.max(0, replicas - available - selected);
@@ -107,7 +107,7 @@ const isExempt = (
 export const slotHolders = ({ slots, setAside }: RolloutContext): readonly string[] =>
   [...slots.keys()].filter((name) => !isLeftOut(setAside, name));
 
-export function noFreeSlot(
+export function noFreeSlotBlocker(
   rollout: RolloutContext,
   candidates: readonly RolloutNode[],
 ): Blocker<'NO_FREE_SLOT'> | undefined {
@@ -117,7 +117,7 @@ export function noFreeSlot(
   }
   if (candidates.some((each) => isCounted(rollout, each))) return undefined;
   const holders = rollout.nodes.filter(
-    (each) => hasSlot(rollout, each) && !isExempt(rollout, each),
+    (each) => hasSlotInPool(rollout, each) && !isExempt(rollout, each),
   );
   return limitUsedUp(
     limit,
@@ -228,7 +228,7 @@ export function silenceIn({
   nodes,
   setAside,
   cluster: { heartbeats },
-}: Pool): RolloutContext['silenceOn'] {
+}: RolloutPool): RolloutContext['silenceOn'] {
   const ofCluster = lazy(() => {
     const others = new Map(
       Object.entries(heartbeats ?? {}).map(([name, each]) => [name, each.isSilent]),

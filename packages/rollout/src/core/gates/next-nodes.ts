@@ -5,7 +5,7 @@ import { automatic, isSelectedByUser } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
-import { none, type Queue } from './queue.js';
+import { emptyMap, type Queue } from './queue.js';
 import { type Stage, stages, stagesForUserSelection } from './stages.js';
 
 /**
@@ -62,18 +62,18 @@ function run(
     isSelectedByUser: list === stagesForUserSelection,
     ahead,
     nodes,
-    skipped: none,
+    skipped: emptyMap,
     free,
     room: free,
     selectionBlocker,
     only: [],
     places: Infinity,
-    turns: none,
-    late: none,
+    turns: emptyMap,
+    late: emptyMap,
     first: new Set(),
     again: [],
     picked: [],
-    staging: none,
+    staging: emptyMap,
     toStage: [],
     blocker: undefined,
     stored: {},

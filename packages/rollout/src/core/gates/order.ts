@@ -17,7 +17,8 @@ interface Candidate {
   readonly createdAt: string;
 }
 
-const isSelected = (node: Node): boolean => node.metadata?.labels?.[marks.selected] !== undefined;
+const isNodeSelected = (node: Node): boolean =>
+  node.metadata?.labels?.[marks.selected] !== undefined;
 
 export const waitingSince = ({ metadata }: Node): number | undefined =>
   Date.parse(metadata?.annotations?.[marks.waitingSince] ?? '') || undefined;
@@ -64,7 +65,7 @@ export function orderCandidates(
       view,
       name,
       turn,
-      isSelected: isSelected(node),
+      isSelected: isNodeSelected(node),
       createdAt: node.metadata?.creationTimestamp ?? '',
     };
   });
@@ -99,7 +100,7 @@ function balanceZones(candidates: readonly CandidateView[]): readonly CandidateV
 export const isLeftBehind = ({ tracks }: Observation, node: Node): boolean =>
   tracks.get(nameOf(node))?.state === 'waiting';
 
-const goesLast = ({ controlPlane }: StartContext, name: string): boolean =>
+const goesAfterWorkers = ({ controlPlane }: StartContext, name: string): boolean =>
   controlPlane?.get(name)?.goesLast === true;
 
 /**
@@ -118,7 +119,9 @@ export function workersFirst(
 ) {
   const { context, progress, tracks } = observation;
   const name = nameOf(node);
-  if (!goesLast(context, name) || isAnnounced(context, name) || turns.has(name)) return undefined;
+  if (!goesAfterWorkers(context, name) || isAnnounced(context, name) || turns.has(name)) {
+    return undefined;
+  }
   if (tracks.has(name) || own(progress.ill, name) !== undefined) return undefined;
   const wait = (help: string, until?: string) =>
     blocked('CONTROL_PLANE', `${name} is the only control plane node, so workers go first`, {
@@ -165,7 +168,7 @@ function withoutLast(
   context: StartContext,
   waiting: readonly RolloutNode[],
 ): readonly RolloutNode[] {
-  const others = waiting.filter(({ name }) => !goesLast(context, name));
+  const others = waiting.filter(({ name }) => !goesAfterWorkers(context, name));
   return others.length < waiting.length && others.some(({ node }) => !context.isBlocked?.(node))
     ? others
     : waiting;
@@ -175,7 +178,7 @@ function withoutLast(
  * Nodes that were left behind go first: little is lost on them, and they show whether this version
  * is the fix.
  */
-export function inTurn(
+export function sortByTurn(
   observation: Observation,
   nodes: readonly Node[],
   {

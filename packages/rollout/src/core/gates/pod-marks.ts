@@ -4,19 +4,19 @@ import { nameOf, podName } from '../../objects/helpers.js';
 import type { RolloutNode } from '../node.js';
 import type { StartContext } from '../types.js';
 
-type Context = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
+type PodMarkContext = Pick<StartContext, 'rules' | 'time' | 'podsOn'>;
 
 /**
  * Marks that were set for an autoscaler must not slow down a pool whose owner has not asked for
  * that.
  */
-const asksToStay = (pod: Pod, { rules, time }: Context): boolean =>
+const asksToStay = (pod: Pod, { rules, time }: PodMarkContext): boolean =>
   rules.policy.podHoldTimeout === undefined
     ? hasOwnMark(pod)
     : doNotDisturbMark(pod, time) !== undefined;
 
 /** Whether the drain would evict a pod although it asks not to be. */
-const isMarkedPod = (pod: Pod, context: Context): boolean =>
+const isMarkedPod = (pod: Pod, context: PodMarkContext): boolean =>
   context.rules.podHold > 0 &&
   asksToStay(pod, context) &&
   pod.metadata?.deletionTimestamp === undefined &&
@@ -33,13 +33,13 @@ export function markCause(context: StartContext, node: Node): string {
 }
 
 /** The pods of Jobs and other batch systems are never restarted once they have succeeded. */
-const endsByItself = (pod: Pod): boolean =>
+const podEndsByItself = (pod: Pod): boolean =>
   (pod.spec?.restartPolicy ?? 'Always') !== 'Always' || doNotDisturbMark(pod)!.end < Infinity;
 
 /** Whether the node has marked pods, and all of them end by themselves. */
-export function hasOnlyJobs(context: Context, node: Node): boolean {
+export function hasOnlyJobs(context: PodMarkContext, node: Node): boolean {
   const marked = context.podsOn(nameOf(node)).filter((pod) => isMarkedPod(pod, context));
-  return marked.length > 0 && marked.every(endsByItself);
+  return marked.length > 0 && marked.every(podEndsByItself);
 }
 
 /**

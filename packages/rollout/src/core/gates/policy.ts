@@ -29,14 +29,14 @@ export function firstUnreleasedSlot({ unreleasedSlots }: Observation): BlockerOf
   return first && unreleasedSlotBlocker(...first);
 }
 
-type Calendar = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
+type CalendarContext = Pick<StartContext, 'rules' | 'shootInfo' | 'now'>;
 
 /**
  * How long a node is expected to take, apart from long grace periods. One update that fits no
  * window, among others that do, is an outlier. No newer measurement could ever replace it.
  */
 export function estimateNodeDuration(
-  context: Calendar,
+  context: CalendarContext,
   { durations, netDurations = durations }: RolloutProgress,
 ): number {
   const [longest = context.rules.expected, next = longest] = netDurations.toSorted((a, b) => b - a);
@@ -46,7 +46,7 @@ export function estimateNodeDuration(
 }
 
 export const outsideWindow = (
-  context: Calendar,
+  context: CalendarContext,
   progress: RolloutProgress,
 ): BlockerOfPolicy | undefined => windowBlocker(context, estimateNodeDuration(context, progress));
 

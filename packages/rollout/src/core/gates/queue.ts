@@ -9,7 +9,7 @@ import type { StartContext } from '../types.js';
 import { isAnnounced } from '../calls/hooks.js';
 import type { Turns } from './closing.js';
 import { controlPlaneGate } from './control-plane.js';
-import { inTurn } from './order.js';
+import { sortByTurn } from './order.js';
 
 /** The waiting nodes on their way through the stages. Each stage returns what it changes. */
 export interface Queue {
@@ -49,7 +49,7 @@ export interface Queue {
   readonly lateSince: (started: number) => string | undefined;
 }
 
-export const none = new Map<never, never>();
+export const emptyMap = new Map<never, never>();
 
 export type NodeGate = (node: Node) => BlockerOfPolicy | undefined;
 
@@ -91,14 +91,14 @@ export const createQueueSorter =
     const rankOf = (node: Node): number => (isAnnounced(observation.context, nameOf(node)) ? 0 : 1);
     return queue.isSelectedByUser
       ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b))
-      : inTurn(observation, nodes, queue);
+      : sortByTurn(observation, nodes, queue);
   };
 
 /** The nodes that are unavailable, whether their marks show that or not. */
 export function collectUnavailable(
   { ahead }: Queue,
   { unreleasedSlots }: Observation,
-  { away = none, nodeNamed }: StartContext,
+  { away = emptyMap, nodeNamed }: StartContext,
 ): Map<string, Node | undefined> {
   const unmarked = [...ahead.map(({ name }) => name), ...unreleasedSlots.keys()];
   return new Map([...away, ...unmarked.map((name) => [name, nodeNamed(name)?.node] as const)]);

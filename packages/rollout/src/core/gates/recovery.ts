@@ -30,14 +30,16 @@ function isRecovering({ context, updated }: Observation, workload: FailedWorkloa
       return problem === undefined ? [] : { pod, problem };
     });
   });
-  return unready.length > 0 && unready.every(({ pod, problem }) => isStarting(pod, problem, time));
+  return (
+    unready.length > 0 && unready.every(({ pod, problem }) => isStartingAgain(pod, problem, time))
+  );
 }
 
 /**
  * After a repair in place, a pod that has been unready for long runs again, and needs some minutes
  * to become ready.
  */
-function isStarting(pod: Pod, problem: PodProblem, time: number): boolean {
+function isStartingAgain(pod: Pod, problem: PodProblem, time: number): boolean {
   if (problem.hasError) return false;
   return problem.stage !== 'failed' || crashedWithin(pod, longestBackoff, time);
 }
@@ -45,7 +47,7 @@ function isStarting(pod: Pod, problem: PodProblem, time: number): boolean {
 /**
  * A closed window or a soak ends by itself. A failure that the user is asked to accept does not.
  */
-const endsByItself = (blocker: Blocker | undefined): boolean =>
+const blockerEndsByItself = (blocker: Blocker | undefined): boolean =>
   blocker === undefined || (!needsManualAction(blocker) && blocker.action === undefined);
 
 /**
@@ -53,8 +55,8 @@ const endsByItself = (blocker: Blocker | undefined): boolean =>
  */
 function findDueNodes(observation: Observation): readonly string[] {
   const { context, progress } = observation;
-  const mayTakeFix = endsByItself(blockerFor('fix', observation));
-  const mayTryWorkload = endsByItself(blockerFor('workloadTrial', observation));
+  const mayTakeFix = blockerEndsByItself(blockerFor('fix', observation));
+  const mayTryWorkload = blockerEndsByItself(blockerFor('workloadTrial', observation));
   const triesWorkload = mayTryWorkload
     ? dueWorkloadTrial(context, progress, observation)
     : undefined;

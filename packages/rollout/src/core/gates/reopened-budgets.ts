@@ -1,7 +1,7 @@
 // A disruption budget that a drain has used up may allow disruptions again just because the node is
 // back in service. The next drain would then use it up again.
 import type { Pod, PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, covers, openSince } from '../../drain/budgets.js';
+import { allowedBy, covers, allowsEvictionsSince } from '../../drain/budgets.js';
 import { isReplaced } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { landedAt } from '../../objects/pod-status.js';
@@ -24,8 +24,10 @@ export function wouldCloseAgain(
   budget: PodDisruptionBudget,
 ): boolean {
   const uncordonedAt = Date.parse(at);
-  const openedAt = parseTime(openSince(budget));
-  const returned = rollout.podsOn(name).filter((pod) => hasReturned(pod, uncordonedAt));
+  const openedAt = parseTime(allowsEvictionsSince(budget));
+  const returned = rollout
+    .podsOn(name)
+    .filter((pod) => hasReturnedAfterUncordon(pod, uncordonedAt));
   const needsThisNode = obstacle?.room !== undefined || returned.some((pod) => covers(budget, pod));
   if (needsThisNode || openedAt === undefined) {
     // No replacement can be counted on, so all pods have to leave at once.
@@ -40,7 +42,7 @@ export function wouldCloseAgain(
   );
 }
 
-function hasReturned(pod: Pod, uncordonedAt: number): boolean {
+function hasReturnedAfterUncordon(pod: Pod, uncordonedAt: number): boolean {
   const delay = (landedAt(pod) ?? -Infinity) - uncordonedAt;
   return isReplaced(pod) && delay >= -clocksDifferByMilliseconds && delay <= reactionMilliseconds;
 }

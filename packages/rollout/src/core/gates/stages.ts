@@ -24,7 +24,7 @@ import {
   eligible,
   createQueueSorter,
   type NodeGate,
-  none,
+  emptyMap,
   type Queue,
   createQuorumGate,
   sift,
@@ -38,10 +38,10 @@ import { missesWindow, windowTurns } from './window.js';
 export type Stage = (queue: Queue, observation: Observation, given: StartContext) => Partial<Queue>;
 
 export const stages: readonly Stage[] = [
-  requests,
+  userRequests,
   etcdMembers,
   repairs,
-  counted,
+  alreadyCounted,
   workloadTrial,
   canary,
   trial,
@@ -49,7 +49,7 @@ export const stages: readonly Stage[] = [
   zones,
   neighbours,
   podMarks,
-  windows,
+  timeWindows,
   soleControlPlane,
   restarts,
   pick,
@@ -60,7 +60,7 @@ export const stages: readonly Stage[] = [
 
 /** A user has chosen the node and its time. */
 export const stagesForUserSelection: readonly Stage[] = [
-  requests,
+  userRequests,
   neighbours,
   chosen,
   restarts,
@@ -69,7 +69,7 @@ export const stagesForUserSelection: readonly Stage[] = [
   controlPlanePeers,
 ];
 
-function requests(queue: Queue, { context }: Observation) {
+function userRequests(queue: Queue, { context }: Observation) {
   return sift(queue, (node) => requestGate(node, context));
 }
 
@@ -136,7 +136,7 @@ function repairs(
  * A node is not counted twice. If the limit is used up, those that use it without being updated may
  * start.
  */
-function counted(
+function alreadyCounted(
   { nodes, free, room }: Queue,
   observation: Observation,
   { isCounted }: StartContext,
@@ -240,7 +240,7 @@ function podMarks(queue: Queue, { context, progress }: Observation) {
  * A late node stays in the queue: jobs that finish need no grace period, so their node is closed
  * whether it fits the window or not.
  */
-function windows(queue: Queue, { context, progress }: Observation) {
+function timeWindows(queue: Queue, { context, progress }: Observation) {
   const { room, selectionBlocker, skipped } = queue;
   const byWindow = windowTurns(context, progress, eligible(queue));
   return {
@@ -389,6 +389,9 @@ function controlPlanePeers(queue: Queue, observation: Observation, given: StartC
       ? undefined
       : (quorum(node) ?? (first === undefined ? undefined : goesFirst(first)));
   return {
-    skipped: new Map([...sift({ nodes: peers, skipped: none }, gate).skipped, ...queue.skipped]),
+    skipped: new Map([
+      ...sift({ nodes: peers, skipped: emptyMap }, gate).skipped,
+      ...queue.skipped,
+    ]),
   };
 }

@@ -10,7 +10,7 @@ import { hasSoaked, runningTrial } from '../proof/state.js';
 import { dueTrial } from '../proof/trial.js';
 import { addEvictedWorkloads } from '../observe/workloads.js';
 import { hasLapsed } from '../record/failed-workload.js';
-import { unanswered } from '../record/past-fault.js';
+import { faultsAwaitingCanary } from '../record/past-fault.js';
 import {
   noProgress,
   packTracks,
@@ -52,7 +52,7 @@ export function startContext(
 
 const isDone = ({ state }: RolloutNode): boolean => state === 'done';
 
-const nothing: Starts = {
+const noStarts: Starts = {
   start: [],
   blocker: undefined,
   skipped: new Map(),
@@ -74,7 +74,7 @@ function betweenRollouts(observation: Observation): Starts {
   const blocker = blockerFor('idle', observation);
   const memory = persistentMemory(observation, failedWorkloads);
   return {
-    ...nothing,
+    ...noStarts,
     blocker,
     alert,
     wayBack: wayBackSteps(observation),
@@ -92,7 +92,7 @@ function betweenRollouts(observation: Observation): Starts {
  */
 export function decideStarts(given: StartContext): Starts {
   if (given.progress === undefined && given.nodes.every(isDone)) {
-    return given.isRecurring ? betweenRollouts(observe(given)) : nothing;
+    return given.isRecurring ? betweenRollouts(observe(given)) : noStarts;
   }
   const observation = observe(given);
   const { context, progress: observed, unreleasedSlots } = observation;
@@ -116,7 +116,7 @@ export function decideStarts(given: StartContext): Starts {
   } = decideCalls(given, observation, [...again, ...picked.map(({ name }) => name)]);
   if (blocker === undefined && stored.hooks === undefined && context.nodes.every(isDone)) {
     return {
-      ...nothing,
+      ...noStarts,
       reliesOn,
       memory: persistentMemory(observation, observed.failedWorkloads),
     };
@@ -199,7 +199,7 @@ function persistentMemory(
     (memory.ill ?? pauseBetweenWaves(observation)) !== undefined;
   if (isKept) return Object.values(memory).some(Boolean) ? memory : undefined;
   // The other hosts may ask for the same version days later.
-  const openFaults = unanswered(memory.harms);
+  const openFaults = faultsAwaitingCanary(memory.harms);
   const lapsed = failedWorkloads?.filter(hasLapsed) ?? [];
   if (openFaults.length + lapsed.length === 0) return undefined;
   return {

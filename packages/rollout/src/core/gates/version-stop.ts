@@ -6,7 +6,7 @@ import { isReady, own } from '../../objects/helpers.js';
 import { minute, shownTime, parseTime, timestamp } from '../../objects/time.js';
 import { actionsAt, timeoutOfAction } from '../../policy/actions.js';
 import { automatic, type RolloutNode } from '../node.js';
-import { hasRecoveredThere, isFailing } from '../observe/failed-workloads.js';
+import { hasRecoveredThere, showsFailure } from '../observe/failed-workloads.js';
 import { lapsesAt } from '../observe/lapse.js';
 import { hasLaterVersion } from '../observe/later-versions.js';
 import { isActive } from '../observe/pods.js';
@@ -47,7 +47,7 @@ function clearestBlocker(
 function describeStop(observation: Observation, workload: FailedWorkload): BlockerOfPolicy {
   const { name, nodes, seenAt, wellSince } = workload;
   const failing = observation.findings.filter(
-    (each) => isPodOf(workload, each.pod) && isFailing(each),
+    (each) => isPodOf(workload, each.pod) && showsFailure(each),
   );
   const node = failing[0]?.node.name ?? nodes[0];
   const since =
@@ -272,9 +272,9 @@ export function planAlert(observation: Observation) {
   }
   const alert = clearestBlocker(observation, overdue)!;
   const node = alert.action?.node ?? '';
-  const told = new Set(overdue.flatMap(({ notified = [] }) => notified));
+  const alreadyNotified = new Set(overdue.flatMap(({ notified = [] }) => notified));
   const unsent = actionsAt(context.policy.hooks, 'after').filter(
-    ({ name, notification }) => notification === true && !told.has(name),
+    ({ name, notification }) => notification === true && !alreadyNotified.has(name),
   );
   const calls = unsent.map((action): Call => {
     const id = `hook/${action.name}/verdict/${first.name}/${first.unattendedSince}`;
@@ -297,7 +297,7 @@ export function planAlert(observation: Observation) {
     };
   });
   const isAnswered = ({ id }: Call): boolean => own(context.answers, id) !== undefined;
-  const notified = [...told, ...calls.filter(isAnswered).map(({ name }) => name)];
+  const notified = [...alreadyNotified, ...calls.filter(isAnswered).map(({ name }) => name)];
   const noted = (workload: FailedWorkload): FailedWorkload =>
     overdue.includes(workload) && notified.length > 0 ? { ...workload, notified } : workload;
   return {

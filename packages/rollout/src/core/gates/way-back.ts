@@ -9,7 +9,7 @@ import { inOrder } from '../../objects/read.js';
 import { hasWayBackCordon, mayBeCanceled, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createAffectedNodeTest } from '../observe/affected-nodes.js';
-import { isFailing } from '../observe/failed-workloads.js';
+import { showsFailure } from '../observe/failed-workloads.js';
 import {
   crashedWithin,
   isActive,
@@ -79,7 +79,7 @@ function planPodMove(
   const pods = inOrder(suspects.flatMap(({ name }) => podsOn(name).filter(hasToGo)));
   // A pod that is only slow may still be loading.
   const fails = (pod: Pod): boolean =>
-    crashedWithin(pod, longestBackoff, time) || isFailing(diagnosePod(pod, time, undefined)!);
+    crashedWithin(pod, longestBackoff, time) || showsFailure(diagnosePod(pod, time, undefined)!);
   if (!pods.some(fails)) return undefined;
   return { workload, pods, obstacle: pods.map(obstaclesIn(observation, suspects)).find(Boolean) };
 }

@@ -13,7 +13,7 @@ import {
   isAlwaysOpen,
   longestWindow,
   nextOpening,
-  openSince,
+  windowOpenSince,
   windowBlocker,
   windowTime,
 } from '../../policy/windows.js';
@@ -26,8 +26,11 @@ import { estimateNodeDuration } from './policy.js';
 // The pool's gate (`windowClosed`) allows for the time that any node takes. This one adds the grace
 // periods of each node's pods.
 
-type Context = Pick<StartContext, 'rules' | 'shootInfo' | 'now' | 'time' | 'podsOn' | 'isBlocked'>;
-type Subject = Pick<RolloutNode, 'node' | 'settings'>;
+type WindowContext = Pick<
+  StartContext,
+  'rules' | 'shootInfo' | 'now' | 'time' | 'podsOn' | 'isBlocked'
+>;
+type WindowSubject = Pick<RolloutNode, 'node' | 'settings'>;
 
 /** For this long after a window has opened, a node that fits no window may start. */
 const openingMilliseconds = 15 * minute;
@@ -39,8 +42,8 @@ const spareMilliseconds = minute;
  * or if no pod is slower than usual.
  */
 export function graceOn(
-  { rules: { policy }, podsOn, time }: Context,
-  member: Subject,
+  { rules: { policy }, podsOn, time }: WindowContext,
+  member: WindowSubject,
 ): { time: number; pod: Pod } | undefined {
   if (isAlwaysOpen(policy)) return undefined;
   const timeFor = (pod: Pod): number =>
@@ -68,10 +71,10 @@ const graceText = (pod: Pod): string =>
  * Judges single nodes against the windows. Nodes with the same grace period share one look at the
  * calendar.
  */
-function judgeWindows(context: Context, progress: RolloutProgress) {
+function judgeWindows(context: WindowContext, progress: RolloutProgress) {
   const estimate = lazy(() => estimateNodeDuration(context, progress));
   const longest = lazy(() => longestWindow(context));
-  const opened = lazy(() => openSince(context));
+  const opened = lazy(() => windowOpenSince(context));
   const next = lazy(() => nextOpening(context, estimate()));
   const known = new Map<number, ReturnType<typeof windowBlocker> | 'never'>();
   const fit = (grace: number) => {
@@ -88,7 +91,7 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
     return known.get(grace);
   };
   return {
-    fitsNone(member: Subject): boolean {
+    fitsNone(member: WindowSubject): boolean {
       const grace = graceOn(context, member);
       return grace !== undefined && fit(grace.time) === 'never';
     },
@@ -96,7 +99,10 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
      * @param isDue whether a node that fits no window may start although this one has been open for
      *   a while
      */
-    blockerOf(member: Subject, isDue: (openedAt: number) => boolean): BlockerOfPolicy | undefined {
+    blockerOf(
+      member: WindowSubject,
+      isDue: (openedAt: number) => boolean,
+    ): BlockerOfPolicy | undefined {
       const grace = graceOn(context, member);
       const misfit = grace && fit(grace.time);
       if (grace === undefined || misfit === undefined) return undefined;
@@ -125,9 +131,9 @@ function judgeWindows(context: Context, progress: RolloutProgress) {
  * kept it.
  */
 export const missesWindow = (
-  context: Context,
+  context: WindowContext,
   progress: RolloutProgress,
-  member: Subject,
+  member: WindowSubject,
   since = '',
 ): boolean =>
   judgeWindows(context, progress).blockerOf(
@@ -142,9 +148,9 @@ const wasPassedOver =
 
 /** Why the grace periods of its pods keep a waiting node from starting now. */
 export const windowWait = (
-  context: Context,
+  context: WindowContext,
   progress: RolloutProgress,
-  member: Subject,
+  member: WindowSubject,
 ): BlockerOfPolicy | undefined =>
   judgeWindows(context, progress).blockerOf(member, wasPassedOver(progress));
 
@@ -154,7 +160,7 @@ export const windowWait = (
  * (`lateSince`), it takes the first free slot of a later window.
  */
 export function windowTurns(
-  context: Context,
+  context: WindowContext,
   progress: RolloutProgress,
   nodes: readonly RolloutNode[],
 ) {

@@ -25,10 +25,10 @@ export function createAffectedNodeTest({
 export function followAffectedNodes(
   context: StartContext,
   { exposed = [] }: RolloutProgress,
-  accusing: readonly FailedWorkload[],
+  failedWorkloads: readonly FailedWorkload[],
 ) {
-  if (accusing.length === 0) return undefined;
-  const nodesWithFailures = accusing.flatMap(({ nodes }) => nodes);
+  if (failedWorkloads.length === 0) return undefined;
+  const nodesWithFailures = failedWorkloads.flatMap(({ nodes }) => nodes);
   const updatedAt = (member: RolloutNode | undefined): number | undefined =>
     member && successTime(member.marks);
   const earliest = Math.min(

@@ -11,10 +11,10 @@ import { isOfDaemonSet, stableNameOf } from './pods.js';
 import { identifyWorkload } from './workload-names.js';
 
 /** For each list of a baseline. That is about 100 names; real nodes have a dozen. */
-const maximumCharacters = 4000;
+const maximumListCharacters = 4000;
 
 /** The first items that fit. */
-export function bounded<T>(items: readonly T[], room = maximumCharacters): readonly T[] {
+export function itemsThatFit<T>(items: readonly T[], room = maximumListCharacters): readonly T[] {
   let used = 0;
   return items.filter((item) => {
     used += JSON.stringify(item).length;
@@ -111,7 +111,7 @@ const titleOfDaemon = (pod: Pod): string =>
 function deviceCounts(
   devices: ReturnType<typeof draDevices>,
 ): Pick<NonNullable<Baseline['node']>, 'drivers' | 'untainted'> {
-  const counts = bounded(
+  const counts = itemsThatFit(
     [...(devices ?? [])].map(([driver, { all, untainted }]) => [driver, all, untainted] as const),
   );
   return {
@@ -126,14 +126,14 @@ export const captureBaseline = (
 ): Baseline => ({
   ...(rules.isCompared && {
     node: {
-      devices: Object.fromEntries(bounded(allocatableDevices(node))),
-      taints: bounded(hardTaints(node).map(taintName).sort()),
-      conditions: Object.fromEntries(bounded(comparableConditions(node))),
+      devices: Object.fromEntries(itemsThatFit(allocatableDevices(node))),
+      taints: itemsThatFit(hardTaints(node).map(taintName).sort()),
+      conditions: Object.fromEntries(itemsThatFit(comparableConditions(node))),
       ...(resourceSlices?.length &&
         deviceCounts(draDevices(resourceSlices, name, rules.mayChange))),
     },
   }),
-  unready: bounded([...new Set(unreadyDaemons(podsOn(name)).map(stableNameOf))].sort()),
+  unready: itemsThatFit([...new Set(unreadyDaemons(podsOn(name)).map(stableNameOf))].sort()),
 });
 
 /**

@@ -28,7 +28,7 @@ interface Devices {
 type Slices = readonly object[] | undefined;
 type MayChange = (name: string) => boolean;
 
-const none: Devices = { all: 0, untainted: 0, taints: [] };
+const noDevices: Devices = { all: 0, untainted: 0, taints: [] };
 
 /** The scheduler takes any other effect for `None`. */
 const blocksAllocation = (effect: string | undefined): boolean =>
@@ -63,7 +63,7 @@ export function draDevices(
     const blocking = devices.map(({ taints = [] }) =>
       taints.filter(({ key = '', effect }) => blocksAllocation(effect) && !mayChange(key)),
     );
-    const { all, untainted, taints } = byDriver.get(driver) ?? none;
+    const { all, untainted, taints } = byDriver.get(driver) ?? noDevices;
     byDriver.set(driver, {
       all: all + devices.length,
       untainted: untainted + blocking.filter((each) => each.length === 0).length,
@@ -83,7 +83,7 @@ export function lostDevices(
   const now = before.drivers && draDevices(slices, node, mayChange);
   if (now === undefined) return [];
   return Object.entries(before.drivers ?? {}).flatMap(([driver, allBefore]) => {
-    const { all, untainted, taints } = now.get(driver) ?? none;
+    const { all, untainted, taints } = now.get(driver) ?? noDevices;
     const untaintedBefore = own(before.untainted, driver);
     // The baseline of an earlier release does not tell whether a taint is new.
     const from = untaintedBefore === undefined ? allBefore : untaintedBefore;

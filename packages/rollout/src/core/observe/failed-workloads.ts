@@ -22,7 +22,7 @@ import {
 import { isPodOf, identifyWorkload, workloadTitle } from './workload-names.js';
 
 /** An outage must not fill the record. */
-const maximumWorkloads = 20;
+const maximumFailedWorkloads = 20;
 const maximumNodes = 10;
 const maximumDescriptionLength = 200;
 
@@ -30,10 +30,10 @@ const maximumDescriptionLength = 200;
 type ObservedRegression = PodRegression & { readonly node: RolloutNode };
 
 const isObservedRegression = (finding: Finding): finding is ObservedRegression =>
-  finding.wasWell === true;
+  finding.wasHealthy === true;
 
 /** A pod that is only slow has not failed yet. */
-export const isFailing = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean =>
+export const showsFailure = ({ hasError, stage }: Pick<Finding, 'hasError' | 'stage'>): boolean =>
   hasError === true || stage === 'failed';
 
 /** For how many milliseconds the workload has failed in all. */
@@ -120,7 +120,7 @@ const firstSeen = (
   seenAt: now,
 });
 
-interface Facts {
+interface WorkloadHealthFacts {
   readonly findings: readonly Finding[];
   readonly workloadHealth: WorkloadHealth;
   /** The recently updated nodes that are back in service. */
@@ -132,7 +132,7 @@ interface Facts {
 }
 
 /** What the pods show about one workload. */
-interface Evidence {
+interface PodEvidence {
   readonly regressions: readonly ObservedRegression[];
   /** Those that can show that it runs on the version. */
   readonly pods: readonly Pod[];
@@ -147,7 +147,7 @@ interface Evidence {
 export function followFailedWorkloads(
   context: StartContext,
   earlier: readonly FailedWorkload[],
-  facts: Facts,
+  facts: WorkloadHealthFacts,
 ): readonly FailedWorkload[] {
   const regressionsByWorkload = groupBy(facts.findings.filter(isObservedRegression), ({ pod }) =>
     workloadTitle(identifyWorkload(pod)),
@@ -157,7 +157,7 @@ export function followFailedWorkloads(
     // A lapsed stop is about other versions, so a new failure gets an entry of its own.
     const first = stored.some((each) => workloadTitle(each) === title && !hasLapsed(each))
       ? undefined
-      : regressions.find(isFailing);
+      : regressions.find(showsFailure);
     return first === undefined
       ? []
       : firstSeen(first.pod, first.kind, first.description, context.now);
@@ -173,7 +173,7 @@ export function followFailedWorkloads(
       .filter(runsOnTarget(context, workload, facts))
       .filter((pod) => !isUnaffectedPod(workload, pod));
     return (
-      follow(
+      followWorkload(
         context,
         workload,
         { regressions: regressionsByWorkload.get(workloadTitle(workload)) ?? [], pods, all },
@@ -182,7 +182,7 @@ export function followFailedWorkloads(
     );
   });
   return [
-    ...followed.sort((a, b) => rankWorkload(a) - rankWorkload(b)).slice(0, maximumWorkloads),
+    ...followed.sort((a, b) => rankWorkload(a) - rankWorkload(b)).slice(0, maximumFailedWorkloads),
     ...accepted,
   ];
 }
@@ -224,7 +224,7 @@ export const hasRecoveredThere = (
 function runsOnTarget(
   { nodeNamed, isRecurring }: StartContext,
   workload: FailedWorkload,
-  facts: Facts,
+  facts: WorkloadHealthFacts,
 ) {
   const { hasNewTarget, nodes, stands } = workload;
   const hasFix = (member: RolloutNode | undefined): boolean =>
@@ -249,13 +249,13 @@ function runsOnTarget(
 }
 
 /** Undefined if nothing is held against the version any more. */
-function follow(
+function followWorkload(
   context: StartContext,
   before: FailedWorkload,
-  evidence: Evidence,
-  facts: Facts,
+  evidence: PodEvidence,
+  facts: WorkloadHealthFacts,
 ): FailedWorkload | undefined {
-  const failing = evidence.regressions.filter(isFailing);
+  const failing = evidence.regressions.filter(showsFailure);
   const seenOn = [...new Set([...before.nodes, ...failing.map(({ node }) => node.name).sort()])];
   const nodes = seenOn.filter((name) => !isAccepted(context, name)).slice(0, maximumNodes);
   if (failing.length === 0 && isExplainedByOldNodes(facts.workloadHealth, before)) return undefined;
@@ -279,7 +279,7 @@ function follow(
 function followWarning(
   context: StartContext,
   before: FailedWorkload,
-  { isAffected }: Facts,
+  { isAffected }: WorkloadHealthFacts,
 ): FailedWorkload {
   const followed = { ...before, accused: followFailedVersions(context, before, [], isAffected) };
   return hasLaterVersion(context, followed)
@@ -290,11 +290,11 @@ function followWarning(
 function followFailure(
   context: StartContext,
   before: FailedWorkload,
-  evidence: Evidence,
-  facts: Facts,
+  evidence: PodEvidence,
+  facts: WorkloadHealthFacts,
 ): FailedWorkload {
   const { time, now } = context;
-  const failing = evidence.regressions.filter(isFailing);
+  const failing = evidence.regressions.filter(showsFailure);
   const healthySince = seemsHealthy(before, evidence, facts)
     ? (before.wellSince ?? now)
     : undefined;
@@ -360,15 +360,15 @@ function followFailure(
  */
 function seemsHealthy(
   workload: FailedWorkload,
-  { regressions, pods }: Evidence,
-  { updated }: Facts,
+  { regressions, pods }: PodEvidence,
+  { updated }: WorkloadHealthFacts,
 ): boolean {
   const stillFails = (pod: Pod): boolean =>
     !isReady(pod) &&
     hasFailed(workload, pod) &&
     updated.some(({ name }) => name === pod.spec?.nodeName);
   const isSeen = regressions.some(
-    (each) => isFailing(each) || workload.nodes.includes(each.node.name),
+    (each) => showsFailure(each) || workload.nodes.includes(each.node.name),
   );
   return pods.some(isReady) && !isSeen && !pods.some(stillFails);
 }
@@ -377,7 +377,7 @@ function seemsHealthy(
 function isBeingFixed(
   context: StartContext,
   { hasNewTarget, nodes }: FailedWorkload,
-  { pods }: Evidence,
+  { pods }: PodEvidence,
   { retried }: Roles,
 ): boolean {
   const { nodeNamed, time } = context;
@@ -387,6 +387,6 @@ function isBeingFixed(
   const problems = pods.map((pod) => diagnosePod(pod, time, undefined));
   return (
     context.nodes.some(isUpdating) ||
-    problems.some((each) => each === undefined || !isFailing(each))
+    problems.some((each) => each === undefined || !showsFailure(each))
   );
 }

@@ -64,7 +64,7 @@ export function wasUpForADay(node: Node, updatedAt: number | undefined): boolean
   return downAt === undefined || updatedAt === undefined ? undefined : downAt - updatedAt >= day;
 }
 
-const createdAt = ({ node }: RolloutNode): number =>
+const nodeCreationTime = ({ node }: RolloutNode): number =>
   parseTime(node.metadata?.creationTimestamp) ?? 0;
 
 export function knownVersions(
@@ -90,7 +90,7 @@ export function knownVersions(
   const beforeVersion = lazy(() =>
     members
       .filter((each) => !needsNone(each) || isRecent(context, each))
-      .reduce((first, each) => Math.min(first, createdAt(each)), Infinity),
+      .reduce((first, each) => Math.min(first, nodeCreationTime(each)), Infinity),
   );
 
   /**
@@ -100,7 +100,7 @@ export function knownVersions(
   function hasYetToAsk(member: RolloutNode): boolean {
     if (!isRecurring || configuredVersion !== undefined || isRecent(context, member)) return false;
     const mayHaveJoinedWithIt =
-      successTime(member.marks) === undefined && createdAt(member) > beforeVersion();
+      successTime(member.marks) === undefined && nodeCreationTime(member) > beforeVersion();
     const kernel = kernelOf(member);
     const showsNewKernel =
       kernel !== undefined && newKernels().has(kernel) && !oldKernels().has(kernel);

@@ -4,7 +4,7 @@ import type { Pod } from '@gardener-inplace/api';
 import { countWhere } from '../../objects/helpers.js';
 import { day, parseTime } from '../../objects/time.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { type PastFault, unanswered } from '../record/past-fault.js';
+import { type PastFault, faultsAwaitingCanary } from '../record/past-fault.js';
 import type { StartContext } from '../types.js';
 import { hasProblem } from './pods.js';
 import { templateKey } from './workload-health.js';
@@ -62,6 +62,6 @@ export function isWarningOver(
   }
   return (
     nodes.every(({ state }) => state === 'done') &&
-    !unanswered(faults).some(({ subject }) => subject === workload.name)
+    !faultsAwaitingCanary(faults).some(({ subject }) => subject === workload.name)
   );
 }

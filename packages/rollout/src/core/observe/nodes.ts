@@ -8,18 +8,20 @@ import { isHealthyNode, startingTaint } from '../../node/taints.js';
 import { isReady } from '../../objects/helpers.js';
 import { minute, timestamp } from '../../objects/time.js';
 import type { NodeFacts, RolloutNode, UpdateState } from '../node.js';
-import type { Pool, Removal } from '../types.js';
+import type { RolloutPool, Removal } from '../types.js';
 
-export const hasSlot = ({ slots }: Pick<Pool, 'slots'>, { name }: NodeFacts): boolean =>
-  slots.has(name);
+export const hasSlotInPool = (
+  { slots }: Pick<RolloutPool, 'slots'>,
+  { name }: NodeFacts,
+): boolean => slots.has(name);
 
 /** Without a target, a pause would leave the node waiting with its slot. */
-export const needsSlot = (pool: Pool, member: RolloutNode): boolean =>
+export const needsSlot = (pool: RolloutPool, member: RolloutNode): boolean =>
   member.target !== undefined &&
   !member.isUpdated &&
   !member.isGoing &&
   !member.isLeaving &&
-  !hasSlot(pool, member);
+  !hasSlotInPool(pool, member);
 
 /** Whether no update is at work on the node. A drain after an attempt is that of a retry. */
 const isUntouched = ({ phase, marks }: NodeState): boolean =>
@@ -35,7 +37,7 @@ export const removalOfLeaving = (node: Node, state: NodeState, uid: string): Rem
     : 'unexplained';
 
 /** Whether the node is compared with a baseline after its uncordon. */
-export const isCompared = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts): boolean =>
+export const isCompared = ({ record }: Pick<RolloutPool, 'record'>, { name }: NodeFacts): boolean =>
   record?.progress?.baselines?.[
     record.progress.tracked?.find((track) => track.name === name)?.baseline ?? -1
   ]?.node !== undefined;
@@ -43,11 +45,11 @@ export const isCompared = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts
 /**
  * Whether an updated node may be uncordoned. Only the comparison can tell whether a problem is new.
  */
-export const isFitForRelease = (pool: Pick<Pool, 'record'>, facts: NodeFacts): boolean =>
+export const isFitForRelease = (pool: Pick<RolloutPool, 'record'>, facts: NodeFacts): boolean =>
   isHealthyNode(facts.node, facts.settings.problemConditions) ||
   (facts.isReady && isCompared(pool, facts));
 
-export const isTracked = ({ record }: Pick<Pool, 'record'>, { name }: NodeFacts): boolean =>
+export const isTracked = ({ record }: Pick<RolloutPool, 'record'>, { name }: NodeFacts): boolean =>
   record?.progress?.tracked?.some((track) => track.name === name) === true;
 
 /** When our drain of the node began. */
@@ -71,7 +73,10 @@ export function earliestEvictionTime(facts: NodeFacts, since: string, time: numb
 const returnAllowance = 5 * minute;
 
 /** How far a node is that we claim ourselves, by its marks and its slot. */
-function deriveUpdateState(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFacts): UpdateState {
+function deriveUpdateState(
+  pool: Pick<RolloutPool, 'slots' | 'record'>,
+  facts: NodeFacts,
+): UpdateState {
   const { name, node, marks, phase } = facts;
   if (facts.isGoing) return { state: 'leaving' };
   if (phase === 'Failed') return { state: 'failed' };
@@ -107,6 +112,6 @@ function deriveUpdateState(pool: Pick<Pool, 'slots' | 'record'>, facts: NodeFact
 
 /** Completes the facts that a driver has just read. It takes the object over. */
 export const withUpdateState = <F extends NodeFacts>(
-  pool: Pick<Pool, 'slots' | 'record'>,
+  pool: Pick<RolloutPool, 'slots' | 'record'>,
   facts: F,
 ): F & UpdateState => Object.assign(facts, deriveUpdateState(pool, facts));

@@ -6,7 +6,12 @@ import { own } from '../../objects/helpers.js';
 import { day, minute, parseTime, timestamp } from '../../objects/time.js';
 import type { RolloutNode } from '../node.js';
 import { type FailedWorkload, hasLapsed } from '../record/failed-workload.js';
-import { answered, type PastFault, isAboutAll, unanswered } from '../record/past-fault.js';
+import {
+  markFaultsAnswered,
+  type PastFault,
+  isAboutAll,
+  faultsAwaitingCanary,
+} from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { failureTime, isExplainedByOldNodes } from './failed-workloads.js';
@@ -18,20 +23,20 @@ import type { Finding, WorkloadHealth } from './workload-health.js';
 import { identifyWorkload } from './workload-names.js';
 
 /** An outage must not fill the record. */
-const maximumCharacters = 8000;
+const maximumFaultCharacters = 8000;
 
-type Sign = Pick<PastFault, 'node' | 'subject'>;
+type Fault = Pick<PastFault, 'node' | 'subject'>;
 
-const faultKey = ({ node = '', subject = '' }: Sign): string => `${node} ${subject}`;
+const faultKey = ({ node = '', subject = '' }: Fault): string => `${node} ${subject}`;
 
-function signsIn({ node, pod, subjects = [] }: Finding): readonly Sign[] {
+function faultsInFinding({ node, pod, subjects = [] }: Finding): readonly Fault[] {
   if (pod !== undefined) return [{ node: node.name, subject: identifyWorkload(pod).name }];
   return subjects.length === 0
     ? [{ node: node.name }]
     : subjects.map((subject) => ({ node: node.name, subject }));
 }
 
-interface Facts {
+interface FaultFacts {
   readonly findings: readonly Finding[];
   /** The active stops: the failed workloads that block the version. */
   readonly stops: readonly FailedWorkload[];
@@ -43,7 +48,7 @@ interface Facts {
 function failingChecks(
   { time }: StartContext,
   { checks = [], tracked = [] }: RolloutProgress,
-): readonly Sign[] {
+): readonly Fault[] {
   const isUnhealthy = (node: string | undefined): boolean =>
     tracked.some(({ name, state }) => name === node && state === 'unhealthy');
   const hasLasted = (since: string | undefined): boolean =>
@@ -62,7 +67,7 @@ function lapses(
   { isNewRollout }: StartContext,
   before: readonly FailedWorkload[],
   after: readonly FailedWorkload[],
-): readonly Sign[] {
+): readonly Fault[] {
   const known = isNewRollout === true ? [] : before.map(({ lapsedAt }) => lapsedAt);
   return after
     .filter((each) => hasLapsed(each) && !known.includes(each.lapsedAt))
@@ -73,8 +78,8 @@ function lapses(
 export function findCurrentFaults(
   context: StartContext,
   progress: RolloutProgress,
-  facts: Facts,
-): readonly Sign[] {
+  facts: FaultFacts,
+): readonly Fault[] {
   const { rules, nodeNamed, time } = context;
   const { canaries, tracked = [], failedWorkloads = [], ill } = progress;
   const isStarting = (member: RolloutNode): boolean =>
@@ -96,20 +101,20 @@ export function findCurrentFaults(
   const ofThisTarget = [...facts.stops, ...persistent].filter(
     ({ hasNewTarget }) => hasNewTarget !== true,
   );
-  const signs = [
+  const faults = [
     ...facts.findings
       .filter(({ node, stage }) => stage === 'failed' && node.state !== 'waiting')
-      .flatMap(signsIn),
+      .flatMap(faultsInFinding),
     ...down.map(({ name }) => ({ node: name })),
     ...failingChecks(context, progress),
     ...lapses(context, failedWorkloads, facts.failedWorkloads),
     ...ofThisTarget.flatMap(({ name, nodes }) => nodes.map((node) => ({ node, subject: name }))),
   ];
-  const isRecoveringByFix = ({ node = '' }: Sign): boolean => {
+  const isRecoveringByFix = ({ node = '' }: Fault): boolean => {
     const member = nodeNamed(node);
     return member !== undefined && own(ill, node) !== undefined && isJustBack(member, time);
   };
-  return signs.filter((sign) => !isRecoveringByFix(sign));
+  return faults.filter((fault) => !isRecoveringByFix(fault));
 }
 
 function updateTimeOf({ nodeNamed }: StartContext, name = ''): number {
@@ -151,28 +156,29 @@ function briefFailures(
 export function followPastFaults(
   context: StartContext,
   { harms = [], failedWorkloads = [] }: RolloutProgress,
-  signs: readonly Sign[],
+  currentFaults: readonly Fault[],
   workloadHealth: WorkloadHealth,
 ): RolloutProgress['harms'] {
   const { rules, now } = context;
   const cleared = failedWorkloads.filter(
     (each) => isAllowed(context, each) || isExplainedByOldNodes(workloadHealth, each),
   );
-  const isExplained = ({ subject }: Sign): boolean =>
+  const isExplained = ({ subject }: Fault): boolean =>
     subject !== undefined &&
     (rules.mayChange(subject) || cleared.some(({ name }) => name === subject));
-  const isOfAccepted = ({ node }: Sign): boolean => node !== undefined && isAccepted(context, node);
+  const isOfAccepted = ({ node }: Fault): boolean =>
+    node !== undefined && isAccepted(context, node);
   const isOfLastUpdate = ({ node, seenAt }: PastFault): boolean =>
     updateTimeOf(context, node) <= Date.parse(seenAt);
-  const dated = (sign: Sign): PastFault => ({
-    ...sign,
-    seenAt: afterUpdates(context, now, [sign.node]),
+  const dated = (fault: Fault): PastFault => ({
+    ...fault,
+    seenAt: afterUpdates(context, now, [fault.node]),
   });
-  const open = unanswered(harms);
+  const open = faultsAwaitingCanary(harms);
   if (open.some(isAboutAll)) return harms;
   const known = new Set(open.filter(isOfLastUpdate).map(faultKey));
-  const added = signs
-    .filter((sign) => !known.has(faultKey(sign)) && !isOfAccepted(sign))
+  const added = currentFaults
+    .filter((fault) => !known.has(faultKey(fault)) && !isOfAccepted(fault))
     .map(dated);
   // Accepting a node makes a new canary unnecessary. But the acceptance can be undone, and then the
   // node must not count as proof that the version works.
@@ -185,8 +191,8 @@ export function followPastFaults(
   const latest = new Map(unexplained.map((each) => [faultKey(each), each]));
   const all = [...latest.values()].sort((a, b) => (faultKey(a) < faultKey(b) ? -1 : 1));
   if (all.length === 0) return undefined;
-  if (JSON.stringify(all).length <= maximumCharacters) return all;
-  return [{ seenAt: now, isAnswered: unanswered(all).length === 0 || undefined }];
+  if (JSON.stringify(all).length <= maximumFaultCharacters) return all;
+  return [{ seenAt: now, isAnswered: faultsAwaitingCanary(all).length === 0 || undefined }];
 }
 
 /**
@@ -202,5 +208,5 @@ export function faultsInNewRollout(
     ({ isAnswered, seenAt }) => isAnswered !== true || time - Date.parse(seenAt) < day,
   );
   if (isNewRollout !== true || isNewRound === true) return recent;
-  return isRecurring === true ? answered(recent) : undefined;
+  return isRecurring === true ? markFaultsAnswered(recent) : undefined;
 }

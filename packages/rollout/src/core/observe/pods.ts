@@ -50,7 +50,7 @@ export const isActive = ({ metadata, status }: Pod): boolean =>
   status?.phase !== 'Succeeded' &&
   status?.phase !== 'Failed';
 
-export const isServing = (pod: Pod): boolean => isActive(pod) && isReady(pod);
+export const isActiveAndReady = (pod: Pod): boolean => isActive(pod) && isReady(pod);
 
 export const containersOf = ({ status }: Pod): readonly ContainerStatus[] => [
   ...(status?.initContainerStatuses ?? []),
@@ -62,7 +62,7 @@ export const shouldBeReady = (pod: Pod): boolean =>
   isActive(pod) && controllerOf(pod)?.kind !== 'Job';
 
 /** Not ready, and not merely because containers have finished their work. */
-export function isUnready(pod: Pod): boolean {
+export function isUnreadyAndUnfinished(pod: Pod): boolean {
   if (isReady(pod)) return false;
   const down = (pod.status?.containerStatuses ?? []).filter(isDown);
   return down.length === 0 || !down.every(hasExitedCleanly);
@@ -132,7 +132,7 @@ export function diagnosePod(
   if (isReady(pod) || !isActive(pod)) return undefined;
   const ready = findCondition(pod, 'Ready');
   const cannotRun = isCrashLooping(pod) || pod.status?.phase === 'Pending';
-  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnready(pod))) {
+  if (!cannotRun && (ready === undefined || !shouldBeReady(pod) || !isUnreadyAndUnfinished(pod))) {
     return undefined;
   }
   const error = containersOf(pod).map(describeContainerError).find(Boolean);

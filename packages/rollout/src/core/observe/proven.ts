@@ -6,7 +6,7 @@ import { findCondition, isReady, own } from '../../objects/helpers.js';
 import { landedAt } from '../../objects/pod-status.js';
 import { parseTime } from '../../objects/time.js';
 import { faultsSinceUpdate, hasHadFault, kernelOf, type RolloutNode } from '../node.js';
-import { unanswered } from '../record/past-fault.js';
+import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { activeStops } from './failed-workloads.js';
@@ -92,7 +92,7 @@ export function provenWorkloads(
   for (const { witness } of activeStops(context, failedWorkloads)) provenUpTo.delete(witness);
   // The record does not say where a workload has proved itself. If that was on another node, it is
   // added again below.
-  for (const pod of unanswered(harms).flatMap(({ node }) =>
+  for (const pod of faultsAwaitingCanary(harms).flatMap(({ node }) =>
     node === undefined ? [] : podsOn(node),
   )) {
     provenUpTo.delete(templateKey(pod));
@@ -105,7 +105,7 @@ export function provenWorkloads(
   );
   const needed = provingTime(rules);
   // A node that is set aside is not watched, so its faults would not show.
-  const vouches = (member: RolloutNode): boolean =>
+  const canProveWorkloads = (member: RolloutNode): boolean =>
     !soaking.includes(member.name) &&
     !setAside?.has(member.name) &&
     own(ill, member.name) === undefined &&
@@ -114,7 +114,7 @@ export function provenWorkloads(
   for (const { node, endedAt, covers } of updates) {
     // A node that was updated on request may not have the version of the others.
     if (wasUpdatedOnRequest(node.marks) && hasNewVersion) continue;
-    if (time - endedAt < needed || !vouches(node)) continue;
+    if (time - endedAt < needed || !canProveWorkloads(node)) continue;
     // A user who takes the version off one host may do so on all that had it then.
     const faultSubjects = faultsSinceUpdate(harms, node).map(({ subject }) => subject);
     for (const pod of podsOn(node.name).filter(shouldBeReady)) {

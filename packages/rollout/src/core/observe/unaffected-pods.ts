@@ -12,7 +12,7 @@ import { belongsToNode, templateKey } from './workload-health.js';
 const maximumFailedPods = 10;
 
 const podHash = (pod: Pod): string => shortHash(pod.metadata?.uid ?? podName(pod));
-const createdAt = ({ metadata }: Pod): number =>
+const creationTimeOrZero = ({ metadata }: Pod): number =>
   Math.max(0, parseTime(metadata?.creationTimestamp) ?? 0);
 
 export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolean =>
@@ -25,7 +25,7 @@ export const hasFailed = ({ failedPods = [] }: FailedWorkload, pod: Pod): boolea
 export function isUnaffectedPod(workload: FailedWorkload, pod: Pod): boolean {
   const { bystandersUntil, hasNewTarget } = workload;
   if (bystandersUntil === undefined || hasNewTarget === true || belongsToNode(pod)) return false;
-  return createdAt(pod) <= bystandersUntil && !hasFailed(workload, pod);
+  return creationTimeOrZero(pod) <= bystandersUntil && !hasFailed(workload, pod);
 }
 
 /**
@@ -52,7 +52,7 @@ export function followUnaffectedPods(
   const templates = new Set(failing.map(templateKey));
   const others = pods.filter((pod) => templates.has(templateKey(pod)) && !failed.has(podHash(pod)));
   const newest = others.reduce(
-    (latest, pod) => Math.max(latest, createdAt(pod)),
+    (latest, pod) => Math.max(latest, creationTimeOrZero(pod)),
     bystandersUntil ?? -Infinity,
   );
   return {

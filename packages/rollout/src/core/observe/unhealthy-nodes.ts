@@ -40,7 +40,7 @@ export interface Health {
 /** An outage must not fill the record. */
 const maximumUnhealthy = 100;
 
-const takesFix = {
+const unfinishedFix = {
   stage: 'slow',
   cause: 'the update that may make it healthy again has not finished',
 } as const;
@@ -77,7 +77,7 @@ export function observeHealth(
     const isUnavailable =
       (state === 'updating' || state === 'failed' || holdsSlot(phase)) &&
       !tracking.unreleasedSlots.has(name);
-    if (isUnavailable) return wasUnhealthy(node) ? [{ ...takesFix, node }] : [];
+    if (isUnavailable) return wasUnhealthy(node) ? [{ ...unfinishedFix, node }] : [];
     return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
   });
   const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;
@@ -113,9 +113,14 @@ export function observeHealth(
       .filter((name) => judged.some((each) => each.name === name)),
   ]);
   const names = [...unhealthy].sort().slice(0, maximumUnhealthy);
-  const signs = findCurrentFaults(context, progress, { findings, stops, failedWorkloads, updated });
+  const currentFaults = findCurrentFaults(context, progress, {
+    findings,
+    stops,
+    failedWorkloads,
+    updated,
+  });
   return {
-    harms: followPastFaults(context, progress, signs, workloadHealth),
+    harms: followPastFaults(context, progress, currentFaults, workloadHealth),
     allowsOnlyFixes: unhealthy.size + stops.length > 0,
     updated,
     findings,
@@ -131,9 +136,9 @@ export function observeHealth(
  */
 const movedPodsOn = (node: RolloutNode, workloadHealth: WorkloadHealth): readonly Finding[] =>
   workloadHealth
-    .against(node.name)
+    .regressionsOn(node.name)
     .flatMap((each) =>
-      each.wasWell && workloadHealth.isMissed(each.pod) ? { ...each, node } : [],
+      each.wasHealthy && workloadHealth.isMissed(each.pod) ? { ...each, node } : [],
     );
 
 function findingsOn(
@@ -172,7 +177,7 @@ function findingsOn(
     return [];
   }
   const podRegressions = workloadHealth
-    .against(name, track)
+    .regressionsOn(name, track)
     .filter(
       ({ pod, stage }) =>
         (isCompared || !belongsToNode(pod)) &&

@@ -11,7 +11,7 @@ import type { StartContext } from '../types.js';
 import { startupAllowance } from './pods.js';
 
 /** What a plan decides about a tracked node. Without a `track`, the node is no longer tracked. */
-export interface Outcome {
+export interface TrackOutcome {
   readonly track?: Track;
   readonly unreleasedSlot?: UnreleasedSlot;
 }
@@ -52,7 +52,7 @@ export function checkedBack(
   context: StartContext,
   track: Track,
   present: Track,
-): Outcome | undefined {
+): TrackOutcome | undefined {
   const probes = probesAfter(context, track);
   const probe = firstUnpassed(probes);
   const hook =
@@ -85,7 +85,7 @@ export function heldBack(
   present: Track,
   cause: string,
   earliest = 0,
-): Required<Outcome> {
+): Required<TrackOutcome> {
   const since = (state === 'worse' ? stored : undefined) ?? context.now;
   // A failure is never taken back while the node is degraded, so that readers and conductors with
   // other timeouts agree.

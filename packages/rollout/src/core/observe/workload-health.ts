@@ -20,11 +20,11 @@ import { day } from '../../objects/time.js';
 import { hasHadFault, type RolloutNode } from '../node.js';
 import type { PoolMemory, RolloutProgress, Track } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { bounded } from './baseline.js';
+import { itemsThatFit } from './baseline.js';
 import {
   crashedWithin,
   isActive,
-  isServing,
+  isActiveAndReady,
   lacksImage,
   stableNameOf,
   longestBackoff,
@@ -44,7 +44,7 @@ export interface PodRegression extends PodProblem {
   /** The same with the comparison. */
   readonly cause: string;
   /** Its workload is known to have run without the update. */
-  readonly wasWell: boolean;
+  readonly wasHealthy: boolean;
 }
 
 /** What is wrong on a recently updated node. Only the stage `failed` makes the node unhealthy. */
@@ -87,7 +87,7 @@ export interface WorkloadHealth extends KnownVersions {
   /** Whether a drain has moved the pod's workload, which now has fewer ready pods than before. */
   isMissed(pod: Pod): boolean;
   /** The regressions of the node's pods, the most serious first. */
-  against(node: string, track?: Track): readonly PodRegression[];
+  regressionsOn(node: string, track?: Track): readonly PodRegression[];
   /** The pods on a node, without those rejected pods whose rejection is ignored. */
   judged(node: string, track?: Track): readonly Pod[];
   /** What to remember when these nodes begin their updates. */
@@ -95,8 +95,8 @@ export interface WorkloadHealth extends KnownVersions {
 }
 
 /** These keep the record small. The workloads that were evicted last stay. */
-const maximumWorkloads = 1000;
-const maximumCharacters = 10_000;
+const maximumReadyCounts = 1000;
+const maximumBrokenCharacters = 10_000;
 
 export const belongsToNode = (pod: Pod): boolean =>
   ['daemon-set', 'mirror'].includes(staysBecause(pod) ?? '');
@@ -192,7 +192,7 @@ export function createWorkloadHealth(
       problemsOnOldNodes,
       healthyOnOldNodes,
       hasRun,
-      ready: countWhere(peers, isServing),
+      ready: countWhere(peers, isActiveAndReady),
       revisions: new Set(old.map(revisionHashOf)),
     };
   });
@@ -242,7 +242,7 @@ export function createWorkloadHealth(
       member.isOfThisRollout === true ||
       (!isOfThisRollout && successTime(member.marks) !== undefined);
     const runsPods = ({ name }: RolloutNode): boolean =>
-      podsOn(name).some((pod) => isServing(pod) && !belongsToNode(pod));
+      podsOn(name).some((pod) => isActiveAndReady(pod) && !belongsToNode(pod));
     return members.some((each) => hasVersion(each) && !hasHadFault(harms, each) && runsPods(each));
   });
 
@@ -271,14 +271,14 @@ export function createWorkloadHealth(
    * A pod that the kubelet rejects or never sets up may show a fault of the node, so it counts in
    * any namespace.
    */
-  function speaksOfNode(pod: Pod): boolean {
+  function mayShowNodeFault(pod: Pod): boolean {
     const isNotSetUp =
       nodeOf(pod) !== '' && pod.status?.phase === 'Pending' && diagnose(pod)?.hasError === false;
     return isRejected(pod) || isNotSetUp;
   }
 
   function isUnrelated(pod: Pod, kind: Kind, track?: Track): boolean {
-    if (!canShowRegression(pod) && !speaksOfNode(pod)) return true;
+    if (!canShowRegression(pod) && !mayShowNodeFault(pod)) return true;
     if (mayChange(rules, pod) || setAside?.get(identifyWorkload(pod).name)?.as === 'accepted') {
       return true;
     }
@@ -351,7 +351,7 @@ export function createWorkloadHealth(
     );
   }
 
-  function against(name: string, track?: Track): readonly PodRegression[] {
+  function regressionsOn(name: string, track?: Track): readonly PodRegression[] {
     const suspects = podsOn(name).flatMap((pod) => {
       const problem = diagnose(pod);
       return problem === undefined || isUnrelated(pod, problem.kind, track)
@@ -378,7 +378,7 @@ export function createWorkloadHealth(
         const stageBeforeTimeout = isSlow ? 'slow' : 'starting';
         const stage = problem.stage === 'failed' ? problem.stage : stageBeforeTimeout;
         const description = `pod ${podName(pod)} ${problem.text}`;
-        const wasWell = compared !== undefined;
+        const wasHealthy = compared !== undefined;
         return why === undefined
           ? []
           : ({
@@ -387,7 +387,7 @@ export function createWorkloadHealth(
               stage,
               description,
               cause: `${description}, while ${why}`,
-              wasWell,
+              wasHealthy,
             } as const);
       })
       .sort((a, b) => seriousness[a.stage] - seriousness[b.stage] || (a.cause < b.cause ? -1 : 1));
@@ -404,7 +404,7 @@ export function createWorkloadHealth(
       const isCounted =
         here.some(isReady) && !belongsToNode(pod!) && controllerOf(pod!)?.kind !== 'Job';
       const count = Math.max(
-        peers.every(isServing) ? 0 : (counts.get(key) ?? 0),
+        peers.every(isActiveAndReady) ? 0 : (counts.get(key) ?? 0),
         summarizePeers(peers).ready,
       );
       if (isCounted) counts.delete(key);
@@ -441,10 +441,13 @@ export function createWorkloadHealth(
         entries.set(workloadEntry(pod, kind), kind === 'restarts' ? 0 : healthyOnOldNodes.length);
       }
     }
-    const newest = bounded([...entries].map(joinEntry).reverse(), maximumCharacters).toReversed();
+    const newest = itemsThatFit(
+      [...entries].map(joinEntry).reverse(),
+      maximumBrokenCharacters,
+    ).toReversed();
     return {
       wasReady:
-        counts.size > 0 ? Object.fromEntries([...counts].slice(-maximumWorkloads)) : undefined,
+        counts.size > 0 ? Object.fromEntries([...counts].slice(-maximumReadyCounts)) : undefined,
       broken: newest.length > 0 ? newest : undefined,
     };
   }
@@ -457,7 +460,7 @@ export function createWorkloadHealth(
     failsOnOldNodes,
     isMissed,
     comparison,
-    against,
+    regressionsOn,
     judged,
     remember,
   };

@@ -4,12 +4,12 @@ import { controllerOf, countWhere, groupBy, isReady, own } from '../../objects/h
 import { inOrder } from '../../objects/read.js';
 import type { RolloutProgress, WorkloadFacts } from '../record/progress.js';
 import type { StartContext } from '../types.js';
-import { bounded } from './baseline.js';
+import { itemsThatFit } from './baseline.js';
 import {
   isActive,
   isCrashLooping,
-  isServing,
-  isUnready,
+  isActiveAndReady,
+  isUnreadyAndUnfinished,
   describeUnreadyPod,
   shouldBeReady,
   workloadOf,
@@ -17,7 +17,7 @@ import {
 import { templateHashSuffix } from './workload-names.js';
 
 /** These keep the stored progress well below the 256 KiB that annotations may take. */
-const maximumWorkloads = 2000;
+const maximumEvictedWorkloads = 2000;
 const maximumFactCharacters = 20_000;
 /** At most this many workloads are read for one plan. */
 const maximumReads = 100;
@@ -65,7 +65,7 @@ export function addEvictedWorkloads(
   );
   const byWorkload = groupBy(all, workloadOf);
   const added = [...groupBy(evicted, workloadOf)]
-    .slice(0, maximumWorkloads - known.size)
+    .slice(0, maximumEvictedWorkloads - known.size)
     .map(([uid, [pod]]) => {
       const pods = byWorkload.get(uid) ?? [];
       const isFinite = (pod!.spec?.restartPolicy ?? 'Always') !== 'Always' || undefined;
@@ -74,7 +74,7 @@ export function addEvictedWorkloads(
         crashing: countWhere(pods, isCrashLooping) || undefined,
         isFinite,
       };
-      return { counted: [uid, countWhere(pods, isServing)] as const, facts };
+      return { counted: [uid, countWhere(pods, isActiveAndReady)] as const, facts };
     });
   const workloads = [
     ...earlier.workloads.map((counted, index) => ({
@@ -83,7 +83,7 @@ export function addEvictedWorkloads(
     })),
     ...added,
   ];
-  const facts = bounded(
+  const facts = itemsThatFit(
     workloads.map((each) => each.facts),
     maximumFactCharacters,
   );
@@ -93,7 +93,10 @@ export function addEvictedWorkloads(
   };
 }
 
-function evictedWorkloads({ workloads, workloadFacts = [] }: RolloutProgress, all: readonly Pod[]) {
+function evictedWorkloadsWithPods(
+  { workloads, workloadFacts = [] }: RolloutProgress,
+  all: readonly Pod[],
+) {
   const byWorkload = groupBy(workloads.length === 0 ? [] : all.filter(isActive), workloadOf);
   return workloads.map(([uid, before], index) => ({
     uid,
@@ -118,7 +121,7 @@ export const workloadsToRead = (
   progress: RolloutProgress,
   all: readonly Pod[],
 ): readonly AwaitedWorkload[] =>
-  evictedWorkloads(progress, all)
+  evictedWorkloadsWithPods(progress, all)
     .filter(({ pods, before }) => pods.length < before)
     .flatMap(({ uid, owner = '' }) => {
       const { resource, object } = workloadNamed(owner);
@@ -149,7 +152,7 @@ export function recoveryProblem(
   onNodes: readonly Pod[],
 ): RecoveryProblem | undefined {
   let unseen: RecoveryProblem | undefined;
-  for (const { uid, before, pods, owner, crashing = 0, isFinite } of evictedWorkloads(
+  for (const { uid, before, pods, owner, crashing = 0, isFinite } of evictedWorkloadsWithPods(
     progress,
     all,
   )) {
@@ -159,7 +162,8 @@ export function recoveryProblem(
     const crashes = pods.filter(isCrashLooping);
     if (crashes.length > crashing) return { cause: describeUnreadyPod(crashes[0]!) };
     const desired = own(replicas, uid);
-    const isUp = (pod: Pod): boolean => (isFinite === true ? !isUnready(pod) : isReady(pod));
+    const isUp = (pod: Pod): boolean =>
+      isFinite === true ? !isUnreadyAndUnfinished(pod) : isReady(pod);
     const ready = countWhere(pods, isUp);
     const wanted = Math.min(before, desired ?? before);
     if (ready >= wanted) continue;
@@ -172,6 +176,7 @@ export function recoveryProblem(
   const evicted = new Set<string | undefined>(progress.workloads.map(([uid]) => uid));
   const others = onNodes.filter((pod) => !evicted.has(workloadOf(pod)));
   const pod =
-    others.find(isCrashLooping) ?? others.find((each) => shouldBeReady(each) && isUnready(each));
+    others.find(isCrashLooping) ??
+    others.find((each) => shouldBeReady(each) && isUnreadyAndUnfinished(each));
   return pod === undefined ? unseen : { cause: describeUnreadyPod(pod) };
 }

@@ -5,12 +5,12 @@ import { listed } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';
 import { timeText } from '../../policy/time-zones.js';
 import { checkBlocker, firstUnpassed } from '../calls/checks.js';
-import { failureTime, isFailing } from '../observe/failed-workloads.js';
+import { failureTime, showsFailure } from '../observe/failed-workloads.js';
 import { unhealthyNodeBlocker } from '../observe/unhealthy-nodes.js';
 import { startupAllowance } from '../observe/pods.js';
 import { belongsToNode, type Finding } from '../observe/workload-health.js';
 import type { BlockerOfPolicy, WindowWarning } from '../outcome.js';
-import { unanswered } from '../record/past-fault.js';
+import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { needsNextCanary } from './canaries.js';
 import { areMoreDue, canaryProbes, startingPods, unhealthyCanary } from './soak.js';
@@ -36,11 +36,11 @@ export function canariesUnproven(facts: ProofFacts): BlockerOfPolicy | undefined
     return blocked('CANARY_UPDATING', `waiting for the canary update of ${listed(canaries, 3)}`);
   }
   const until = timestamp(end);
-  const unanswered =
+  const unpassed =
     context.time < Date.parse(until)
       ? undefined
       : firstUnpassed(canaryProbes(context, progress, facts));
-  if (unanswered !== undefined) return checkBlocker(unanswered);
+  if (unpassed !== undefined) return checkBlocker(unpassed);
   const nodesWithFaults = new Set(
     facts.harms?.flatMap(({ node, isAnswered }) => (isAnswered === true ? (node ?? []) : [])),
   );
@@ -95,7 +95,7 @@ function describeOutlook(
   findings: readonly Finding[],
 ): string | undefined {
   const { time, rules } = context;
-  const failures = findings.filter(isFailing);
+  const failures = findings.filter(showsFailure);
   if (failures.length === 0) return undefined;
   if (allowsOnlyFixes) return 'the rollout stays stopped while this lasts';
   // A pod's own time begins again with each restart, but that of its workload adds up.
@@ -113,7 +113,7 @@ export function nextCanaryAlone(facts: ProofFacts): BlockerOfPolicy | undefined 
     ? facts.context.nodes.filter(({ state }) => state === 'updating').map(({ name }) => name)
     : [];
   if (running.length === 0) return undefined;
-  const [{ node = 'an updated node' } = {}] = unanswered(facts.harms);
+  const [{ node = 'an updated node' } = {}] = faultsAwaitingCanary(facts.harms);
   return blocked(
     'WAVE_UPDATING',
     `${node} was unhealthy after its update, so only one node is updated at first: waiting for ${listed(running.sort(), 3)}`,

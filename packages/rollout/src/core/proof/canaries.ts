@@ -7,7 +7,7 @@ import type { Health } from '../observe/unhealthy-nodes.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
 import type { FailedWorkload } from '../record/failed-workload.js';
-import { answered, unanswered } from '../record/past-fault.js';
+import { markFaultsAnswered, faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { StartContext } from '../types.js';
 import { followSoak } from './soak.js';
@@ -102,7 +102,7 @@ function wasNeededForTrial(context: StartContext, { updated }: Health, name: str
  * alone, as the next canary.
  */
 export const needsNextCanary = ({ harms, allowsOnlyFixes }: Health): boolean =>
-  !allowsOnlyFixes && unanswered(harms).length > 0;
+  !allowsOnlyFixes && faultsAwaitingCanary(harms).length > 0;
 
 /**
  * The next canary takes the place of the canaries only once its own drain has tried them. Otherwise
@@ -120,7 +120,7 @@ function followNextCanary(
   if (member === undefined || isGivenBack || !needsNextCanary(health)) {
     return { ...progress, successor: undefined };
   }
-  const after = { ...progress, successor: undefined, harms: answered(progress.harms) };
+  const after = { ...progress, successor: undefined, harms: markFaultsAnswered(progress.harms) };
   const areOnlyManualNodesLeft = isSelectedByUser(member) && !automatic(nodes).some(awaitsVersion);
   if (rules.canary === 0 || areOnlyManualNodesLeft) {
     return member.state === 'done' ? after : progress;

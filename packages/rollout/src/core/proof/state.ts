@@ -5,7 +5,7 @@ import type { Rules } from '../../policy/rules.js';
 import type { Roles } from '../node.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
 import type { Tracking } from '../observe/tracks.js';
-import { unanswered } from '../record/past-fault.js';
+import { faultsAwaitingCanary } from '../record/past-fault.js';
 import type { RolloutProgress } from '../record/progress.js';
 import type { Trial } from '../record/trial.js';
 import type { StartContext } from '../types.js';
@@ -17,11 +17,11 @@ export interface ProofFacts extends Tracking, Health {
   readonly progress: RolloutProgress;
 }
 
-type Stored = Partial<RolloutProgress>;
+type StoredProof = Partial<RolloutProgress>;
 
 /** Each policy measures its own soak from the stored start. */
 export const hasSoaked = (
-  { soakingSince, soakedAt }: Stored,
+  { soakingSince, soakedAt }: StoredProof,
   { soak }: Pick<Rules, 'soak'>,
 ): boolean =>
   soakingSince !== undefined &&
@@ -29,7 +29,7 @@ export const hasSoaked = (
   Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
 
 /** How far the soak had come under the policy that stored it. */
-export function stageOfSoak({ soakingSince, soakedAt }: Stored = {}):
+export function stageOfSoak({ soakingSince, soakedAt }: StoredProof = {}):
   | 'not begun'
   | 'running'
   | 'passed' {
@@ -37,33 +37,36 @@ export function stageOfSoak({ soakingSince, soakedAt }: Stored = {}):
   return soakingSince === undefined ? 'not begun' : 'running';
 }
 
-export const spanOfSoak = ({ soakingSince, soakedAt }: Stored, now: string): Interval | undefined =>
+export const spanOfSoak = (
+  { soakingSince, soakedAt }: StoredProof,
+  now: string,
+): Interval | undefined =>
   soakingSince === undefined ? undefined : { from: soakingSince, to: soakedAt ?? now };
 
-export const wasSoakRestarted = ({ restartedBy }: Stored = {}): boolean =>
+export const wasSoakRestarted = ({ restartedBy }: StoredProof = {}): boolean =>
   restartedBy !== undefined;
 
 /** The trial of the canaries or of a workload, unless it has ended. */
-export const runningTrial = ({ trial }: Stored = {}): Trial | undefined =>
+export const runningTrial = ({ trial }: StoredProof = {}): Trial | undefined =>
   trial?.outcome === undefined ? trial : undefined;
 
 /**
  * The node that is drained only to try a workload. It is not updated, even after that has ended.
  */
-export const workloadTrialNode = ({ trial }: Stored = {}): string | undefined =>
+export const workloadTrialNode = ({ trial }: StoredProof = {}): string | undefined =>
   trial?.givesBack === true ? trial.node : undefined;
 
 /** The canaries, until a trial has ended. */
-export const untriedCanaries = ({ canaries = [], trial }: Stored = {}): readonly string[] =>
+export const untriedCanaries = ({ canaries = [], trial }: StoredProof = {}): readonly string[] =>
   trial?.outcome === undefined ? canaries : [];
 
 /** Whether the drain of another node has tried the canaries. */
-export const wereCanariesTried = ({ canaries = [], trial }: Stored): boolean =>
+export const wereCanariesTried = ({ canaries = [], trial }: StoredProof): boolean =>
   trial?.outcome !== undefined && !canaries.includes(trial.node);
 
 /** Whether a fault still needs a new canary, and this node is not that canary. */
-export const waitsForNextCanary = ({ harms, successor }: Stored, node: string): boolean =>
-  unanswered(harms).length > 0 && successor !== node;
+export const waitsForNextCanary = ({ harms, successor }: StoredProof, node: string): boolean =>
+  faultsAwaitingCanary(harms).length > 0 && successor !== node;
 
 export function deriveProofRoles(progress: RolloutProgress, rules: Rules): Roles {
   return {
@@ -106,7 +109,7 @@ export const beginAgain = (
 });
 
 /** What has to be stored even under a policy without canaries. */
-export const proofWithoutCanaries = ({ trial, successor }: Stored): Stored => ({
+export const proofWithoutCanaries = ({ trial, successor }: StoredProof): StoredProof => ({
   trial,
   successor,
 });
@@ -115,7 +118,10 @@ export const proofWithoutCanaries = ({ trial, successor }: Stored): Stored => ({
  * A forecast judges the soak on simulated pods, so a stored start stays. It expects the next trial
  * to pass.
  */
-export const proofInForecast = (observed: Stored, stored: Stored | undefined): Stored => ({
+export const proofInForecast = (
+  observed: StoredProof,
+  stored: StoredProof | undefined,
+): StoredProof => ({
   soakingSince: observed.soakingSince ?? stored?.soakingSince,
   awaitsFirstPod: undefined,
   failedTrials: undefined,

@@ -22,7 +22,7 @@ import { drainStartOf, earliestEvictionTime } from '../observe/nodes.js';
 import {
   isActive,
   isCrashLooping,
-  isServing,
+  isActiveAndReady,
   loadingAllowance,
   shouldBeReady,
   startupAllowance,
@@ -127,10 +127,12 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
     podsMovedByDrain(context, name).filter((pod) => !tried().has(templateKey(pod)));
   // Pods that cannot stop the rollout only put load on the canary, so they must not use up the
   // trial of those that can.
-  const mayObject = ({ metadata }: Pod): boolean =>
+  const canStopRollout = ({ metadata }: Pod): boolean =>
     context.rules.countsWorkloadsIn(metadata?.namespace);
-  const hasObjectors = lazy(() =>
-    context.nodes.some(({ name, state }) => state === 'waiting' && untriedOn(name).some(mayObject)),
+  const hasPodThatCanStopRollout = lazy(() =>
+    context.nodes.some(
+      ({ name, state }) => state === 'waiting' && untriedOn(name).some(canStopRollout),
+    ),
   );
   // A requested drain before the soak would use up the trial of canaries that are yet to come.
   const isEarly = (name: string): boolean =>
@@ -138,7 +140,7 @@ export function dueTrial(context: StartContext, progress: RolloutProgress, healt
   return (name: string): boolean =>
     !isEarly(name) &&
     (hasWorker || isControlPlaneNode(context.nodeNamed(name)!.node)) &&
-    untriedOn(name).some((pod) => mayObject(pod) || !hasObjectors());
+    untriedOn(name).some((pod) => canStopRollout(pod) || !hasPodThatCanStopRollout());
 }
 
 /** Whether a node's drain would move a workload that has had a fault. */
@@ -187,7 +189,7 @@ function lastReadyPods(
   const nodesWithReadyPods = (workload: FailedWorkload): ReadonlySet<string | undefined> =>
     new Set(
       context.pods
-        ?.filter((pod) => isServing(pod) && isPodOf(workload, pod))
+        ?.filter((pod) => isActiveAndReady(pod) && isPodOf(workload, pod))
         .map(({ spec }) => spec?.nodeName),
     );
   const places = atRisk.map(nodesWithReadyPods);
@@ -279,8 +281,8 @@ function isFirstPodAwaited(
   const triesCanary =
     trial !== undefined && trial.outcome === undefined && trial.givesBack !== true;
   const proving = provingNodes(progress, health);
-  const isPending = ({ node, pod, wasWell }: Finding): boolean =>
-    wasWell === true && pod?.status?.phase === 'Pending' && proving.includes(node);
+  const isPending = ({ node, pod, wasHealthy }: Finding): boolean =>
+    wasHealthy === true && pod?.status?.phase === 'Pending' && proving.includes(node);
   const hasLanded = triesCanary && findTrialProblems(progress, health).some(isPending);
   return (awaitsFirstPod || hasLanded) && !hasPodIn('Running', context, proving);
 }

@@ -28,10 +28,10 @@ export const pastFaultShape = object(
   ['seenAt'],
 );
 
-export const unanswered = (faults: readonly PastFault[] = []): readonly PastFault[] =>
+export const faultsAwaitingCanary = (faults: readonly PastFault[] = []): readonly PastFault[] =>
   faults.filter(({ isAnswered }) => isAnswered !== true);
 
-export const answered = (
+export const markFaultsAnswered = (
   faults: readonly PastFault[] | undefined,
 ): readonly PastFault[] | undefined => faults?.map((fault) => ({ ...fault, isAnswered: true }));
 

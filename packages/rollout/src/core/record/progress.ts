@@ -321,7 +321,7 @@ const durations = scalar(
   (value) => Array.isArray(value) && value.length <= 100 && value.every(amount.fits),
 );
 
-const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
+const progressFields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   running: list(object({ name: text, since: recent, grace: amount }, ['name'])),
   lastWave: list(text),
   lastEndedAt: recent,
@@ -380,9 +380,9 @@ const fields: Readonly<Record<keyof RolloutProgress, Shape>> = {
   hooks: list(hookedNode),
 };
 
-const progressShape = object(fields, Object.keys(noProgress));
+const progressShape = object(progressFields, Object.keys(noProgress));
 
-const fieldNames = Object.keys(fields) as readonly (keyof RolloutProgress)[];
+const fieldNames = Object.keys(progressFields) as readonly (keyof RolloutProgress)[];
 
 /** The known fields in a fixed order, so that the same progress always gives the same JSON. */
 export function knownProgress(progress: RolloutProgress): object {

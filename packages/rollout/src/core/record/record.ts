@@ -55,7 +55,7 @@ export const formatRecord = ({ templateHash, selected, progress, stall }: PoolRe
  */
 export const progressByHand = 'progressByHand';
 
-const storedProgress = (value: unknown): unknown =>
+const rawProgress = (value: unknown): unknown =>
   isRecord(value) ? (value[progressByHand] ?? value['progress']) : undefined;
 
 /** Undefined if the value is not a record. A damaged slot or progress is left out. */
@@ -67,7 +67,7 @@ export function readPoolRecord(value: unknown): PoolRecord | undefined {
   const slots = Object.entries(selected).filter((entry): entry is [string, Slot] =>
     isSlot(entry[1]),
   );
-  const progress = readProgress(storedProgress(value));
+  const progress = readProgress(rawProgress(value));
   const stall = readStall(clock);
   return {
     templateHash,
@@ -81,7 +81,7 @@ export function readPoolRecord(value: unknown): PoolRecord | undefined {
 export function readUndamagedRecord(value: unknown): PoolRecord | undefined {
   const record = readPoolRecord(value);
   if (record === undefined || !isRecord(value)) return undefined;
-  const progress = storedProgress(value);
+  const progress = rawProgress(value);
   const selected = value['selected'];
   const hasSlots =
     isRecord(selected) && Object.keys(selected).length === Object.keys(record.selected).length;

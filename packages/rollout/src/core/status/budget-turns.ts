@@ -1,7 +1,7 @@
 // Pods of one disruption budget leave a node in turn, so most healthy drains meet a refusal. This
 // distinguishes those from a drain that is stuck. It changes only what users are shown.
 import type { PodDisruptionBudget } from '@gardener-inplace/api';
-import { allowedBy, covers, isUnready, permanentRefusal } from '../../drain/budgets.js';
+import { allowedBy, covers, hasUnreadyCondition, permanentRefusal } from '../../drain/budgets.js';
 import type { Eviction } from '../../drain/evictions.js';
 import { clocksDifferByMilliseconds } from '../../drain/pods.js';
 import { findCondition, podName } from '../../objects/helpers.js';
@@ -13,25 +13,25 @@ import type { Drain } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
 
 /** Replaces the advice of such a refusal. */
-export const inTurn = {
+export const inTurnAdvice = {
   shownAs: 'DRAIN',
   help: 'the pods of a PodDisruptionBudget leave in turn; if this lasts, check its other pods',
 } as const;
 
-type Facts = Pick<RolloutContext, 'now' | 'unplaced'>;
+type BudgetTurnFacts = Pick<RolloutContext, 'now' | 'unplaced'>;
 
 /**
  * Whether the pod's budget has stopped or begun to allow disruptions during this drain, and so
  * recently that a replacement may still be starting.
  */
 export function awaitsItsTurn(
-  facts: Facts,
+  facts: BudgetTurnFacts,
   { pod, budgets }: Pick<Eviction, 'pod' | 'budgets'>,
   drainStart: string | undefined,
 ): boolean {
   const [budget, another] = budgets;
   if (budget === undefined || another !== undefined) return false;
-  if (isUnready(pod) || !isSound(facts, budget)) return false;
+  if (hasUnreadyCondition(pod) || !isSound(facts, budget)) return false;
   const changedAt = Date.parse(
     findCondition(budget, 'DisruptionAllowed')?.lastTransitionTime ?? '',
   );
@@ -43,7 +43,7 @@ export function awaitsItsTurn(
  * Whether evictions explain all that the budget lacks, and nothing is known to keep it from
  * recovering.
  */
-function isSound({ unplaced }: Facts, budget: PodDisruptionBudget): boolean {
+function isSound({ unplaced }: BudgetTurnFacts, budget: PodDisruptionBudget): boolean {
   if (allowedBy(budget) === undefined || permanentRefusal(budget) !== undefined) return false;
   const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
   return currentHealthy >= desiredHealthy && !unplaced().some((pod) => covers(budget, pod));

@@ -7,7 +7,12 @@ import {
 } from '@gardener-inplace/api';
 import { holdsSlot } from '@gardener-inplace/node-state';
 import { conductorPrefix, decodeNode } from '@gardener-inplace/node-state/internal';
-import { budgetName, evictionBlocker, indexBudgets, isServing } from '../../drain/budgets.js';
+import {
+  budgetName,
+  evictionBlocker,
+  indexBudgets,
+  isHealthyForBudget,
+} from '../../drain/budgets.js';
 import { schedulingFailure } from '../../drain/placement.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { parseProblemConditions } from '../../node/taints.js';
@@ -34,18 +39,18 @@ import type { ClusterFacts } from '../types.js';
 // depends on it.
 
 /** The node that a blocker belongs to. */
-export interface Subject {
+export interface BlockerSubject {
   readonly node: Node;
   readonly pods: readonly Pod[];
   /** The conditions that make it unhealthy when they are true, separated by commas. */
   readonly problemConditions?: string | undefined;
 }
 
-export interface Evidence {
+export interface BlockerEvidence {
   /** What is wrong with the node itself. Empty for a healthy one. */
-  readonly about: (subject: Omit<Subject, 'pods'>) => readonly string[];
+  readonly about: (subject: Omit<BlockerSubject, 'pods'>) => readonly string[];
   /** The blocker, with those facts and the state of a disruption budget that it is about. */
-  readonly explained: (blocker: Blocker, subject: Subject) => Blocker;
+  readonly explained: (blocker: Blocker, subject: BlockerSubject) => Blocker;
 }
 
 /** A PodDisruptionBudget that is used up. */
@@ -73,7 +78,7 @@ export function createBlockerEvidence({
   pods = [],
   otherPods = [],
   budgets = [],
-}: ClusterFacts): Evidence {
+}: ClusterFacts): BlockerEvidence {
   const findTwin = indexTwins(nodes);
   const budgetsOf = lazy(() => indexBudgets(budgets));
   const unreadyPods = lazy(() => {
@@ -84,7 +89,7 @@ export function createBlockerEvidence({
   });
   const states = new Map<PodDisruptionBudget, BudgetState>();
 
-  function aboutBudget({ pods: own }: Subject): BudgetState | undefined {
+  function aboutBudget({ pods: own }: BlockerSubject): BudgetState | undefined {
     const lackingIn = (budget: PodDisruptionBudget): readonly Pod[] =>
       (unreadyPods().get(budgetName(budget)) ?? []).map(({ pod }) => pod);
     const usedUp = own
@@ -103,7 +108,7 @@ export function createBlockerEvidence({
   }
 
   const about = (
-    { node, problemConditions }: Omit<Subject, 'pods'>,
+    { node, problemConditions }: Omit<BlockerSubject, 'pods'>,
     isUpdating = false,
   ): readonly string[] => [
     ...badConditions(node, problemConditions, isUpdating),
@@ -111,7 +116,7 @@ export function createBlockerEvidence({
     ...cordon(node),
   ];
 
-  function explained(blocker: Blocker, subject: Subject): Blocker {
+  function explained(blocker: Blocker, subject: BlockerSubject): Blocker {
     const ofBudget = aboutBudgets.has(blocker.code) ? aboutBudget(subject) : undefined;
     const advised = ofBudget?.lacksFailingPod === true ? withoutReassurance(blocker) : blocker;
     return withFacts(advised, [
@@ -232,7 +237,7 @@ const fieldAt = (value: unknown, ...path: readonly string[]): unknown =>
   path.reduce((found, key) => (isRecord(found) ? found[key] : undefined), value);
 
 const isLacking = (pod: Pod): boolean =>
-  !isServing(pod) && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed';
+  !isHealthyForBudget(pod) && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed';
 
 /** Which pods a budget lacks. `pods` are those of its own that do not serve. */
 function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): readonly string[] {

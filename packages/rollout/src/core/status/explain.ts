@@ -16,7 +16,7 @@ import {
 import { podName } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isoTime } from '../../objects/time.js';
-import { goesLast } from '../gates/budgets.js';
+import { whyDrainGoesLast } from '../gates/budgets.js';
 import { nodeBlocker } from '../gates/candidates.js';
 import { poolBlocker } from '../gates/gates.js';
 import { nodeGroupOf, minReadyWait, slotHolders } from '../gates/limit.js';
@@ -154,7 +154,7 @@ function waitingReason(
   const skipped =
     nodeBlocker(rollout, member) ??
     rollout.starts().skipped.get(member.name) ??
-    (isPassedOver ? goesLast(rollout, member) : undefined);
+    (isPassedOver ? whyDrainGoesLast(rollout, member) : undefined);
   if (member.phase === 'Idle' && skipped === undefined) {
     return blocked('START', 'becomes a candidate next');
   }

@@ -32,7 +32,7 @@ export function nodeReasons(
   const others = lines.filter((line) => line.state !== 'failed' && !isUnhealthy(line));
   const unavailable = [
     ...others.filter(({ state }) => state === 'updating'),
-    ...others.filter(isOutOfService),
+    ...others.filter(isUnavailableWithoutUpdate),
   ];
 
   const reasons = new Map<string, NodeReason>();
@@ -46,7 +46,7 @@ export function nodeReasons(
 }
 
 /** Unavailable without being updated. A node that another pool has is reported by that pool. */
-function isOutOfService({ state, member, doubt }: Line): boolean {
+function isUnavailableWithoutUpdate({ state, member, doubt }: Line): boolean {
   if (state === 'updating') return false;
   // `doubt` is set for a node that the pool leaves alone, and not for a Machine without a node.
   if (member === undefined) return doubt === undefined;

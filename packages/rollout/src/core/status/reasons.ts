@@ -30,7 +30,7 @@ import { isJustBack } from '../observe/unreleased-slots.js';
 import { awaitedTrial, whyUnwanted } from '../steps/cancel-drain.js';
 import { blamedPod, type Drain, planDrainStep, whyStuck } from '../steps/drain.js';
 import type { RolloutContext } from '../types.js';
-import { allAwaitTheirTurn, inTurn } from './budget-turns.js';
+import { allAwaitTheirTurn, inTurnAdvice } from './budget-turns.js';
 
 // What a node waits for at the steps that look the same under every orchestrator.
 
@@ -179,7 +179,7 @@ function podsReason(rollout: RolloutContext, member: RolloutNode, drain: Drain):
     rollout.policy.onDrainTimeout === 'force'
       ? '; without progress, the pod is deleted after the timeout'
       : '';
-  const ordinary = allAwaitTheirTurn(rollout, member, drain) ? inTurn : undefined;
+  const ordinary = allAwaitTheirTurn(rollout, member, drain) ? inTurnAdvice : undefined;
   const end =
     plan.asksUntil === undefined || ordinary !== undefined
       ? force

@@ -8,9 +8,9 @@ import { closedBy } from '../../node/closed.js';
 import { successTime } from '../../node/history.js';
 import { type Blocker, formatCauseAndHelp } from '../../objects/blocker.js';
 import { countWhere, groupBy, listed, nameOf, podName, zoneOf } from '../../objects/helpers.js';
-import type { Evidence, Subject } from './evidence.js';
+import type { BlockerEvidence, BlockerSubject } from './evidence.js';
 import type { RolloutNode } from '../node.js';
-import { isServing, nothingStarts, diagnosePod } from '../observe/pods.js';
+import { isActiveAndReady, nothingStarts, diagnosePod } from '../observe/pods.js';
 import { isWorkloadName, type SetAsideNodes, setAsideText } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
 import type { Budget, RolloutContext } from '../types.js';
@@ -71,14 +71,14 @@ export interface NodeReport {
 interface ReportFacts
   extends
     Pick<NodeReport, 'machine' | 'phase' | 'isUpdated' | 'blocker' | 'notes'>,
-    Omit<Subject, 'node'> {
+    Omit<BlockerSubject, 'node'> {
   readonly leader?: Leader | undefined;
 }
 
 export function nodeReport(
   node: Node,
   facts: ReportFacts,
-  evidence: Evidence | undefined,
+  evidence: BlockerEvidence | undefined,
 ): NodeReport {
   const { machine, phase, isUpdated, notes, pods, problemConditions, leader } = facts;
   const blocker =
@@ -217,7 +217,7 @@ export interface PoolWarning {
  * Whether a rollout is left that a user could stop. An unhealthy node stops it some minutes before
  * the pool raises an alert.
  */
-export const isUnderWay = ({ state, blocker, nodes }: PoolStatus): boolean =>
+export const isRolloutUnderWay = ({ state, blocker, nodes }: PoolStatus): boolean =>
   state !== 'done' &&
   state !== 'stopped' &&
   blocker?.code !== 'PAUSED' &&
@@ -238,7 +238,7 @@ export function startWarnings(
   const help = canBeStopped
     ? 'check their events, and stop the rollout if the update is the cause'
     : 'check their events';
-  return nothingStarts(pods, pods.some(isServing) ? 2 : 1) && pods.some(hasPersistentProblem)
+  return nothingStarts(pods, pods.some(isActiveAndReady) ? 2 : 1) && pods.some(hasPersistentProblem)
     ? [{ code: 'NOTHING_STARTS', detail, help }]
     : [];
 }
@@ -281,7 +281,7 @@ export function nothingStartsWarnings(
   const updated = nodes.filter(
     (each) => each.isUpdated && each.phase === 'Idle' && successTime(each.marks),
   );
-  const canBeStopped = isUnderWay(status);
+  const canBeStopped = isRolloutUnderWay(status);
   return updated.flatMap((each) => startWarnings(each, podsOn(each.name), now, canBeStopped));
 }
 

@@ -86,12 +86,13 @@ export function judgePool(rollout: RolloutContext, input: StatusInput) {
       member === undefined
         ? reason()
         : explained(reason(), { node: member.node, pods: rollout.podsOn(member.name) });
-    const named = (line: Line): Blocker => about(withNode(explainLine(line), line.name), line.name);
+    const named = (line: Line): Blocker =>
+      withNodeField(withNode(explainLine(line), line.name), line.name);
     const urgent = urgentCause(rollout, input, open, named);
     const cause = wait?.is === 'unplanned' && waited! >= stuckMilliseconds ? wait.cause : undefined;
     const stuck = cause && ('reason' in cause ? named(cause) : cause);
     const problem = urgent ?? (stuck && { ...stuck, ...asStuck(stuck) });
-    const needsPerson = problem && about(withoutShownAs(problem), problem.action?.node);
+    const needsPerson = problem && withNodeField(withoutShownAs(problem), problem.action?.node);
     const reasons = isComplete ? undefined : nodeReasons(rollout, input.starts, lines);
     const nodes = lines.map(({ name, phase, state, reason }) => {
       if (state !== 'failed') return { name, phase, state, ...reasons?.get(name) };
@@ -203,7 +204,9 @@ function urgentCause(
   for (const { name, doubt, member, state } of open) {
     const obstacle =
       doubt ?? (state === 'waiting' && member ? rollout.obstacleOf(member) : undefined);
-    if (obstacle !== undefined && hasTrait(obstacle, 'urgent')) return about(obstacle, name);
+    if (obstacle !== undefined && hasTrait(obstacle, 'urgent')) {
+      return withNodeField(obstacle, name);
+    }
   }
   return alert ?? starts?.alert ?? awaitedAgreement(rollout, starts);
 }
@@ -212,7 +215,7 @@ function urgentCause(
 const withoutShownAs = ({ shownAs: _, ...blocker }: Blocker): Blocker => blocker;
 
 /** Notes which node a blocker is about, unless that is noted already. */
-const about = (
+const withNodeField = (
   blocker: Blocker,
   node: string | undefined,
 ): NonNullable<PoolStatus['needsPerson']> => (node === undefined ? blocker : { node, ...blocker });

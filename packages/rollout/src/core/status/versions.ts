@@ -43,7 +43,7 @@ interface OutdatedNode {
 }
 
 /** From the ready mark on, a node may run either version. */
-export const hasBegun = ({ phase }: OutdatedNode): boolean =>
+export const hasBegunUpdate = ({ phase }: OutdatedNode): boolean =>
   ['Ready', 'Updating', 'Succeeded', 'Failed'].includes(phase);
 
 /** Each of `some` runs a newer version than each of `others`, and no older one. */
@@ -65,12 +65,12 @@ export function areAhead(some: readonly OutdatedNode[], others: readonly Outdate
   return kinds(some).every((one) => behind.every((other) => isAhead(one, other)));
 }
 
-const distinct = (values: readonly (string | undefined)[]): readonly string[] =>
+const distinctVersions = (values: readonly (string | undefined)[]): readonly string[] =>
   [...new Set(values.flatMap((each) => each || []))].sort();
 
 /** Undefined if the values disagree. */
 export function agreed(values: readonly (string | undefined)[]): string | undefined {
-  const [first, second] = distinct(values);
+  const [first, second] = distinctVersions(values);
   return second === undefined ? first : undefined;
 }
 
@@ -85,12 +85,12 @@ export function poolVersions(
   updated: readonly Node[],
   kubelet?: string,
 ): { versions?: PoolVersions } {
-  const waiting = outdated.filter((each) => !hasBegun(each));
+  const waiting = outdated.filter((each) => !hasBegunUpdate(each));
   const old = waiting.length > 0 ? waiting : outdated.filter(({ phase }) => phase !== 'Succeeded');
   // On a failed node, the annotation outlives a corrected target.
   const installing = outdated.filter(({ phase }) => phase === 'Ready' || phase === 'Updating');
   const change = (part: keyof NodeVersions, to: string | undefined): VersionChange => ({
-    from: distinct(old.map(({ node }) => readNodeVersions(node)?.[part])),
+    from: distinctVersions(old.map(({ node }) => readNodeVersions(node)?.[part])),
     ...(to !== undefined && { to }),
   });
   const reached = (part: keyof NodeVersions) =>

@@ -88,7 +88,7 @@ export interface StatusInput {
   readonly isEdited?: boolean;
 }
 
-type Wait =
+type PoolWait =
   | { readonly is: 'unplanned'; readonly cause: Line | Blocker }
   | { readonly is: 'planned' | 'updating'; readonly isHeld?: boolean };
 
@@ -108,7 +108,7 @@ export function classifyWait(
   input: StatusInput,
   open: readonly Line[],
   proof: Blocker | undefined,
-): Wait | undefined {
+): PoolWait | undefined {
   const { stop, starts } = input;
   if (open.length === 0 && proof === undefined) {
     return input.chore && { is: 'unplanned', cause: input.chore };
@@ -166,7 +166,7 @@ const awaitsSelection = ({ member, phase }: Line): boolean =>
   member !== undefined && isSelectedByUser(member) && phase === 'Candidate';
 
 /** An agent's clock may be this far ahead. */
-const clockSkew = 5 * minute;
+const agentClockSkew = 5 * minute;
 
 /** These keep the record small. */
 const mostDrains = 2 * maxSlots;
@@ -175,7 +175,7 @@ const mostUnwritable = 20;
 export function observeActivity(
   rollout: RolloutContext,
   { starting = [], isEdited = false }: StatusInput,
-  wait: Wait,
+  wait: PoolWait,
 ): Activity {
   const { nodes, podsOn, record, cluster, now } = rollout;
   const time = Date.parse(now);
@@ -195,7 +195,7 @@ export function observeActivity(
       pods.push([name, fewest]);
     } else if (state !== 'waiting') {
       for (const milestoneAt of readMilestoneTimes(marks)) {
-        if (milestoneAt > progressAt && milestoneAt <= time + clockSkew) {
+        if (milestoneAt > progressAt && milestoneAt <= time + agentClockSkew) {
           progressAt = Math.min(milestoneAt, time);
         }
       }

@@ -5,7 +5,7 @@ import { nameOf, own } from '../../objects/helpers.js';
 import { decide, decideEach, type Decision, type Write } from '../../objects/write.js';
 import { closedNames } from '../gates/closing.js';
 import type { RolloutNode } from '../node.js';
-import { hasSlot } from '../observe/nodes.js';
+import { hasSlotInPool } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import type { UpdateContext } from './driver.js';
 import type { Selection } from './select.js';
@@ -46,7 +46,7 @@ export function planOpenings(rollout: UpdateContext): readonly Decision[] {
   const { progress, start } = rollout.starts();
   const wanted = [...closedNames(progress, rollout.now), ...start];
   const isAboutToDrain = (member: RolloutNode): boolean =>
-    hasSlot(rollout, member) && !member.marks.cordoned && !rollout.isPaused;
+    hasSlotInPool(rollout, member) && !member.marks.cordoned && !rollout.isPaused;
   return decideEach(closed, (each) =>
     wanted.includes(each.name) || isAboutToDrain(each) ? undefined : opening(rollout, each.node),
   );

@@ -60,7 +60,7 @@ export function observeEvictionAttempts(
       whyLeaving(pod) === undefined ? (own(cluster.evictions, pod.metadata?.uid ?? '') ?? []) : [],
     )
     .filter(({ retryAt }) => Date.parse(retryAt) >= begun);
-  const areEvictionsDecided = answers.every(isDecision);
+  const areEvictionsDecided = answers.every(isEvictionDecided);
   const time = Date.parse(now);
   const askedAt = note.askedAt === undefined ? begun : Math.max(begun, Date.parse(note.askedAt));
   // A note is due after half of this, so a change of leader or a slow plan leaves no gap.
@@ -80,7 +80,7 @@ export function observeEvictionAttempts(
     from: Date.parse(gap.from),
     to: Date.parse(gap.to),
   }));
-  const gaps = isInGap ? bounded([...noted, { from, to: time }]) : noted;
+  const gaps = isInGap ? limitGaps([...noted, { from, to: time }]) : noted;
   const skipGaps = (moment: number): number =>
     gaps.reduce((sum, gap) => sum + Math.max(0, gap.to - Math.max(gap.from, moment)), moment);
 
@@ -100,7 +100,7 @@ export function observeEvictionAttempts(
  * throttling, or an error of a proxy or the server. A webhook that is down refuses by its
  * `failurePolicy`, and may itself be waiting for the node.
  */
-const isDecision = ({ outcome, detail }: EvictionAnswer): boolean =>
+const isEvictionDecided = ({ outcome, detail }: EvictionAnswer): boolean =>
   ['accepted', 'blocked', 'several-budgets'].includes(outcome) ||
   isDenial(detail) ||
   detail.includes('failed calling webhook');
@@ -109,7 +109,7 @@ const isDecision = ({ outcome, detail }: EvictionAnswer): boolean =>
  * Joins the two oldest gaps if there are too many. Their time is kept and moved later, which can
  * only delay force.
  */
-function bounded(gaps: readonly Gap[]): readonly Gap[] {
+function limitGaps(gaps: readonly Gap[]): readonly Gap[] {
   const [first, second, ...rest] = gaps;
   if (gaps.length <= mostGaps || first === undefined || second === undefined) return gaps;
   return [{ from: second.from - Math.max(0, first.to - first.from), to: second.to }, ...rest];

@@ -48,7 +48,7 @@ export function chooseIdleTimeout(
   // that it was asked for.
   const { at = '', count = 0 } = parseDrainRefusal(member.node) ?? {};
   const isNew = (pod: Pod): boolean =>
-    createdAt(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
+    podCreationTime(pod) >= Date.parse(at) - clocksDifferByMilliseconds;
   const hasNewPod = remaining.some(
     (pod) => isNew(pod) && (!isReplaced(pod) || operated.includes(pod)),
   );
@@ -58,7 +58,8 @@ export function chooseIdleTimeout(
   return Math.max(idleTimeout * (hasNewPod ? 2 ** Math.min(count, 3) : 1), caughtUpAt - progressAt);
 }
 
-const createdAt = ({ metadata }: Pod): number => Date.parse(metadata?.creationTimestamp ?? '');
+const podCreationTime = ({ metadata }: Pod): number =>
+  Date.parse(metadata?.creationTimestamp ?? '');
 
 /**
  * Whether the pod is refused in the way of operators that restart their pods themselves: by a
@@ -102,6 +103,6 @@ function restartsBeside(
     budgets.some((budget) => covers(budget, other));
   return [...(cluster.pods ?? []), ...(cluster.otherPods ?? [])]
     .filter((other) => Boolean(other.spec?.nodeName) && isPeer(other))
-    .map(createdAt)
-    .filter((created) => created > createdAt(pod) + deployMilliseconds);
+    .map(podCreationTime)
+    .filter((created) => created > podCreationTime(pod) + deployMilliseconds);
 }

@@ -14,7 +14,7 @@ import type { RolloutNode } from '../node.js';
 import type { RolloutContext } from '../types.js';
 
 /** Another leader's clock may be this far ahead. */
-const clockSkew = minute;
+const leaderClockSkew = minute;
 
 /** No pod is evicted, and no update starts. */
 export interface LoadBalancerWait {
@@ -42,7 +42,7 @@ export function loadBalancerWait(
     return { until: undefined, writes: [waitUntil(member, time + delay, exclusionMarks)] };
   }
   if (end === undefined || end <= time) return undefined;
-  const isShortened = end > time + delay + clockSkew;
+  const isShortened = end > time + delay + leaderClockSkew;
   return { until: timestamp(end), writes: isShortened ? [waitUntil(member, time + delay)] : [] };
 }
 

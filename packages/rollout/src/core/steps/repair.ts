@@ -10,7 +10,7 @@ import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
 import { isSelectedByUser, type RolloutNode } from '../node.js';
-import { hasSlot } from '../observe/nodes.js';
+import { hasSlotInPool } from '../observe/nodes.js';
 import { markNode, type UpdateContext } from './driver.js';
 
 /**
@@ -59,7 +59,7 @@ function findRepair(rollout: UpdateContext, member: RolloutNode): Repair | undef
   const isNotBeingUpdated =
     (phase === 'Idle' || phase === 'Candidate') &&
     marks.claim === undefined &&
-    !hasSlot(rollout, member);
+    !hasSlotInPool(rollout, member);
   if (isNotBeingUpdated && marks.cordonOwner === rollout.policy.owner) {
     return ['the node is still cordoned although it is not being updated', ['uncordon']];
   }

@@ -27,7 +27,7 @@ import { waitsForNextCanary } from '../proof/state.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { type PoolRecord, type Slot, slotId } from '../record/record.js';
 import type { Starts } from '../outcome.js';
-import type { Pool } from '../types.js';
+import type { RolloutPool } from '../types.js';
 import { isDrainedElsewhere, markNode, type UpdateContext } from './driver.js';
 
 /** A slot that is granted now, with the write that claims its node. */
@@ -95,7 +95,7 @@ const needsStarts = ({ record, nodes }: UpdateContext): boolean =>
   record?.progress !== undefined || nodes.some(({ phase }) => phase !== 'Idle');
 
 function nodesNamed<N extends RolloutNode>(
-  { nodes }: Pool<N>,
+  { nodes }: RolloutPool<N>,
   names: readonly string[],
 ): readonly N[] {
   if (names.length === 0) return [];
@@ -280,7 +280,7 @@ function reviewSlots(rollout: UpdateContext, withdrawn: ReadonlySet<RolloutNode>
 const closeSlot = (node: Node, slot: Slot): Write =>
   annotateNode(node, { [marks.lastUpdate]: slotId(slot) });
 
-function newFailures({ record }: Pool, { unreleasedSlots }: Starts): readonly string[] {
+function newFailures({ record }: RolloutPool, { unreleasedSlots }: Starts): readonly string[] {
   const known = new Set(
     record?.progress?.tracked?.filter(({ hasFailed }) => hasFailed).map(({ name }) => name),
   );

@@ -5,7 +5,7 @@ import { groupBy } from '@gardener-inplace/api/helpers';
 import { countWhere, isTerminating, memoized } from '../../objects/helpers.js';
 import { isBackedOff, landedAt } from '../../objects/pod-status.js';
 import { minute } from '../../objects/time.js';
-import { allowedBy, isServing } from '../budgets.js';
+import { allowedBy, isHealthyForBudget } from '../budgets.js';
 import { asks, isReplaced, maximumDisruptions } from '../evictions.js';
 import { toleratesCordon } from '../pods.js';
 import type { DrainFacts } from '../risks.js';
@@ -37,7 +37,7 @@ export const podsUnder = (
 
 const longestStartMilliseconds = 30 * minute;
 
-function isStarting(pod: Pod, now = ''): boolean {
+function isStartingOnNode(pod: Pod, now = ''): boolean {
   const isOverdue = Date.parse(now) - (landedAt(pod) ?? NaN) > longestStartMilliseconds;
   return (
     Boolean(pod.spec?.nodeName) && !isOverdue && !pod.status?.containerStatuses?.some(isBackedOff)
@@ -51,7 +51,7 @@ export function indexDepartures(
   const lackingIn = memoized((budget: PodDisruptionBudget) =>
     allowedBy(budget) === maximumDisruptions(budget)
       ? []
-      : podsUnder(budget, find).filter((pod) => !isServing(pod)),
+      : podsUnder(budget, find).filter((pod) => !isHealthyForBudget(pod)),
   );
 
   function createMove(pod: Pod): Move {
@@ -65,7 +65,7 @@ export function indexDepartures(
     const { currentHealthy = 0, desiredHealthy = 0 } = budget.status ?? {};
     const starting = countWhere(
       lackingIn(budget),
-      (pod) => pod.spec?.nodeName !== node && isStarting(pod, now),
+      (pod) => pod.spec?.nodeName !== node && isStartingOnNode(pod, now),
     );
     return (allowedBy(budget) || Math.min(0, currentHealthy - desiredHealthy)) + starting;
   }

@@ -8,13 +8,13 @@ import {
   isSelectedBy,
   permanentTaints,
   nodeSelectionKey,
-  selects,
+  termSelectsNode,
   toleratesAll,
 } from '../placement.js';
 import { volumeClaimsOf } from '../volumes.js';
 import {
   parseAmount,
-  type Amounts,
+  type ResourceAmounts,
   anyAddress,
   type HostPort,
   type Needs,
@@ -24,7 +24,7 @@ import {
 /** What a node has left. */
 export interface Space {
   /** Undefined if the node does not state what it has. */
-  readonly free: Amounts | undefined;
+  readonly free: ResourceAmounts | undefined;
   readonly ports: readonly HostPort[];
 }
 
@@ -34,7 +34,7 @@ export interface Host {
   readonly labels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
   readonly isDown: boolean;
-  readonly allocatable: Amounts | undefined;
+  readonly allocatable: ResourceAmounts | undefined;
   readonly space: () => Space;
 }
 
@@ -61,7 +61,7 @@ export function spaceAfter(space: Space, pods: readonly Needs[]): Space {
  * If a pod runs with a resource that its node does not list, something else serves it there, in an
  * unknown amount.
  */
-function spaceBeside(pods: readonly Pod[], allocatable: Amounts | undefined): Space {
+function spaceBeside(pods: readonly Pod[], allocatable: ResourceAmounts | undefined): Space {
   const needs = pods.map((pod) => readNeeds(pod) ?? noNeeds);
   const free = allocatable && new Map(allocatable);
   for (const { requests } of needs) {
@@ -171,7 +171,7 @@ export function indexSearches({
       }
       if (
         !mounts.every(({ nodeSelectorTerms = [] }) =>
-          nodeSelectorTerms.some((term) => selects(term, node)),
+          nodeSelectorTerms.some((term) => termSelectsNode(term, node)),
         )
       ) {
         return 'no access to its volume';

@@ -16,7 +16,7 @@ import { selector } from '../../objects/shapes.js';
 type Quantities = Readonly<Record<string, string | number>>;
 
 /** By resource, in thousandths. */
-export type Amounts = ReadonlyMap<string, number>;
+export type ResourceAmounts = ReadonlyMap<string, number>;
 
 export interface HostPort {
   readonly hostPort: number;
@@ -43,7 +43,7 @@ export interface AntiAffinity {
 }
 
 export interface Needs {
-  readonly requests: Amounts;
+  readonly requests: ResourceAmounts;
   readonly ports: readonly HostPort[];
   /** Only the required ones. */
   readonly spreads: readonly Spread[];
@@ -105,7 +105,7 @@ const spread = object(
   },
   ['topologyKey', 'maxSkew'],
 );
-const term = object(
+const antiAffinityTermShape = object(
   {
     topologyKey: text,
     labelSelector: selector,
@@ -115,7 +115,9 @@ const term = object(
   ['topologyKey'],
 );
 const affinity = object({
-  podAntiAffinity: object({ requiredDuringSchedulingIgnoredDuringExecution: list(term) }),
+  podAntiAffinity: object({
+    requiredDuringSchedulingIgnoredDuringExecution: list(antiAffinityTermShape),
+  }),
 });
 const specShape = object(
   {
@@ -147,7 +149,7 @@ function add(
 const isSidecar = ({ restartPolicy }: Container): boolean => restartPolicy === 'Always';
 
 /** @source kubernetes, `PodRequests` in component-helpers/resource/helpers.go */
-function sumPodRequests(spec: Spec): Amounts {
+function sumPodRequests(spec: Spec): ResourceAmounts {
   const running = new Map<string, number>();
   const starting: (readonly [name: string, peak: number])[] = [];
   for (const container of spec.initContainers ?? []) {

@@ -9,7 +9,7 @@ import { antiAffinityOf, readNeeds } from './needs.js';
 /** Anti-affinity terms and spreads. Each can cost a pass over all pods. */
 const maximumRules = 20;
 /** As JSON. An ordinary pod has less than a thousand. */
-const maximumCharacters = 20_000;
+const maximumPodCharacters = 20_000;
 
 function isOversized(pod: Pod): boolean {
   const { requests = [], ports, spreads = [] } = readNeeds(pod) ?? {};
@@ -27,7 +27,7 @@ function isOversized(pod: Pod): boolean {
     spreads,
     terms,
   ];
-  return JSON.stringify(lists).length > maximumCharacters;
+  return JSON.stringify(lists).length > maximumPodCharacters;
 }
 
 /**

@@ -4,14 +4,17 @@ import { controllerOf } from '../../objects/helpers.js';
 import type { Departure, Move } from './departure.js';
 import type { Refusals, Scheduler } from './scheduler.js';
 
-export interface Outcome {
+export interface DrainOutcome {
   /** The pods whose replacement found no node. */
   readonly unplaced: readonly (Move & { readonly refusals: Refusals })[];
   /** The pods that are still on the node, because their budget waits for one of those. */
   readonly stuck: readonly (Move & { readonly refusals: Refusals })[];
 }
 
-export function rehearse({ moves, slacks: atStart }: Departure, scheduler: Scheduler): Outcome {
+export function rehearseDrain(
+  { moves, slacks: atStart }: Departure,
+  scheduler: Scheduler,
+): DrainOutcome {
   const slacks = new Map<Move['budget'], number>(atStart);
   const staying = new Set(moves);
   const pending = new Map<Move, Refusals | undefined>();
@@ -70,14 +73,14 @@ const rehearsals = 16;
 export function rehearseSeveral(
   { moves, slacks }: Departure,
   createScheduler: (random: () => number) => Scheduler,
-): readonly Outcome[] {
+): readonly DrainOutcome[] {
   const random = fixedSequence();
-  const outcomes: Outcome[] = [];
+  const outcomes: DrainOutcome[] = [];
   while (outcomes.length < rehearsals) {
     const ranks = new Map(moves.map((move) => [move, (move.pod.spec?.priority ?? 0) + random()]));
     const ordered = moves.toSorted((a, b) => ranks.get(b)! - ranks.get(a)!);
     const scheduler = createScheduler(random);
-    outcomes.push(rehearse({ moves: ordered, slacks }, scheduler));
+    outcomes.push(rehearseDrain({ moves: ordered, slacks }, scheduler));
     if (!scheduler.wasTight()) break;
   }
   return outcomes;

@@ -11,7 +11,7 @@ import { indexDepartures, type Move, needsReplacements, podsUnder } from './depa
 import { createHost } from './hosts.js';
 import { antiAffinityOf, isReadable } from './needs.js';
 import { indexByLabel, needsNamespaceLabels, spreadRefusal } from './pod-rules.js';
-import { type Outcome, rehearse, rehearseSeveral } from './rehearsal.js';
+import { type DrainOutcome, rehearseDrain, rehearseSeveral } from './rehearsal.js';
 import { createSchedulers, type Refusals, type SchedulerFacts } from './scheduler.js';
 import { indexCounting } from './unlisted.js';
 
@@ -57,7 +57,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   const uncertain: string[] = [];
   const skipped: string[] = [];
   const abandoned: string[] = [];
-  let pending: Outcome['unplaced'][number] | undefined;
+  let pending: DrainOutcome['unplaced'][number] | undefined;
   const isUntold = ({ pod }: Move): boolean =>
     Boolean(pod.spec?.nodeName) && facts.localClaims(pod).length === 0;
 
@@ -91,7 +91,7 @@ export function roomRisks(question: RoomQuestion, facts: DrainFacts): readonly D
   for (const { name, departure } of byDanger.get(false) ?? []) {
     if (pending !== undefined) break;
     if (cluster.effort.steps <= maximumSteps) {
-      pending = rehearse(
+      pending = rehearseDrain(
         departure,
         createScheduler(cluster.hostNamed(name)!, maximumSteps),
       ).unplaced.find(isUntold);
@@ -159,7 +159,7 @@ const describeRefusals = (refusals: Refusals): string =>
 /** One for each budget. */
 function describeNoRoomRisks(
   node: string,
-  stuck: Outcome['stuck'],
+  stuck: DrainOutcome['stuck'],
   { drainTimeoutMilliseconds = Infinity }: DrainFacts,
 ): readonly DrainRisk[] {
   const unless =

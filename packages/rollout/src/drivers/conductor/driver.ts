@@ -15,13 +15,13 @@ import type { UpdateState } from '../../core/node.js';
 import { removalOfLeaving } from '../../core/observe/nodes.js';
 import { parseProgress, type RolloutProgress } from '../../core/record/progress.js';
 import { readStall } from '../../core/record/stall.js';
-import type { Driver, Pool, RolloutContext } from '../../core/types.js';
+import type { Driver, RolloutPool, RolloutContext } from '../../core/types.js';
 import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import {
   type ConductedUpdate,
   conductorLease,
   type ConductorRecord,
-  recordAnnotation,
+  conductorRecordAnnotation,
 } from './record.js';
 import { findUpdateFailure, hasSucceeded, isOnlyDrained, seemsAutomatic } from './slots.js';
 import type { BlockerOfConductor, ConductorSnapshot, DrainingSnapshot } from './types.js';
@@ -59,7 +59,7 @@ export function rolloutOfConductor(
       { uid, target: '', since: startedAt },
     ]),
   );
-  const pool: Pool<ConductedNode> = {
+  const pool: RolloutPool<ConductedNode> = {
     nodes,
     size: nodes.length,
     isAuto: true,
@@ -106,7 +106,7 @@ export function rolloutOfConductor(
     unreadable: stored.ok
       ? undefined
       : recordUnreadable(
-          `the annotation ${recordAnnotation} of the Lease ${leaseName(snapshot.pool)}`,
+          `the annotation ${conductorRecordAnnotation} of the Lease ${leaseName(snapshot.pool)}`,
         ),
     prerequisite: () =>
       record !== undefined && record.endedAt === undefined && seemsAutomatic(record, now)

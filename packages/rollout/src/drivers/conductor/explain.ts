@@ -8,11 +8,11 @@ import type { CheckResult } from '../../core/record/calls.js';
 import { isAsked } from '../../core/gates/staging.js';
 import { parseProgress } from '../../core/record/progress.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
-import { type Evidence, createBlockerEvidence } from '../../core/status/evidence.js';
+import { type BlockerEvidence, createBlockerEvidence } from '../../core/status/evidence.js';
 import {
   absentNodeReport,
   closedWarnings,
-  isUnderWay,
+  isRolloutUnderWay,
   type NodeReport,
   nodeReport,
   startWarnings,
@@ -20,7 +20,12 @@ import {
   setAsideWarnings,
 } from '../../core/status/report.js';
 import type { PoolStatus } from '../../core/status/status.js';
-import { areAhead, hasBegun, poolVersions, type PoolVersions } from '../../core/status/versions.js';
+import {
+  areAhead,
+  hasBegunUpdate,
+  poolVersions,
+  type PoolVersions,
+} from '../../core/status/versions.js';
 import type { NodePool } from './node-pools.js';
 import { decideConductor } from './plan.js';
 import {
@@ -123,7 +128,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
   const judged = plan?.nodes.filter(keepsSlot) ?? [];
   const evidence = createBlockerEvidence(cluster);
   const nodes = [
-    ...members.map((member) => memberReport(member, isInPlace, context, evidence)),
+    ...members.map((member) => conductedNodeReport(member, isInPlace, context, evidence)),
     ...judged
       .filter(({ name }) => !names.includes(name))
       .map(({ name, blocker }) => absentNodeReport(name, blocker!)),
@@ -135,7 +140,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     .map(({ node }) => node);
   const poolStatus = judgeConducted(rollout, conductorPlan.nodes, blocker).status();
   // Without a conductor, Gardener goes on whatever becomes of the pods.
-  const canBeStopped = record === undefined ? isRolling : isUnderWay(poolStatus);
+  const canBeStopped = record === undefined ? isRolling : isRolloutUnderWay(poolStatus);
   return {
     updated: nodes.filter(({ isUpdated }) => isUpdated).length,
     failed: counted([
@@ -151,7 +156,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
     isRolling,
     isComplete: !isRolling && nodes.every(({ isUpdated }) => isUpdated),
     poolStatus,
-    ...versionsIn(members, record),
+    ...conductedPoolVersions(members, record),
     ...(progress?.checks && { checks: progress.checks }),
     limit,
     unknown: [
@@ -178,7 +183,7 @@ export function explainNodePool(pool: NodePool, options: ExplainNodePoolOptions)
  * A node without marks may not have been labelled yet. Such nodes show the target if they were
  * updated in this rollout, or if each of them is ahead of every waiting node.
  */
-function versionsIn(
+function conductedPoolVersions(
   members: readonly PoolNode[],
   record: ConductorRecord | undefined,
 ): Pick<NodePoolReport, 'versions'> {
@@ -199,7 +204,7 @@ function versionsIn(
         );
   const idle = members.filter((member) => !isPending(member));
   const recent = idle.filter(({ updatedAt = '' }) => Date.parse(updatedAt) > began);
-  const waiting = outdated.filter((member) => !hasBegun(member));
+  const waiting = outdated.filter((member) => !hasBegunUpdate(member));
   const updated = recent.length === 0 && areAhead(idle, waiting) ? idle : recent;
   return poolVersions(
     outdated,
@@ -222,11 +227,11 @@ function currentBlocker(
     : blocker;
 }
 
-function memberReport(
+function conductedNodeReport(
   member: PoolNode,
   isInPlace: boolean,
   context: ReasonContext,
-  evidence: Evidence,
+  evidence: BlockerEvidence,
 ): NodeReport {
   const { node, pods, phase } = member;
   const blocker = explainNodeWait(member, context);

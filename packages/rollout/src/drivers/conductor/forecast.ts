@@ -3,7 +3,7 @@ import { isReady } from '../../objects/helpers.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import { recovered, type RolloutAssumptions } from '../../core/forecast/assumptions.js';
 import { forecastGates } from '../../core/forecast/gates.js';
-import { hasBegun, permanentObstacle } from '../../core/forecast/input.js';
+import { hasRolloutBegun, permanentObstacle } from '../../core/forecast/input.js';
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
 import { startInput } from '../../core/gates/candidates.js';
@@ -41,7 +41,7 @@ export function forecastConductor(
     ...startInput(rollout),
     nodes,
     pods,
-    budgets: hasBegun(rollout) ? view.budgets.map(recovered) : view.budgets,
+    budgets: hasRolloutBegun(rollout) ? view.budgets.map(recovered) : view.budgets,
     drains: rollout.disruptions.facts,
     maxUnavailable,
     ask: forecastGates(rollout),

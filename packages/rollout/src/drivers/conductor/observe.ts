@@ -31,7 +31,7 @@ export interface ObservedNode extends NodeFacts {
   readonly isBeingRemoved: boolean;
 }
 
-const steps: Readonly<Record<Phase, ObservedNode['step']>> = {
+const stepByPhase: Readonly<Record<Phase, ObservedNode['step']>> = {
   Idle: undefined,
   Candidate: undefined,
   Selected: 'selected',
@@ -70,7 +70,7 @@ export function observeNode(node: Node): ObservedNode {
     zone: zone || undefined,
     isCandidate: marks.candidate,
     hasStraySelection,
-    step: steps[phase],
+    step: stepByPhase[phase],
     stepSince: marks.claim?.since ?? (succeededAt === undefined ? marks.reasonSince : undefined),
     failure: isFailed ? marks.failureMessage || 'the node agent reported a failure' : undefined,
     outOfService: isTerminating(node) || outages.has(away) ? describeNodeOutage(node) : undefined,

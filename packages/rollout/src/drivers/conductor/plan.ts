@@ -202,7 +202,9 @@ export function decideConductor(
     ...nodes.filter(({ blocker }) => blocker?.code === 'NODES_SKIPPED').map(({ name }) => name),
     ...wanted.filter((write) => !writes.includes(write)).map(({ object }) => object.name),
   ]);
-  const status = course.isSelectionStopped ? course : waitingFor([...unwritten], view, course);
+  const status = course.isSelectionStopped
+    ? course
+    : waitForUnwritableNodes([...unwritten], view, course);
   const warned = gate.warnings?.length ? { warnings: gate.warnings } : {};
   const isDraining = view.nodes.some(({ node }) => conductedSince(node) !== undefined);
   const nextEviction = isDraining
@@ -254,7 +256,7 @@ type Status = Pick<ConductorPlan, 'state' | 'blocker'>;
  * A fault may end by itself, so the rollout waits for such nodes. They are named once nothing else
  * is left to do or to wait for.
  */
-function waitingFor(
+function waitForUnwritableNodes(
   names: readonly string[],
   { unwritable, stalled }: ConductorView,
   status: Status,

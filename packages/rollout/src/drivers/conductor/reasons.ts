@@ -14,7 +14,7 @@ import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { isAboutHealth } from '../../core/gates/policy.js';
 import { isJustBack } from '../../core/observe/unreleased-slots.js';
 import { setAsideBlocker, type SetAsideNodes } from '../../core/record/set-aside.js';
-import { awaitsItsTurn, inTurn } from '../../core/status/budget-turns.js';
+import { awaitsItsTurn, inTurnAdvice } from '../../core/status/budget-turns.js';
 import {
   futureDeadline,
   drainReason,
@@ -207,7 +207,7 @@ function leavingReason(
   const risk = risks.find(({ effect }) => effect === 'blocks') ?? risks[0];
   if (risk !== undefined) {
     return isReady && risks.every(isOrdinary)
-      ? createBlocker({ ...riskReason(risk), ...inTurn })
+      ? createBlocker({ ...riskReason(risk), ...inTurnAdvice })
       : riskReason(risk);
   }
   const [first] = leaving;

@@ -94,7 +94,7 @@ export interface ConductorLease {
 }
 
 /** Lease annotation, set by `kubectl inplace roll`. The stored state of the rollout. */
-export const recordAnnotation = 'inplace.gardener.cloud/conductor-record';
+export const conductorRecordAnnotation = 'inplace.gardener.cloud/conductor-record';
 
 /**
  * The API server allows 256 KiB of annotations on an object. `maxSlots` and these limits keep a
@@ -165,7 +165,7 @@ const recordShape = object(
 export function readConductorRecord(
   lease: Input<ConductorLease> | undefined,
 ): Result<ConductorRecord | undefined> {
-  const text: unknown = lease?.metadata?.annotations?.[recordAnnotation];
+  const text: unknown = lease?.metadata?.annotations?.[conductorRecordAnnotation];
   if (text === undefined) return { ok: true, value: undefined };
   const value = typeof text === 'string' ? parseJson(text) : undefined;
   if (recordShape.fits(value)) {
@@ -179,11 +179,11 @@ export function readConductorRecord(
       };
     }
   }
-  const detail = `the annotation ${recordAnnotation} is damaged or was written by a newer version`;
+  const detail = `the annotation ${conductorRecordAnnotation} is damaged or was written by a newer version`;
   return { ok: false, error: { code: 'RECORD_UNREADABLE', value: text, detail } };
 }
 
-export const formatRecord = ({ policyError: _, ...record }: ConductorRecord): string =>
+export const formatConductorRecord = ({ policyError: _, ...record }: ConductorRecord): string =>
   JSON.stringify({ ...record, ...splitPolicy(record.policy), ...splitProgress(record.progress) });
 
 /** Drops finished updates from the middle until the record fits into an annotation. */

@@ -195,7 +195,8 @@ function sumUp(
   const waiting = open.filter(({ state }) => state === 'waiting');
   const failed = open.filter(({ state }) => state === 'failed');
   const blocker =
-    byPolicy ?? (waiting.length === 0 ? undefined : (noFreeSlot(nodes, limit) ?? skipped(waiting)));
+    byPolicy ??
+    (waiting.length === 0 ? undefined : (describeUsedUpLimit(nodes, limit) ?? skipped(waiting)));
   if (open.length > waiting.length + failed.length) return { state: 'rolling', blocker };
   // A conductor that ended now would leave a call unmade.
   if (hasTrait(byPolicy, 'call')) return { state: 'waiting', blocker };
@@ -217,13 +218,13 @@ function sumUp(
     state: 'stopped',
     blocker:
       judged ??
-      blocked('NODES_FAILED', `the update failed on ${describe(failed)}`, {
+      blocked('NODES_FAILED', `the update failed on ${listWithCauses(failed)}`, {
         action: retryAdvice().action,
       }),
   };
 }
 
-function noFreeSlot(
+function describeUsedUpLimit(
   nodes: readonly ConductorNode[],
   limit: number,
 ): BlockerOfConductor | undefined {
@@ -252,10 +253,10 @@ function skipped(waiting: readonly ConductorNode[]): BlockerOfConductor | undefi
   const causes = waiting.filter(({ blocker }) => blocker?.code !== 'OTHER_ZONE_FIRST');
   return causes.length === 0
     ? undefined
-    : blocked('NODES_SKIPPED', `no node can start: ${describe(causes)}`);
+    : blocked('NODES_SKIPPED', `no node can start: ${listWithCauses(causes)}`);
 }
 
 const withCause = ({ name, state, detail, blocker }: ConductorNode): string =>
   `${name} (${detail ?? blocker?.detail ?? state})`;
 
-const describe = (nodes: readonly ConductorNode[]): string => listed(nodes.map(withCause), 3);
+const listWithCauses = (nodes: readonly ConductorNode[]): string => listed(nodes.map(withCause), 3);

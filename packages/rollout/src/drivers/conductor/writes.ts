@@ -3,7 +3,12 @@ import { stagingOf } from '@gardener-inplace/node-state/internal';
 import { requestText } from '../../node/staging-requests.js';
 import type { Starts } from '../../core/outcome.js';
 import type { ObservedNode } from './observe.js';
-import { conductorLease, type ConductorRecord, formatRecord, recordAnnotation } from './record.js';
+import {
+  conductorLease,
+  type ConductorRecord,
+  formatConductorRecord,
+  conductorRecordAnnotation,
+} from './record.js';
 import type { ConductorWrite } from './types.js';
 
 /**
@@ -20,7 +25,7 @@ export function recordWrite(
   lease: ObjectMeta | undefined,
   record: ConductorRecord,
 ): ConductorWrite {
-  return leaseWrite(pool, lease, { [recordAnnotation]: formatRecord(record) });
+  return leaseWrite(pool, lease, { [conductorRecordAnnotation]: formatConductorRecord(record) });
 }
 
 export function leaseWrite(

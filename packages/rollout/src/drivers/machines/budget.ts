@@ -5,7 +5,7 @@ import { resolveLimit, useOfLimit } from '../../core/gates/limit.js';
 import type { Budget } from '../../core/types.js';
 import { atLeastOne, type Fenceposts, resolveDeploymentLimits } from './fenceposts.js';
 import { isDeleted } from './ownership.js';
-import { type DeploymentView, hasSlot, leftOut, type Member, type PoolView } from './view.js';
+import { type DeploymentView, memberHasSlot, leftOut, type Member, type PoolView } from './view.js';
 
 /**
  * Number of extra machines that a deployment gets during an update, rounded up. Always 0 in manual
@@ -19,7 +19,7 @@ export const numberOwned = ({ owned }: DeploymentView, set: MachineSet | undefin
   (set && owned.get(set)) ?? 0;
 
 /** Whether a set has a size of 0 and no machines, not even terminating ones. */
-export const isEmpty = ({ members }: DeploymentView, set: MachineSet): boolean =>
+export const isSetEmpty = ({ members }: DeploymentView, set: MachineSet): boolean =>
   (set.spec.replicas ?? 0) === 0 && !members.some((member) => member.set === set);
 
 export const numberLiving = ({ owned }: DeploymentView): number =>
@@ -41,7 +41,7 @@ export const isWorking = (view: PoolView, member: Member): boolean =>
   member.isAvailable &&
   !member.isScaledDown &&
   !isDeleted(member.deployment.object) &&
-  !hasSlot(view, member);
+  !memberHasSlot(view, member);
 
 /** Whether a deployment has old machines, and fewer updated ones than its replicas. */
 export const isRolling = (deployment: DeploymentView): boolean =>
@@ -99,7 +99,7 @@ export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
       view.members,
       (member) => isWorking(view, member) || aside.includes(member),
     ),
-    selected: view.slots.size - countWhere(aside, (member) => hasSlot(view, member)),
+    selected: view.slots.size - countWhere(aside, (member) => memberHasSlot(view, member)),
     // Machines that a lower number of replicas leaves over are not surge: they are about to go.
     wantedSurge: sum(surgeOf),
     leaving: sum((deployment) =>

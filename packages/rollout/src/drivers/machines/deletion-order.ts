@@ -13,7 +13,7 @@ const phaseRank = [
   'Running',
 ];
 
-type Key = (machine: Machine) => number | string;
+type SortKey = (machine: Machine) => number | string;
 
 /**
  * Sorts machines in the order in which a scale-down deletes them. The criteria, in order: not
@@ -31,12 +31,12 @@ export function deletionOrder(
   deployment?: MachineDeployment,
 ): readonly Machine[] {
   const chosen = deployment === undefined ? new Set<string>() : scaledDownMachines(deployment);
-  const isChosen: Key = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
-  const preservation: Key = (machine) => {
+  const isChosen: SortKey = ({ metadata }) => (chosen.has(metadata?.name ?? '') ? 0 : 1);
+  const preservation: SortKey = (machine) => {
     if (!isPreserved(machine, now)) return 0;
     return isAutoPreserved(machine) ? 1 : 2;
   };
-  const keys: readonly Key[] = [
+  const keys: readonly SortKey[] = [
     preservation,
     (machine) => preservedUntil(machine, now) ?? 0,
     isChosen,
@@ -48,10 +48,13 @@ export function deletionOrder(
   const keyed = machines
     .filter((machine) => !isJustMoved(machine))
     .map((machine) => ({ machine, values: keys.map((key) => key(machine)) }));
-  return keyed.sort((a, b) => compare(a.values, b.values)).map(({ machine }) => machine);
+  return keyed.sort((a, b) => compareSortValues(a.values, b.values)).map(({ machine }) => machine);
 }
 
-function compare(a: readonly (number | string)[], b: readonly (number | string)[]): number {
+function compareSortValues(
+  a: readonly (number | string)[],
+  b: readonly (number | string)[],
+): number {
   const at = a.findIndex((value, index) => value !== b[index]);
   if (at < 0) return 0;
   return a[at]! < b[at]! ? -1 : 1;
@@ -71,17 +74,17 @@ const parseMachinePriority = ({ metadata }: Machine): number => {
 export const isMarkedToGo = (machine: Machine): boolean =>
   parseMachinePriority(machine) < defaultPriority;
 
-const markedAt: Key = ({ metadata }) => {
+const markedAt: SortKey = ({ metadata }) => {
   const moment = Date.parse(metadata?.annotations?.[deletionMark] ?? '');
   return Number.isNaN(moment) ? Number.POSITIVE_INFINITY : moment;
 };
 
-const rankByPhase: Key = ({ status }) => {
+const rankByPhase: SortKey = ({ status }) => {
   const { phase = '' } = status?.currentStatus ?? {};
   // A machine without a phase runs nothing yet.
   const rank = phase === '' ? 0 : phaseRank.indexOf(phase);
   return rank < 0 ? phaseRank.length : rank;
 };
 
-const rankByAge: Key = ({ metadata }) =>
+const rankByAge: SortKey = ({ metadata }) =>
   `${metadata?.creationTimestamp ?? ''}/${metadata?.name ?? ''}`;

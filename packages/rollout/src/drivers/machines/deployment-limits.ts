@@ -7,7 +7,7 @@ import type { NodeGroup } from '../../core/types.js';
 import { budgetOf, isWorking } from './budget.js';
 import {
   type DeploymentView,
-  hasSlot,
+  memberHasSlot,
   leftOut,
   type Member,
   memberNodeName,
@@ -80,7 +80,7 @@ function asPool(
 ): PoolView {
   const { members, replicas } = deployment;
   const taken = members.filter(
-    (member) => hasSlot(view, member) || notBack.has(memberNodeName(member)),
+    (member) => memberHasSlot(view, member) || notBack.has(memberNodeName(member)),
   );
   return {
     ...view,
@@ -106,7 +106,7 @@ export function deploymentGroups(
       const limit = limits.get(deployment);
       const remaining =
         deployment.replicas -
-        countWhere(deployment.members, (member) => member.isUpdated || hasSlot(view, member));
+        countWhere(deployment.members, (member) => member.isUpdated || memberHasSlot(view, member));
       // With no update left to start, its old machines wait for the pool, not for this limit.
       const blocker =
         limit?.free === 0 && remaining > 0

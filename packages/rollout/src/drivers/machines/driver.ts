@@ -12,7 +12,7 @@ import { notBack } from '../../core/gates/limit.js';
 import { removalOfLeaving } from '../../core/observe/nodes.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
-import type { Driver, Pool } from '../../core/types.js';
+import type { Driver, RolloutPool } from '../../core/types.js';
 import { budgetOf, isLeaving, isRolling, numberLiving, surgeOf, wantedMachines } from './budget.js';
 import {
   isFailedAndKept,
@@ -29,7 +29,7 @@ import { followTargets } from './targets.js';
 import { hashOfSet, parseWantedSince } from './template.js';
 import {
   type DeploymentView,
-  hasSlot,
+  memberHasSlot,
   leftOut,
   type Member,
   memberNodeName,
@@ -103,7 +103,7 @@ function createContext(
 }
 
 function createMachinesDriver(
-  pool: Pool<MachineNode>,
+  pool: RolloutPool<MachineNode>,
   facts: Pick<StepContext, 'view' | 'policy' | 'now' | 'preservation'>,
 ): UpdateDriver<MachineNode> {
   const { view, policy, now, preservation } = facts;
@@ -135,7 +135,8 @@ function createMachinesDriver(
       const aside = leftOut(view);
       return view.members
         .filter(
-          (member) => !member.isAvailable && !hasSlot(view, member) && !aside.includes(member),
+          (member) =>
+            !member.isAvailable && !memberHasSlot(view, member) && !aside.includes(member),
         )
         .map(describeOutage);
     },

@@ -15,9 +15,9 @@ import type { StepContext } from './context.js';
 import { atLeastOne, resolveDeploymentLimits } from './fenceposts.js';
 import { type DeploymentView, type Member, memberNodeName, type PoolView } from './view.js';
 
-const isSelected = ({ node }: Member): boolean =>
+const hasSelectedLabel = ({ node }: Member): boolean =>
   node?.metadata?.labels?.[marks.selected] !== undefined;
-const isRunning = ({ machinePhase }: Member): boolean =>
+const hasRunningPhase = ({ machinePhase }: Member): boolean =>
   machinePhase === 'Running' || machinePhase === 'Available';
 
 /**
@@ -44,10 +44,10 @@ function numberManagerSelects({
   const updated = newSet.spec.replicas ?? 0;
   const least = replicas - Math.min(atLeastOne(limits), replicas);
   const inOldSets = members.filter(({ isUpdated }) => !isUpdated);
-  const selected = countWhere(inOldSets, isSelected);
+  const selected = countWhere(inOldSets, hasSelectedLabel);
   const down = Math.max(
     0,
-    updated - countWhere(members, (member) => member.isUpdated && isRunning(member)),
+    updated - countWhere(members, (member) => member.isUpdated && hasRunningPhase(member)),
   );
   if (
     old === 0 ||
@@ -57,7 +57,7 @@ function numberManagerSelects({
   ) {
     return 0;
   }
-  const spare = countWhere(members, isRunning) - selected - least;
+  const spare = countWhere(members, hasRunningPhase) - selected - least;
   const waiting = countWhere(inOldSets, (member) => member.phase === 'Candidate');
   return Math.max(0, Math.min(spare, replicas - updated, waiting));
 }
@@ -125,7 +125,9 @@ export function managerReason(member: Member, context: StepContext): Blocker {
 }
 
 function whoIsInTheWay({ members, object }: DeploymentView, context: StepContext): Blocker {
-  const unavailable = members.filter((member) => isSelected(member) || !isRunning(member));
+  const unavailable = members.filter(
+    (member) => hasSelectedLabel(member) || !hasRunningPhase(member),
+  );
   if (unavailable.length === 0) {
     return blocked('NO_FREE_SLOT', 'machine-controller-manager selects no more nodes now');
   }

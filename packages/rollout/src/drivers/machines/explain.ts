@@ -7,7 +7,7 @@ import type { PoolPolicy } from '../../policy/policy.js';
 import type { CheckResult } from '../../core/record/calls.js';
 import { type SelectionStop, selectionStops } from '../../core/gates/gates.js';
 import { unreleasedSlotBlocker } from '../../core/observe/tracks.js';
-import { type Evidence, createBlockerEvidence, quoted } from '../../core/status/evidence.js';
+import { type BlockerEvidence, createBlockerEvidence, quoted } from '../../core/status/evidence.js';
 import { notesOn, selectionStop } from '../../core/status/explain.js';
 import {
   absentNodeReport,
@@ -99,7 +99,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     isComplete:
       poolStatus.state === 'done' && starts?.progress === undefined && view.members.every(isOver),
     poolStatus,
-    ...versionsIn(view),
+    ...findMachineVersions(view),
     ...(view.record?.progress?.checks && { checks: view.record.progress.checks }),
     selection: isManaged ? managerStop(view) : stop && toSelectionStop(stop.code),
     warnings: [
@@ -109,7 +109,7 @@ export function explain(pool: SnapshotInput, policy: PoolPolicy, time: string | 
     ],
     nodes: [
       ...view.members.map((member) =>
-        memberReport(
+        buildMachineReport(
           member,
           context,
           evidence,
@@ -155,7 +155,11 @@ function toSelectionStop(code: string): SelectionStop {
   return selectionStops.find((each) => each === code) ?? 'POLICY';
 }
 
-function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolReport, 'versions'> {
+function findMachineVersions({
+  members,
+  deployments,
+  snapshot,
+}: PoolView): Pick<PoolReport, 'versions'> {
   return poolVersions(
     members.flatMap(({ node, phase, isUpdated }) =>
       node === undefined || isUpdated ? [] : { node, phase },
@@ -168,10 +172,10 @@ function versionsIn({ members, deployments, snapshot }: PoolView): Pick<PoolRepo
   );
 }
 
-function memberReport(
+function buildMachineReport(
   member: Member,
   context: StepContext,
-  evidence: Evidence,
+  evidence: BlockerEvidence,
   reason: Blocker,
   keepsSlot: boolean,
 ): NodeReport {
@@ -183,7 +187,7 @@ function memberReport(
     spec: { providerID: machine.spec.providerID ?? '' },
   };
   const blocker = withFacts(reason, [
-    ...lastOperation(member, reason),
+    ...describeLastOperation(member, reason),
     ...(machineNode === undefined ? evidence.about({ node: absent }) : []),
   ]);
   const facts = {
@@ -219,7 +223,7 @@ function memberReport(
 }
 
 /** The machine controller notes on the Machine why it cannot create, drain or delete it. */
-function lastOperation({ machine }: Member, { code }: Blocker): readonly string[] {
+function describeLastOperation({ machine }: Member, { code }: Blocker): readonly string[] {
   const { state, description } = machine.status?.lastOperation ?? {};
   const isAboutMachine =
     code === 'NODE_MISSING' || code === 'MACHINE_CONTROLLER' || code === 'DELETION';

@@ -13,7 +13,7 @@ import { deploymentLimits, usedUp } from './deployment-limits.js';
 import { getOrCreateContext } from './driver.js';
 import { rehearse } from './rehearse.js';
 import type { SnapshotInput } from './snapshot.js';
-import { distinct, isLost } from './steps/machines.js';
+import { distinctMembers, isLost } from './steps/machines.js';
 import { planRollbacks } from './steps/rollback.js';
 import { mayBeDeleted, chooseSurplus } from './steps/surplus.js';
 import type { DeploymentView, Member } from './view.js';
@@ -83,7 +83,7 @@ function afterTurns(context: StepContext): StepContext {
  * more than the deployment wants.
  */
 function stayingMembers(context: StepContext, deployment: DeploymentView): readonly Member[] {
-  const living = distinct(deployment.members.filter(({ isGoing }) => !isGoing));
+  const living = distinctMembers(deployment.members.filter(({ isGoing }) => !isGoing));
   if (context.view.isUnclear) return living;
   const kept = living.filter(
     (member) => !isLost(member, context) && !(member.isScaledDown && mayBeDeleted(member, context)),
@@ -113,12 +113,12 @@ function buildForecastGroup(
   return {
     size: replicas,
     surge: surgeOf(deployment),
-    joining: created + countWhere(members, isStarting),
+    joining: created + countWhere(members, isMachineStarting),
     limit: hasLimit
       ? { maxUnavailable, usedUp: (limit, unavailable) => usedUp(deployment, limit, unavailable) }
       : undefined,
   };
 }
 
-const isStarting = ({ node, isUpdated, machinePhase }: Member): boolean =>
+const isMachineStarting = ({ node, isUpdated, machinePhase }: Member): boolean =>
   node === undefined && isUpdated && (machinePhase === '' || machinePhase === 'Pending');

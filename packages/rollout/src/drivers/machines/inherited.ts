@@ -29,7 +29,7 @@ const sameTemplate = (a: unknown, b: unknown, within: string): boolean =>
   a === b || (quantityMaps.includes(within) && sameQuantity(a, b));
 
 /** How each setting is compared. Another controller may write `1h0m0s` where a user wrote `60m`. */
-const fields: Readonly<Record<Inherited, Same>> = {
+const comparisonByField: Readonly<Record<Inherited, Same>> = {
   drainTimeout: sameDuration,
   healthTimeout: sameDuration,
   creationTimeout: sameDuration,
@@ -43,7 +43,7 @@ const fields: Readonly<Record<Inherited, Same>> = {
 
 /** The inherited settings that a template sets. */
 export const listConfiguredFields = (parent: MachineSpec): readonly Inherited[] =>
-  (Object.keys(fields) as readonly Inherited[]).filter(
+  (Object.keys(comparisonByField) as readonly Inherited[]).filter(
     (field) => (parent[field] ?? undefined) !== undefined,
   );
 
@@ -60,7 +60,7 @@ export function inheritedChange(
   const isSameText = (field: Inherited): boolean =>
     JSON.stringify(spec[field]) === JSON.stringify(parent[field]);
   const differing = configuredFields.filter(
-    (field) => !isSameText(field) && !fields[field](spec[field], parent[field]),
+    (field) => !isSameText(field) && !comparisonByField[field](spec[field], parent[field]),
   );
   if (differing.length === 0) return undefined;
   return Object.fromEntries(

@@ -16,9 +16,9 @@ interface Owned {
  * The same finalizer as machine-controller-manager's, so that either controller can finish a
  * deletion.
  */
-export const finalizer = 'machine.sapcloud.io/machine-controller-manager';
+export const managerFinalizer = 'machine.sapcloud.io/machine-controller-manager';
 
-export const hasFinalizer = ({ metadata }: Owned, name = finalizer): boolean =>
+export const hasFinalizer = ({ metadata }: Owned, name = managerFinalizer): boolean =>
   metadata?.finalizers?.includes(name) === true;
 
 /**
@@ -64,9 +64,12 @@ export const mayAdopt = (
   !isTerminating(object) &&
   !isTerminating(owner) &&
   object.metadata?.namespace === owner.metadata?.namespace &&
-  selects(owner.spec.selector, object.metadata?.labels ?? {});
+  selectsLabels(owner.spec.selector, object.metadata?.labels ?? {});
 
 /** An empty selector selects nothing here. */
-const selects = (selector: LabelSelector = {}, labels: Readonly<Record<string, string>>): boolean =>
+const selectsLabels = (
+  selector: LabelSelector = {},
+  labels: Readonly<Record<string, string>>,
+): boolean =>
   Object.keys(selector.matchLabels ?? {}).length + (selector.matchExpressions?.length ?? 0) > 0 &&
   matches(selector, labels);

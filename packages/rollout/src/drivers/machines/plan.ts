@@ -22,7 +22,7 @@ import { planHealth } from './steps/health.js';
 import { planMachinePhases } from './steps/machine-phase.js';
 import { planMachines } from './steps/machines.js';
 import { planMoves } from './steps/move.js';
-import { planOrphanedNodes } from './steps/orphaned-nodes.js';
+import { planNodesWithoutMachine } from './steps/orphaned-nodes.js';
 import { planRollbacks } from './steps/rollback.js';
 import { planSelection } from './steps/select.js';
 import { oldSetKeptUntil, planSets, planSizes } from './steps/sets.js';
@@ -30,22 +30,22 @@ import { planStatus } from './steps/status.js';
 import { planAdoption, planUnfreezing } from './steps/take-over.js';
 import { viewPool } from './view.js';
 
-type Step = (context: StepContext) => readonly Decision[];
+type PlanningStep = (context: StepContext) => readonly Decision[];
 
 /**
  * Without its record, nothing says whether a node may begin its update, or has come back as it was.
  */
 const unlessUnreadable =
-  (step: Step): Step =>
+  (step: PlanningStep): PlanningStep =>
   (context) =>
     context.driver.unreadable === undefined ? step(context) : [];
 
 /** In order of urgency: what protects nodes first, what reports last. */
-const steps: readonly Step[] = [
+const planningSteps: readonly PlanningStep[] = [
   planDeletion,
   planRollbacks,
   planRepairs,
-  planOrphanedNodes,
+  planNodesWithoutMachine,
   planOpenings,
   planCanceledDrains,
   unlessUnreadable(planUpdates),
@@ -131,7 +131,7 @@ export function planMachineDecisions(context: StepContext): readonly Decision[] 
   const adoptions = planAdoption(context.view);
   if (adoptions.length > 0) return compatible(context, [...planDeletion(context), ...adoptions]);
   const decisions: Decision[] = [];
-  for (const step of steps) for (const decision of step(context)) decisions.push(decision);
+  for (const step of planningSteps) for (const decision of step(context)) decisions.push(decision);
   return compatible(context, decisions);
 }
 

@@ -19,7 +19,7 @@ export const preservedUntil = (machine: Machine, now: string): number | undefine
 };
 
 export const autoPreserved = 'auto-preserved';
-const requests: readonly string[] = ['now', 'when-failed', autoPreserved];
+const preservationRequests: readonly string[] = ['now', 'when-failed', autoPreserved];
 /**
  * The provider's copy of the node's annotation. It shows that the annotation was removed from the
  * node.
@@ -45,7 +45,7 @@ export function isKept(machine: Machine, node: Node | undefined, now: string): b
   const { phase, preserveExpiryTime } = machine.status?.currentStatus ?? {};
   if (preserveExpiryTime !== undefined) return !(Date.parse(preserveExpiryTime) <= Date.parse(now));
   const request = requestOn(isDecidedByNode(machine, node) ? node : machine);
-  return request === 'now' || (phase === 'Failed' && requests.includes(request));
+  return request === 'now' || (phase === 'Failed' && preservationRequests.includes(request));
 }
 
 export const isAutoPreserved = (machine: Machine): boolean => requestOn(machine) === autoPreserved;
@@ -55,7 +55,7 @@ export const mayBeAutoPreserved = (machine: Machine, node: Node | undefined): bo
   machine.status?.currentStatus?.phase === 'Failed' &&
   machine.status.currentStatus.preserveExpiryTime === undefined &&
   !isDecidedByNode(machine, node) &&
-  ![...requests, 'false'].includes(requestOn(machine));
+  ![...preservationRequests, 'false'].includes(requestOn(machine));
 
 /**
  * Whether machine-controller-manager marked the machine as just moved. It is never surplus while it

@@ -18,7 +18,7 @@ import { mergePatch } from '../../objects/merge.js';
 import type { Write } from '../../objects/write.js';
 import { type PoolSnapshot, readSnapshot } from './snapshot.js';
 
-interface Stored {
+interface StoredObject {
   readonly metadata?: ObjectMeta;
 }
 
@@ -47,7 +47,7 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
   const start = isUnclear
     ? { ...snapshot, deployments: toPlain<readonly MachineDeployment[]>(pool.deployments) }
     : snapshot;
-  const tables = new Map<string, Map<string, Stored>>([
+  const tables = new Map<string, Map<string, StoredObject>>([
     ['machinedeployments', table(start.deployments)],
     ['machinesets', table(start.machineSets)],
     ['machines', table(start.machines)],
@@ -55,15 +55,15 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
     ['pods', table(start.pods ?? [], 'pods')],
   ]);
   let version = 1;
-  const all = <T extends Stored>(plural: string): readonly T[] =>
+  const all = <T extends StoredObject>(plural: string): readonly T[] =>
     [...(tables.get(plural)?.values() ?? [])] as T[];
   /** The namespace may be left out. */
-  const find = (plural: string, object: Write['object']): Stored | undefined =>
+  const find = (plural: string, object: Write['object']): StoredObject | undefined =>
     tables.get(plural)?.get(tableKey(plural, object)) ??
     (object.namespace === undefined
       ? all(plural).find(({ metadata }) => metadata?.name === object.name)
       : undefined);
-  const store = (plural: string, object: Stored): void => {
+  const store = (plural: string, object: StoredObject): void => {
     version += 1;
     tables.get(plural)?.set(tableKey(plural, object.metadata ?? {}), {
       ...object,
@@ -81,7 +81,7 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
 
   const perform = (write: Write, now: string): boolean => {
     const { plural } = write.resource;
-    const rows = tables.get(plural) ?? new Map<string, Stored>();
+    const rows = tables.get(plural) ?? new Map<string, StoredObject>();
     const existing = find(plural, write.object);
     if (write.verb === 'check-drained') {
       const pods = all<Pod>('pods').filter((pod) => pod.spec?.nodeName === write.object.name);
@@ -91,7 +91,7 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
     if (write.verb === 'create') {
       if (existing !== undefined) return false;
       const metadata = {
-        ...(write.body as Stored).metadata,
+        ...(write.body as StoredObject).metadata,
         uid: `uid-${write.object.name}`,
         creationTimestamp: requireTimestamp(now, 'perform: now'),
         generation: 1,
@@ -113,13 +113,13 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
       }
       return rows.delete(tableKey(plural, existing.metadata ?? {}));
     }
-    const expected = (write.body as Stored).metadata?.resourceVersion;
+    const expected = (write.body as StoredObject).metadata?.resourceVersion;
     if (expected !== undefined && expected !== existing.metadata?.resourceVersion) return false;
     const patched = (
       write.type === 'strategic'
         ? strategicPatch(existing, write.body)
         : mergePatch(existing, write.body)
-    ) as Stored;
+    ) as StoredObject;
     if (isTerminating(patched) && patched.metadata?.finalizers?.length === 0) {
       return rows.delete(tableKey(plural, existing.metadata ?? {}));
     }
@@ -129,7 +129,7 @@ export function rehearse(pool: Input<PoolSnapshot>): Rehearsal {
   const change = (plural: string, name: string, patch: object): void => {
     const existing = find(plural, { name });
     if (existing !== undefined) {
-      store(plural, mergePatch(existing, toPlain<object>(patch)) as Stored);
+      store(plural, mergePatch(existing, toPlain<object>(patch)) as StoredObject);
     }
   };
   return { snapshot: current, perform, change };
@@ -141,7 +141,7 @@ const tableKey = (
   { namespace = '', name = '' }: Partial<Write['object']>,
 ): string => (plural === 'pods' ? `${namespace}/${name}` : name);
 
-const table = (objects: readonly Stored[], plural = ''): Map<string, Stored> =>
+const table = (objects: readonly StoredObject[], plural = ''): Map<string, StoredObject> =>
   new Map(
     objects.map((object, index) => [
       tableKey(plural, readableMetadata(object)),

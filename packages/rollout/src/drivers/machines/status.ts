@@ -16,7 +16,7 @@ const incomplete = blocked(
   'NODE_MISSING',
   'the pool has too few or too many machines, or a machine has no node',
 );
-const unproven = blocked(
+const rolloutNotOver = blocked(
   'POLICY',
   "the controller's stored state shows that the rollout is not over",
   {
@@ -53,7 +53,7 @@ export function judgeMachines(context: StepContext, starting?: readonly string[]
     starts === undefined ||
     view.record?.progress === undefined ||
     !isPolicyMissing(view, context.policy);
-  const missingProof = isOver ? undefined : unproven;
+  const missingProof = isOver ? undefined : rolloutNotOver;
   const unfinished = view.members.length === view.replicas ? missingProof : incomplete;
   const input = {
     lines: [...members, ...lostLines(starts, members)],

@@ -68,7 +68,7 @@ export const templateVersionOf = ({ spec }: MachineDeployment): string | undefin
   ).labels?.[marks.kubernetesVersion];
 
 /** When a set's template became the current one. */
-export interface Wanted {
+export interface WantedSince {
   /** RFC 3339. */
   readonly since: string;
   /** Checksum of the agents' configuration at that time. Undefined if it was unknown. */
@@ -92,7 +92,7 @@ export const readRevisionAnnotation = ({ metadata }: MachineSet): string =>
  * template returns, machine-controller-manager raises the revision but does not update the
  * annotation.
  */
-export function parseWantedSince(set: MachineSet): Wanted | undefined {
+export function parseWantedSince(set: MachineSet): WantedSince | undefined {
   const [revision, since = '', checksum] =
     set.metadata?.annotations?.[marks.wantedSince]?.split(' ') ?? [];
   return revision !== readRevisionAnnotation(set) || Number.isNaN(Date.parse(since))

@@ -119,7 +119,7 @@ export interface PoolView {
 }
 
 /** Whether a member has a slot, by its marks or by the record. */
-export const hasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): boolean =>
+export const memberHasSlot = ({ slots }: PoolView, { node }: Pick<Member, 'node'>): boolean =>
   slots.size > 0 && node !== undefined && slots.has(node.metadata?.name ?? '');
 
 /** The name of a member's node, even if that does not exist. */

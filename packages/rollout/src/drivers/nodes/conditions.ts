@@ -13,11 +13,11 @@ const longestMessage = 2000;
 type Wording = readonly [reason: string, message: string];
 
 /** Steps that take moments, and whose names would only confuse as the reason of a pool. */
-const steps: ReadonlySet<string> = new Set(['QUEUED', 'READY', 'MOVE']);
+const briefSteps: ReadonlySet<string> = new Set(['QUEUED', 'READY', 'MOVE']);
 
 /** No conductor runs an InPlacePool, so the usual advice for a manual pool does not fit. */
 const describeWait = (blocker: Blocker, code: string): Wording => [
-  steps.has(code) ? 'Updating' : camelCase(code),
+  briefSteps.has(code) ? 'Updating' : camelCase(code),
   blocker.code === 'MANUAL'
     ? 'waiting for you to select the next node'
     : formatCauseAndHelp(blocker).slice(0, longestMessage),

@@ -33,7 +33,7 @@ import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
 import { createRollout, disruptionsOfPool } from '../../core/create.js';
 import { limitOfPolicy, useOfLimit } from '../../core/gates/limit.js';
 import type { NodeFacts } from '../../core/node.js';
-import { hasSlot, removalOfLeaving, withUpdateState } from '../../core/observe/nodes.js';
+import { hasSlotInPool, removalOfLeaving, withUpdateState } from '../../core/observe/nodes.js';
 import { noProgress, type PoolMemory, readProgress } from '../../core/record/progress.js';
 import {
   formatRecord,
@@ -44,8 +44,8 @@ import {
 } from '../../core/record/record.js';
 import { isLeftOut, setAsideNodes } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
-import type { Budget, Pool } from '../../core/types.js';
-import { callerAnswer, judgeSuccess } from './success.js';
+import type { Budget, RolloutPool } from '../../core/types.js';
+import { callerAnswer, judgeNodeSuccess } from './success.js';
 import type { DepartedNodes } from './summary.js';
 import type { NodesOptions, NodesSnapshot } from './types.js';
 
@@ -108,7 +108,7 @@ export function parseNodesRecord(stored: string): NodesRecord | undefined {
 
 /** What an InPlacePool knows beyond the snapshot of `planNodes`. */
 export interface Overlay {
-  readonly pool: Pick<Pool, 'id' | 'isPaused'>;
+  readonly pool: Pick<RolloutPool, 'id' | 'isPaused'>;
   readonly driver: Partial<UpdateDriver>;
   /** The node without what belongs to other pools. */
   readonly decodeForPool: (node: Node) => NodeState & { readonly node: Node };
@@ -199,7 +199,7 @@ export function rolloutOfNodes(
     otherRecords: overlay?.otherRecords,
     otherNodes: snapshot.otherNodes && [],
   };
-  const pool: Pool = {
+  const pool: RolloutPool = {
     nodes,
     // Two pools may begin at the same time, but not with the same node.
     id: record?.id ?? (nodes[0] && `${nodes[0].name}@${now}`),
@@ -226,7 +226,7 @@ export function rolloutOfNodes(
       nodes
         .filter(
           (each) =>
-            !each.isAvailable && !hasSlot(pool, each) && !isLeftOut(pool.setAside, each.name),
+            !each.isAvailable && !hasSlotInPool(pool, each) && !isLeftOut(pool.setAside, each.name),
         )
         .map(
           ({ name, node, isInOtherPool }) =>
@@ -242,7 +242,7 @@ export function rolloutOfNodes(
     staging: {},
     lostNodeDeadline: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
 
-    judgeSuccess: (member) => judgeSuccess(member, options),
+    judgeSuccess: (member) => judgeNodeSuccess(member, options),
     whyUnconfirmed: ({ marks: { attempt } }) =>
       blocked(
         'UNCONFIRMED',
@@ -310,7 +310,7 @@ function buildNodeFacts(
     phase,
     marks: nodeMarks,
   }: NodeState & { readonly node: Node; readonly target: string },
-  { slots, podsOn }: Pick<Pool, 'slots' | 'podsOn'>,
+  { slots, podsOn }: Pick<RolloutPool, 'slots' | 'podsOn'>,
   { drainPodSelector }: PoolPolicy,
   options: NodesOptions,
 ): NodeFacts {
@@ -355,7 +355,7 @@ function buildNodeFacts(
 
 /** A node that has left the pool keeps its slot until it is given back. */
 function countLimitUse(
-  { nodes, size, slots, setAside }: Pool,
+  { nodes, size, slots, setAside }: RolloutPool,
   policy: PoolPolicy,
   left: DepartedNodes,
 ): Budget {

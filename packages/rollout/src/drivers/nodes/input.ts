@@ -30,7 +30,7 @@ const optionalFields: readonly (keyof NodesSnapshot)[] = [
   'resourceSlices',
 ];
 
-const isDecision = (entry: unknown): boolean =>
+const isSetAsideEntry = (entry: unknown): boolean =>
   isRecord(entry) && Object.hasOwn(setAsideKinds, String(entry['as']));
 
 const maps: readonly (readonly [
@@ -47,7 +47,7 @@ const maps: readonly (readonly [
   ['steering', factShapes.shootInfo.fits, 'strings'],
   [
     'setAside',
-    (value) => isRecord(value) && Object.values(value).every(isDecision),
+    (value) => isRecord(value) && Object.values(value).every(isSetAsideEntry),
     `entries by node name, each with "as": one of ${Object.keys(setAsideKinds).join(', ')}`,
   ],
 ];

@@ -125,7 +125,7 @@ export function planInPlacePool(
   const usable =
     rollout.driver.unreadable === undefined
       ? [
-          ...callOffs(poolRollout),
+          ...cancelUnstartedUpdates(poolRollout),
           ...withoutEarlySteps(poolRollout, selection, decisions),
           ...planUnhealthyMarks(poolRollout),
           ...cleanUps(poolRollout),
@@ -197,7 +197,7 @@ function withReadableTarget(call: Call, { spec }: InPlacePool, revision: string)
  * Updates that have not begun, and must not. An agent has only the current commands, so it never
  * starts on an older claim.
  */
-const callOffs = ({
+const cancelUnstartedUpdates = ({
   rollout,
   revision,
   refusalOf,

@@ -35,7 +35,7 @@ import type { NodesOptions, NodesPlan, NodesSnapshot } from './types.js';
 type SnapshotOf<N> = NodesSnapshot & { readonly nodes: readonly N[] };
 
 /** An empty list or one of type `any` says nothing about the caller's type for a Node. */
-type Known<N> = [N] extends [never] ? unknown : unknown extends N ? unknown : N;
+type KnownNodeType<N> = [N] extends [never] ? unknown : unknown extends N ? unknown : N;
 
 /**
  * Decides what to do next in a pool of nodes that have no Machine: which nodes to drain, when their
@@ -57,7 +57,7 @@ export function planNodes<N = unknown>(
   snapshot: NodesSnapshot | SnapshotOf<N>,
   policy: PoolPolicy,
   time: string | Date,
-  options?: NodesOptions<Known<N>>,
+  options?: NodesOptions<KnownNodeType<N>>,
 ): NodesPlan;
 export function planNodes(
   snapshot: NodesSnapshot,

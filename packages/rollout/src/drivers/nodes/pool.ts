@@ -51,7 +51,7 @@ import {
 } from './reports.js';
 import { evaluateRequests } from './requests.js';
 import {
-  isOutOfService,
+  isOutOfServiceUse,
   readInPlacePoolRecord,
   readSetAsideNodes,
   observeSharing,
@@ -63,7 +63,7 @@ import type { InPlacePoolSnapshot } from './types.js';
  * The ready mark and the results are labels in this vocabulary, so an update leaves no condition
  * behind.
  */
-const defaults: Omit<PoolPolicy, 'window'> = withPodHold({ vocabulary: 'gep' });
+const defaultPoolPolicy: Omit<PoolPolicy, 'window'> = withPodHold({ vocabulary: 'gep' });
 
 const defaultInterval = 5 * minute;
 
@@ -71,7 +71,7 @@ const defaultInterval = 5 * minute;
  * The pool's policy, and what is wrong with the pool. Without its policy, not even a running update
  * can be judged.
  */
-function readPool({ pool, review }: InPlacePoolSnapshot) {
+function checkPoolAndPolicy({ pool, review }: InPlacePoolSnapshot) {
   const checked = checkPolicy(pool.spec.policy ?? {});
   const ofPolicy = checked.ok
     ? []
@@ -81,7 +81,7 @@ function readPool({ pool, review }: InPlacePoolSnapshot) {
   // The review of a malformed pool ends before the rules for its checks and hooks.
   const isUsable =
     checked.ok && errors.every(({ field }) => /^spec\.(?:kubernetesVersion|after)\b/.test(field));
-  return { invalid, policy: isUsable ? { ...defaults, ...checked.value } : undefined };
+  return { invalid, policy: isUsable ? { ...defaultPoolPolicy, ...checked.value } : undefined };
 }
 
 /** A record that cannot be read may have a slot for any control plane node of its pool. */
@@ -237,7 +237,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     } as const;
   }
 
-  const { invalid, policy } = readPool(snapshot);
+  const { invalid, policy } = checkPoolAndPolicy(snapshot);
   // An edit that leaves the canaries up to date, or lost, must not cut their soak short. The new
   // commands get their own canary afterwards.
   const soaked = own(targets, name) ?? record?.templateHash ?? target;
@@ -292,14 +292,14 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     // The other pool may have its slot only because we call the node unhealthy, so we say so until
     // the node is claimed.
     if (use === 'granted' && own(ill, node) !== undefined) return false;
-    return isSuspected(node) || isOutOfService(use);
+    return isSuspected(node) || isOutOfServiceUse(use);
   }
 
   function isUnavailableElsewhere(node: string): boolean {
     // While we have unhealthy nodes, only their fixes start, and those do not wait for the
     // unhealthy nodes of other pools.
     if (Object.keys(ill).length > 0 && sharing?.awaitsFixElsewhere(node) === true) return false;
-    return isOutOfService(useOf(node));
+    return isOutOfServiceUse(useOf(node));
   }
 
   function asReported(member: NodeFacts): NodeFacts {
@@ -360,7 +360,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
       otherNodes: all,
       setAside: Object.fromEntries(setAside),
     },
-    resolvePolicy(policy ?? defaults),
+    resolvePolicy(policy ?? defaultPoolPolicy),
     now,
     { gates: [gate], updateStrategy },
     {

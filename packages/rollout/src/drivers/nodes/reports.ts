@@ -29,7 +29,7 @@ import { isUnanswered } from '../../node/staging-requests.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { findCondition, listed, nameOf, own } from '../../objects/helpers.js';
 import { minute, shownTime } from '../../objects/time.js';
-import { type Key, policyKeys } from '../../policy/keys.js';
+import { type KeyRow, policyKeys } from '../../policy/keys.js';
 import type { PoolPolicy } from '../../policy/policy.js';
 import type { Check } from '../../policy/values.js';
 import { quoted } from '../../core/status/evidence.js';
@@ -89,7 +89,7 @@ export function overlapOn(
     : undefined;
 }
 
-interface Wanted {
+interface WantedState {
   readonly revision: string;
   readonly kubernetesVersion: string | undefined;
   /** Since when the agents can know the revision, in milliseconds. Default: long ago. */
@@ -132,7 +132,7 @@ export function hostStateOf(node: Node) {
 
 export function judgeHostReport(
   node: Node,
-  { revision, kubernetesVersion, since = 0 }: Wanted,
+  { revision, kubernetesVersion, since = 0 }: WantedState,
   now: string,
 ): Answer {
   const name = nameOf(node);
@@ -179,7 +179,7 @@ export function judgeHostReport(
  * Whether the node went down more than a day after its update, and its agent had a valid report
  * until then.
  */
-export function hasDiedLate(node: Node, wanted: Wanted): boolean {
+export function hasDiedLate(node: Node, wanted: WantedState): boolean {
   const downAt = findCondition(node, 'Ready')?.lastTransitionTime;
   if (downAt === undefined || wasUpForADay(node, successTime(readMarks(node))) !== true) {
     return false;
@@ -220,7 +220,7 @@ export function agentNeeds(
     /\$\((?!NODE\)|POOL\))/.test(`${url} ${query}`);
   return [
     ...Object.keys(policy).map(
-      (key) => [`${key} in spec.policy`, own<Key>(policyKeys, key)?.agentLevel ?? 1] as const,
+      (key) => [`${key} in spec.policy`, own<KeyRow>(policyKeys, key)?.agentLevel ?? 1] as const,
     ),
     ...(policy.updateTimeout !== undefined &&
     [...(policy.checks ?? []), ...(policy.hooks ?? [])].some(isNew)

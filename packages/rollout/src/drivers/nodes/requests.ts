@@ -25,7 +25,7 @@ import { listed, nameOf, own } from '../../objects/helpers.js';
 import { type Answer, oldAgentOn, patchesAhead } from './reports.js';
 import type { NodesPlan } from './types.js';
 
-interface Facts {
+interface RequestFacts {
   readonly pool: InPlacePool;
   /** Every pool of the cluster. */
   readonly pools: readonly InPlacePool[];
@@ -49,7 +49,7 @@ interface Request {
 const agentLevel = 5;
 
 /** The requests that concern a pool, and what they make of its nodes. */
-export function evaluateRequests(facts: Facts, nodes: readonly Node[]) {
+export function evaluateRequests(facts: RequestFacts, nodes: readonly Node[]) {
   const annotated = nodes.filter((node) => marks.updateRequest in annotationsOf(node));
   const requests = annotated.flatMap((node) => readRequest(facts, node) ?? []);
   const valid = new Set(
@@ -87,7 +87,7 @@ export function evaluateRequests(facts: Facts, nodes: readonly Node[]) {
   };
 }
 
-function readRequest(facts: Facts, node: Node): Request | undefined {
+function readRequest(facts: RequestFacts, node: Node): Request | undefined {
   const name = nameOf(facts.pool);
   const selectedBy = facts.pools.filter((each) => selectsNode(each, node)).map(nameOf);
   const request = requestOn(node, selectedBy);
@@ -113,7 +113,7 @@ function readRequest(facts: Facts, node: Node): Request | undefined {
   return { node, value, fault: { cause, help }, delay: undefined };
 }
 
-function whyRequestIsIgnored({ pool }: Facts, node: Node): Request['fault'] {
+function whyRequestIsIgnored({ pool }: RequestFacts, node: Node): Request['fault'] {
   const isAhead = patchesAhead(node, pool.spec.kubernetesVersion) === 1;
   if (isAhead) {
     return {
@@ -128,7 +128,7 @@ function whyRequestIsIgnored({ pool }: Facts, node: Node): Request['fault'] {
  * The pool judges a version by the nodes that are done. A node stays one of them for as long as a
  * judgment depends on it.
  */
-function describeDelay(facts: Facts, node: Node): string | undefined {
+function describeDelay(facts: RequestFacts, node: Node): string | undefined {
   const { stored, setAside, answers } = facts;
   const name = nameOf(node);
   const { phase, marks: nodeMarks } = decodeNode(node);
@@ -150,7 +150,7 @@ function describeDelay(facts: Facts, node: Node): string | undefined {
 }
 
 /** A control plane canary also shows that the workers have had none yet. */
-function isNeededAsCanary({ stored, answers }: Facts, node: Node): boolean {
+function isNeededAsCanary({ stored, answers }: RequestFacts, node: Node): boolean {
   if (stored.successor === nameOf(node)) return true;
   if (stored.canaries?.includes(nameOf(node)) !== true) return false;
   if (stageOfSoak(stored) !== 'passed') return true;
@@ -165,7 +165,7 @@ function isNeededAsCanary({ stored, answers }: Facts, node: Node): boolean {
  * with the claim and the last update.
  */
 function targetFacts(
-  { revision, stored, answers }: Facts,
+  { revision, stored, answers }: RequestFacts,
   member: NodeFacts,
   round: string | undefined,
   isDue: boolean,

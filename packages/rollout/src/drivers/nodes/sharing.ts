@@ -101,7 +101,7 @@ const uses = {
 
 type Use = keyof typeof uses;
 
-export const isOutOfService = (use: Use | undefined): boolean =>
+export const isOutOfServiceUse = (use: Use | undefined): boolean =>
   use !== undefined && use !== 'suspect' && use !== 'canary';
 
 const isInService = (node: Node | undefined): boolean =>
@@ -110,7 +110,7 @@ const isInService = (node: Node | undefined): boolean =>
   node.spec?.unschedulable !== true &&
   startingTaint(node) === undefined;
 
-function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
+function readOverlappingPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: string) {
   const name = nameOf(pool);
   const record = readInPlacePoolRecord(pool);
   const all = [...nodes.values()];
@@ -151,7 +151,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
     isInService(nodes.get(node)) &&
     tracked.some((each) => each.name === node && each.state === 'unhealthy');
   for (const nodeName of Object.keys(ill)) {
-    const isReleased = !isOutOfService(used.get(nodeName)) || isFailingCanary(nodeName);
+    const isReleased = !isOutOfServiceUse(used.get(nodeName)) || isFailingCanary(nodeName);
     used.set(nodeName, suspects.includes(nodeName) && isReleased ? 'suspect' : 'unhealthy');
   }
   const slots = collectSlots(record, (each) => nodes.get(each), []);
@@ -195,7 +195,7 @@ function readPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>, now: stri
   };
 }
 
-type OverlappingPool = ReturnType<typeof readPool>;
+type OverlappingPool = ReturnType<typeof readOverlappingPool>;
 
 /** `behind` are the pools whose running updates the node waits for. */
 type SharingBlocker = Blocker & { readonly behind?: readonly string[] };
@@ -234,11 +234,11 @@ export function observeSharing(
   const overlapping = others.filter((other) => selected.some((node) => selectsNode(other, node)));
   if (overlapping.length === 0) return undefined;
   const byName = new Map(nodes.map((node) => [nameOf(node), node]));
-  const self = readPool(pool, byName, now);
+  const self = readOverlappingPool(pool, byName, now);
   // A pool that has no node in common with this one may still use up the limit of an overlapping
   // pool.
-  const everyone = others.map((each) => readPool(each, byName, now));
-  const overlappingPools = everyone.filter((_, at) => overlapping.includes(others[at]!));
+  const otherPools = others.map((each) => readOverlappingPool(each, byName, now));
+  const overlappingPools = otherPools.filter((_, at) => overlapping.includes(others[at]!));
   const overlappingPoolsOn = (name: string): readonly OverlappingPool[] =>
     overlappingPools.filter(({ members }) => members.has(name));
   const hasSlot = (name: string): boolean =>
@@ -280,7 +280,7 @@ export function observeSharing(
         [...by.used]
           .filter(
             ([name, use]) =>
-              isOutOfService(use) &&
+              isOutOfServiceUse(use) &&
               (members.has(name) ||
                 (!byName.has(name) && overlapping.some((each) => nameOf(each) === by.name))),
           )
@@ -361,8 +361,8 @@ export function observeSharing(
   const queueOrderKey = ({ queued, name }: OverlappingPool): string =>
     `${queued?.since ?? '~'} ${name}`;
   const isIdle = (name: string): boolean =>
-    [...(everyone.find((each) => each.name === name)?.used.values() ?? [])].every(
-      (use) => !isOutOfService(use),
+    [...(otherPools.find((each) => each.name === name)?.used.values() ?? [])].every(
+      (use) => !isOutOfServiceUse(use),
     );
   const ahead = overlappingPools.filter(
     (each) =>
@@ -445,14 +445,14 @@ export function observeSharing(
     };
   }
 
-  const findBlocker = gateAmong(everyone);
+  const findBlocker = gateAmong(otherPools);
   // If two pools have stored slots at the same time, the one with the later name withdraws.
   const yielding = (other: OverlappingPool): OverlappingPool => ({
     ...other,
     used: new Map([...other.used].filter(([, use]) => use !== 'granted' && use !== 'returning')),
   });
   const inTie = lazy(() =>
-    gateAmong(everyone.map((each) => (each.name > self.name ? yielding(each) : each))),
+    gateAmong(otherPools.map((each) => (each.name > self.name ? yielding(each) : each))),
   );
 
   /** Whether the node is unavailable only because of a slot that its pool has to withdraw. */
@@ -484,7 +484,7 @@ export function observeSharing(
     },
     /** Whether one of these pools cannot go on until the node is back. */
     holdsUp: (name: string, pools: ReadonlySet<string>): boolean =>
-      everyone.some(
+      otherPools.some(
         (other) =>
           pools.has(other.name) &&
           (other.members.has(name) || other.queued?.behind.includes(self.name) === true),

@@ -21,7 +21,7 @@ export function callerAnswer(node: Node, { isUpdated }: NodesOptions): boolean |
  * A success counts for the target that the agent's attempt names. Without an attempt, only the
  * caller can confirm it.
  */
-export function judgeSuccess(
+export function judgeNodeSuccess(
   { node, target, marks: { attempt, claim, ready } }: RolloutNode,
   options: NodesOptions,
 ): Success {

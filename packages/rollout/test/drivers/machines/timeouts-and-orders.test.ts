@@ -226,11 +226,11 @@ describe('deletions', () => {
       }
     }
     expect(failures).toBeGreaterThan(1);
-    const machine = (machine: Machine) => [
+    const machineState = (machine: Machine) => [
       machine.status?.currentStatus?.phase,
       machine.metadata?.deletionTimestamp,
     ];
-    expect(pool.world.snapshot().machines.map(machine)).toEqual(
+    expect(pool.world.snapshot().machines.map(machineState)).toEqual(
       Array.from({ length: 3 }, () => ['Running', undefined]),
     );
     expect(sizeAndCount(pool)[1]).toBe(3);

@@ -12,13 +12,13 @@ export const failures: Invariant = {
     }
     // A release takes mark and claim off in one patch, so what stood before it counts too.
     if (!isTaken(after)) {
-      return hasFailed(before) || hasFailed(after)
+      return hasUpdateFailed(before) || hasUpdateFailed(after)
         ? 'stopped counting as unavailable while failed'
         : undefined;
     }
     const isRetried =
-      hasFailed(before) &&
-      !hasFailed(after) &&
+      hasUpdateFailed(before) &&
+      !hasUpdateFailed(after) &&
       !hasSucceeded(after) &&
       targetOf(before) === targetOf(after);
     return isRetried
@@ -31,7 +31,7 @@ const targetOf = (node: Observed | undefined): string | undefined =>
   annotation(node, 'inplace.gardener.cloud/target');
 const result = (node: Observed | undefined): string | undefined =>
   label(node, 'node.machine.sapcloud.io/update-result');
-const hasFailed = (node: Observed | undefined): boolean =>
+const hasUpdateFailed = (node: Observed | undefined): boolean =>
   !hasSucceeded(node) &&
   (result(node) === 'failed' ||
     label(node, 'node.machine.sapcloud.io/update-failed') !== undefined);

@@ -14,11 +14,11 @@ export interface NodeVersions {
   readonly server: string | undefined;
 }
 
-const path = fieldPath('spec', 'kubernetesVersion');
-const source = 'Kubernetes, "Version Skew Policy"';
+const kubernetesVersionPath = fieldPath('spec', 'kubernetesVersion');
+const skewPolicySource = 'Kubernetes, "Version Skew Policy"';
 
 const refuse = ({ version, kubelet, server }: NodeVersions, params?: Params) => [
-  forbidden(path, version, { version, kubelet, server, ...params }),
+  forbidden(kubernetesVersionPath, version, { version, kubelet, server, ...params }),
 ];
 
 /** `1.35` for `1.34.3` and one step. */
@@ -84,7 +84,7 @@ export const notAheadOfApiServer: Rule<NodeVersions> = {
   sentence:
     "A worker does not get ahead of the oldest API server's minor version, and a control plane node by at most one.",
   condition: 'The node waits with API_SERVER_BEHIND, also if that version is unknown.',
-  source,
+  source: skewPolicySource,
   messages: {
     'V-POOL-12/unknown':
       'the version of the oldest API server is unknown; check that /version can be read, and that every control plane node reports its version',

@@ -233,7 +233,7 @@ export const rotationCompletion: Rule<ShootState> = {
     ),
 };
 
-const isEnabled = ({ spec }: ShootView): boolean =>
+const isHibernationEnabled = ({ spec }: ShootView): boolean =>
   memberAt(spec, 'hibernation', 'enabled') === true;
 
 const busyPhases: Readonly<Record<string, readonly string[]>> = {
@@ -255,7 +255,7 @@ export const noHibernationInRotation: Rule<ShootUpdate> = {
       'cannot hibernate: the rotation of {credential} is {phase}; wait until that phase ends',
   },
   check: ({ old, shoot }) =>
-    isEnabled(shoot) && !isEnabled(old)
+    isHibernationEnabled(shoot) && !isHibernationEnabled(old)
       ? Object.entries(busyPhases)
           .filter(([credential, phases]) => phases.includes(rotationPhase(shoot, credential)))
           .map(([credential]) =>

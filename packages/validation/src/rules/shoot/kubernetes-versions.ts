@@ -172,7 +172,7 @@ export const versionSkew: Rule<ShootState> = {
   check: ({ shoot }) => collect(shoot.pools, (pool) => skewFindings(shoot, pool)),
 };
 
-const isStepBack = ({ from, to }: VersionChange): boolean => {
+const isBackToPreRelease = ({ from, to }: VersionChange): boolean => {
   const old = parseVersion(from);
   const now = parseVersion(to);
   if (!old.ok || !now.ok) return false;
@@ -201,6 +201,6 @@ export const noStepBackToPreRelease: Rule<ShootUpdate> = {
   messages: { 'STRICT-03': 'cannot go back from {from} to its pre-release {to}' },
   check: (update) =>
     [controlPlaneChange(update, fieldPath('spec', 'kubernetes', 'version')), ...poolChanges(update)]
-      .filter(isStepBack)
+      .filter(isBackToPreRelease)
       .map((change) => forbidden(change.path, change.to, toMessageParams(change))),
 };

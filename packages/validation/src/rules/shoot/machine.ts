@@ -65,7 +65,7 @@ export const knownArchitecture: Rule<ShootState> = {
       ),
 };
 
-const runtimeFindings = ({ path, name: pool, cri, worker }: Pool): Findings => {
+const poolRuntimeFindings = ({ path, name: pool, cri, worker }: Pool): Findings => {
   if (cri === undefined) return [];
   const ofName =
     cri === 'containerd'
@@ -108,7 +108,7 @@ export const knownContainerRuntime: Rule<ShootState> = {
     'V-SHOOT-37/missing': 'must name a runtime, such as gvisor',
     'V-SHOOT-37/repeated': '{name} is listed more than once: remove one',
   },
-  check: ({ shoot }) => collect(shoot.pools, runtimeFindings),
+  check: ({ shoot }) => collect(shoot.pools, poolRuntimeFindings),
 };
 
 const volumeFindings = (

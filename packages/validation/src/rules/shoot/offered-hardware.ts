@@ -20,7 +20,7 @@ const refusedType = (path: FieldPath, type: string, pool: Pool, refusal: TypeRef
   });
 
 /** NaN unless both are quantities, so that every comparison with the result is false. */
-const order = (a: unknown, b: unknown): number => {
+const compareQuantitiesOrNaN = (a: unknown, b: unknown): number => {
   if (a === undefined || b === undefined) return Number.NaN;
   const result = compareQuantities(
     (textOf(a)?.trim() ?? a) as string,
@@ -109,7 +109,7 @@ function undersizedVolume(
   const limits = memberAt(storage, 'type') === type ? [storage, offer] : [offer];
   const minimum = limits
     .map((each) => memberAt(each, 'minSize'))
-    .find((each) => order(size, each) < 0);
+    .find((each) => compareQuantitiesOrNaN(size, each) < 0);
   return minimum === undefined
     ? []
     : [
@@ -186,7 +186,7 @@ export const reservedBelowCapacity: Rule<ProfileAdmission> = {
           reserved: memberAt(amounts, resource),
           capacity: memberAt(machineType?.entry, resource),
         }))
-        .filter(({ reserved, capacity }) => order(reserved, capacity) >= 0)
+        .filter(({ reserved, capacity }) => compareQuantitiesOrNaN(reserved, capacity) >= 0)
         .map((excess) =>
           invalid(pool.path.child('kubernetes', 'kubelet'), excess.reserved, {
             ...excess,

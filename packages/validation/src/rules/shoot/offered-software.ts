@@ -1,7 +1,7 @@
 import { orderVersions } from '@gardener-inplace/api';
 import {
   imageParams,
-  isSameImage,
+  isSamePoolImage,
   lacksSupport,
   unavailability,
   type AdmittedPool,
@@ -175,7 +175,7 @@ export const exactMinimum: Rule<ShootAdmission> = {
       .map(outOfReach),
 };
 
-interface VersionChoice {
+interface ChangedVersion {
   readonly path: FieldPath;
   readonly version: string;
   readonly isNew: boolean;
@@ -184,7 +184,7 @@ interface VersionChoice {
 /**
  * A new pool may take the version that the control plane had, even if that is no longer offered.
  */
-function changedVersions(admission: ProfileAdmission): readonly VersionChoice[] {
+function changedVersions(admission: ProfileAdmission): readonly ChangedVersion[] {
   const { old, shoot, pools } = admission;
   const ofShoot =
     shoot.version === (old?.version ?? '')
@@ -285,7 +285,7 @@ function missingRuntimes({ pool, before, offer, refused }: AdmittedPool): readon
       )
     : [missing(path.child('name'), pool.cri)];
   if (findings.length === 0 || !before) return findings;
-  return isSameImage(before.image, pool.image) &&
+  return isSamePoolImage(before.image, pool.image) &&
     semanticallyEqual(memberAt(before.worker, 'cri'), cri)
     ? []
     : findings;

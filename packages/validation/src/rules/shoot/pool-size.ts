@@ -47,7 +47,7 @@ export const poolName: Rule<ShootState> = {
 const isBelow = (value: unknown, limit: unknown): boolean =>
   typeof value === 'number' && typeof limit === 'number' && value < limit;
 
-const sizeFindings = ({ worker, path }: Pool): Findings => {
+const poolSizeFindings = ({ worker, path }: Pool): Findings => {
   const { minimum, maximum, priority } = worker;
   if (
     !(
@@ -78,7 +78,7 @@ export const poolSize: Rule<ShootState> = {
     'V-SHOOT-41/low': 'must be at least {min}',
     'V-SHOOT-41/reversed': 'is below the minimum of {minimum}: raise maximum or lower minimum',
   },
-  check: ({ shoot }) => collect(shoot.pools, sizeFindings),
+  check: ({ shoot }) => collect(shoot.pools, poolSizeFindings),
 };
 
 const isTooSmall = ({ worker }: Pool): boolean =>

@@ -40,7 +40,7 @@ const shootFindings = ({ object, spec, pools }: ShootView): Findings => {
   ];
 };
 
-const sizeFindings = ({ spec }: ShootView, pool: Pool): Findings => {
+const controlPlaneSizeFindings = ({ spec }: ShootView, pool: Pool): Findings => {
   const { worker, path } = pool;
   const availability = memberAt(spec, 'controlPlane', 'highAvailability');
   const expect = (field: string, expected: number, value = memberAt(worker, field)): Findings =>
@@ -115,7 +115,7 @@ export const selfHostedLayout: Rule<ShootState> = {
     const zones = new Set(shoot.pools.filter(runsControlPlane).flatMap(zonesOf));
     return [
       ...shootFindings(shoot),
-      ...sizeFindings(shoot, first),
+      ...controlPlaneSizeFindings(shoot, first),
       ...collect(shoot.pools, (pool) => placementFindings(pool, first, zones)),
     ];
   },

@@ -5,7 +5,7 @@ import type { Pool } from '../../model/shoot.js';
 import { forbidden, invalid, type FieldPath, type Finding, type Rule } from '../../rule.js';
 import { parseBound, collect, isZero } from '../field-checks.js';
 
-const boundFindings = (
+const poolBoundFindings = (
   pool: FieldPath,
   name: string,
   given: unknown,
@@ -35,8 +35,8 @@ export const boundsFormat: Rule<ShootState> = {
   },
   check: ({ shoot }) =>
     collect(shoot.pools, ({ path, maxSurge, maxUnavailable }) => [
-      ...boundFindings(path, 'maxSurge', maxSurge, Number.POSITIVE_INFINITY),
-      ...boundFindings(path, 'maxUnavailable', maxUnavailable, 100),
+      ...poolBoundFindings(path, 'maxSurge', maxSurge, Number.POSITIVE_INFINITY),
+      ...poolBoundFindings(path, 'maxUnavailable', maxUnavailable, 100),
     ]),
 };
 

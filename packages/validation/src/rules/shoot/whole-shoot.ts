@@ -76,14 +76,14 @@ export const workerlessFields: Rule<ShootState> = {
       .map((field) => forbidden(fieldPath('spec', field))),
 };
 
-const isEnabled = ({ spec }: ShootView): boolean =>
+const isNodeLocalDnsEnabled = ({ spec }: ShootView): boolean =>
   memberAt(spec, 'systemComponents', 'nodeLocalDNS', 'enabled') === true;
 
 const usesIpvs = ({ spec }: ShootView): boolean =>
   memberAt(spec, 'kubernetes', 'kubeProxy', 'enabled') === true &&
   memberAt(spec, 'kubernetes', 'kubeProxy', 'mode') === 'IPVS';
 
-const path = fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
+const nodeLocalDnsPath = fieldPath('spec', 'systemComponents', 'nodeLocalDNS');
 
 /** The first old pool that decides: one that cannot follow, or one whose version cannot be read. */
 const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] => {
@@ -98,7 +98,9 @@ const decide = (old: ShootView, from: boolean, to: boolean): readonly Finding[] 
       ];
     }
     if (pool.isInPlace && (usesIpvs(old) || isKnownBelow134(pool.version))) {
-      return [forbidden(path, undefined, { problem: 'stuck', pool: pool.name, from, to })];
+      return [
+        forbidden(nodeLocalDnsPath, undefined, { problem: 'stuck', pool: pool.name, from, to }),
+      ];
     }
   }
   return [];
@@ -123,8 +125,8 @@ export const nodeLocalDNS: Rule<ShootUpdate> = {
       'cannot be switched while pool {pool} is updated in place: it needs Kubernetes 1.34 or later and no IPVS',
   },
   check: ({ old, shoot }) => {
-    const from = isEnabled(old);
-    const to = isEnabled(shoot);
+    const from = isNodeLocalDnsEnabled(old);
+    const to = isNodeLocalDnsEnabled(shoot);
     if (from === to) return [];
     if (parseVersion(old.version).ok) return decide(old, from, to);
     return [

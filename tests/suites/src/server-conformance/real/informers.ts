@@ -31,12 +31,12 @@ const survives = (
       }
       const received = new Map<string, string | undefined>();
       const informer = createInformer(client, configMaps, { namespace, freeze: true });
-      const hear = (object: KubeObject): void => {
+      const receive = (object: KubeObject): void => {
         received.set(keyOf(object), object.metadata?.resourceVersion);
       };
       informer.onChange({
-        added: hear,
-        updated: hear,
+        added: receive,
+        updated: receive,
         deleted: (object) => {
           received.delete(keyOf(object));
         },

@@ -2,7 +2,7 @@ import { type MachineDeployment, type MachineSet, resources } from '@gardener-in
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
 import type { Decision } from '../../../objects/write.js';
 import type { StepContext } from '../context.js';
-import { controllerUidOf, finalizer, hasFinalizer, isDeleted } from '../ownership.js';
+import { controllerUidOf, managerFinalizer, hasFinalizer, isDeleted } from '../ownership.js';
 import { formerHolders } from '../record.js';
 import { type PoolView, showsAllMachines } from '../view.js';
 import { deletion, deploymentPatch, setPatch, unchanged } from '../writes.js';
@@ -89,7 +89,7 @@ function deleteMachines({ snapshot }: PoolView, set: MachineSet): readonly Decis
 }
 
 const withoutFinalizer = ({ metadata }: MachineDeployment | MachineSet) => ({
-  metadata: { finalizers: metadata?.finalizers?.filter((name) => name !== finalizer) },
+  metadata: { finalizers: metadata?.finalizers?.filter((name) => name !== managerFinalizer) },
 });
 
 /**
@@ -107,7 +107,7 @@ export function planFinalizers({ view }: StepContext): readonly Decision[] {
       why: 'a finalizer keeps it until its last machine is gone',
       writes: [
         deploymentPatch(deployment, {
-          metadata: { finalizers: [...(deployment.metadata?.finalizers ?? []), finalizer] },
+          metadata: { finalizers: [...(deployment.metadata?.finalizers ?? []), managerFinalizer] },
         }),
       ],
     }));

@@ -52,7 +52,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
         reliesOn: listNodeNames(failed),
       }));
     }
-    const scaledDown = distinct(
+    const scaledDown = distinctMembers(
       deployment.members.filter((member) => member.isScaledDown && mayBeDeleted(member, context)),
     );
     if (scaledDown.length > 0) {
@@ -69,7 +69,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
     }
     const isRemovable = ({ isGoing, isJustMoved }: Member): boolean => !isGoing && !isJustMoved;
     if (countWhere(deployment.members, isRemovable) <= wanted) return [];
-    const removable = distinct(deployment.members.filter(isRemovable));
+    const removable = distinctMembers(deployment.members.filter(isRemovable));
     // A machine that the autoscaler chose but that cannot go yet is deleted later. No other machine
     // is deleted in its place.
     const surplus =
@@ -84,7 +84,7 @@ export function planMachines(context: StepContext): readonly Decision[] {
 }
 
 /** A machine that is listed twice must not look like a surplus. */
-export const distinct = (members: readonly Member[]): readonly Member[] => [
+export const distinctMembers = (members: readonly Member[]): readonly Member[] => [
   ...new Map(
     members.map((member) => [member.machine.metadata?.uid ?? member.machine, member]),
   ).values(),

@@ -3,7 +3,7 @@ import { nameOf } from '../../../objects/helpers.js';
 import type { Decision, Write } from '../../../objects/write.js';
 import type { ResolvedPolicy } from '../../../policy/policy.js';
 import { reachedTarget } from '../../../core/steps/release.js';
-import { isEmpty, numberOwned } from '../budget.js';
+import { isSetEmpty, numberOwned } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { setWithHash } from '../driver.js';
 import { ownerReference } from '../ownership.js';
@@ -73,7 +73,7 @@ function move(
     subject: `MachineSet/${nameOf(to)}`,
     why: `${members.map(({ machine }) => nameOf(machine)).join(', ')} finished updating to the template of this set`,
     writes: [
-      ...(isEmpty(deployment, to) ? fenceSet(to, members, now) : []),
+      ...(isSetEmpty(deployment, to) ? fenceSet(to, members, now) : []),
       ...sources.flatMap(movesFrom),
     ],
   };

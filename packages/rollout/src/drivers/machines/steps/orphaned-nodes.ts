@@ -14,7 +14,7 @@ import type { PoolView } from '../view.js';
  * Gives back the nodes whose machine is gone or in another pool, if the record, a claim or the
  * pool's label shows that they were ours.
  */
-export function planOrphanedNodes(context: StepContext): readonly Decision[] {
+export function planNodesWithoutMachine(context: StepContext): readonly Decision[] {
   const { view } = context;
   if (view.orphanedNodes.length === 0) return [];
   const kept = new Set(

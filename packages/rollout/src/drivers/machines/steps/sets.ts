@@ -2,7 +2,7 @@ import { type MachineSet, marks, resources } from '@gardener-inplace/api';
 import { isTerminating, nameOf } from '../../../objects/helpers.js';
 import { minute } from '../../../objects/time.js';
 import type { Decision } from '../../../objects/write.js';
-import { isEmpty, numberOwned } from '../budget.js';
+import { isSetEmpty, numberOwned } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { ownerReference } from '../ownership.js';
 import {
@@ -28,7 +28,9 @@ export function planSets({ view, now }: StepContext): readonly Decision[] {
   const note = (revision: string): Readonly<Record<string, string>> =>
     wantedNote(revision, now, checksum);
   return view.deployments.flatMap((deployment) => [
-    ...(isNameTaken(deployment, view.snapshot.machineSets) ? [] : start(deployment, note)),
+    ...(isNameTaken(deployment, view.snapshot.machineSets)
+      ? []
+      : startNewTemplate(deployment, note)),
     ...regrow(deployment, note),
     ...(checksum === undefined ? [] : annotateCurrentSet(deployment, note)),
     ...removeEmpty(deployment, now),
@@ -43,7 +45,7 @@ const isNameTaken = ({ object, newSet }: DeploymentView, sets: readonly MachineS
 /** The annotations for a set that becomes the current one with this revision. */
 type Note = (revision: string) => Readonly<Record<string, string>>;
 
-function start(deployment: DeploymentView, note: Note): readonly Decision[] {
+function startNewTemplate(deployment: DeploymentView, note: Note): readonly Decision[] {
   const { object, newSet, oldSets } = deployment;
   if (object.metadata?.deletionTimestamp !== undefined || object.spec.paused === true) return [];
   const growing = oldSets.filter((set) => !isGrowthOff(set));
@@ -181,7 +183,9 @@ function removeEmpty(deployment: DeploymentView, now: string): readonly Decision
   const { revisionHistoryLimit } = object.spec;
   if (revisionHistoryLimit === undefined || newSet === undefined) return [];
   const claimed = new Set(members.map(({ state }) => state?.marks.claim?.target));
-  const empty = oldSets.filter((set) => isEmpty(deployment, set) && !claimed.has(hashOfSet(set)));
+  const empty = oldSets.filter(
+    (set) => isSetEmpty(deployment, set) && !claimed.has(hashOfSet(set)),
+  );
   const kept = Date.parse(now) < oldSetKeptUntil(deployment, now) ? 1 : revisionHistoryLimit;
   return empty.slice(0, Math.max(0, empty.length - kept)).map((set) => ({
     kind: 'delete-set' as const,

@@ -45,18 +45,18 @@ export function planStatus(context: StepContext): readonly Decision[] {
  */
 const phasesOfUnfitMachines: readonly string[] = ['Pending', 'CrashLoopBackOff', 'Unknown'];
 
-function isRunning({ machinePhase, isAvailable, isGoing, holdsSlot }: Member): boolean {
+function countsAsRunning({ machinePhase, isAvailable, isGoing, holdsSlot }: Member): boolean {
   if (isGoing || holdsSlot || phasesOfUnfitMachines.includes(machinePhase)) return false;
   return isAvailable || machinePhase === 'Running';
 }
 
-interface Counts {
+interface ReplicaCounts {
   readonly replicas: number;
   readonly readyReplicas: number;
   readonly availableReplicas: number;
 }
 
-const buildReplicaCounts = (replicas: number, running: number): Counts => ({
+const buildReplicaCounts = (replicas: number, running: number): ReplicaCounts => ({
   replicas,
   readyReplicas: running,
   availableReplicas: running,
@@ -82,7 +82,7 @@ function setDecision(
 ): readonly Decision[] {
   const running = countWhere(
     deployment.members,
-    (member) => member.set === set && isRunning(member),
+    (member) => member.set === set && countsAsRunning(member),
   );
   const own = buildReplicaCounts(replicas, running);
   const kept = [...context.preservation.kept].filter((member) => member.set === set);
@@ -118,7 +118,7 @@ function deploymentDecision(
     machineCount > 0 || showsAllMachines(context.view)
       ? machineCount
       : (object.status?.replicas ?? 0);
-  const own = buildReplicaCounts(existing, countWhere(members, isRunning));
+  const own = buildReplicaCounts(existing, countWhere(members, countsAsRunning));
   const updatedReplicas = countWhere(members, ({ set }) => set === newSet);
   const preserved = members.filter((member) => isFailedAndKept(context, member));
   const numbers = {
@@ -192,7 +192,7 @@ function allowedUnavailable({ view, policy }: StepContext, deployment: Deploymen
  */
 function progressing(
   deployment: DeploymentView,
-  counts: Counts,
+  counts: ReplicaCounts,
   updatedReplicas: number,
   now: string,
 ): Condition {

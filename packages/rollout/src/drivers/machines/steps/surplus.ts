@@ -3,7 +3,7 @@ import { isFitForRelease } from '../../../core/observe/nodes.js';
 import { isWorking, numberUpdated, surgeOf } from '../budget.js';
 import type { StepContext } from '../context.js';
 import { deletionOrder, isMarkedToGo } from '../deletion-order.js';
-import { type DeploymentView, hasSlot, type Member } from '../view.js';
+import { type DeploymentView, memberHasSlot, type Member } from '../view.js';
 
 /**
  * Whether a machine that the autoscaler chose can be deleted now. It stays while it is being
@@ -40,7 +40,7 @@ export function chooseSurplus(
   const isKept = (member: Member): boolean => preservation.kept.has(member);
   let available = spareInPool;
   const hasFailed = (member: Member): boolean => member.phase === 'Failed' && !isKept(member);
-  const isTaken = (member: Member): boolean => member.holdsSlot || hasSlot(view, member);
+  const isTaken = (member: Member): boolean => member.holdsSlot || memberHasSlot(view, member);
   const idle = living.filter(
     (member) => !member.isScaledDown && (!isTaken(member) || mayNeverFinish(member, context)),
   );

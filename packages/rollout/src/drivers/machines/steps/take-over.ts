@@ -32,14 +32,14 @@ export function planAdoption({ snapshot, deployments }: PoolView): readonly Deci
   const sets = snapshot.machineSets.filter((set) => controllerUidOf(set) === undefined);
   const machines = snapshot.machines.filter((machine) => controllerUidOf(machine) === undefined);
   return deployments.flatMap(({ object, sets: own }) => [
-    ...adopt('MachineDeployment', object, sets, setPatch),
+    ...adoptOrphans('MachineDeployment', object, sets, setPatch),
     ...(isTerminating(object) ? [] : own).flatMap((set) =>
-      adopt('MachineSet', set, machines, machinePatch),
+      adoptOrphans('MachineSet', set, machines, machinePatch),
     ),
   ]);
 }
 
-function adopt<T extends MachineSet | Machine>(
+function adoptOrphans<T extends MachineSet | Machine>(
   kind: 'MachineDeployment' | 'MachineSet',
   owner: MachineDeployment | MachineSet,
   orphans: readonly T[],

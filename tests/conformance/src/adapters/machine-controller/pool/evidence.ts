@@ -64,7 +64,7 @@ export function nodeOf(
   const phase = machine?.status?.currentStatus?.phase ?? '';
   const isInPlace = phase.startsWith('InPlaceUpdat');
   const hasResult = ['successful', 'failed'].includes(form.labels?.[marks.updateResult] ?? '');
-  const isTold =
+  const isOrdered =
     inPlace?.reason === 'ReadyForUpdate' || (isInPlace && inPlace === undefined && !hasResult);
   const copied = machine?.status?.conditions?.find(({ type }) => type === marks.inPlaceCondition);
   const wasOrdered =
@@ -72,14 +72,14 @@ export function nodeOf(
   const since =
     inPlace?.reason === 'SelectedForUpdate' ? (inPlace.lastTransitionTime ?? now) : ago(3600);
   const claim = { target, since };
-  const toldAt = machine?.status?.currentStatus?.lastUpdateTime ?? now;
+  const orderedAt = machine?.status?.currentStatus?.lastUpdateTime ?? now;
   const slot = isHeld
     ? {
         [marks.target]: target,
         [marks.selectedSince]: since,
         ...(form.spec?.unschedulable === true ? { [marks.cordonOwner]: 'gardener-inplace' } : {}),
-        ...(isTold ? { [marks.readyFor]: claimId(claim), [marks.readySince]: toldAt } : {}),
-        ...(hasResult && (isTold || wasOrdered)
+        ...(isOrdered ? { [marks.readyFor]: claimId(claim), [marks.readySince]: orderedAt } : {}),
+        ...(hasResult && (isOrdered || wasOrdered)
           ? {
               [marks.attempt]: formatAttempt({
                 target,
@@ -92,13 +92,13 @@ export function nodeOf(
       }
     : {};
   const impliedConditions =
-    isTold && inPlace === undefined
+    isOrdered && inPlace === undefined
       ? [
           {
             type: marks.inPlaceCondition,
             status: 'True' as const,
             reason: 'ReadyForUpdate',
-            lastTransitionTime: toldAt,
+            lastTransitionTime: orderedAt,
           },
         ]
       : [];

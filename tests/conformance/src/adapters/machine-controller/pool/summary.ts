@@ -43,8 +43,8 @@ export function sceneOfCounts({
   const inFlightIn = inFlight(machineSets, undergoing);
   machineSets.forEach((set, index) => {
     const name = setName(set, index);
-    const standings = listMachineStates(set, inFlightIn[index]!);
-    standings.forEach((state, position) => {
+    const states = listMachineStates(set, inFlightIn[index]!);
+    states.forEach((state, position) => {
       const isDone = set.role === 'old' && state === 'idle' && toMove > 0;
       if (isDone) toMove -= 1;
       const node = `${name}-node-${String(position).padStart(3, '0')}`;
