@@ -1,2 +1,5 @@
-/** Converts a value to a string without calling `toString`, which a request may have overridden. */
+/**
+ * The value if it is a string, and otherwise an empty string. It never calls `toString`, which a
+ * request may have overridden.
+ */
 export const stringOrEmpty = (value: unknown): string => (typeof value === 'string' ? value : '');

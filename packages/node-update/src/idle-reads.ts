@@ -9,7 +9,7 @@ export interface IdleReads {
 
 /**
  * Spares the API server the reads of an idle agent. Reads are served from the watches only while
- * they show what the last live reads showed. Once either object differs, both are read live: one
+ * these show what the last live reads showed. Once either object differs, both are read live: one
  * watch may lag behind the other, and a new order must never meet an old config.
  */
 export function withIdleReads(live: NodeApi): IdleReads {

@@ -93,7 +93,7 @@ function* placesIn(text: string, start: number): Generator<readonly [name: strin
 
 /**
  * Finds fields in JSON that was parsed already. Each map and list is looked through once, and no
- * further than somebody asks.
+ * further than needed.
  */
 function offsets(text: string, start: number): JsonValue['offset'] {
   const opened = new Map<

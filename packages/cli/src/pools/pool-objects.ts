@@ -181,7 +181,10 @@ export function noteMissingNodes({ flags, stderr }: Call, objects: ClusterObject
   }
 }
 
-/** Who works on the pools of the namespace; undefined where nobody tells, as in files. */
+/**
+ * Which controller works on the pools of the namespace. Undefined if that is unknown, as with
+ * files.
+ */
 export const loadLeader = async (call: Call): Promise<Leader | undefined> =>
   call.flags.filename === undefined
     ? (await (await importClusterReader()).leadersFromCluster(call)).leader

@@ -15,7 +15,7 @@ export function ruleOptions(call: Call): JudgeShootOptions {
   };
 }
 
-/** Gardener leaves the gate off by default; whoever asks this program means one that has it on. */
+/** Gardener leaves the gate off by default, but a user of this program is assumed to have it on. */
 function inPlaceGate(call: Call): boolean {
   const text = call.flags['feature-gates'] ?? 'InPlaceNodeUpdates=true';
   const [, value] = /^InPlaceNodeUpdates=(true|false)$/.exec(text) ?? [];

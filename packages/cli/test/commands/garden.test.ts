@@ -194,7 +194,7 @@ describe('impact with a garden', () => {
     );
   });
 
-  it('takes a missing right for an error, not for a verdict', async () => {
+  it('treats a missing permission as an error, not as an admission verdict', async () => {
     const denied = failure(
       403,
       'Forbidden',
@@ -207,9 +207,12 @@ describe('impact with a garden', () => {
     });
   });
 
-  it.each([{}, { code: 403 }])('gives no verdict when a proxy answers %j', async (answer) => {
-    expect(await impact(stored, answer)).toMatchObject({ code: 1, stdout: '' });
-  });
+  it.each([{}, { code: 403 }])(
+    'reports no admission verdict when a proxy answers %j',
+    async (answer) => {
+      expect(await impact(stored, answer)).toMatchObject({ code: 1, stdout: '' });
+    },
+  );
 
   it('says when the cluster is not a garden', async () => {
     expect((await impact()).stderr).toContain('use the kubeconfig of the garden');

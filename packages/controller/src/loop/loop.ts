@@ -251,7 +251,7 @@ export function createLoop(options: LoopOptions): Loop {
         },
       });
     } finally {
-      // Another process may lead from now on, and this one no longer knows how the pools stand.
+      // Another process may lead from now on, and this one no longer knows the state of the pools.
       if (!options.isStatusFinal?.()) poolMetrics?.removeAll();
       watching.abort();
       for (const abortSignal of [signal, cancelled]) {

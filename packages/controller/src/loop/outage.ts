@@ -18,8 +18,8 @@ const separateMilliseconds = 2 * 60_000;
 
 /**
  * Whether a request may succeed later. A starting API server answers 403 until it has loaded the
- * roles, a proxy in front of it may answer 404, and credentials are renewed. Only a request that is
- * invalid in itself stays so, and a client that is closed.
+ * roles, a proxy in front of it may answer 404, and credentials are renewed. Only an invalid
+ * request or a closed client fails for good.
  */
 export const mayPass = (error: unknown): error is KubeError =>
   isKubeError(error) &&

@@ -41,7 +41,7 @@ export async function belowRoot(
   }
 }
 
-/** Undefined for what is no link, or is not there. */
+/** Undefined if the path is not a link or does not exist. */
 const readLinkTarget = (path: string): Promise<string | undefined> =>
   readlink(path).catch(() => undefined);
 

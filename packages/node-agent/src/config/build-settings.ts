@@ -1,7 +1,9 @@
 import type { Settings } from '@gardener-inplace/node-update';
 import type { AgentConfig } from './agent-config.js';
 
-/** What the config file says of the agent's settings; what it leaves out has its default. */
+/**
+ * The agent's settings from the config file. A setting that the file leaves out keeps its default.
+ */
 export const buildSettings = ({
   nodeName,
   secretName,

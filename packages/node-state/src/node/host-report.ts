@@ -6,12 +6,12 @@ const hostStates = ['up-to-date', 'outdated', 'error'] as const;
 
 /** The last result of an InPlacePool's `upToDate` check on a node. The agent writes it as JSON. */
 export interface HostReport {
-  /** The `revision` of the assignment that was asked. */
+  /** The `revision` of the assignment that was checked. */
   readonly revision: string;
   /** `error`: the command reported neither that the host is up to date nor that it is outdated. */
   readonly state: (typeof hostStates)[number];
   /**
-   * When it was asked, RFC 3339. An agent renews an unchanged report every six hours; after a day
+   * When the check ran, RFC 3339. An agent renews an unchanged report every six hours; after a day
    * it no longer counts.
    */
   readonly at: string;

@@ -6,9 +6,10 @@ import { parseKubeconfigTarget } from './kubeconfig.js';
 import { newAgentKubeconfig, requestByAnyMeans } from './renewal.js';
 
 /**
- * Gives the agent of a new machine its kubeconfig, by means of the machine's bootstrap token. One
- * that can't be read, because somebody wrote half of it, is replaced too. Asks until somebody signs
- * its certificate, or until the signal; does nothing where there is nothing to ask with.
+ * Gives the agent of a new machine its kubeconfig, using the machine's bootstrap token. A
+ * kubeconfig that can't be read because it was only half written is replaced too. Keeps requesting
+ * a certificate until one is signed or the signal aborts. Does nothing if there are no credentials
+ * for the request.
  */
 export async function writeFirstKubeconfig(context: CredentialContext): Promise<void> {
   const { files, logger } = context.ports;

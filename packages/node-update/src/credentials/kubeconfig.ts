@@ -87,7 +87,7 @@ const buildUser = (identity: Identity): KubeconfigFields =>
         'client-key-data': base64(identity.key),
       };
 
-/** `undefined` if the text is no kubeconfig or its context names no server. */
+/** `undefined` if the text is not a kubeconfig or its context names no server. */
 export async function parseKubeconfigTarget(
   kubeconfig: Uint8Array | string,
 ): Promise<KubeconfigTarget | undefined> {

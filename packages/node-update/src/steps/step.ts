@@ -15,7 +15,7 @@ export interface StepContext {
   readonly record: (change: RunChange) => Promise<void>;
 }
 
-/** A failure may be taken back, as long as nobody was told. */
+/** A failure may be cleared as long as it has not been reported. */
 export type RunChange = Partial<Omit<Run, 'failure'>> & { readonly failure?: Failure | undefined };
 
 export type StepOutcome =

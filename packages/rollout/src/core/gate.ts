@@ -13,8 +13,9 @@ export interface GateFacts {
   /** RFC 3339. */
   readonly now: string;
   /**
-   * The pool's other nodes that are being updated, have failed, are down or start with this plan.
-   * One that no longer exists has only its name, and no labels. The planners always set it.
+   * The pool's other unavailable nodes: those that are being updated, have failed, are down or
+   * start with this plan. One that no longer exists has only its name, and no labels. The planners
+   * always set it.
    */
   readonly away?: readonly Node[];
 }

@@ -29,7 +29,7 @@ import { type WorkloadHealth, createWorkloadHealth } from './observe/workload-he
 import { type RecoveryProblem, recoveryProblem } from './observe/workloads.js';
 
 /**
- * A spread drops protected members, so `{ ...seen, findings: [] }` does not compile as an
+ * A spread drops protected members, so `{ ...observation, findings: [] }` does not compile as an
  * `Observation`.
  */
 class Unedited {
@@ -178,8 +178,8 @@ const wasChangedAgain = (
   );
 
 /**
- * A new target ends what was held against the old one. Baselines stay: the next version must undo
- * the damage, not match it.
+ * A new target releases the slots that nodes kept because of the old one. Baselines stay: the next
+ * version must undo the damage, not match it.
  */
 const withoutUnreleasedSlots = (
   { nodeNamed }: StartContext,

@@ -117,7 +117,7 @@ export type WayBackSteps = Pick<WayBack, 'cordon' | 'pods' | 'notes'>;
 
 /** What may still end a stop without a user. */
 export interface Recovery {
-  /** Every workload for which a user is called runs on an updated node, or is starting on one. */
+  /** Every workload for which an alert is raised runs on an updated node, or is starting on one. */
   readonly areWorkloadsRecovering: boolean;
   /**
    * The waiting nodes that will take a fix or try a workload, unless a blocker of their own keeps

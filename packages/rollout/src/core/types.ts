@@ -293,8 +293,8 @@ export interface StartInput extends Pick<ClusterFacts, 'heartbeats' | 'resourceS
   /** The caller starts no node until a user acts, so no node stays closed to new pods. */
   readonly isStopped?: boolean | undefined;
   /**
-   * The timeout of a node that has its turn but is not closed starts again. Default: it runs,
-   * because the taint may be refused for good.
+   * The timeout of a node that has its turn but is not closed to new pods starts again. Default: it
+   * runs, because the taint may be refused for good.
    */
   readonly restartsOpenNodes?: boolean | undefined;
   /** The desired replicas of workloads, by UID, for `waitForPods`. */

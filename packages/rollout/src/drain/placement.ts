@@ -79,7 +79,9 @@ export function isSelectedBy(pod: Pod, node: Node): boolean {
 export const toleratesAll = ({ spec }: Pod, taints: readonly Taint[]): boolean =>
   taints.every((taint) => spec?.tolerations?.some((each) => tolerates(each, taint)));
 
-/** The scheduler's word on a pod that has no node. A controller's cache does not keep it. */
+/**
+ * What the scheduler reports about a pod that has no node. A controller's cache does not keep it.
+ */
 export const schedulingFailure = (pod: Pod): Condition | undefined =>
   pod.spec?.nodeName ? undefined : findCondition(pod, 'PodScheduled');
 

@@ -79,8 +79,8 @@ export const isSilent = (heartbeats: Heartbeats | undefined, node: string): bool
   own(heartbeats, node)?.isSilent === true;
 
 /**
- * Silent, and not only because its clock is wrong and no renewal has been observed yet. Only that
- * is held against an update.
+ * Whether the kubelet is silent, and not only because its clock is wrong and no renewal has been
+ * observed yet. Only such silence is blamed on an update.
  */
 export function isDead(heartbeats: Heartbeats | undefined, node: string): boolean {
   const { seenAt = '', readAt = '' } = own(heartbeats, node) ?? {};

@@ -19,8 +19,8 @@ const ownHeader =
   /^(?:(?:proxy-)?authorization|cookie|host|connection|upgrade|content-length|transfer-encoding|accept-encoding)$/i;
 
 /**
- * The characters that a body has as JSON, roughly. It stops counting beyond the limit, so a cycle
- * of YAML aliases ends it too.
+ * Whether a body stays within the limit, which roughly counts its characters as JSON. Counting
+ * stops beyond the limit, so it also ends for a cycle of YAML aliases.
  */
 function isWithinSizeLimit(body: unknown, limit = { left: 20_000 }, depth = 0): boolean {
   limit.left -= typeof body === 'string' ? body.length + 2 : 2;

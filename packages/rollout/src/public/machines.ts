@@ -162,8 +162,8 @@ export const recordedNodes = (deployments: readonly Deployment[]): readonly stri
   record.recordedNodes(deployments.map(readableDeployment));
 
 /**
- * Whether a node is being updated and will return without help, so that other drains may wait for
- * it. A failed node will not. Use it to fill `awayElsewhere` of a snapshot.
+ * Whether a node is unavailable for an update and will return without help, so that other drains
+ * may wait for it. A failed node will not. Use it to fill `awayElsewhere` of a snapshot.
  *
  * @example nodes.filter((node) => isAwayForUpdate(node, machineOf(node)))
  */

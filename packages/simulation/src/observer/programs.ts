@@ -18,7 +18,7 @@ export interface Programs {
 }
 
 /**
- * @throws TypeError for a name that no user agent can have: whoever bears it would never be judged.
+ * @throws TypeError for a name that no user agent can have: that program would never be checked.
  */
 export function programsNamed({
   controller = 'gardener-inplace-controller',

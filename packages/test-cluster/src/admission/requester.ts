@@ -1,6 +1,6 @@
 import type { IncomingHttpHeaders } from 'node:http';
 
-/** Who asks, as admission and signing requests are told. */
+/** The user who makes a request, as it is passed to admission and to signing requests. */
 export interface Requester {
   readonly username: string;
   readonly groups: readonly string[];

@@ -58,7 +58,7 @@ function splitPath(path: string): readonly string[] {
   }
 }
 
-/** What is asked of it. */
+/** The API verb of a request to that target. */
 export function resolveVerb(
   method: string,
   { resource, namespace, name, subresource }: Target,

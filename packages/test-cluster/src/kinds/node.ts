@@ -116,7 +116,7 @@ function settledNodeStatus(status: JsonObject): JsonObject {
       .filter((field) => isJsonObject(status[field]))
       .map((field) => [field, quantities(objectAt(status, field))]),
   );
-  // What nobody holds back is all there.
+  // Without `allocatable`, the whole capacity is allocatable.
   const allocatable =
     amounts['capacity'] && !amounts['allocatable'] ? { allocatable: amounts['capacity'] } : {};
   const conditions = arrayAt(status, 'conditions').filter(isJsonObject);

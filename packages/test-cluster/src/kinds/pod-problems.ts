@@ -68,7 +68,7 @@ const containerProblems = (
     ];
   });
 
-/** Nobody may ask for more than its limit. */
+/** A container may not request more than its limit. */
 function requestProblems(at: string, resources: JsonObject): readonly FieldProblem[] {
   const limits = objectAt(resources, 'limits');
   return Object.entries(objectAt(resources, 'requests')).flatMap(([name, request]) => {

@@ -118,7 +118,7 @@ function settledPodStatus(status: JsonObject): JsonObject {
   };
 }
 
-/** Fields that say nothing are as good as absent; less than no time is a second. */
+/** Drops empty fields and fills in the defaults. A negative grace period becomes one second. */
 function settledPodSpec(spec: JsonObject): JsonObject {
   const isUnset = (value: unknown) =>
     value === '' || value === false || (Array.isArray(value) && value.length === 0);

@@ -75,7 +75,7 @@ const isOfNothing = (document: JsonObject, { op, path, value }: PatchOperation):
 
 const parentOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));
 
-/** The value at a pointer, of what the objects on the way have themselves. */
+/** The value at a JSON pointer. Only own properties are followed, not inherited ones. */
 function resolvePointer(
   document: unknown,
   pointer: string,

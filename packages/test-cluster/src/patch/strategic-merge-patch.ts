@@ -43,7 +43,7 @@ function mergeObject(
   return result;
 }
 
-/** The fields that a patch speaks of, be it only in a directive. */
+/** The fields that a patch mentions, even if only in a directive. */
 function listPatchedFields(patch: JsonObject): readonly string[] {
   const fields = Object.keys(patch).flatMap((field) =>
     field.startsWith('$') ? field.split('/').slice(1, 2) : [field],

@@ -30,7 +30,7 @@ function compileRequirement({ key, operator, values }: LabelTerm): Requirement {
   }
 }
 
-/** Compares with nothing where the label is no whole number. */
+/** NaN if the label is not a whole number, so that no comparison with it holds. */
 const parseWholeNumber = (label: string | undefined): number =>
   label !== undefined && int64.test(label) ? Number(label) : Number.NaN;
 

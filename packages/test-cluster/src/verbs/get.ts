@@ -21,7 +21,10 @@ export function get(context: ServerContext, request: ApiRequest, at?: number): A
   return answerStored(200, entry);
 }
 
-/** What is not a version breaks this read, where of a list it is a bad request. */
+/**
+ * An unreadable resourceVersion is a server error for a get, whereas for a list it is a bad
+ * request.
+ */
 function checkGetVersion({ store }: ServerContext, version: string | null): void {
   if (!version) return;
   if (!/^\d+$/.test(version)) throw unreadableVersion(version);

@@ -32,7 +32,7 @@ export function openWatch(
   const { resource, namespace, query } = request;
   const { selection, timeoutSeconds: asked } = readListOptions(request);
   const version = parseWatchVersion(query);
-  // Whoever asks for no version in particular wants them too.
+  // By default, a watch without a specific resourceVersion gets the initial events too.
   const wantsInitialEvents = flagAt(query, 'sendInitialEvents') ?? version === 0;
   const wantsBookmarks = flagAt(query, 'allowWatchBookmarks') ?? false;
   const missed = version === 0 || wantsInitialEvents ? [] : store.changesSince(resource, version);

@@ -26,7 +26,7 @@ export function unreadableShoot(
   );
 }
 
-/** What keeps every list empty. */
+/** The problem that leaves every list empty, if there is one. */
 export function findRequestProblem(
   shoot: ShootView,
   pool: string | undefined,

@@ -29,8 +29,8 @@ const table = (
 ): readonly Float64Array[] => rows.map(() => new Float64Array(columns.length).fill(value));
 
 /**
- * Lowers what is known from each position on, and tells where it did. Loops without callbacks: they
- * run some million times.
+ * Lowers the known cost of each position from which this step is cheaper, and reports those
+ * positions. It uses a plain loop, because it runs some million times.
  */
 function lower(
   known: Float64Array,

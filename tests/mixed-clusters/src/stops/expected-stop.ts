@@ -70,7 +70,9 @@ export class ExpectedStop {
   /** The first version that it is about. */
   readonly version: number;
   private readonly setting: Setting;
-  /** The hosts that have that version or a later one, or were bound to get it. */
+  /**
+   * The hosts that have that version or a later one, or whose update could no longer be canceled.
+   */
   private readonly exposed: Set<string>;
   /** The versions that have been tried on an old node. */
   private readonly tried: Set<number>;

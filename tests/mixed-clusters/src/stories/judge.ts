@@ -18,7 +18,7 @@ export interface Told {
   readonly isComplete: boolean;
   /** The message of its alert. */
   readonly call: string | undefined;
-  /** The workload that it holds against the version. */
+  /** The workload that blocks the version. */
   readonly blamed: string | undefined;
 }
 

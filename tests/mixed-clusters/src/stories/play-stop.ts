@@ -21,7 +21,10 @@ const longestRollout = 10 * hour;
 /** Long enough for a stop to lapse twice. */
 const afterBadFix = 15 * day;
 
-/** A pod that shows no error fails after half an hour, and the pool calls ten minutes later. */
+/**
+ * A pod that shows no error fails after half an hour, and the pool raises an alert ten minutes
+ * later.
+ */
 const longestDelay = 45;
 
 function clusterOf(story: StopStory) {

@@ -60,7 +60,7 @@ export interface Application {
 }
 
 export interface User {
-  /** Reacts as soon as the pool offers to accept something, and not only when called. */
+  /** Reacts as soon as the pool offers to accept something, and not only on an alert. */
   readonly isWatching: boolean;
   readonly reaction: Reaction | 'waits';
   /**

@@ -6,9 +6,7 @@ import { isFaulty } from './hosts.js';
 import { problemFromVersion } from './kubelets.js';
 import { isByHand, type Story } from './story.js';
 
-/**
- * Minutes of failure until the version is held to be bad. A pod that shows no error may be loading.
- */
+/** Minutes of failure until the version counts as bad. A pod that shows no error may be loading. */
 export const minutesUntilStop = { crashes: 5, unready: 30 } as const;
 /** Two hours, and ten minutes to spare. */
 const provenAfter = 130;

@@ -12,8 +12,8 @@ export interface Probe {
   readonly when: Moment;
   readonly node: string;
   /**
-   * Only a fresh answer passes. A stored failure lasts until one does, so that a restart or a
-   * reader does not forget it.
+   * A check passes only with a fresh answer. A stored failure lasts until the check passes, so that
+   * a restart or a reader does not forget it.
    */
   readonly state: 'passed' | 'failed' | 'unknown';
   readonly isFresh?: true;

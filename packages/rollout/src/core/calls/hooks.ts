@@ -34,7 +34,7 @@ export function awaitedHook({ policy, progress }: StartContext, node: string): s
   return name && `hook ${name}${entry.failure === undefined ? '' : ` (${entry.failure})`}`;
 }
 
-/** Whether hooks were told that the node is about to start. It then stays first in line. */
+/** Whether the node's start has been announced to the hooks. It then stays first in line. */
 export const isAnnounced = ({ progress }: StartContext, node: string): boolean =>
   progress?.hooks?.some((each) => each.node === node && each.event === 'before') === true;
 

@@ -228,8 +228,8 @@ function startingPoint(input: ForecastInput, now: string) {
 }
 
 /**
- * With no node left to start, the rollout holds it against an updated node that it is down. Nothing
- * shows that such a node recovers.
+ * Once no node is left to start, the rollout treats an updated node that is down as a failure.
+ * Nothing shows that such a node recovers.
  */
 function stillDown(
   actual: StartContext,

@@ -60,7 +60,7 @@ export function describeCanceledDrain(
     pod: podName(pod),
     ...(budget ? { budget: budgetName(budget), isSelfMade, room } : { workload }),
   };
-  // The rest grows with each attempt at the same obstacle, whichever node made it.
+  // The backoff grows with each attempt at the same obstacle, whichever node made it.
   const earlier = rollout
     .canceledDrains()
     .filter((other) => other.obstacle && obstacleKey(other.obstacle) === obstacleKey(obstacle));
@@ -160,7 +160,7 @@ function isBehind(rollout: RolloutContext, node: string, canceledDrain: Canceled
 
 /**
  * A new node is worth a try at once. Pods come and go all the time, so the other changes count only
- * after the rest.
+ * after the backoff.
  */
 function hasMoreRoom(rollout: RolloutContext, canceledDrain: CanceledDrain): boolean {
   const { name, obstacle } = canceledDrain;

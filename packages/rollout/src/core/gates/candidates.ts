@@ -240,7 +240,7 @@ function* admit(
     if (fits) rooms.set(group, left);
     return fits;
   };
-  // A closed node that cannot start now still uses the limit of its group.
+  // A node that is closed to new pods uses the limit of its group even if it cannot start now.
   const idle = closed.filter((name) => !ordered.some((node) => nameOf(node) === name));
   for (const member of idle.length > 0 ? rollout.nodes : []) {
     if (idle.includes(member.name) && member.isWorking) takeRoom(member, () => true);

@@ -230,9 +230,9 @@ export function controlPlaneGate(
 }
 
 /**
- * Why a drained node does not get its ready mark: another control plane node has gone away since
- * its start. A node that is down itself takes no vote away. Of two that are drained at once, the
- * first by name goes.
+ * Why a drained node does not get its ready mark: another control plane node has become unavailable
+ * since its start. A node that is down itself takes no vote away. Of two that are drained at once,
+ * the first by name goes.
  */
 export function quorumBlocker(
   { controlPlane }: Pick<RolloutContext, 'controlPlane'>,

@@ -54,7 +54,7 @@ export function confirmedUnhealthyNode({ findings }: Observation): BlockerOfPoli
   return finding && unhealthyNodeBlocker(finding);
 }
 
-/** A workload that was well before has begun to fail, for however short a time. */
+/** A workload that was healthy before has begun to fail, for however short a time. */
 export function failingPods({ findings }: Observation): BlockerOfPolicy | undefined {
   const finding = findings.find((each) => each.wasHealthy === true && showsFailure(each));
   return finding && unhealthyNodeBlocker(finding);

@@ -195,7 +195,7 @@ export function sortByTurn(
   const ordered = orderCandidates(nodes, context);
   const picksCanary = isCanaryNext(observation);
   const rankOf = (node: Node): number => {
-    // A node that was announced or closed keeps its turn.
+    // A node that was announced to the hooks or closed to new pods keeps its turn.
     if (isAnnounced(context, nameOf(node))) return 0;
     if (turns.has(nameOf(node))) return 1;
     // Someone else's cordon stays after the update, and a canary has to take pods.

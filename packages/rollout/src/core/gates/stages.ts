@@ -237,8 +237,8 @@ function podMarks(queue: Queue, { context, progress }: Observation) {
 }
 
 /**
- * A late node stays in the queue: jobs that finish need no grace period, so their node is closed
- * whether it fits the window or not.
+ * A late node stays in the queue: jobs that finish need no grace period, so their node is closed to
+ * new pods whether it fits the window or not.
  */
 function timeWindows(queue: Queue, { context, progress }: Observation) {
   const { room, selectionBlocker, skipped } = queue;
@@ -374,7 +374,7 @@ function jobs(queue: Queue, { context }: Observation) {
 
 /**
  * The control plane nodes that wait for another one, which may be the one that is picked or closed
- * now.
+ * to new pods now.
  */
 function controlPlanePeers(queue: Queue, observation: Observation, given: StartContext) {
   if (given.controlPlane === undefined) return {};

@@ -177,7 +177,7 @@ function nextSteps(
   const fix = `repair the application if ${name} is at fault, or else give the pool a fixed version${downgrade}`;
   const repair = hasNewTarget === true ? wait : fix;
   if (failing.length > 0) return [repair, ...wayBackAdvice(observation, workload)];
-  // During an outage, a pod may fail on an updated node without being held against it.
+  // During an outage, a pod may fail on an updated node without counting against that node.
   const isDown = (pod: Pod): boolean => isActive(pod) && !isReady(pod) && isPodOf(workload, pod);
   if (updated.length === 0 || updated.some((each) => context.podsOn(each.name).some(isDown))) {
     return [repair];

@@ -118,7 +118,7 @@ const noteOn = (text: string, names: readonly string[]): readonly string[] =>
   names.length === 0 ? [] : [`${text}: ${names.join(', ')}`];
 
 /**
- * What is left to do for all workloads that stand against the version. A cordon would hold up a fix
+ * What is left to do for all workloads that block the version. A cordon would hold up a fix
  * that is under way.
  */
 export function wayBackSteps(observation: Observation): WayBackSteps | undefined {

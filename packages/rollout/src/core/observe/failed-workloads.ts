@@ -141,8 +141,8 @@ interface PodEvidence {
 }
 
 /**
- * Brings the stored workloads up to date, and adds those that have begun to fail. Those that stand
- * come first.
+ * Brings the stored workloads up to date, and adds those that have begun to fail. Those that block
+ * the version come first.
  */
 export function followFailedWorkloads(
   context: StartContext,
@@ -248,7 +248,7 @@ function runsOnTarget(
   };
 }
 
-/** Undefined if nothing is held against the version any more. */
+/** Undefined if the workload no longer counts against the version. */
 function followWorkload(
   context: StartContext,
   before: FailedWorkload,

@@ -35,7 +35,7 @@ interface Update {
 }
 
 /**
- * A round of reboots can last for longer than a kernel, so a node does not speak for later ones
+ * A round of reboots can last for longer than a kernel, so a node proves nothing about later nodes
  * with another kernel.
  */
 function recentUpdates(context: StartContext): readonly Update[] {

@@ -1,5 +1,5 @@
-// A version may break only some pods of a workload. The others were there all along, so they show
-// nothing once the failing ones have left.
+// A version may break only some pods of a workload. The unaffected pods were ready all along, so
+// they do not show that the workload has recovered once the failing ones have left.
 import type { Pod } from '@gardener-inplace/api';
 import { podName } from '../../objects/helpers.js';
 import { parseTime } from '../../objects/time.js';

@@ -41,7 +41,7 @@ export interface PodRegression extends PodProblem {
   readonly pod: Pod;
   /** Names the pod and its problem. */
   readonly description: string;
-  /** The same with the comparison. */
+  /** The description, followed by the comparison that points to the update. */
   readonly cause: string;
   /** Its workload is known to have run without the update. */
   readonly wasHealthy: boolean;
@@ -205,7 +205,8 @@ export function createWorkloadHealth(
   }
 
   /**
-   * Time on other nodes clears the version. It does not show that this node has come back whole.
+   * Time on other nodes shows that the version works. It does not show that this node has come back
+   * intact.
    */
   function isUntested(name: string): boolean {
     const member = nodeNamed(name);

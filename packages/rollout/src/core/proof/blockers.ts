@@ -1,5 +1,5 @@
-// What users are told while the proof is not complete. gates/table.ts says where each of these
-// holds.
+// The blockers that users see while the canaries' proof is not complete. gates/table.ts says where
+// each of them applies.
 import { advice, blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { listed } from '../../objects/helpers.js';
 import { timestamp } from '../../objects/time.js';

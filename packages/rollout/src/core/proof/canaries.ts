@@ -34,8 +34,8 @@ export function followProof(
     { ...before, ...observeTrials(given, before, facts) },
     facts,
   );
-  // A canary that was removed or given back has proved nothing. A node that someone else started
-  // serves as well as one of ours.
+  // A canary that was removed or given back has proved nothing. A node that someone else started is
+  // as good a canary as one of ours.
   const serves = (name: string): boolean =>
     facts.tracks.has(name) &&
     !setAside?.has(name) &&

@@ -197,7 +197,7 @@ function lastReadyPods(
 }
 
 /**
- * The workloads that stand against the version, unless one of them is on an updated node and so is
+ * The workloads that block the version, unless one of them is on an updated node and so is
  * being tried already.
  */
 function absentWorkloads(context: StartContext, { stops, updated, harms = [] }: Health) {

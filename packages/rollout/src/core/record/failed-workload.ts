@@ -49,7 +49,7 @@ export interface FailedWorkload {
   readonly stands?: boolean | undefined;
   /** The pool has a target on which it has not failed. */
   readonly hasNewTarget?: boolean | undefined;
-  /** Since when it has stood without a fix being under way. */
+  /** Since when it has blocked the version without a fix being under way. */
   readonly unattendedSince?: string | undefined;
   /** How many nodes have been drained to try it since the last fix. */
   readonly trials?: number | undefined;
@@ -57,11 +57,9 @@ export interface FailedWorkload {
   readonly notified?: readonly string[] | undefined;
   /** The versions on which it has failed. Only once it blocks the version. */
   readonly accused?: FailedVersions | undefined;
+  /** Once it blocks the version: since when it has had no pod, or has failed on old nodes too. */
   readonly goneSince?: string | undefined;
-  /**
-   * Hashes of the pods that have failed, and when the newest pod that ran beside them was created,
-   * in milliseconds.
-   */
+  /** Hashes of the pods that have failed. */
   readonly failedPods?: readonly string[] | undefined;
   /**
    * When the newest unaffected pod, one that ran beside the failed pods, was created, in

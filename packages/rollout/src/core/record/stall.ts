@@ -13,7 +13,7 @@ export interface Stall {
   readonly at: string;
   /** Milliseconds that the pool had waited by then. */
   readonly waited: number;
-  /** The clock has been stopped since then, because somebody planned the wait. */
+  /** The clock has been stopped since then, because the wait is planned. */
   readonly isPlanned?: boolean | undefined;
   /** By node: the fewest pods that its drains have left so far. */
   readonly pods?: Readonly<Record<string, number>> | undefined;

@@ -19,7 +19,8 @@ interface VersionChange {
    */
   readonly from: readonly string[];
   /**
-   * Absent unless the pool states it, a node is installing it, or all updated nodes agree on it.
+   * Absent unless it is configured for the pool, a node is installing it, or all updated nodes
+   * agree on it.
    */
   readonly to?: string | undefined;
 }
@@ -78,7 +79,7 @@ export function agreed(values: readonly (string | undefined)[]): string | undefi
  * The field `versions` of a report, or nothing if no version is known.
  *
  * @param updated nodes that are known to have the pool's current target
- * @param kubelet the version that the pool states, if any
+ * @param kubelet the version that is configured for the pool, if any
  */
 export function poolVersions(
   outdated: readonly OutdatedNode[],

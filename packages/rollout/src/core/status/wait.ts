@@ -1,4 +1,4 @@
-// What a pool waits for, whether somebody planned that, and what counts as progress.
+// What a pool waits for, whether that wait is planned, and what counts as progress.
 import { holdsSlot, type NodeMarks, type Phase } from '@gardener-inplace/node-state';
 import { podsToDrain } from '../../drain/pods.js';
 import { readyMarkSince } from '../../node/other-programs.js';
@@ -82,7 +82,7 @@ export interface StatusInput {
   readonly chore?: Blocker | undefined;
   /** A problem that needs manual action at once. */
   readonly alert?: Blocker | undefined;
-  /** Somebody planned that no node starts now. */
+  /** It is planned that no node starts now. */
   readonly isPlanned?: boolean;
   /** A user has changed the pool since its record was stored. */
   readonly isEdited?: boolean;

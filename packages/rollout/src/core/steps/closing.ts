@@ -14,7 +14,8 @@ const patchWrites = (node: Node, body: object | undefined): readonly Write[] =>
   body === undefined ? [] : [nodePatch(node, { subresource: undefined, body })];
 
 /**
- * Send these after the record that holds `progress`, so that no node is closed without its slot.
+ * Send these after the record that holds `progress`, so that no node is closed to new pods without
+ * its slot.
  */
 export function planClosings(
   { nodes, cluster, policy, now }: UpdateContext,

@@ -1,5 +1,6 @@
-// Only time in which the pods were asked to leave leads to force. A program that is down cannot
-// note that, so one that asks notes it regularly, and the time that no note covers is a gap.
+// Only time in which evictions were attempted counts toward a forced drain. A program that is down
+// cannot record its downtime, so a running one regularly notes that it is evicting. Time that no
+// note covers is a gap.
 import type { Pod } from '@gardener-inplace/api';
 import { type DrainNote, isDenial } from '@gardener-inplace/node-state/internal';
 import { evictionIntervalMilliseconds, hasDrainLimit } from '../../drain/force.js';

@@ -40,7 +40,7 @@ export function planStaging(rollout: UpdateContext): readonly Decision[] {
       'the node stages its update before the drain',
       requestText(node, policy.owner, now),
     );
-    // The request may rest on a soak that has just ended.
+    // The request may rely on a soak that has just ended.
     return starts.reliesOn.length > 0 ? { ...decision, reliesOn: starts.reliesOn } : decision;
   });
 }

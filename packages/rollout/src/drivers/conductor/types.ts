@@ -63,7 +63,7 @@ export interface ConductorSnapshot {
   /**
    * Set it after a start or an outage, until a plan has been applied. A canary that disappeared
    * during its soak then counts as lost, because its health was not observed, and the timeout of a
-   * node that has yet to be closed starts again. Default: false.
+   * node that has yet to be closed to new pods starts again. Default: false.
    */
   readonly isAfterGap?: boolean | undefined;
   /**
@@ -127,8 +127,8 @@ export interface ConductorNode {
 export type ConductorWrite = Extract<Write, { readonly verb: 'create' | 'patch' }> & {
   /**
    * `close` and `open` set and remove the taint `marks.closed`. If `close` is denied, go on without
-   * it: the node then waits open. `cordon` begins a drain, `give-back` cancels it, and `note`
-   * changes only its annotations.
+   * it: the node then waits without the taint. `cordon` begins a drain, `give-back` cancels it, and
+   * `note` changes only its annotations.
    */
   readonly purpose:
     | 'record'

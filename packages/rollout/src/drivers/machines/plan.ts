@@ -107,7 +107,8 @@ export function planPool(
 
 /**
  * The policy's checks and hooks whose results `planPool` needs now. Make the calls once its
- * decisions about the record are applied, and put the answers into later snapshots.
+ * decisions about the record are applied, and put the results into the `answers` of later
+ * snapshots.
  *
  * @example for (const call of dueCalls({ ...snapshot, answers }, policy, now)) start(call);
  */

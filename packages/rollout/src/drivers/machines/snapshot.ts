@@ -67,8 +67,8 @@ export interface PoolSnapshot {
    */
   readonly resourceSlices?: readonly object[];
   /**
-   * Nodes of other pools that are being updated, without failed ones: a disruption budget may be
-   * used up by them. See `isAwayForUpdate`.
+   * Nodes of other pools that are unavailable for an update, without failed ones: a disruption
+   * budget may be used up by them. See `isAwayForUpdate`.
    */
   readonly awayElsewhere?: readonly string[];
   /**

@@ -37,7 +37,7 @@ export function followTargets(
       ? deployments.filter((each) => storedHashOf(each) === each.hash && !isLeaving(each))
       : [];
   const hasPassed = stageOfSoak(progress) === 'passed';
-  // The canary of the new template would vouch for the old one.
+  // The canary of the new template would count as proof for the old one.
   const unproven = behind.find(
     ({ members }) => canary > 0 && (!hasPassed || members.some(isInRollout)),
   );

@@ -173,7 +173,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const leftAlone = new Set(
     contested.filter((node) => !tracked.has(nameOf(node)) && !hasClaimed(node)),
   );
-  // A pool that shares our other nodes would not take over what is held against this one.
+  // A pool that shares our other nodes would not take over the problems recorded for this node.
   const hasMoved = (node: Node): boolean =>
     pools.some(
       (knownPool) =>
@@ -319,8 +319,8 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const isDisowned = answer === undefined || unknown(member.name)?.code === 'POOL_OVERLAP';
     const isWithheld =
       member.phase === 'Draining' && (refusalOf(member.name) !== undefined || isDisowned);
-    // To the core, a finished node that waits again means a new version, which ends what is held
-    // against the old one.
+    // To the core, a finished node that waits again means a new version, which clears the failures
+    // recorded for the old one.
     const isDone =
       (answer === 'up-to-date' && !requests.due.has(member.name)) ||
       (!isKnown &&

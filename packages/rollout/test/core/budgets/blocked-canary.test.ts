@@ -6,7 +6,7 @@ import { InPlace } from '../../stories/plain-pools.js';
 import { first, podOf, second, third } from '../../stories/world.js';
 import { budget } from '../../support/builders.js';
 
-/** Only these hosts ask. The budget of the pod on the first allows no disruption. */
+/** Only these hosts ask for an update. The budget of the pod on the first allows no disruption. */
 function withOutdatedHosts(
   names: readonly string[],
   policy: PoolPolicy = { canary: 1 },

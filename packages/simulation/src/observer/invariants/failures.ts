@@ -10,7 +10,7 @@ export const failures: Invariant = {
     if (!isNode(sight) || after === undefined || !isTaken(before) || isUser(write.userAgent)) {
       return undefined;
     }
-    // A release takes mark and claim off in one patch, so what stood before it counts too.
+    // A release removes the mark and the claim in one patch, so the state before it counts too.
     if (!isTaken(after)) {
       return hasUpdateFailed(before) || hasUpdateFailed(after)
         ? 'stopped counting as unavailable while failed'

@@ -23,7 +23,7 @@ export function planSelection(context: StepContext): readonly Decision[] {
     former.length === 0,
   );
   // A write that keeps failing must not hold up the record, so such a slot stays until its node
-  // shows that it is closed.
+  // shows that the slot is closed.
   const refusing = [...closing].filter(
     ([name, { verb }]) => verb === 'patch' && own(view.snapshot.unwritable, name) !== undefined,
   );

@@ -26,7 +26,7 @@ systemctl reboot
 if [ -e outlives-reboot ]; then sleep 600; fi
 `;
 
-/** Stands for the download of a version. It only notes when it ran. */
+/** Stands in for the download of a version. It only notes when it ran. */
 const stageScript = `#!/bin/sh
 date +%s%3N >>"${state}/downloads-$1"
 sync "${state}/downloads-$1" ${state}
