@@ -64,7 +64,7 @@ export interface DrainRisk {
      */
     | 'SINGLE_REPLICA'
     /**
-     * Disrupts: the pod has an `emptyDir`, `ephemeral` or `checkHostPath` volume, or a volume that
+     * Disrupts: the pod has an `emptyDir`, `ephemeral` or `hostPath` volume, or a volume that
      * is tied to its node. Fix: Copy what you need, or use a volume that other nodes can mount.
      */
     | 'LOCAL_DATA'

@@ -3,7 +3,7 @@ import type { RolloutForecast } from '../core/forecast/types.js';
 import type { PoolVersions } from '../core/status/versions.js';
 
 /**
- * A part of a node's update. `UnavailableNodes` covers the drain and the update together, if the
+ * A part of a node's update. `Away` covers the drain and the update together, if the
  * time between them is unknown.
  */
 export interface TimelinePhase extends Interval {
