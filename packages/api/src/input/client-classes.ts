@@ -11,7 +11,7 @@ interface ClientClass {
 /**
  * The fields that the class of an object can hold. Undefined if it is not a class of the client.
  */
-export function fieldsOfClass(object: object): Fields | undefined {
+export function readClassFields(object: object): Fields | undefined {
   const made: unknown = object.constructor;
   // JSON may have a member of that name.
   return made !== Object && typeof made === 'function'
@@ -23,7 +23,7 @@ export function fieldsOfClass(object: object): Fields | undefined {
 const asked = new WeakMap<object, Set<string>>();
 
 function isNewlyDropped(owner: object, field: string): boolean {
-  const fields = fieldsOfClass(owner);
+  const fields = readClassFields(owner);
   if (fields === undefined) return false;
   const known = asked.get(owner.constructor) ?? new Set<string>();
   if (known.has(field)) return false;

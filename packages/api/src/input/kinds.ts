@@ -1,7 +1,7 @@
 // Most fields are optional, so a promise, a list or an object of another kind would pass for an
 // empty object of the right one.
 import { isRecord } from '../values/record.js';
-import { fieldsOfClass } from './client-classes.js';
+import { readClassFields } from './client-classes.js';
 import { warn } from './warn.js';
 
 interface Unchecked {
@@ -17,7 +17,7 @@ interface Unchecked {
 /** The items of a Kubernetes list have no `kind`, but a client's class is named after it. */
 function detectKind(object: Unchecked): string | undefined {
   if (typeof object.kind === 'string' && object.kind !== '') return object.kind;
-  return fieldsOfClass(object)?.some(({ name }) => name === 'kind')
+  return readClassFields(object)?.some(({ name }) => name === 'kind')
     ? /^V1(\D+)$/.exec(object.constructor.name)?.[1]
     : undefined;
 }

@@ -23,7 +23,7 @@ import { joinedWarnings } from '../output/pool-warnings.js';
 import { type Answer, requireOutputFormat, print } from '../output/print.js';
 import { displayName } from '../output/reasons.js';
 import { softTaintLines } from '../output/soft-taints.js';
-import { stagingOfNode, stagingOfPool } from '../output/staging.js';
+import { describeNodeStaging, describePoolStaging } from '../output/staging.js';
 import { cancelDrainBlocks } from '../output/stuck-drains.js';
 import { atMost, counted, grouped, moreLine } from '../output/summarize.js';
 import {
@@ -176,7 +176,7 @@ function poolText(reported: ReportedPool, limit: number): readonly string[] {
       ...joinedWarnings(warnings, limit).map(warningLine),
       ...remarks.map((warning) => `  warning: ${warning}`),
     ]),
-    ...[...stagingOfPool(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
+    ...[...describePoolStaging(nodes), ...agentWarnings(nodes, limit)].map((line) => `  ${line}`),
     ...indented(reasons),
     ...(noted === 0
       ? []
@@ -260,7 +260,7 @@ function nodeText(
       (problem) =>
         `  agent problem${problem.since ? ` since ${problem.since}` : ''}: ${problemText(problem)}`,
     ),
-    ...stagingOfNode(report).map((line) => `  ${line}`),
+    ...describeNodeStaging(report).map((line) => `  ${line}`),
     ...versionLines((part) => nodeVersionText(report, pool, part), pool, [report]),
     ...(pool.nodeLine ? [`  ${pool.nodeLine(report)}`] : []),
     ...softTaintLines([report], 'it until it is updated').map((line) => `  ${line}`),

@@ -56,7 +56,7 @@ export async function execute(call: Call): Promise<number> {
         : node;
       writeLine(call.stdout, resultLine(call, node, hold));
       const warning =
-        hold === undefined ? warningOfRelease(after) : warningOfHold(call, after, hold);
+        hold === undefined ? describeReleaseWarning(after) : describeHoldWarning(call, after, hold);
       if (warning !== undefined) writeLine(call.stderr, `warning: node/${name} ${warning}`);
     }
     if (hold !== undefined && !nodes.every(obeysInPlacePools)) {
@@ -106,12 +106,12 @@ function resultLine(call: Call, node: Node, hold: Hold | undefined): string {
   return `node/${nameOf(node)} ${differs(node, hold) ? result + dryRunSuffix(parseDryRunMode(call)) : 'unchanged'}`;
 }
 
-const warningOfRelease = (node: Node): string | undefined =>
+const describeReleaseWarning = (node: Node): string | undefined =>
   decodeNode(node).phase === 'Failed'
     ? 'has failed; retry it, or release it with --failed if its pool is gone'
     : undefined;
 
-function warningOfHold(call: Call, node: Node, hold: Hold): string | undefined {
+function describeHoldWarning(call: Call, node: Node, hold: Hold): string | undefined {
   const state = classifyDrain(node);
   if (state === 'none' || state === 'conducted') return undefined;
   if (state === 'failed') {

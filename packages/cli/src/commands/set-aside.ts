@@ -11,7 +11,7 @@ import { reportPools } from '../output/pool-report.js';
 import { writeLine } from '../output/sanitize.js';
 import { warnIfIgnored } from '../pools/automatic-pools.js';
 import { findSelectingPools, knownPools, type LoadedPools, onlyPool } from '../pools/find-pool.js';
-import { emptyPool, poolOfNodes } from '../pools/kinds/nodes-alone.js';
+import { emptyPool, buildPoolFromNodes } from '../pools/kinds/nodes-alone.js';
 import type { Pool } from '../pools/pool.js';
 import { Problem } from '../problem/problem.js';
 import { suggesting } from '../problem/suggestions.js';
@@ -136,18 +136,19 @@ async function decide(
     isPoolName(wanted) &&
     !visible.some((pool) => pool.name === wanted);
   const results = await Promise.all(
-    (isEmpty ? [poolOfNodes(emptyPool(wanted), loaded.objects)] : onlyPool(visible, call.pool)).map(
-      async (pool) => {
-        const lease = pool.mayBeConducted
-          ? await ifVisible(readLease(cluster, pool.name))
-          : undefined;
-        return {
-          pool,
-          lease,
-          result: pool.setAside(name, decision, { lease, now: cluster.now() }),
-        };
-      },
-    ),
+    (isEmpty
+      ? [buildPoolFromNodes(emptyPool(wanted), loaded.objects)]
+      : onlyPool(visible, call.pool)
+    ).map(async (pool) => {
+      const lease = pool.mayBeConducted
+        ? await ifVisible(readLease(cluster, pool.name))
+        : undefined;
+      return {
+        pool,
+        lease,
+        result: pool.setAside(name, decision, { lease, now: cluster.now() }),
+      };
+    }),
   );
   const known = results.filter(({ result }) => result.ok || result.error.code !== 'NODE_UNKNOWN');
   // A node counts in each of its InPlacePools, so each gets the decision in turn.

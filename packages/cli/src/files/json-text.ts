@@ -59,7 +59,7 @@ const afterValue = (text: string, start: number): number => {
 };
 
 /** Where the first value ends in the beginning of a file; -1 if it may go on. */
-export function endOfValue(text: string): number {
+export function findValueEnd(text: string): number {
   const start = after(space, text, 0);
   const end = afterValue(text, start);
   return end < text.length || (end === text.length && /[{[]/.test(text.charAt(start))) ? end : -1;

@@ -2,7 +2,7 @@ import { isRecord } from '@gardener-inplace/api';
 import { createAnchors } from '@gardener-inplace/kube-runtime/yaml';
 import { Problem } from '../problem/problem.js';
 import { cutOff, type FileDocument, fromJson, fromYaml } from './documents.js';
-import { endOfValue } from './json-text.js';
+import { findValueEnd } from './json-text.js';
 import { mebibyte } from './memory.js';
 import type { FileReader, TextFile } from './read-text.js';
 
@@ -52,7 +52,7 @@ function bracketLayout(reader: FileReader, parse: Parse): Layout | undefined {
   const head = /[{,]\s*"?items"?\s*:\s*\[/.exec(reader.bytes);
   if (head === null) return undefined;
   const takeValue = async (opening: string): Promise<TextPart> => {
-    const find = (bytes: string): number => endOfValue(opening + bytes) - opening.length;
+    const find = (bytes: string): number => findValueEnd(opening + bytes) - opening.length;
     const end = await reader.seek(find);
     if (end < 0) {
       throw cutOff(`${reader.name}:${reader.line}`, 'a bracket or a quote is never closed');
@@ -120,7 +120,7 @@ function blockLayout(reader: FileReader, parse: Parse): Layout | undefined {
  * If a List begins at the reader's place: its items as they are read, and then the List without
  * them.
  */
-export function itemsOfList(
+export function readListItems(
   reader: FileReader,
   hasBrackets: boolean,
 ): AsyncIterable<FileDocument> | undefined {

@@ -1,6 +1,6 @@
 import { cutOff, parseDocuments, type FileDocument, fromJson, fromYaml } from './documents.js';
-import { endOfValue } from './json-text.js';
-import { itemsOfList, yamlEnd } from './long-lists.js';
+import { findValueEnd } from './json-text.js';
+import { readListItems, yamlEnd } from './long-lists.js';
 import type { FileReader } from './read-text.js';
 
 /** A document of up to this many bytes is parsed at once. */
@@ -38,16 +38,16 @@ async function nextDocuments(
   isLong: boolean,
 ): Promise<Iterable<FileDocument> | AsyncIterable<FileDocument>> {
   const hasBrackets = /^\s*[{[]/.test(reader.bytes);
-  const findEnd = hasBrackets ? endOfValue : documentEnd;
+  const findEnd = hasBrackets ? findValueEnd : documentEnd;
   const items =
     isLong && findEnd(reader.bytes.slice(0, short)) < 0
-      ? itemsOfList(reader, hasBrackets)
+      ? readListItems(reader, hasBrackets)
       : undefined;
   if (items !== undefined) return items;
   if (!hasBrackets) return fromYaml(await reader.take(documentEnd));
   // One JSON value may follow another. What only begins like JSON is YAML, and ends with its
   // document.
-  const end = await reader.seek(endOfValue);
+  const end = await reader.seek(findValueEnd);
   const values = end < 0 ? undefined : fromJson(reader.peek(end));
   if (values === undefined) return parseDocuments(await reader.take(documentEnd));
   reader.skip(end);

@@ -144,7 +144,7 @@ export function waitLines({
 }
 
 /** A plan for nodes without Machines, in the form of the report of a pool with Machines. */
-export function reportOfPlan(
+export function summarizePlan(
   { poolStatus, warnings, nodes, decisions }: Omit<NodesPlan, 'record'>,
   doubt: Doubt | undefined,
 ) {

@@ -5,7 +5,7 @@ import { progressBar } from './live-view.js';
 import { poolTitles, summarizeState, statusVersions } from './pool-report.js';
 import { requestLines, warningLines } from './pool-warnings.js';
 import { poolReasonLines } from './reasons.js';
-import { stagingOfPool } from './staging.js';
+import { describePoolStaging } from './staging.js';
 
 const mostOfOneKindInSummary = 2;
 
@@ -41,7 +41,7 @@ export function summaryBlocks(pools: readonly ReportedPool[]): readonly Block[] 
   const nodes = pools.flatMap(({ report }) => report.nodes);
   const notes = [
     ...warningLines(pools, reasons.flat(), mostOfOneKindInSummary),
-    ...stagingOfPool(nodes),
+    ...describePoolStaging(nodes),
     ...agentWarnings(nodes, mostOfOneKindInSummary),
   ];
   return [bars, notes, ...reasons].filter((lines) => lines.length > 0);

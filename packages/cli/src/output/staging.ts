@@ -4,7 +4,7 @@ import { shorten } from './sanitize.js';
 import { grouped } from './summarize.js';
 
 /** For one node: how far its update is staged, and who asked for that. */
-export function stagingOfNode({
+export function describeNodeStaging({
   staging: { report, request } = {},
 }: NodeReport): readonly string[] {
   const state = report && `${report.state}${report.detail ? `: ${shorten(report.detail)}` : ''}`;
@@ -15,7 +15,10 @@ export function stagingOfNode({
 }
 
 /** For a pool: the number of nodes in each state, and the nodes that each owner has asked. */
-export function stagingOfPool(nodes: readonly NodeReport[], title = 'staging'): readonly string[] {
+export function describePoolStaging(
+  nodes: readonly NodeReport[],
+  title = 'staging',
+): readonly string[] {
   const states = nodes.flatMap(({ staging }) => staging?.report?.state ?? []).sort();
   const counts = grouped(states, (state) => state).map((same) => `${same.length} ${same[0]}`);
   const requests = nodes.flatMap(({ node, staging }) =>

@@ -16,7 +16,7 @@ import { isRequest, requestLines, warningLines } from './pool-warnings.js';
 import { poolReasonLines } from './reasons.js';
 import { shorten } from './sanitize.js';
 import { softTaintLines } from './soft-taints.js';
-import { stagingOfPool } from './staging.js';
+import { describePoolStaging } from './staging.js';
 import { kernelsText, poolVersionText, unknown } from './versions.js';
 
 type ReportedPools = readonly ReportedPool[];
@@ -89,7 +89,7 @@ const leaderLines = ({ pool, report: { leader } }: ReportedPool): Lines =>
   leader === undefined || leader === 'nobody' ? [] : [`pool ${pool} is led by ${leader}`];
 
 const stagingLines = ({ pool, report }: ReportedPool): Lines =>
-  stagingOfPool(report.nodes, `staging in pool ${pool}`);
+  describePoolStaging(report.nodes, `staging in pool ${pool}`);
 
 type Column<Row> = readonly [title: string, cell: (row: Row) => string | number, isShown?: boolean];
 

@@ -32,7 +32,7 @@ const maximumLooks = 20_000_000;
  * @param coverage for each class, how many nodes accept it initially
  * @internal
  */
-export const orderOfUpdates = (steps: readonly Step[], coverage: readonly number[]): Order => {
+export const orderUpdates = (steps: readonly Step[], coverage: readonly number[]): Order => {
   const kinds = groupIntoKinds(steps);
   const ledger = createLedger(kinds, coverage);
   const best = search(kinds, ledger);

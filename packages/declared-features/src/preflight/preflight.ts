@@ -6,7 +6,7 @@ import { isLater, readVersion } from '../version.js';
 import { blockedNode, byNode, type BlockedNode } from './blocked.js';
 import { findDepartures, type AffectedPod } from './departures.js';
 import { planNodes } from './node-plan.js';
-import { orderOfUpdates } from './order.js';
+import { orderUpdates } from './order.js';
 import type { NodeChange } from './outlook.js';
 import { createPodClassifier, missingOn, type PodClass } from './pod-classes.js';
 import type { PodReference } from './pods.js';
@@ -111,7 +111,7 @@ export function preflight(input: PreflightInput<Input<Node>, Input<Pod>>): Prefl
   const hasHome = new Set(classes.filter((_, id) => (homes[id] ?? 0) > 0));
 
   const updatable = all.filter((plan) => plan.isChanging && !tied.has(plan));
-  const { order, blocked } = orderOfUpdates(
+  const { order, blocked } = orderUpdates(
     refuges.steps(updatable, moving),
     refuges.coverage(all, 'before'),
   );

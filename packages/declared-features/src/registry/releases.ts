@@ -129,7 +129,7 @@ export function releaseOf(version: string | null | undefined): Release {
   if (read === undefined) return 'latest';
   const known = knownReleases.get(read);
   if (known !== undefined) return known;
-  const release = releaseOfNumbers(read);
+  const release = resolveReleaseNumbers(read);
   knownReleases.set(read, release);
   return release;
 }
@@ -137,7 +137,7 @@ export function releaseOf(version: string | null | undefined): Release {
 /** Each pod asks, and arithmetic on BigInts is slow. */
 const knownReleases = new WeakMap<ComponentVersion, Release>();
 
-function releaseOfNumbers({ numbers: [major, minor] }: ComponentVersion): Release {
+function resolveReleaseNumbers({ numbers: [major, minor] }: ComponentVersion): Release {
   if (major === undefined || minor === undefined || (major === 0n && minor === 0n)) return 'latest';
   if (major < 1n || (major === 1n && minor < 35n)) return 'none';
   return major > 1n ? 'latest' : (olderMinors[Number(minor) - 35] ?? 'latest');

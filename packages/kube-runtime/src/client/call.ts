@@ -6,7 +6,7 @@ import { KubeError } from './error.js';
 import type { CallOptions } from './port.js';
 import { ProxyError } from './proxy/agent.js';
 import { type Attempt, waitAfterAnswer, waitAfterFailure, withRetries } from './retry.js';
-import { errorOfFailure, errorOfStatus, parseRetryAfter } from './status.js';
+import { buildFailureError, buildStatusError, parseRetryAfter } from './status.js';
 import type { Transport, WireRequest } from './transport.js';
 import { formatUserAgent } from './user-agent.js';
 import { parseWarnings } from './warning.js';
@@ -88,9 +88,9 @@ const serialize = (body: unknown, what: string): string | undefined => {
   }
 };
 
-const errorOfAnswer = (answer: Answer, what: string, now: number): KubeError => {
+const buildResponseError = (answer: Answer, what: string, now: number): KubeError => {
   const status = answer.text.startsWith('{') ? parseStatus(answer.text) : undefined;
-  return errorOfStatus(status, {
+  return buildStatusError(status, {
     code: answer.code,
     message: `${what} failed with status ${answer.code}`,
     retryAfterSeconds: parseRetryAfter(answer.headers, now),
@@ -160,7 +160,7 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
       transport.proxy === undefined || failure instanceof ProxyError
         ? ''
         : ` through the proxy ${transport.proxy}`;
-    return errorOfFailure(failure, `${what}${way}`, limit);
+    return buildFailureError(failure, `${what}${way}`, limit);
   };
 
   /** Resolves with a successful answer, whose body is still to be read. */
@@ -187,7 +187,7 @@ export const createCaller = (transport: Transport, options: CallerOptions): Call
         if (isAsked && !closing.signal.aborted) return { code, headers, text: '' };
         throw failure;
       });
-      const failure = errorOfAnswer(answer, describeRequest(method, path), clock.now());
+      const failure = buildResponseError(answer, describeRequest(method, path), clock.now());
       return {
         failure,
         waitSeconds: isAsked ? waitAfterAnswer(code, failure.retryAfterSeconds) : undefined,

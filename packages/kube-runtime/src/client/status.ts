@@ -54,7 +54,7 @@ export const parseRetryAfter = (headers: IncomingHttpHeaders, now: number): numb
 };
 
 /** Turns a `Status` object, as an answer's body or inside a watch, into the error it describes. */
-export const errorOfStatus = (
+export const buildStatusError = (
   status: unknown,
   fallback: {
     readonly code: number;
@@ -83,7 +83,7 @@ export const errorOfStatus = (
 };
 
 /** Turns whatever went wrong before an answer was complete into a `KubeError`. */
-export const errorOfFailure = (failure: unknown, what: string, limit: TimeLimit): KubeError => {
+export const buildFailureError = (failure: unknown, what: string, limit: TimeLimit): KubeError => {
   if (limit.cause() === 'caller') {
     return new KubeError({ code: 0, reason: 'ClientAborted', message: `${what} was cancelled` });
   }

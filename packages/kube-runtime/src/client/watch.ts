@@ -1,6 +1,6 @@
 import { isKubeError, KubeError } from './error.js';
 import type { KubeObject, Resource, WatchEvent } from './port.js';
-import { errorOfStatus } from './status.js';
+import { buildStatusError } from './status.js';
 
 const unreadable = (): KubeError =>
   new KubeError({
@@ -47,7 +47,10 @@ export const parseWatchEvent = <T extends KubeObject>(
     case 'BOOKMARK':
       return { type, resourceVersion: object.metadata?.resourceVersion };
     case 'ERROR':
-      throw errorOfStatus(object, { code: 500, message: `the watch of ${resource.plural} failed` });
+      throw buildStatusError(object, {
+        code: 500,
+        message: `the watch of ${resource.plural} failed`,
+      });
     default:
       throw unreadable();
   }

@@ -6,7 +6,7 @@ import { outputBytes } from './command-trace.js';
  * At most the last 64 KiB from `offset` on, and where they end. A file that has been cut back is
  * read from its start.
  */
-export async function endOfOutput(
+export async function readEndOfOutput(
   path: string,
   offset = 0,
 ): Promise<{ readonly bytes: Buffer; readonly end: number }> {
@@ -28,7 +28,7 @@ export async function endOfOutput(
  */
 export async function cutBack(path: string, file: FileHandle): Promise<void> {
   if ((await file.stat()).size <= outputBytes.most) return;
-  const { bytes } = await endOfOutput(path);
+  const { bytes } = await readEndOfOutput(path);
   await file.truncate();
   await file.write(bytes);
 }
@@ -45,7 +45,7 @@ export function createRelay(onLine: (line: string) => void) {
   let last = Promise.resolve();
   async function relay(path: string, attempt: string, isOver: boolean): Promise<void> {
     const offset = position.attempt === attempt ? position.offset : 0;
-    const { bytes, end } = await endOfOutput(path, offset);
+    const { bytes, end } = await readEndOfOutput(path, offset);
     const length = isOver ? bytes.length : bytes.lastIndexOf('\n') + 1;
     position = { attempt, offset: end - bytes.length + length };
     const lines = bytes.toString('utf8', 0, length).split(/[\r\n]+/);

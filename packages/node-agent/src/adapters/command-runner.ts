@@ -4,7 +4,7 @@ import { basename, dirname } from 'node:path';
 import { type CommandResult, type CommandRunner, paths } from '@gardener-inplace/node-update';
 import { longestTimer } from '@gardener-inplace/node-update/internal';
 import { belowRoot } from './below-root.js';
-import { createRelay, cutBack, endOfOutput } from './command-output.js';
+import { createRelay, cutBack, readEndOfOutput } from './command-output.js';
 import { findCommandProcesses, stopProcesses } from './command-processes.js';
 import {
   canSupervise,
@@ -99,7 +99,7 @@ export function createRunnerWith(
   async function collectOutput(attempt: string): Promise<string> {
     const file = await pathBelowRoot(files.commandOutput);
     await relay?.(file, attempt, true);
-    const { bytes } = await endOfOutput(file);
+    const { bytes } = await readEndOfOutput(file);
     return bytes.length < outputBytes.kept
       ? bytes.toString()
       : bytes.toString().replace(cutOffWord, '');

@@ -49,14 +49,14 @@ export async function install(target: Target, release: Release): Promise<string>
       await forgetOriginal(disk);
     }
   }
-  return `Installed ${layout.executable}. ${stateOfUnit(target)}`;
+  return `Installed ${layout.executable}. ${describeUnitState(target)}`;
 }
 
 /** Like `install`, but never takes a node over, so it is safe to run on a whole fleet. */
 export async function update(target: Target, release: Release): Promise<string> {
   if (!(await isInCharge(target.disk))) throw notInstalled(unitName);
   await install(target, release);
-  return `Updated ${layout.executable}. ${stateOfUnit(target)}`;
+  return `Updated ${layout.executable}. ${describeUnitState(target)}`;
 }
 
 export const notInstalled = (unit: string): StartError =>
@@ -95,7 +95,7 @@ export async function uninstall(target: Target, force: boolean): Promise<string>
   // Last, so that an interrupted run can be repeated.
   await disk.remove(layout.executable);
   const result = (await disk.has(layout.unit))
-    ? `Handed the node back to gardener-node-agent. ${stateOfUnit(target)}`
+    ? `Handed the node back to gardener-node-agent. ${describeUnitState(target)}`
     : 'Removed the agent.';
   return warning === undefined ? result : `${result}\n${warning}`;
 }
@@ -143,7 +143,7 @@ async function forgetOriginal(disk: Disk): Promise<void> {
 export const isInCharge = async (disk: Disk): Promise<boolean> =>
   (await isEntryOurs(disk)) || isOurUnit(await disk.text(layout.unit));
 
-export const stateOfUnit = ({ services, service }: Target): string =>
+export const describeUnitState = ({ services, service }: Target): string =>
   `${service?.name ?? unitName} ${services === undefined ? 'starts at the next boot' : 'is running'}.`;
 
 /**

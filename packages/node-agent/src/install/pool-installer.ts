@@ -4,7 +4,7 @@ import { StartError } from '@gardener-inplace/kube-runtime';
 import { paths } from '@gardener-inplace/node-update';
 import { parsePoolJournal, type PoolJournal } from '@gardener-inplace/node-update/internal';
 import type { Disk } from './disk.js';
-import { isInCharge, type Release, stage, stateOfUnit, switchFiles } from './installer.js';
+import { isInCharge, type Release, stage, describeUnitState, switchFiles } from './installer.js';
 import { layout, poolService, unitContent } from './layout.js';
 import { removeTemporaries, removeUnit, switchOver, type Target } from './switch-over.js';
 
@@ -27,7 +27,7 @@ export async function installForPools(target: Target, release: Release): Promise
   if (isSame && isEnabled && (await target.services?.process?.(poolService.name))?.mainPID !== 0) {
     await removeTemporaries(disk, poolService);
     if (!(await disk.has(layout.switching))) {
-      return `${layout.executable} is up to date. ${stateOfUnit(target)}`;
+      return `${layout.executable} is up to date. ${describeUnitState(target)}`;
     }
   }
   const { run, command } = await readPoolJournal(disk);
@@ -46,7 +46,7 @@ export async function installForPools(target: Target, release: Release): Promise
   } finally {
     await removeTemporaries(disk, poolService);
   }
-  return `Installed ${layout.executable}. ${stateOfUnit(target)}`;
+  return `Installed ${layout.executable}. ${describeUnitState(target)}`;
 }
 
 /** With `force`, a command that is running goes on unattended. */

@@ -68,7 +68,7 @@ export async function unchangedJobs(
  * The units that this boot is still starting, exactly as the config defines them. A restart would
  * only cut them off.
  */
-export async function jobsOfBoot(
+export async function listStartingUnitJobs(
   context: StepContext,
   bootID: string,
 ): Promise<readonly UnitJob[]> {

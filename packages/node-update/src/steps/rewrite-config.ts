@@ -1,7 +1,7 @@
 import type { Run } from '../journal/journal.js';
 import { readApplied, usable } from '../journal/last-applied.js';
 import { fetchedAndPresent, hasLostUnits, withLost } from '../plan/lost-plan.js';
-import { commandUnits, jobsOfBoot } from './command-units.js';
+import { commandUnits, listStartingUnitJobs } from './command-units.js';
 import { configureContainerd } from './configure-containerd.js';
 import { done, type Step, type StepContext } from './step.js';
 import type { StepName } from './step-name.js';
@@ -82,7 +82,7 @@ export async function noteBoot(context: StepContext): Promise<void> {
     plan: await withLost(plan, config, ports, settings),
     writtenOn: bootID,
     commanded: [],
-    jobs: await jobsOfBoot(context, bootID),
+    jobs: await listStartingUnitJobs(context, bootID),
     // A kubelet that stayed up on the last boot may not on this one.
     done: before.filter((name) => !rewriting.includes(name) && name !== 'await-kubelet-after-boot'),
   });

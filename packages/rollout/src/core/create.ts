@@ -95,7 +95,7 @@ function resolveEffectivePolicy({
 }
 
 /** The evictions of a pool. `known` is what the driver knows better. */
-export function disruptionsOfPool(
+export function createPoolDisruptions(
   pool: RolloutPool,
   policy: ResolvedPolicy,
   rolloutStart: number | undefined,

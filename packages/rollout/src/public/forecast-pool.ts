@@ -10,7 +10,7 @@ import type { NodePool } from '../drivers/conductor/node-pools.js';
 import { readConductorRecord } from '../drivers/conductor/record.js';
 import { runningPolicy } from '../drivers/conductor/running-policy.js';
 import type { ConductorSnapshot } from '../drivers/conductor/types.js';
-import { rolloutOfNodes } from '../drivers/nodes/driver.js';
+import { createNodesRollout } from '../drivers/nodes/driver.js';
 import { forecastInPlacePool } from '../drivers/nodes/forecast.js';
 import type { InPlacePoolSnapshot, NodesOptions, NodesSnapshot } from '../drivers/nodes/types.js';
 import { readableBudget } from '../objects/read.js';
@@ -179,7 +179,7 @@ function buildNodesForecast(
   });
   const budgets = snapshot.budgets.map((budget) => withStatus(readableBudget(budget), pods));
   const policy = withParsedWindow({ ...(options.policy ?? own), ...options.changes });
-  const context = rolloutOfNodes(
+  const context = createNodesRollout(
     { ...snapshot, pods, budgets },
     resolvePolicy(policy),
     now,

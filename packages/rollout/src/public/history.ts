@@ -7,7 +7,7 @@ import { explainNodePool, type ExplainNodePoolOptions } from '../drivers/conduct
 import type { NodePool } from '../drivers/conductor/node-pools.js';
 import { type ConductedUpdate, readConductorRecord } from '../drivers/conductor/record.js';
 import { planInPlacePool } from '../drivers/nodes/plan-pool.js';
-import { rolloutOfInPlacePool } from '../drivers/nodes/pool.js';
+import { createInPlacePoolRollout } from '../drivers/nodes/pool.js';
 import type { InPlacePoolSnapshot } from '../drivers/nodes/types.js';
 import { type PoolNode, readPoolNode } from '../node/pool-node.js';
 import { byName, nameOf } from '../objects/helpers.js';
@@ -111,7 +111,7 @@ function readPoolFacts(
 }
 
 function readInPlacePoolFacts(snapshot: InPlacePoolSnapshot, now: string): PoolFacts {
-  const { rollout, leftAlone, record, policy = {} } = rolloutOfInPlacePool(snapshot, now);
+  const { rollout, leftAlone, record, policy = {} } = createInPlacePoolRollout(snapshot, now);
   const { nodes, budget, versions } = planInPlacePool(snapshot, now);
   const members = [...rollout.nodes.map(({ node }) => node), ...leftAlone]
     .map((node) => readPoolNode(node))

@@ -192,7 +192,7 @@ function findGardenerPlaces(
 }
 
 /** A node that two pools select keeps both from completing, so either may set it aside. */
-function placeOfInPlacePool({ pool, nodes: given }: InPlacePoolSnapshot): Place {
+function findInPlacePoolPlace({ pool, nodes: given }: InPlacePoolSnapshot): Place {
   const record = parseNodesRecord(pool.status?.record ?? '');
   const progress = record?.progress ?? record?.memory;
   const all = given.map(readableNode);
@@ -213,7 +213,7 @@ function placeOfInPlacePool({ pool, nodes: given }: InPlacePoolSnapshot): Place 
   };
 }
 
-function placeOfLeasedPool(
+function findLeasedPoolPlace(
   { nodes: given, record }: LeasedPool,
   lease: ConductorSnapshot['lease'],
 ): Place {
@@ -300,8 +300,8 @@ function findPlaces(
   name: string,
   lease: ConductorSnapshot['lease'],
 ): readonly Place[] {
-  if ('review' in pool) return [placeOfInPlacePool(pool)];
-  if ('labels' in pool) return [placeOfLeasedPool(pool, lease)];
+  if ('review' in pool) return [findInPlacePoolPlace(pool)];
+  if ('labels' in pool) return [findLeasedPoolPlace(pool, lease)];
   return findGardenerPlaces(pool, name, lease);
 }
 

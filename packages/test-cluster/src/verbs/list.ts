@@ -52,7 +52,7 @@ export function readPage(
   const rest = position ? candidates.slice(positionAfter(candidates, position.after)) : candidates;
   const fits = selection.isNarrow ? ({ object }: Stored) => selection.matches(object) : () => true;
   // A read that may come from the cache ("0") is answered whole.
-  const end = limit > 0 && version !== '0' ? endOfPage(rest, limit, fits) : rest.length;
+  const end = limit > 0 && version !== '0' ? findEndOfPage(rest, limit, fits) : rest.length;
   const entries = selection.isNarrow ? rest.slice(0, end).filter(fits) : rest.slice(0, end);
   const last = entries.at(-1);
   if (end >= rest.length || !last) return { entries, revision };
@@ -65,7 +65,7 @@ export function readPage(
 }
 
 /** Where a page is full. What comes behind it may not be selected at all: nobody looks that far. */
-function endOfPage(
+function findEndOfPage(
   entries: readonly Stored[],
   limit: number,
   fits: (entry: Stored) => boolean,

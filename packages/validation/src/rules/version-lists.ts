@@ -272,9 +272,9 @@ export const staysAvailable: Rule<VersionLists> = {
         .filter((each) => isAvailable(before?.get(versionKey(each))) && !isAvailable(each))
         .map(versionKey),
     );
-    return entriesIn(own).flatMap((each) =>
-      withdrawn.has(versionKey(each))
-        ? forbidden(each.path, undefined, { version: each.version })
+    return entriesIn(own).flatMap((ownVersion) =>
+      withdrawn.has(versionKey(ownVersion))
+        ? forbidden(ownVersion.path, undefined, { version: ownVersion.version })
         : [],
     );
   },

@@ -16,7 +16,7 @@ import { withOperation } from '../operations.js';
 import { all, map, ok } from '../result.js';
 import { entryOf, isAbsent, listOf, plainShoot, sameContent } from '../values.js';
 import {
-  hashesOfPools,
+  createPoolHasher,
   noPools,
   poolsOf,
   recordedHashesOf,
@@ -59,7 +59,7 @@ export function releaseManualPools(
     return ok(shoot);
   }
   const pending = pendingWorkersOf(shoot).value ?? noPools;
-  const hashOf = hashesOfPools(shoot);
+  const hashOf = createPoolHasher(shoot);
   const listed = new Set([...pending.auto, ...pending.manual]);
   const pools = poolsOf(shoot).filter(
     ({ name, updateStrategy }) => isInPlace(updateStrategy) && listed.has(name),

@@ -35,16 +35,16 @@ import { entryOf, isAbsent, listOf, plainShoot } from '../values.js';
  */
 export function desiredHashOf(shoot: Input<Shoot>, pool: Input<ShootWorker>): Result<string> {
   warnOfKind(shoot, 'Shoot');
-  return hashOfPool(shoot, pool, shoot?.status?.credentials);
+  return computePoolHash(shoot, pool, shoot?.status?.credentials);
 }
 
 /** The same for one pool after the other. @internal */
-export function hashesOfPools(shoot: Shoot): (pool: ShootWorker) => Result<string> {
+export function createPoolHasher(shoot: Shoot): (pool: ShootWorker) => Result<string> {
   const credentialsOf = credentialsOfPools(shoot?.status?.credentials);
-  return (pool) => hashOfPool(shoot, pool, credentialsOf(pool.name));
+  return (pool) => computePoolHash(shoot, pool, credentialsOf(pool.name));
 }
 
-const hashOfPool = (
+const computePoolHash = (
   shoot: Input<Shoot>,
   pool: Input<ShootWorker>,
   credentials: Input<Credentials> | undefined,
@@ -89,7 +89,7 @@ export function addPendingPools(
   const shoot = plainShoot(shootInput);
   const known = new Set(listOf(worker?.spec?.pools).map(({ name }) => name));
   const recorded = recordedHashesOf(worker) ?? {};
-  const hashOf = hashesOfPools(shoot);
+  const hashOf = createPoolHasher(shoot);
   const checked = poolsOf(shoot)
     .filter(({ updateStrategy }) => isInPlace(updateStrategy))
     .map((pool) => {

@@ -44,7 +44,7 @@ export interface OperationEffect {
  * @param sent the Shoot before the server has removed operations such as `reconcile`
  * @internal
  */
-export function effectsOfOperations(
+export function createOperationEffects(
   old: Shoot,
   shoot: Shoot,
   sent: unknown,

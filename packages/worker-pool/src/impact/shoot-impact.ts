@@ -17,7 +17,7 @@ import { hasWorker } from '../gardenlet/pending-pools.js';
 import { credentialsOfPools } from '../hash/credentials-of-pools.js';
 import { sharedChanges } from './changed-fields.js';
 import type { PlacedPool } from './hash-triggers.js';
-import { effectsOfOperations } from './operation-triggers.js';
+import { createOperationEffects } from './operation-triggers.js';
 import {
   addedPool,
   changedPool,
@@ -100,7 +100,7 @@ export function assessImpact(
   const before = old === undefined ? [] : placed(old);
   const beforeByName = new Map(before.toReversed().map((each) => [each.pool.name, each]));
   const errorsByPool = byPool(errors);
-  const operationEffectsFor = effectsOfOperations(old ?? shoot, shoot, toPlain(request.shoot));
+  const operationEffectsFor = createOperationEffects(old ?? shoot, shoot, toPlain(request.shoot));
   const cloudProfile = toPlain(offeredProfile(request.cloudProfile));
   const context = {
     providerData,

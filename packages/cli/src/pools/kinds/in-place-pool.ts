@@ -18,7 +18,7 @@ import {
 import { planInPlacePool } from '@gardener-inplace/rollout/nodes';
 import type { Call } from '../../command-line/command.js';
 import { commandsFor } from '../../output/advised-commands.js';
-import { limitLines, reportOfPlan } from '../../output/pool-report.js';
+import { limitLines, summarizePlan } from '../../output/pool-report.js';
 import { shorten, writeLine } from '../../output/sanitize.js';
 import { knownChanges } from '../../output/versions.js';
 import { type ClusterObjects, ifGiven, uncheckedPods } from '../find-pool.js';
@@ -185,7 +185,7 @@ function buildInPlacePoolFigures(
   const doubt = findGenerationDoubt(pool);
   const report = {
     budget,
-    ...reportOfPlan(plan, absence ?? doubt),
+    ...summarizePlan(plan, absence ?? doubt),
     ...(versions && { versions: knownChanges(versions) }),
     ...(checks && { checks }),
   };

@@ -7,7 +7,7 @@ import type { ClusterObjects, LoadedPools } from '../find-pool.js';
 import { inPlacePool } from './in-place-pool.js';
 import { leasedPool, type LeasedSource } from './leased.js';
 import { machinePool } from './machines.js';
-import { poolOfNodes } from './nodes-alone.js';
+import { buildPoolFromNodes } from './nodes-alone.js';
 
 /** At most one of the first two lists has entries. */
 export interface PoolsByKind {
@@ -54,7 +54,7 @@ export function poolsByKind(
 export const poolsIn = (objects: ClusterObjects, kinds = poolsByKind(objects)): LoadedPools => ({
   pools: [
     ...kinds.withMachines.map((pool) => machinePool(pool, objects)),
-    ...kinds.nodesAlone.map((pool) => poolOfNodes(pool, objects)),
+    ...kinds.nodesAlone.map((pool) => buildPoolFromNodes(pool, objects)),
     ...kinds.inPlace.map((pool) => inPlacePool(pool, objects)),
     ...kinds.leased.map((pool) => leasedPool(pool, objects)),
   ],

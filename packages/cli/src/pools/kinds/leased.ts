@@ -12,7 +12,7 @@ import {
   setAsideWrite,
 } from '@gardener-inplace/rollout';
 import type { LeasedPool } from '@gardener-inplace/rollout/nodes';
-import { reportOfPlan } from '../../output/pool-report.js';
+import { summarizePlan } from '../../output/pool-report.js';
 import { Problem } from '../../problem/problem.js';
 import { type ClusterObjects, ifGiven, type LapsedLease, uncheckedPods } from '../find-pool.js';
 import type { Absence, Doubt, Pause, Pool, PoolFigures } from '../pool.js';
@@ -65,7 +65,7 @@ export function leasedPool(source: LeasedSource, objects: ClusterObjects): Pool 
   function report(policy: PoolPolicy, now: string): PoolFigures {
     const doubt = findLeasedPoolDoubt(source, objects.nodes);
     const absence = source.lapsed && describeProgramAbsence(source.lapsed);
-    const own = reportOfPlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
+    const own = summarizePlan(withHelpForLabels(planWith(policy, now), source), absence ?? doubt);
     const unavailableCount = alone.members.filter((each) => each.away).length;
     const limit = isAuto ? ((ifGiven(policy) ?? source.policy).maxUnavailable ?? 1) : '';
     return {

@@ -44,7 +44,7 @@ export const emptyPool = (name: string): NodePool => ({
   cluster: { nodes: [], pods: [], budgets: [] },
 });
 
-export function poolOfNodes(source: NodePool, objects: ClusterObjects): Pool {
+export function buildPoolFromNodes(source: NodePool, objects: ClusterObjects): Pool {
   const { name } = source;
   const facts = conductorFacts(objects, name);
   const doubt = objects.areLeasesHidden === true ? hiddenLease : undefined;

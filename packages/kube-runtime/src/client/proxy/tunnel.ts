@@ -23,7 +23,12 @@ export const connectThrough = async (
   const isSecure = address.protocol === 'https:';
   const host = hostOf(address);
   const port = portOf(address);
-  const options = { ...(isSecure && (await tlsOfProxy(host, facts))), host, port, signal };
+  const options = {
+    ...(isSecure && (await buildProxyTlsOptions(host, facts))),
+    host,
+    port,
+    signal,
+  };
   // Node dials even if the signal has aborted, and that socket then keeps the process alive.
   signal.throwIfAborted();
   const connect = async (): Promise<net.Socket> => {
@@ -73,7 +78,7 @@ export const connectThrough = async (
  * kubectl meets a proxy with the cluster's TLS settings. The system's authorities and the proxy's
  * own name count as well.
  */
-const tlsOfProxy = async (
+const buildProxyTlsOptions = async (
   host: string,
   { ca, cert, key, servername, rejectUnauthorized }: TlsFacts,
 ): Promise<tls.ConnectionOptions> => ({

@@ -1,7 +1,7 @@
 import { describeNodeOutage } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { byName, listed, nameOf } from '../../objects/helpers.js';
-import { coversUnavailable, limitUsedUp, useOfLimit } from '../gates/limit.js';
+import { coversUnavailable, limitUsedUp, computeLimitUse } from '../gates/limit.js';
 import { isLeftOut, type SetAsideNodes } from '../record/set-aside.js';
 import type { Budget, NodeGroup } from '../types.js';
 import type { ForecastGroup, ForecastInput, ForecastNode } from './input.js';
@@ -195,7 +195,7 @@ const sum = (tallies: readonly Tally[], count: (tally: Tally) => number): number
   tallies.reduce((total, each) => total + count(each), 0);
 
 const tallyLimitUse = (tallies: readonly Tally[], maxUnavailable: number, notBack = 0): Budget =>
-  useOfLimit({
+  computeLimitUse({
     maxUnavailable,
     replicas: sum(tallies, ({ group }) => group.size),
     available: sum(tallies, ({ available }) => available) - notBack,

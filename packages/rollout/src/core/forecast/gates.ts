@@ -37,7 +37,7 @@ const noneUnavailable: UnavailableNodes = new Map();
  * When a wait ends by itself, in milliseconds. `Infinity` if the blocker names no end, or one that
  * has passed.
  */
-export function endOfWait(blocker: Blocker | undefined, time: number): number {
+export function findEndOfWait(blocker: Blocker | undefined, time: number): number {
   const end = Date.parse(blocker?.until ?? '');
   return end > time ? end : Infinity;
 }
@@ -65,7 +65,7 @@ function firstOpening(
   for (let extensions = 0; extensions < mostExtensions; extensions += 1) {
     const blocker = ask(now);
     if (blocker === undefined) return { opensAt: now };
-    if (blocker.until === undefined || endOfWait(blocker, Date.parse(now)) === Infinity) {
+    if (blocker.until === undefined || findEndOfWait(blocker, Date.parse(now)) === Infinity) {
       return { permanent: blocker };
     }
     now = blocker.until;
@@ -171,7 +171,7 @@ export class NodeWaits {
     const known = this.timed.get(name);
     if (known?.isCertain === true && time < known.end) return known.blocker;
     const blocker = this.gates.ofNode(name, now, unavailable);
-    const end = endOfWait(blocker, time);
+    const end = findEndOfWait(blocker, time);
     if (blocker === undefined || end === Infinity) {
       this.timed.delete(name);
       return blocker;

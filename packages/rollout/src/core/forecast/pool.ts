@@ -14,7 +14,7 @@ import type { UnavailableNodes, StartContext } from '../types.js';
 import { healthyNode } from './assumptions.js';
 import { type BudgetModel, modelBudgets } from './budgets.js';
 import { Capacity, type SimulatedNode } from './capacity.js';
-import { endOfWait, NodeWaits } from './gates.js';
+import { findEndOfWait, NodeWaits } from './gates.js';
 import type { ForecastGroup, ForecastInput } from './input.js';
 import { Queues } from './queues.js';
 
@@ -104,8 +104,8 @@ export class SimulatedPool {
       ...this.ends.values(),
       ...this.notBack.values(),
       this.capacity.isJoining ? this.joinsAt : Infinity,
-      endOfWait(this.stop, time),
-      endOfWait(this.stopForUserSelection, time),
+      findEndOfWait(this.stop, time),
+      findEndOfWait(this.stopForUserSelection, time),
       this.waits.nextEnd(time, withHolds),
     );
   }

@@ -31,7 +31,7 @@ export function resolveLimit(value: IntOrString | undefined, total: number): num
  * The limit of a pool that has only the policy to go by. A percentage is rounded down, but not to
  * zero: the pool would never move.
  */
-export function limitOfPolicy({ maxUnavailable = 1 }: PoolPolicy, size: number): number {
+export function resolvePolicyLimit({ maxUnavailable = 1 }: PoolPolicy, size: number): number {
   const atLeast = Number.parseInt(String(maxUnavailable), 10) > 0 ? 1 : 0;
   return Math.min(Math.max(atLeast, resolveLimit(maxUnavailable, size)), maxSlots);
 }
@@ -48,7 +48,7 @@ interface LimitCounts extends Pick<Budget, 'replicas' | 'maxUnavailable' | 'sele
 }
 
 /** Nodes that are down or being updated use the limit up, and available surge adds to it. */
-export function useOfLimit({
+export function computeLimitUse({
   replicas,
   maxUnavailable,
   selected,

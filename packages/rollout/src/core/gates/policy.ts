@@ -152,7 +152,7 @@ export function pauseBetweenWaves({
 }
 
 /** How many nodes the policy lets start at once. */
-export function roomOfPolicy(observation: Observation): number {
+export function countAllowedStarts(observation: Observation): number {
   const { context, progress } = observation;
   return Math.min(
     missingCanaries(context, progress) ?? Infinity,

@@ -18,7 +18,7 @@ import { podMarkGate, requestGate, zoneGate } from './gates.js';
 import { neighbourBlocker } from './neighbours.js';
 import { currentZone, isLeftBehind, workersFirst } from './order.js';
 import { podHoldStart } from './pod-marks.js';
-import { roomOfPolicy } from './policy.js';
+import { countAllowedStarts } from './policy.js';
 import {
   collectUnavailable,
   eligible,
@@ -115,7 +115,7 @@ function repairs(
   observation: Observation,
   { isCounted }: StartContext,
 ) {
-  const room = selectionBlocker === undefined ? Math.min(free, roomOfPolicy(observation)) : 0;
+  const room = selectionBlocker === undefined ? Math.min(free, countAllowedStarts(observation)) : 0;
   if (room > 0 || free < 0) return { room };
   const hasSlot = ({ node, isWorking }: RolloutNode): boolean =>
     !isWorking && isReady(node) && node.spec?.unschedulable !== true;
@@ -128,7 +128,11 @@ function repairs(
   if (repairable.length === 0 || blockerFor('fix', observation) !== undefined) return { room };
   return {
     only: repairable,
-    room: Math.min(free || repairable.length, roomOfPolicy(observation), roomForFix(observation)),
+    room: Math.min(
+      free || repairable.length,
+      countAllowedStarts(observation),
+      roomForFix(observation),
+    ),
   };
 }
 
@@ -144,7 +148,10 @@ function alreadyCounted(
   if (isCounted === undefined || room > 0 || free !== 0) return {};
   const countedNodes = nodes.filter(({ node }) => isCounted(node));
   if (countedNodes.length === 0 || blockerFor('next', observation) !== undefined) return {};
-  return { only: countedNodes, room: Math.min(countedNodes.length, roomOfPolicy(observation)) };
+  return {
+    only: countedNodes,
+    room: Math.min(countedNodes.length, countAllowedStarts(observation)),
+  };
 }
 
 function chosen(queue: Queue, observation: Observation) {

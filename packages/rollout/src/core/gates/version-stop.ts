@@ -26,7 +26,7 @@ const alertMilliseconds = 10 * minute;
 const mostNames = 5;
 
 // The exported types list only the codes that they began with.
-const asOfPolicy = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
+const asPolicyBlocker = (blocker: Blocker): BlockerOfPolicy => blocker as BlockerOfPolicy;
 
 /** The gate. */
 export const versionStop = (observation: Observation): BlockerOfPolicy | undefined =>
@@ -68,7 +68,7 @@ function describeStop(observation: Observation, workload: FailedWorkload): Block
     workload: name,
     intro,
   });
-  return asOfPolicy(
+  return asPolicyBlocker(
     blocked(isCanary ? 'CANARY_UNHEALTHY' : 'PODS_NOT_STARTING', `on ${place}, ${cause}`, wayOut),
   );
 }
@@ -209,7 +209,7 @@ export function calmingWorkload({
   if (workload === undefined) return undefined;
   const until = timestamp(stableAt(workload));
   const cause = `on updated node ${workload.nodes[0]}, ${workloadTitle(workload)} has only just stopped failing`;
-  return asOfPolicy(
+  return asPolicyBlocker(
     blocked('PODS_NOT_STARTING', cause, {
       help: `the rollout goes on at ${shownTime(until)} if that lasts`,
       until,

@@ -102,7 +102,7 @@ const unreadyDaemons = (pods: readonly Pod[]): readonly Pod[] =>
       !isReady(pod),
   );
 
-const titleOfDaemon = (pod: Pod): string =>
+const describeDaemonPod = (pod: Pod): string =>
   isStatic(pod)
     ? `static pod ${podName(pod)}`
     : `pod ${podName(pod)} of DaemonSet ${stableNameOf(pod)}`;
@@ -173,7 +173,7 @@ function hasTurnedBad(
 }
 
 /** machine-controller-manager notes on a node which taints its pool asks for. */
-function taintsOfPool({ metadata }: Node): unknown {
+function readPoolTaints({ metadata }: Node): unknown {
   try {
     const text =
       metadata?.annotations?.['node.machine.sapcloud.io/last-applied-anno-labels-taints'] ?? '{}';
@@ -205,7 +205,7 @@ export function compareWithBaseline(
     (taint) => !before.taints.includes(taintName(taint)) && !mayChange(taint.key),
   );
   const wanted =
-    newTaints.length === 0 ? [] : [settings.wantedTaints, taintsOfPool(node)].flatMap(taintKeys);
+    newTaints.length === 0 ? [] : [settings.wantedTaints, readPoolTaints(node)].flatMap(taintKeys);
   const problemConditions = parseProblemConditions(settings.problemConditions);
   return [
     ...Object.entries(before.devices)
@@ -229,7 +229,7 @@ export function compareWithBaseline(
       .filter((pod) => !unready.includes(stableNameOf(pod)) && !mayChange(stableNameOf(pod)))
       .map((pod) => ({
         subject: identifyWorkload(pod).name,
-        text: `${titleOfDaemon(pod)} is not ready`,
+        text: `${describeDaemonPod(pod)} is not ready`,
       })),
   ];
 }

@@ -31,7 +31,7 @@ const isUntouched = ({ phase, marks }: NodeState): boolean =>
  * A node that leaves was removed on purpose only if it is the tracked one, is ready, and no update
  * is at work on it.
  */
-export const removalOfLeaving = (node: Node, state: NodeState, uid: string): Removal =>
+export const classifyDeparture = (node: Node, state: NodeState, uid: string): Removal =>
   (node.metadata?.uid ?? '') === uid && isReady(node) && isUntouched(state)
     ? 'intended'
     : 'unexplained';

@@ -130,7 +130,7 @@ export const workloadsToRead = (
     .slice(0, maximumReads);
 
 /** A ReplicaSet is named after its Deployment. */
-const titleOfOwner = (owner: string): string =>
+const describeOwner = (owner: string): string =>
   owner.startsWith('ReplicaSet/') && templateHashSuffix.test(owner)
     ? owner.replace(templateHashSuffix, '').replace('ReplicaSet/', 'Deployment ')
     : owner.replace('/', ' ');
@@ -169,7 +169,7 @@ export function recoveryProblem(
     if (ready >= wanted) continue;
     const unready = pods.find((pod) => !isUp(pod));
     if (unready !== undefined) return { cause: describeUnreadyPod(unready) };
-    const cause = `${owner === undefined ? `the workload with UID ${uid}` : titleOfOwner(owner)} has ${ready} of ${wanted} pods`;
+    const cause = `${owner === undefined ? `the workload with UID ${uid}` : describeOwner(owner)} has ${ready} of ${wanted} pods`;
     if (desired !== undefined) return { cause, missing: 'wanted' };
     if (isFinite !== true) unseen ??= { cause, missing: 'unseen' };
   }

@@ -29,7 +29,7 @@ export const hasSoaked = (
   Date.parse(soakedAt) - Date.parse(soakingSince) >= soak;
 
 /** How far the soak had come under the policy that stored it. */
-export function stageOfSoak({ soakingSince, soakedAt }: StoredProof = {}):
+export function classifySoak({ soakingSince, soakedAt }: StoredProof = {}):
   | 'not begun'
   | 'running'
   | 'passed' {

@@ -84,7 +84,7 @@ export function nodeReport(
   const blocker =
     evidence?.explained(facts.blocker, { node, pods, problemConditions }) ?? facts.blocker;
   const agentProblems = readAgentProblems(node);
-  const podProblems = pods.flatMap(errorOfPod).sort();
+  const podProblems = pods.flatMap(describePodError).sort();
   const staging = stagingOf(node);
   const versions = readNodeVersions(node);
   const taintOwner = taintedBy(node);
@@ -108,7 +108,7 @@ export function nodeReport(
   };
 }
 
-function errorOfPod(pod: Pod): readonly string[] {
+function describePodError(pod: Pod): readonly string[] {
   // An error does not depend on the time.
   const problem = diagnosePod(pod, 0, undefined);
   return problem?.hasError === true ? [`pod ${podName(pod)} ${problem.text}`] : [];

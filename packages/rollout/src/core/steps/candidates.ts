@@ -7,7 +7,7 @@ import { decide, decideEach, type Decision } from '../../objects/write.js';
 import type { RolloutNode } from '../node.js';
 import { isDrainedElsewhere, markNode, transition, type UpdateContext } from './driver.js';
 import { staysProtected } from './release.js';
-import { taintOfCandidate } from './soft-taints.js';
+import { planCandidateTaint } from './soft-taints.js';
 
 /**
  * Makes outdated nodes candidates, and lets those go that turn out to need no update before theirs
@@ -79,6 +79,6 @@ function markCandidate(rollout: UpdateContext, member: RolloutNode): Decision | 
     'candidate',
     `Node/${member.name}`,
     why,
-    markNode(rollout, member, [...then, ...queue, ...taintOfCandidate(rollout, member)]),
+    markNode(rollout, member, [...then, ...queue, ...planCandidateTaint(rollout, member)]),
   );
 }

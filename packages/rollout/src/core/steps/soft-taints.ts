@@ -19,7 +19,7 @@ const needsTaint = (
 ): boolean => !isLeaving && (settings.staysTainted === true || !isLeftOut(setAside, name));
 
 /** What the patch that makes a node a candidate does about its taint. */
-export function taintOfCandidate(
+export function planCandidateTaint(
   rollout: UpdateContext,
   member: RolloutNode,
 ): readonly TaintEffect[] {

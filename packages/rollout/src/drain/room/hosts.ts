@@ -114,14 +114,14 @@ export function findShortage({ free, ports }: Space, needs: Needs): string | und
  */
 export interface Search {
   readonly at: (index: number) => Host | undefined;
-  readonly refusalOf: (host: Host) => string | undefined;
+  readonly findRefusal: (host: Host) => string | undefined;
   /** How many hosts each refusal has ruled out so far. */
   readonly refusals: ReadonlyMap<string, number>;
 }
 
 function startSearch(
   hosts: readonly Host[],
-  refusalOf: Search['refusalOf'],
+  findRefusal: Search['findRefusal'],
   effort: Effort,
 ): Search {
   const suitable: Host[] = [];
@@ -129,14 +129,14 @@ function startSearch(
   let next = 0;
   function at(index: number): Host | undefined {
     for (; suitable.length <= index && next < hosts.length; next += 1) {
-      const refusal = refusalOf(hosts[next]!);
+      const refusal = findRefusal(hosts[next]!);
       if (refusal === undefined) suitable.push(hosts[next]!);
       else refusals.set(refusal, (refusals.get(refusal) ?? 0) + 1);
       effort.steps += 1;
     }
     return suitable[index];
   }
-  return { at, refusalOf, refusals };
+  return { at, findRefusal, refusals };
 }
 
 export interface SearchFacts {
@@ -162,7 +162,7 @@ export function indexSearches({
     const mounts = volumeClaimsOf(pod).flatMap(
       (claim) => volumes.get(claim)?.nodeAffinity?.required ?? [],
     );
-    function refusalOf({ node, taints, isDown, space }: Host): string | undefined {
+    function findRefusal({ node, taints, isDown, space }: Host): string | undefined {
       if (isDown) return 'not Ready';
       if (!toleratesAll(pod, taints)) return 'a cordon or taint';
       if (!isSelectedBy(pod, node)) return 'no match for its node selector';
@@ -186,7 +186,7 @@ export function indexSearches({
       [...needs.requests],
       needs.ports,
     ]);
-    const search = known.get(key) ?? startSearch(hosts, refusalOf, effort);
+    const search = known.get(key) ?? startSearch(hosts, findRefusal, effort);
     if (known.size >= maximumSearches) known.clear();
     known.set(key, search);
     return search;

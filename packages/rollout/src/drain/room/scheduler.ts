@@ -100,7 +100,7 @@ export function createSchedulers(
         else count(refusal, 1);
       }
       if (choices.length > 0) return { choices };
-      const ofDrained = search.refusalOf(drained);
+      const ofDrained = search.findRefusal(drained);
       for (const [refusal, all] of search.refusals) {
         const others = all - Number(refusal === ofDrained);
         if (others > 0) count(refusal, others);

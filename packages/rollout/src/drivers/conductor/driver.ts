@@ -10,9 +10,9 @@ import { recordUnreadable } from '../../objects/reasons.js';
 import { factShapes } from '../../objects/shapes.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
 import { withPodHold } from '../../policy/rules.js';
-import { createRollout, disruptionsOfPool } from '../../core/create.js';
+import { createRollout, createPoolDisruptions } from '../../core/create.js';
 import type { UpdateState } from '../../core/node.js';
-import { removalOfLeaving } from '../../core/observe/nodes.js';
+import { classifyDeparture } from '../../core/observe/nodes.js';
 import { parseProgress, type RolloutProgress } from '../../core/record/progress.js';
 import { readStall } from '../../core/record/stall.js';
 import type { Driver, RolloutPool, RolloutContext } from '../../core/types.js';
@@ -37,7 +37,7 @@ export interface Abilities {
   readonly drains?: boolean;
 }
 
-export function rolloutOfConductor(
+export function createConductorRollout(
   view: ConductorView,
   snapshot: DrainingSnapshot,
   configuredPolicy: PoolPolicy,
@@ -124,7 +124,7 @@ export function rolloutOfConductor(
       unavailableNodes.flatMap(({ name, outOfService }) =>
         slots.has(name) ? [] : `${name} (${outOfService ?? 'selected'})`,
       ),
-    disruptions: disruptionsOfPool(pool, policy, record && rolloutStartTime(record), {
+    disruptions: createPoolDisruptions(pool, policy, record && rolloutStartTime(record), {
       otherNodes:
         snapshot.otherNodes &&
         lazy(() => readNodeObjects('planConductor', { nodes: snapshot.otherNodes! }).nodes),
@@ -171,7 +171,7 @@ const leaseName = (pool: string): string =>
   `${conductorLease(pool).namespace}/${conductorLease(pool).name}`;
 
 const isRemovedOnPurpose = ({ isBeingRemoved, node }: ObservedNode, uid: string): boolean =>
-  isBeingRemoved && removalOfLeaving(node, readPoolNode(node), uid) === 'intended';
+  isBeingRemoved && classifyDeparture(node, readPoolNode(node), uid) === 'intended';
 
 /**
  * The policy's progress without the nodes that lost their slot before their update finished. The

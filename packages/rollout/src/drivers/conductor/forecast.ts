@@ -7,7 +7,7 @@ import { hasRolloutBegun, permanentObstacle } from '../../core/forecast/input.js
 import { simulate } from '../../core/forecast/simulate.js';
 import type { RolloutForecast } from '../../core/forecast/types.js';
 import { startInput } from '../../core/gates/candidates.js';
-import { asConducted, rolloutOfConductor } from './driver.js';
+import { asConducted, createConductorRollout } from './driver.js';
 import type { ConductorSnapshot } from './types.js';
 import { viewConductor } from './view.js';
 
@@ -28,7 +28,7 @@ export function forecastConductor(
   const started = new Map(
     [...view.started].map(([name, slot]) => [name, { ...slot, isSuperseded: false }]),
   );
-  const rollout = rolloutOfConductor({ ...view, started }, snapshot, policy, now);
+  const rollout = createConductorRollout({ ...view, started }, snapshot, policy, now);
   const nodes = rollout.nodes.map((member) => {
     const obstacle = member.state === 'waiting' ? permanentObstacle(rollout, member) : undefined;
     const isDown =

@@ -14,7 +14,7 @@ import type { Clock } from '../../core/record/stall.js';
 import type { Starts } from '../../core/outcome.js';
 import { closingWrites } from './closing.js';
 import { cordonWrite, drainStep, releaseWrites } from './drain.js';
-import { type Abilities, type ConductorRollout, rolloutOfConductor } from './driver.js';
+import { type Abilities, type ConductorRollout, createConductorRollout } from './driver.js';
 import { isWaiting, type ObservedNode, observeNode } from './observe.js';
 import { judgeConducted } from './reasons.js';
 import type { ConductorRecord } from './record.js';
@@ -129,7 +129,7 @@ export function decideConductor(
     configuredPolicy,
     stored.ok && stored.value?.endedAt === undefined ? stored.value?.policy : undefined,
   );
-  const rollout = rolloutOfConductor(view, snapshot, policy, now, abilities);
+  const rollout = createConductorRollout(view, snapshot, policy, now, abilities);
   const { canGiveBack: drains } = rollout.disruptions.facts;
   const gate = rollout.starts();
   const nodes = nodeStatuses(view, rollout);

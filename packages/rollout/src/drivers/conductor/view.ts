@@ -10,7 +10,7 @@ import { readNodeObjects } from '../../drain/cluster.js';
 import type { PersistentVolume } from '../../drain/local-volumes.js';
 import { refuseStayingPods, requireValidPolicy } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { limitOfPolicy } from '../../core/gates/limit.js';
+import { resolvePolicyLimit } from '../../core/gates/limit.js';
 import { parseProgress } from '../../core/record/progress.js';
 import { isLeftOut, type SetAsideNodes, setAsideNodes } from '../../core/record/set-aside.js';
 import { isUnavailable, type ObservedNode, observeNode } from './observe.js';
@@ -70,7 +70,7 @@ export function viewConductor(
   const { drainTimeoutMilliseconds, updateTimeoutMilliseconds } = resolvePolicy(policy);
   const limits = {
     maxUnavailable: Math.min(
-      limitOfPolicy(policy, nodes.length),
+      resolvePolicyLimit(policy, nodes.length),
       policy.manualMaximumParallel ?? Infinity,
     ),
     deadlineMilliseconds: drainTimeoutMilliseconds + updateTimeoutMilliseconds,

@@ -1,7 +1,7 @@
 import type { MachineSet } from '@gardener-inplace/api';
 import { countWhere } from '../../objects/helpers.js';
 import type { ResolvedPolicy } from '../../policy/policy.js';
-import { resolveLimit, useOfLimit } from '../../core/gates/limit.js';
+import { resolveLimit, computeLimitUse } from '../../core/gates/limit.js';
 import type { Budget } from '../../core/types.js';
 import { atLeastOne, type Fenceposts, resolveDeploymentLimits } from './fenceposts.js';
 import { isDeleted } from './ownership.js';
@@ -61,18 +61,18 @@ export const wantedMachines = (deployment: DeploymentView): number =>
  * @source machine-controller-manager, deployment_inplace.go
  */
 export function maxUnavailableOf(view: PoolView, policy: ResolvedPolicy): number {
-  const limits = limitsOfPool(view, policy);
+  const limits = resolvePoolLimits(view, policy);
   return limits === undefined ? 0 : Math.min(atLeastOne(limits), view.replicas);
 }
 
 /** Whether both limits resolve to 0, so that 1 applies instead. */
 export function isBudgetRaised(view: PoolView, policy: ResolvedPolicy): boolean {
-  const limits = limitsOfPool(view, policy);
+  const limits = resolvePoolLimits(view, policy);
   return limits !== undefined && limits.surge === 0 && limits.unavailable === 0;
 }
 
 /** Both limits as configured, before the raise to 1. Undefined if there is nothing to limit. */
-function limitsOfPool(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
+function resolvePoolLimits(view: PoolView, policy: ResolvedPolicy): Fenceposts | undefined {
   const limits = view.deployments
     .map(({ object }) => resolveDeploymentLimits(object))
     .filter((each) => each !== undefined);
@@ -92,7 +92,7 @@ export function budgetOf(view: PoolView, policy: ResolvedPolicy): Budget {
   const aside = leftOut(view);
   const sum = (count: (deployment: DeploymentView) => number): number =>
     view.deployments.reduce((total, each) => total + count(each), 0);
-  return useOfLimit({
+  return computeLimitUse({
     replicas: view.replicas,
     maxUnavailable: maxUnavailableOf(view, policy),
     available: countWhere(

@@ -7,9 +7,9 @@ import { recordUnreadable } from '../../objects/reasons.js';
 import { parseTimeout } from '../../objects/time.js';
 import { refuseStayingPods } from '../../policy/check.js';
 import { type PoolPolicy, resolvePolicy } from '../../policy/policy.js';
-import { createRollout, disruptionsOfPool } from '../../core/create.js';
+import { createRollout, createPoolDisruptions } from '../../core/create.js';
 import { notBack } from '../../core/gates/limit.js';
-import { removalOfLeaving } from '../../core/observe/nodes.js';
+import { classifyDeparture } from '../../core/observe/nodes.js';
 import { isLeftOut } from '../../core/record/set-aside.js';
 import type { UpdateDriver } from '../../core/steps/driver.js';
 import type { Driver, RolloutPool } from '../../core/types.js';
@@ -147,7 +147,7 @@ function createMachinesDriver(
     isKnownTarget: ({ member }, target) =>
       target === member.deployment.hash || setWithHash(member, target) !== undefined,
     staging: { checksum: snapshot.expected?.checksum },
-    disruptions: disruptionsOfPool(
+    disruptions: createPoolDisruptions(
       pool,
       policy,
       policy.drainDespiteImpossibleBudgets ? rolloutStart(view) : Infinity,
@@ -255,7 +255,7 @@ function createRemovalLookup(view: PoolView): Driver['classifyRemoval'] {
     const member = members().get(name);
     if (member === undefined) {
       const orphan = view.orphanedNodes.find((node) => nameOf(node) === name);
-      const shown = orphan && removalOfLeaving(orphan, decodeNode(orphan), uid);
+      const shown = orphan && classifyDeparture(orphan, decodeNode(orphan), uid);
       // After a scale-down, the pool is not short of nodes. A Node that outlasts its Machine comes
       // from a lagging watch, and may only appear to be healthy.
       return shown !== 'unexplained' && missingNodes(view) > 0 ? 'unseen' : shown;
@@ -266,7 +266,7 @@ function createRemovalLookup(view: PoolView): Driver['classifyRemoval'] {
       return isLeavingPool && missingNodes(view) === 0 ? undefined : 'unexplained';
     }
     return isLeavingPool || whyBeingRemoved(node) !== undefined
-      ? removalOfLeaving(node, { ...state, phase }, uid)
+      ? classifyDeparture(node, { ...state, phase }, uid)
       : undefined;
   };
 }

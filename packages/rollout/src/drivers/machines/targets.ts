@@ -1,4 +1,4 @@
-import { beginAgain, stageOfSoak } from '../../core/proof/state.js';
+import { beginAgain, classifySoak } from '../../core/proof/state.js';
 import { blocked } from '../../objects/blocker.js';
 import { nameOf, own } from '../../objects/helpers.js';
 import { minute, shownTime, timestamp } from '../../objects/time.js';
@@ -36,7 +36,7 @@ export function followTargets(
     isNewRollout && isAuto
       ? deployments.filter((each) => storedHashOf(each) === each.hash && !isLeaving(each))
       : [];
-  const hasPassed = stageOfSoak(progress) === 'passed';
+  const hasPassed = classifySoak(progress) === 'passed';
   // The canary of the new template would count as proof for the old one.
   const unproven = behind.find(
     ({ members }) => canary > 0 && (!hasPassed || members.some(isInRollout)),
@@ -59,9 +59,9 @@ export function followTargets(
     };
   }
   const rolling = deployments.filter(
-    (each) =>
-      each.isAuto === isAuto &&
-      (storedHashOf(each) !== undefined || each.members.some(isInRollout)),
+    (deployment) =>
+      deployment.isAuto === isAuto &&
+      (storedHashOf(deployment) !== undefined || deployment.members.some(isInRollout)),
   );
   const targets = Object.fromEntries(
     rolling

@@ -30,10 +30,10 @@ import {
 import { recordUnreadable } from '../../objects/reasons.js';
 import { selectedPods } from '../../policy/pod-selector.js';
 import type { PoolPolicy, ResolvedPolicy } from '../../policy/policy.js';
-import { createRollout, disruptionsOfPool } from '../../core/create.js';
-import { limitOfPolicy, useOfLimit } from '../../core/gates/limit.js';
+import { createRollout, createPoolDisruptions } from '../../core/create.js';
+import { resolvePolicyLimit, computeLimitUse } from '../../core/gates/limit.js';
 import type { NodeFacts } from '../../core/node.js';
-import { hasSlotInPool, removalOfLeaving, withUpdateState } from '../../core/observe/nodes.js';
+import { hasSlotInPool, classifyDeparture, withUpdateState } from '../../core/observe/nodes.js';
 import { noProgress, type PoolMemory, readProgress } from '../../core/record/progress.js';
 import {
   formatRecord,
@@ -129,7 +129,7 @@ export interface Overlay {
 }
 
 /** The rollout of a pool of nodes without Machines. */
-export function rolloutOfNodes(
+export function createNodesRollout(
   snapshot: NodesSnapshot,
   policy: ResolvedPolicy,
   now: string,
@@ -238,7 +238,7 @@ export function rolloutOfNodes(
       memory: record?.memory,
       isNewRollout: record !== undefined && record.templateHash !== target,
     }),
-    disruptions: disruptionsOfPool(pool, policy, Date.parse(record?.startedAt ?? now)),
+    disruptions: createPoolDisruptions(pool, policy, Date.parse(record?.startedAt ?? now)),
     staging: {},
     lostNodeDeadline: (_, since) => Date.parse(since) + policy.updateTimeoutMilliseconds,
 
@@ -256,7 +256,7 @@ export function rolloutOfNodes(
       if (!names.has(name)) return node.metadata?.uid === uid ? 'elsewhere' : undefined;
       return whyBeingRemoved(node) === undefined
         ? undefined
-        : removalOfLeaving(node, decodeNode(node), uid);
+        : classifyDeparture(node, decodeNode(node), uid);
     },
     ...overlay?.driver,
   };
@@ -274,7 +274,7 @@ export function rolloutOfNodes(
   };
 }
 
-export type NodesRollout = ReturnType<typeof rolloutOfNodes>;
+export type NodesRollout = ReturnType<typeof createNodesRollout>;
 
 /** Whether this pool made the node a candidate, and no pool has given it a slot. */
 const isOurCandidate = (id: string | undefined, node: Node): boolean =>
@@ -361,10 +361,10 @@ function countLimitUse(
 ): Budget {
   const isAside = (name: string): boolean => isLeftOut(setAside, name);
   const leaving = countWhere(left, (each) => isAtWork(each) && !isAside(nameOf(each.node)));
-  return useOfLimit({
+  return computeLimitUse({
     // A lost node keeps its slot, which the core counts.
     replicas: size + leaving,
-    maxUnavailable: limitOfPolicy(policy, size),
+    maxUnavailable: resolvePolicyLimit(policy, size),
     available: countWhere(nodes, ({ name, isWorking }) => isWorking || isAside(name)),
     selected: countWhere(nodes, ({ name }) => slots.has(name) && !isAside(name)) + leaving,
   });

@@ -12,7 +12,7 @@ import { simulate } from '../../core/forecast/simulate.js';
 import type { NodeForecast, RolloutForecast } from '../../core/forecast/types.js';
 import { withUpdateState } from '../../core/observe/nodes.js';
 import { planInPlacePool } from './plan-pool.js';
-import { rolloutOfInPlacePool } from './pool.js';
+import { createInPlacePoolRollout } from './pool.js';
 import type { InPlacePoolSnapshot } from './types.js';
 
 /**
@@ -44,7 +44,13 @@ export function forecastInPlacePool(
     nodes: nodes.map((node) => (unasked.has(node) ? asOutdated(node, given.pool, now) : node)),
   };
   const snapshot = afterEndsAt === undefined ? answered : afterOthers(answered, nodes);
-  const { rollout, policy = {}, invalid, unknown, leftAlone } = rolloutOfInPlacePool(snapshot, now);
+  const {
+    rollout,
+    policy = {},
+    invalid,
+    unknown,
+    leftAlone,
+  } = createInPlacePoolRollout(snapshot, now);
   // A node whose agent has not said whether it needs the update is left out of the round, but the
   // forecast has to name it.
   const input = forecastInput(

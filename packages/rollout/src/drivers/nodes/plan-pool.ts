@@ -31,7 +31,7 @@ import type { Selection } from '../../core/steps/select.js';
 import { buildPoolConditions, wasComplete } from './conditions.js';
 import { formatUnhealthyMark } from './memory.js';
 import { buildNodesPlan } from './plan.js';
-import { type PoolRollout, rolloutOfInPlacePool } from './pool.js';
+import { type PoolRollout, createInPlacePoolRollout } from './pool.js';
 import { unacknowledgedSince } from './reports.js';
 import { summarizePool } from './summary.js';
 import type { InPlacePoolPlan, InPlacePoolSnapshot } from './types.js';
@@ -73,7 +73,7 @@ export function planInPlacePool(
     'budgets',
     'review',
   ]);
-  const poolRollout = rolloutOfInPlacePool(snapshot, now);
+  const poolRollout = createInPlacePoolRollout(snapshot, now);
   const { rollout, unknown } = poolRollout;
   const { pool } = snapshot;
   const generation = pool.metadata?.generation ?? 0;
@@ -94,7 +94,9 @@ export function planInPlacePool(
         return unknown(name) ?? waitingForAgent;
       }
       if (phase === 'Draining' && target === undefined) {
-        return unknown(name) ?? poolRollout.refusalOf(name) ?? poolRollout.findPauseReason(member);
+        return (
+          unknown(name) ?? poolRollout.findRefusal(name) ?? poolRollout.findPauseReason(member)
+        );
       }
       return holdsSlot(phase) ? undefined : unknown(name);
     },
@@ -200,7 +202,7 @@ function withReadableTarget(call: Call, { spec }: InPlacePool, revision: string)
 const cancelUnstartedUpdates = ({
   rollout,
   revision,
-  refusalOf,
+  findRefusal,
   unknown,
   findPauseReason,
   requests,
@@ -221,7 +223,7 @@ const cancelUnstartedUpdates = ({
     const refusal =
       overlap ??
       (unacknowledgedSince(node) === undefined ? undefined : whyUnknown) ??
-      refusalOf(name);
+      findRefusal(name);
     if (refusal !== undefined) return giveBack(rollout, node, refusal.cause);
     if (!isOutdated) return undefined;
     const blocker =

@@ -25,7 +25,7 @@ import {
   formatNodesRecord,
   type NodesRecord,
   type NodesRollout,
-  rolloutOfNodes,
+  createNodesRollout,
 } from './driver.js';
 import { requireValidInput } from './input.js';
 import { type Summary, summarizePool } from './summary.js';
@@ -68,7 +68,7 @@ export function planNodes(
   const now = requireTimestamp(time, 'planNodes: now');
   requireValidInput(snapshot, options);
   requireValidPolicy('planNodes', policy);
-  const nodesRollout = rolloutOfNodes(snapshot, resolvePolicy(policy), now, options);
+  const nodesRollout = createNodesRollout(snapshot, resolvePolicy(policy), now, options);
   const summary = summarizePool(nodesRollout.rollout, nodesRollout.left);
   const poolStatus = summary.status();
   return {

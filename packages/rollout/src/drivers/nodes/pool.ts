@@ -19,7 +19,7 @@ import {
   readMarks,
   revisionOf,
 } from '@gardener-inplace/node-state/internal';
-import { stageOfSoak } from '../../core/proof/state.js';
+import { classifySoak } from '../../core/proof/state.js';
 import { blocked, type Blocker, createBlocker } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { inOrder } from '../../objects/read.js';
@@ -32,7 +32,7 @@ import type { Gate } from '../../core/gate.js';
 import type { NodeFacts } from '../../core/node.js';
 import { isLeftOut, isReregistered } from '../../core/record/set-aside.js';
 import { awaitedPool, poolsBefore } from './after.js';
-import { rolloutOfNodes } from './driver.js';
+import { createNodesRollout } from './driver.js';
 import { memoryOnNodes } from './memory.js';
 import {
   agentNeeds,
@@ -99,7 +99,7 @@ const notSelected = (node: string): Blocker =>
     },
   );
 
-export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string) {
+export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: string) {
   const { pool, pools, nodes: given, review, ...facts } = snapshot;
   const name = nameOf(pool);
   const otherPools = pools.filter((each) => nameOf(each) !== name);
@@ -115,7 +115,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     canaries = [],
     targets,
   } = { ...memory, ...record?.progress };
-  const soak = stageOfSoak(record?.progress);
+  const soak = classifySoak(record?.progress);
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
   const unhealthy = new Set([
     ...tracks.filter(({ state }) => state === 'worse').map((each) => each.name),
@@ -253,7 +253,7 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   const oldAgents = new Map(
     members.map((node) => [nameOf(node), oldAgentOn(asSeenByPool(node), needs)]),
   );
-  const refusalOf = (node: string): Blocker | undefined => {
+  const findRefusal = (node: string): Blocker | undefined => {
     const refusal = own(review.refusals, node);
     return invalid ?? (refusal && createBlocker(refusal)) ?? oldAgents.get(node);
   };
@@ -314,11 +314,12 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     const mayRetarget =
       isOurs &&
       !(
-        holdsSlot(member.phase) && (refusalOf(member.name) ?? findPauseReason(member)) !== undefined
+        holdsSlot(member.phase) &&
+        (findRefusal(member.name) ?? findPauseReason(member)) !== undefined
       );
     const isDisowned = answer === undefined || unknown(member.name)?.code === 'POOL_OVERLAP';
     const isWithheld =
-      member.phase === 'Draining' && (refusalOf(member.name) !== undefined || isDisowned);
+      member.phase === 'Draining' && (findRefusal(member.name) !== undefined || isDisowned);
     // To the core, a finished node that waits again means a new version, which clears the failures
     // recorded for the old one.
     const isDone =
@@ -345,14 +346,14 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
   }
 
   const gate: Gate = (node, facts) =>
-    refusalOf(nameOf(node)) ??
+    findRefusal(nameOf(node)) ??
     unknown(nameOf(node)) ??
     selectionBlocker ??
     sharing?.gate(nameOf(node), (facts.away ?? []).map(nameOf));
   const stored = { target, record: pool.status?.record };
   const isDamaged = stored.record !== undefined && record === undefined;
   const policyBlocker = policy === undefined ? invalid : undefined;
-  const nodesRollout = rolloutOfNodes(
+  const nodesRollout = createNodesRollout(
     {
       ...facts,
       ...stored,
@@ -414,10 +415,10 @@ export function rolloutOfInPlacePool(snapshot: InPlacePoolSnapshot, now: string)
     sharing,
     foreign,
     unknown,
-    refusalOf,
+    findRefusal,
     findPauseReason,
     isPlanned: isPlanned && selectionBlocker === awaited,
   };
 }
 
-export type PoolRollout = ReturnType<typeof rolloutOfInPlacePool>;
+export type PoolRollout = ReturnType<typeof createInPlacePoolRollout>;

@@ -22,7 +22,7 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import { claimId } from '@gardener-inplace/node-state/marks';
 import { wasUpForADay } from '../../core/observe/known-versions.js';
-import { stageOfSoak } from '../../core/proof/state.js';
+import { classifySoak } from '../../core/proof/state.js';
 import { readAgentProblems } from '../../node/agent-problems.js';
 import { successTime } from '../../node/history.js';
 import { isUnanswered } from '../../node/staging-requests.js';
@@ -285,7 +285,7 @@ function isRoundProven(
   const areBack = tracked.every(
     ({ name, state }) => state === 'back' || isRequestTarget(latestSlotOf(name)),
   );
-  return areBack && (canaries.length === 0 || stageOfSoak(progress) === 'passed');
+  return areBack && (canaries.length === 0 || classifySoak(progress) === 'passed');
 }
 
 export const hasRoundEnded = (record: NodesRecord | undefined): boolean =>

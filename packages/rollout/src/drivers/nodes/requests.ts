@@ -16,7 +16,7 @@ import {
 } from '@gardener-inplace/node-state/internal';
 import type { NodeFacts } from '../../core/node.js';
 import { activeStops } from '../../core/observe/failed-workloads.js';
-import { stageOfSoak, wereCanariesTried } from '../../core/proof/state.js';
+import { classifySoak, wereCanariesTried } from '../../core/proof/state.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import type { SetAsideNodes } from '../../core/record/set-aside.js';
 import { quoted } from '../../core/status/evidence.js';
@@ -153,7 +153,7 @@ function describeDelay(facts: RequestFacts, node: Node): string | undefined {
 function isNeededAsCanary({ stored, answers }: RequestFacts, node: Node): boolean {
   if (stored.successor === nameOf(node)) return true;
   if (stored.canaries?.includes(nameOf(node)) !== true) return false;
-  if (stageOfSoak(stored) !== 'passed') return true;
+  if (classifySoak(stored) !== 'passed') return true;
   const isSuspected =
     stored.failedWorkloads?.some(({ nodes }) => nodes.includes(nameOf(node))) === true;
   const hasServed = wereCanariesTried(stored) && !isSuspected && !isControlPlaneNode(node);

@@ -12,7 +12,7 @@ import {
   stagingOf,
 } from '@gardener-inplace/node-state/internal';
 import { activeStops } from '../../core/observe/failed-workloads.js';
-import { runningTrial, stageOfSoak, untriedCanaries } from '../../core/proof/state.js';
+import { runningTrial, classifySoak, untriedCanaries } from '../../core/proof/state.js';
 import { startingTaint } from '../../node/taints.js';
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import {
@@ -27,7 +27,7 @@ import {
 import { checkPolicy } from '../../policy/check.js';
 import { findFirstBlocker } from '../../core/gate.js';
 import { closedNames } from '../../core/gates/closing.js';
-import { limitOfPolicy } from '../../core/gates/limit.js';
+import { resolvePolicyLimit } from '../../core/gates/limit.js';
 import { labelLimitBlocker } from '../../core/gates/neighbours.js';
 import type { RolloutProgress } from '../../core/record/progress.js';
 import { collectSlots } from '../../core/record/record.js';
@@ -134,7 +134,7 @@ function readOverlappingPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>
       .map((node) => [nameOf(node), node]),
   );
   const isProving =
-    stageOfSoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
+    classifySoak(record?.progress) === 'running' || runningTrial(record?.progress) !== undefined;
   const used = new Map<string, Use>();
   for (const canary of isProving && pool.spec.paused !== true ? canaries : []) {
     used.set(canary, 'canary');
@@ -168,7 +168,7 @@ function readOverlappingPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>
   const limit =
     pool.spec.orchestrationType === 'Manual'
       ? (policy.manualMaximumParallel ?? Infinity)
-      : limitOfPolicy(policy, members.size);
+      : resolvePolicyLimit(policy, members.size);
   const { status, reason } = findCondition(pool, 'Complete') ?? {};
   return {
     name,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from '@jest/globals';
-import { rolloutOfNodes } from '../../../src/drivers/nodes/driver.js';
+import { createNodesRollout } from '../../../src/drivers/nodes/driver.js';
 import { forecastConductor } from '../../../src/conductor.js';
 import { type Gate, planConductor } from '../../../src/index.js';
 import { resolvePolicy } from '../../../src/policy.js';
@@ -44,7 +44,7 @@ describe('a node that the forecast leaves', () => {
       target: 'v2',
       record: undefined,
     };
-    const { rollout } = rolloutOfNodes(snapshot, resolvePolicy({ maxUnavailable: 2 }), at(0), {
+    const { rollout } = createNodesRollout(snapshot, resolvePolicy({ maxUnavailable: 2 }), at(0), {
       gates: [backup],
     });
     const { waves, nodes } = simulate('forecast', forecastInput(rollout), { now: at(0) });

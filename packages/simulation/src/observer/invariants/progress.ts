@@ -87,7 +87,7 @@ function leftOn(node: Observed, tainted: ReadonlySet<string>): readonly Complain
  */
 function unmoved(world: World, deployment: Observed): readonly Complaint[] {
   const object = `machinedeployments/${deployment.metadata?.name ?? ''}`;
-  const wanted = classOf(deployment);
+  const wanted = templateClassOf(deployment);
   const sets = world.all('machinesets').filter((set) => ownerOf(set) === deployment.metadata?.uid);
   const machines = world.all('machines').flatMap((machine) => {
     const set = sets.find(({ metadata }) => metadata?.uid === ownerOf(machine));
@@ -109,7 +109,7 @@ function unmoved(world: World, deployment: Observed): readonly Complaint[] {
     ...machines
       .filter(
         ({ machine, set }) =>
-          classOf(set) !== wanted ||
+          templateClassOf(set) !== wanted ||
           machine.spec?.class?.name !== wanted ||
           !isReached(world, machine, set),
       )
@@ -120,7 +120,8 @@ function unmoved(world: World, deployment: Observed): readonly Complaint[] {
   ];
 }
 
-const classOf = ({ spec }: Observed): string | undefined => spec?.template?.spec?.class?.name;
+const templateClassOf = ({ spec }: Observed): string | undefined =>
+  spec?.template?.spec?.class?.name;
 
 /**
  * A node that was updated must have reached what its set stands for; one that never was came up

@@ -246,7 +246,7 @@ const rolloutFindings = (
  * Each `*` may have an error for every pool, and a repeated operation only repeats its errors. So
  * three of a kind are enough.
  */
-const fewOfEach = (asked: Operations): Operations => {
+const limitRepeatedOperations = (asked: Operations): Operations => {
   const counts = new Map<string, number>();
   return asked.filter(({ name, isMaintenance }) => {
     const key = `${isMaintenance}${name}`;
@@ -274,7 +274,7 @@ export const rolloutWorkersOperation: Rule<ShootState> = {
       'pool {pool} is updated in place and cannot be rolled: name only pools with AutoRollingUpdate',
   },
   check: ({ shoot }) =>
-    fewOfEach(effectiveOperations(shoot))
+    limitRepeatedOperations(effectiveOperations(shoot))
       .filter(({ name }) => name.startsWith(rolloutWorkers))
       .flatMap((operation) => rolloutFindings(shoot, operation)),
 };
