@@ -44,15 +44,15 @@ const select = 'rollout/core/steps/select.ts';
 const store = 'rollout/drivers/machines/steps/select.ts';
 const limit = 'rollout/core/gates/limit.ts';
 const gate = 'rollout/core/gates/starts.ts';
-const track = 'rollout/core/observe/tracks.ts';
+const followNode = 'rollout/core/observe/follow-node.ts';
 const encode = 'node-state/node/encode.ts';
 
 export const mutations: readonly Mutation[] = [
   mutation(
-    'go on with a drain that a person has called off',
+    'go on with a drain that a user has canceled',
     '7 called off',
-    'rollout/core/steps/call-off.ts',
-    ['if (cancelsDrain(each.node, now))', 'if (false)'],
+    'rollout/core/steps/cancel-drain.ts',
+    ['if (cancelsDrain(member.node, now))', 'if (false)'],
     { cancellations: true },
   ),
   mutation(
@@ -79,7 +79,7 @@ export const mutations: readonly Mutation[] = [
     ],
     { ...anyTwo, faults: 1 },
   ),
-  mutation('count no slots', '1 budget', limit, ['lasting - selected - down', 'lasting - down'], {
+  mutation('count no slots', '1 budget', limit, [' - selected - down', ' - down'], {
     nodes: 2,
   }),
   mutation(
@@ -112,10 +112,7 @@ export const mutations: readonly Mutation[] = [
     'write nodes whatever their version',
     '2 order',
     'node-state/node/patch.ts',
-    [
-      'if (node.metadata?.resourceVersion !== undefined) metadata.resourceVersion = node.metadata.resourceVersion;',
-      '',
-    ],
+    ['metadata.resourceVersion = node.metadata.resourceVersion;', ''],
     { faults: 1, lag: 1 },
   ),
   mutation(
@@ -123,8 +120,8 @@ export const mutations: readonly Mutation[] = [
     '2 order: a machine controller',
     'node-state/node/transitions.ts',
     [
-      "'Draining', ['claim', 'cordon'], 'maxUnavailable",
-      "'Draining', ['add selected', 'claim', 'cordon'], 'maxUnavailable",
+      "['claim', 'cordon'],\n    'maxUnavailable",
+      "['add selected', 'claim', 'cordon'],\n    'maxUnavailable",
     ],
     {},
   ),
@@ -143,7 +140,7 @@ export const mutations: readonly Mutation[] = [
     'uncordon without asking whose cordon it is',
     '3 cordon',
     encode,
-    ['if (found.cordonOwner !== owner && !isCordonOfMachineController(found)) return;', ''],
+    ['nodeMarks.cordonOwner !== owner &&', 'false &&'],
     {
       mode: 'Manual',
       faults: 1,
@@ -153,31 +150,28 @@ export const mutations: readonly Mutation[] = [
     'take over the cordons of others',
     '3 cordon',
     encode,
-    [
-      'if (found.cordoned && !isCordonOfMachineController(found) && !isCordonOfConductor(node, found)) return;',
-      '',
-    ],
+    ['!isCordonOfConductor(node, nodeMarks)', 'false'],
     { mode: 'Manual', faults: 1 },
   ),
   mutation(
     'mark a node ready for a template that was reverted',
     '4 target: n1 is marked ready for v2 although v1',
     'rollout/core/steps/update.ts',
-    [') return each.isUpdated ? undefined : retarget', ' && !each.isUpdated) return retarget'],
+    [') return member.isUpdated ? undefined : retarget', ' && !member.isUpdated) return retarget'],
     { faults: 1 },
   ),
   mutation(
     'mark a node ready while a new template has no set yet',
     '4 target: n1 is marked ready for v2 although v3',
     'rollout/core/steps/update.ts',
-    ['if (each.target === undefined) return undefined;', ''],
+    ['if (member.target === undefined) return undefined;', ''],
     { faults: 1 },
   ),
   mutation(
     'believe a success for any target',
     '4 target',
     'rollout/drivers/machines/success.ts',
-    ['attempt.target === claim?.target && (claim', '(claim'],
+    ['attempt.target === claim?.target &&', ''],
     {
       faults: 2,
     },
@@ -244,7 +238,7 @@ export const mutations: readonly Mutation[] = [
     'take over a soft taint that was there before',
     '8 foreign marks',
     encode,
-    ["(taintOwnerOf(node) ?? '') : owner", 'owner : owner'],
+    ["taintOwnerOf(node) ?? ''", 'owner'],
     { nodes: 2 },
   ),
   mutation(
@@ -264,9 +258,9 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'wait for evictions for ever',
     '9 progress',
-    'rollout/core/steps/drain-progress.ts',
+    'rollout/core/steps/drain-clock.ts',
     [
-      'timeoutOf(each.settings.drainTimeout, policy.drainTimeoutMilliseconds)',
+      'parseTimeout(member.settings.drainTimeout, policy.drainTimeoutMilliseconds)',
       'Number.MAX_SAFE_INTEGER',
     ],
     { evictions: 'are always refused', deadlines: true },
@@ -294,32 +288,29 @@ export const mutations: readonly Mutation[] = [
   mutation(
     'wait for a node that was set aside',
     '9 progress',
-    track,
-    ['context.setAside?.has(name) || ', ''],
+    followNode,
+    ['context.setAside?.has(track.name)', 'false'],
     { faults: 1 },
   ),
   mutation(
     'give the slot of a lost node to another',
     '10 lost',
     gate,
-    ['given.freeSlots - uncountedSlots(given, seen)', 'given.freeSlots'],
+    [' - uncountedSlots(given, observation)', ''],
     { nodes: 2, faults: 1 },
   ),
   mutation(
     'forget a node that disappears',
     '10 lost',
-    track,
-    [
-      'if (found === undefined) return followAbsent(context, progress, roles, track);',
-      'if (found === undefined) return [];',
-    ],
+    followNode,
+    ['return followAbsent(pool, track);', 'return stopTracking;'],
     { faults: 1 },
   ),
   mutation(
     'never count a lost node as failed',
     '10 lost: the time',
     'rollout/core/gates/candidates.ts',
-    ['deadlineOf: driver.deadlineOf,', 'deadlineOf: () => Date.UTC(2030, 0),'],
+    ['driver.lostNodeDeadline', '() => Date.UTC(2030, 0)'],
     { faults: 1, deadlines: true },
   ),
   mutation('judge a canary by the cache', '11 canary', select, ['starts?.reliesOn ?? []', '[]'], {

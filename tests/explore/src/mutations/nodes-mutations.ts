@@ -22,7 +22,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes takes a cordoned node for available',
     '1 limit',
     driver,
-    [' && !found.cordoned', ''],
+    ['!nodeMarks.cordoned &&', ''],
     pool({ nodes: 2 }),
   ),
   mutation(
@@ -39,7 +39,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes marks a node ready for an earlier target',
     '4 target: n1 is marked ready',
     'rollout/core/steps/update.ts',
-    ['if (isOutdatedClaim(each)) return', 'if (false) return'],
+    ['if (isOutdatedClaim(member)) return', 'if (false) return'],
     pool({}),
   ),
   mutation(
@@ -60,7 +60,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes is complete before the last node is back',
     '9 complete',
     'rollout/core/status/wait.ts',
-    ['state: isUnfinished ?', "state: isUpdated ? 'done' : isUnfinished ?"],
+    ['if (!isUnfinished)', "if (isUpdated) return 'done'; if (!isUnfinished)"],
     pool({ faults: 0 }),
   ),
   mutation(
@@ -74,7 +74,7 @@ export const nodesMutations: readonly Mutation[] = [
     'planNodes judges a canary by the cache',
     '11 canary',
     plan,
-    ['reliesOn: [...new Set(', 'reliesOn: [] ?? [...new Set('],
+    ['reliesOn: [', 'reliesOn: [] ?? ['],
     pool({ nodes: 2, lag: 1, soak: true }),
   ),
 ];

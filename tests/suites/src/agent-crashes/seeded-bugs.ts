@@ -28,8 +28,8 @@ export const seededBugs: readonly SeededBug[] = [
   {
     name: 'command-runs-twice',
     file: 'adapters/command-runner.ts',
-    replace: 'if (trace?.result !== undefined) return { result',
-    by: 'if (trace?.result !== undefined) return {};\nif (false) return { result',
+    replace: 'if (trace?.result !== undefined)',
+    by: 'if (trace?.result !== undefined) return {};\nif (false)',
     caughtBy: 'system/kill/after:command:begin:1.1.0:1',
     problem: /ran again although its end was known/,
   },
