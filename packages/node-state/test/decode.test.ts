@@ -415,7 +415,7 @@ describe('lint', () => {
     ['a result under a claim', [...draining, has.success]],
     ['a result on a selected candidate', [has.candidate, has.selected, has.failure]],
     ['the cordon and ready mark of gardenlet', [has.cordon, has.condition('ReadyForUpdate')]],
-    ["a person's cordon", [has.cordon]],
+    ["a user's cordon", [has.cordon]],
     ['the cordon of a way back', [has.cordonOf('way-back')]],
     ["a cordon under a conductor's name", [has.cordonOf('inplace-conductor-a')]],
     ['the name of an owner without a cordon', [has.annotation(keys.cordonOwner, 'us')]],

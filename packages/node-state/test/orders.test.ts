@@ -270,7 +270,7 @@ describe('what a node shows of an order', () => {
       ['withdrawn'],
       'nothing',
     ],
-    ["a person's retry", 'unclaimed retry 1', retried, ['recordable'], 'result'],
+    ["a user's retry", 'unclaimed retry 1', retried, ['recordable'], 'result'],
     ['the timeout of a retry', 'unclaimed retry 12', [has.cordon, has.failure], [], 'result'],
   ])('%s', (_, claim, parts, traits, due) => {
     const view = viewOf(claim, parts);

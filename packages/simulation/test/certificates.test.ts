@@ -165,7 +165,7 @@ describe('the client certificate of a node agent', () => {
       { facts: { ...agent.facts, organizations: ['system:masters'] } },
       'Denied organization is not that of node agents',
     ],
-    ['of a person', { facts: { ...agent.facts, commonName: 'jane' } }, 'Pending'],
+    ['of a user', { facts: { ...agent.facts, commonName: 'jane' } }, 'Pending'],
   ])('%s', (_, change, expected) => {
     expect(verdict({ ...agent, ...change })).toBe(expected);
   });

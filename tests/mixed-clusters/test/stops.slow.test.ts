@@ -75,7 +75,7 @@ describe('between them, the fixed seeds', () => {
       'a stop outlasts the requests of a second pool',
       'a stop outlasts two weeks of a bad fix',
       'a stopped pool is not complete',
-      'a stopped pool keeps calling a person',
+      'a stopped pool keeps asking for manual action',
       'an outage that is over excuses nothing',
       'no node is updated after a verdict',
       'no pod is deleted',

@@ -9,7 +9,7 @@ const annotate = (pool: Rollout, key: string, value: string) =>
   pool.change(first, { metadata: { annotations: { [key]: value } } });
 const remedies = [
   ['a third joins', joins('role')],
-  ['a person agrees', (pool: Rollout) => annotate(pool, marks.acceptEtcdOutage, 'true')],
+  ['a user agrees', (pool: Rollout) => annotate(pool, marks.acceptEtcdOutage, 'true')],
 ] as const;
 
 /** The first of three members has started, and its pod does not leave yet. */

@@ -197,7 +197,7 @@ describe.each(matrix(draining))('%s', (kind, it) => {
     ],
     ['the node turns read-only', (pool) => pool.change(first, readOnly)],
     [
-      'a person asks',
+      'a user asks',
       (pool) => pool.change(first, { metadata: { annotations: { [marks.drainRefused]: null } } }),
     ],
   ])('names a lack of room, and tries again only when %s', (_, change) => {

@@ -188,7 +188,7 @@ function* lossSteps(world: World, subject: Subject): Iterable<Step> {
     const next = setAside(world, name, as, subject);
     if (next !== undefined) {
       yield {
-        words: `a person sets ${name} aside as ${as}`,
+        words: `a user sets ${name} aside as ${as}`,
         next: withNode(next, index, { loss: undefined }),
       };
     }
@@ -204,7 +204,7 @@ function* acceptanceSteps(world: World, subject: Subject): Iterable<Step> {
   for (const { name, stands } of recordIn(world.lease).failedWorkloads ?? []) {
     const next = stands === true ? setAside(world, name, 'accepted', subject) : undefined;
     if (next !== undefined) {
-      yield { words: `a person accepts ${name}`, next: { ...next, isAccepted: true } };
+      yield { words: `a user accepts ${name}`, next: { ...next, isAccepted: true } };
     }
   }
 }

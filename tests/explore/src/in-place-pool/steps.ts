@@ -97,7 +97,7 @@ function pause(model: Model, world: World): Move {
     (next, minutes) => after(model, next, minutes),
     withPause(world, true),
   );
-  return ['a person pauses the pool for three hours', withPause(later, false)];
+  return ['a user pauses the pool for three hours', withPause(later, false)];
 }
 
 /** The controller drains a node at once, so only a trial leaves time for this. */
@@ -111,14 +111,14 @@ function cancelDrain(model: Model, world: World, name: string): Move {
   const isKept = isCordoned(hostNamed(later, name)) || hasOrder(hostNamed(later, name));
   const problem = later.problem ?? (isKept ? `called off: ${name} is not given back` : undefined);
   return [
-    `a person calls off the drain of ${name}, and releases it a minute later`,
+    `a user calls off the drain of ${name}, and releases it a minute later`,
     withHold({ ...later, problem }, null),
   ];
 }
 
 const repairs = (model: Model, world: World): readonly Move[] =>
   world.replicas.some(({ isCrashing, isBroken }) => isCrashing && isBroken !== true)
-    ? [['a person repairs the application', repair(model, world)]]
+    ? [['a user repairs the application', repair(model, world)]]
     : [];
 
 /** @param isDue whether a node may go down so many minutes after its update */
@@ -140,7 +140,7 @@ const disturbances: Readonly<Record<Disturbance, (model: Model, world: World) =>
           world.replicas.some(({ host, isCrashing }) => host === name && isCrashing),
         )
         .map(({ name, kernel }) => [
-          `a person boots kernel ${kernel - 1} on ${name}`,
+          `a user boots kernel ${kernel - 1} on ${name}`,
           boot(model, world, name, kernel - 1),
         ]),
     join: (model, world) =>

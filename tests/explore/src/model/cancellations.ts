@@ -36,7 +36,7 @@ export function cancellations(
       if (isCanceled(state, name)) {
         return faultsLeft > 0
           ? {
-              actor: 'person',
+              actor: 'user',
               words: () => `releases ${name}`,
               faults: 1,
               change: { target: withHold(null) },
@@ -62,7 +62,7 @@ export function cancellations(
         target: withHold(cancellingHold),
         hosts: withHost(state.hosts, name, { ...host, wasCanceled: true }),
       };
-      return { actor: 'person', words: () => `holds ${name} with --cancel-drain`, change };
+      return { actor: 'user', words: () => `holds ${name} with --cancel-drain`, change };
     },
   );
 }

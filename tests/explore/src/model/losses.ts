@@ -84,7 +84,7 @@ export const setAsideDeeds = ({ subject }: Model, state: State): readonly Deed[]
     if (stores === undefined) return [];
     const change = { control: stores.control, lost: state.lost.filter((each) => each !== name) };
     return {
-      actor: 'person',
+      actor: 'user',
       words: () => `sets ${name} aside as gone for good`,
       change,
       isRemedy: true,

@@ -6,7 +6,7 @@ export type ActorName =
   | 'orchestrator'
   | 'former orchestrator'
   | 'agent'
-  | 'person'
+  | 'user'
   | 'kubelet'
   | 'provider'
   | 'scheduler'

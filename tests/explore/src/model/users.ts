@@ -21,7 +21,7 @@ const ownerAnnotation = 'inplace.gardener.cloud/cordoned-by';
 type Edit = readonly [words: string, change: Change];
 
 const asDeeds = (faults: number, edits: readonly Edit[]): readonly Deed[] =>
-  edits.map(([words, change]) => ({ actor: 'person', words: () => words, faults, change }));
+  edits.map(([words, change]) => ({ actor: 'user', words: () => words, faults, change }));
 
 const label = (
   state: State,

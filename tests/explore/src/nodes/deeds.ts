@@ -22,7 +22,7 @@ export const deeds = (_: Model, state: State, faultsLeft: number): readonly Deed
 ];
 
 const fault = (words: string, change: Change): Deed => ({
-  actor: 'person',
+  actor: 'user',
   words: () => words,
   change,
   faults: 1,
@@ -104,7 +104,7 @@ export const remedies = (_: Model, state: State): readonly Deed[] =>
       ({ name }) => nodeNamed(state, name) === undefined && setAsideOf(state)[name] === undefined,
     )
     .map(({ name }) => ({
-      actor: 'person',
+      actor: 'user',
       words: () => `sets ${name} aside as gone for good`,
       change: setAside(state, name, { as: 'gone' }),
       isRemedy: true,

@@ -7,7 +7,7 @@ import { type Setting, Suspicion, type ExpectedStop } from './expected-stop.js';
 
 /** Ten minutes, and two to spare because the world moves by the minute. */
 const minutesFromStopToAlert = 12;
-const keepsAlerting = 'a stopped pool keeps calling a person';
+const keepsAlerting = 'a stopped pool keeps asking for manual action';
 
 export class StopJudge {
   /** The first breach of each promise. */

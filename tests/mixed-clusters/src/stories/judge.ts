@@ -87,9 +87,9 @@ export class Judge {
     const isFinished = isComplete && world.names.every(world.isUpdated);
     if (story.user !== undefined) {
       if (this.isFaultHidden() && isFinished && deeds.endedAt === undefined) return;
-      this.hold('a person hears of a bad version', deeds.reactedAt !== undefined);
+      this.hold('a user hears of a bad version', deeds.reactedAt !== undefined);
       if (deeds.endedAt !== undefined) {
-        this.hold(`the rollout finishes once a person ${story.user.ending}`, isFinished, call);
+        this.hold(`the rollout finishes once a user ${story.user.ending}`, isFinished, call);
       }
       return;
     }
@@ -122,7 +122,7 @@ export class Judge {
   }
 
   private holdSilence({ call }: Told): void {
-    this.hold('no person is called without a reason', call === undefined, call);
+    this.hold('no alert is raised without a reason', call === undefined, call);
   }
 
   /** If a user removes or repairs the canary, the pool gets one new canary. */
@@ -172,7 +172,7 @@ export class Judge {
     if (this.expectedStop === undefined) return;
     const { at } = this.expectedStop;
     if (world.minute >= at + minutesFromStopToAlert) {
-      this.hold('a person is called in time', this.hasCalled, `failed long enough at ${at}`);
+      this.hold('an alert is raised in time', this.hasCalled, `failed long enough at ${at}`);
     }
     if (!isOneOf(applicationFaults, story.fault)) return;
     const late = this.updatesAfter(this.expectedStop).filter(({ node }) => node !== deeds.mended);

@@ -32,7 +32,7 @@ export interface Scene {
 }
 
 export function pause({ world, pool, log }: Scene): void {
-  log(`a person pauses the pool until minute ${world.minute + pauseMinutes}`);
+  log(`a user pauses the pool until minute ${world.minute + pauseMinutes}`);
   pool.setPaused(true);
   world.at(world.minute + pauseMinutes, () => pool.setPaused(false));
 }
@@ -89,7 +89,7 @@ export class OnCall {
     const { world, shop, log } = this.scene;
     const node = blocker.action?.node ?? /node-\d+/.exec(blocker.detail)?.[0];
     if (node === undefined) return;
-    log(`a person ${reaction} (${node})`);
+    log(`a user ${reaction} (${node})`);
     this.deeds.reactedAt = world.minute;
     if (this.user.pauses) pause(this.scene);
     switch (reaction) {
@@ -138,14 +138,14 @@ export class OnCall {
   }
 
   private undo(wayBack: PoolStatus['wayBack']): void {
-    this.scene.log('a person undoes that, although nothing is fixed');
+    this.scene.log('a user undoes that, although nothing is fixed');
     this.deeds.undoneAt = this.scene.world.minute;
     this.tidy(wayBack);
   }
 
   private end(): void {
     const { world, shop, log } = this.scene;
-    log(`a person ${this.user.ending} the version`);
+    log(`a user ${this.user.ending} the version`);
     this.deeds.endedAt = world.minute;
     this.draining = undefined;
     // The application will run nowhere, so its budget would stop any drain.
@@ -256,7 +256,7 @@ export class OnCall {
   private setAside(name: string, decision: SetAside | undefined): boolean {
     const refusal = this.scene.pool.setAside(name, decision);
     this.scene.log(
-      `a person sets ${name} aside as ${decision?.as ?? 'nothing'}${refusal === undefined ? '' : `, but gets ${refusal}`}`,
+      `a user sets ${name} aside as ${decision?.as ?? 'nothing'}${refusal === undefined ? '' : `, but gets ${refusal}`}`,
     );
     return refusal === undefined;
   }

@@ -19,10 +19,10 @@ export const plots = [
   'a dependency fails before the trial',
   'the survivors are overloaded',
   'the autoscaler removes the canary',
-  'a person rescues and uncordons',
+  'a user rescues and uncordons',
   'only one replica fails',
-  'a person sets the canary aside',
-  'a person deletes the canary',
+  'a user sets the canary aside',
+  'a user deletes the canary',
   'shop breaks for good',
   'shop is scaled to zero for good',
 ] as const;
@@ -89,7 +89,7 @@ function withPlot(pick: Picker, story: StopStory): StopStory {
       return beginningWith(withShop(story, everywhere), 'an overload of the survivors');
     case 'the autoscaler removes the canary':
       return beginningWith(story, 'the removal of the updated nodes');
-    case 'a person rescues and uncordons':
+    case 'a user rescues and uncordons':
       return withUser(
         withShop(story, { replicas: pick(1, 1, 2), home: 1, hasBudget: false }),
         rescue,
@@ -99,9 +99,9 @@ function withPlot(pick: Picker, story: StopStory): StopStory {
         ...withUser(withShop(story, { ...everywhere, kind: 'StatefulSet' }), rescue),
         onlyPod: pick('shop-2', 'shop-3'),
       };
-    case 'a person sets the canary aside':
+    case 'a user sets the canary aside':
       return withUser(story, { reaction: 'sets it aside for repair' });
-    case 'a person deletes the canary':
+    case 'a user deletes the canary':
       return withUser(story, { reaction: 'sets it aside as gone' });
     case 'shop breaks for good':
       return {

@@ -223,7 +223,7 @@ export function titleOf({
     `fault: ${fault}`,
     joining && `joining: ${joining.count} ${joining.as}`,
     pausedAt && 'paused',
-    user && `a person ${user.reaction}${user.pauses ? ', pauses' : ''} and ${user.ending}`,
+    user && `a user ${user.reaction}${user.pauses ? ', pauses' : ''} and ${user.ending}`,
   ]
     .filter(Boolean)
     .join('; ');

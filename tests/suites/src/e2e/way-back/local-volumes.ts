@@ -81,7 +81,7 @@ export async function* withLocalVolumes(context: StoryContext): AsyncIterable<Ch
     minute / 12,
   );
   yield await reaches(
-    'a person is called',
+    'an alert is raised',
     () => status()?.needsPerson?.action?.workload === 'apps/db',
     minute,
   );

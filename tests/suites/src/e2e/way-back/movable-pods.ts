@@ -33,7 +33,7 @@ export async function* withUpdatedNodes(size: number, context: StoryContext): As
 
   await client.patch(resources.replicaSets, shop, merge({ spec: { replicas } }));
   yield await reaches(
-    'new pods crash, and a person is called',
+    'new pods crash, and an alert is raised',
     () => status()?.needsPerson?.action?.workload === 'apps/shop',
     minute,
   );
@@ -69,7 +69,7 @@ export async function* withUpdatedNodes(size: number, context: StoryContext): As
   );
   const names = left.map(nameOf).join();
   yield {
-    title: "the undo leaves only the person's own cordon",
+    title: "the undo leaves only the user's own cordon",
     problems: unless(names === 'metal-1', names),
   };
   await paste('kubectl uncordon metal-1');

@@ -135,7 +135,7 @@ export async function changeCheck(stage: Stage, change: Change): Promise<Check> 
 async function* selectByHand({ landscape }: Stage, change: Change): AsyncIterable<Check> {
   const { clusters } = landscape;
   yield await eventually(
-    'the manual pool waits for a person',
+    'the manual pool waits for a user',
     async () => {
       const { nodes } = (await look(clusters)).report(manual);
       return {

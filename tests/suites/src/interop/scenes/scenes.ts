@@ -109,7 +109,7 @@ const underOurController = (name: string, title: string, play: StagePlay['play']
 const retries: readonly Scene[] = (['ours', 'original'] as const).flatMap((leader) =>
   (['ours', 'original'] as const).map((agents) => ({
     name: `retry-${leader}-${agents}`,
-    title: `a person retries a failed update: ${agents === 'ours' ? 'our' : "Gardener's"} agents under ${leader === 'ours' ? 'our controller' : 'machine-controller-manager'}`,
+    title: `a user retries a failed update: ${agents === 'ours' ? 'our' : "Gardener's"} agents under ${leader === 'ours' ? 'our controller' : 'machine-controller-manager'}`,
     leader,
     agents,
     isDefault: false,

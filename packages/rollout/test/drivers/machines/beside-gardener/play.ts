@@ -61,7 +61,7 @@ export function* choices(stage: Stage): Steps {
   stage.patch('nodes', nameOf(next), {
     metadata: { labels: { [`${prefix}/selected-for-update`]: 'true' } },
   });
-  yield `a person selects ${nameOf(next)}`;
+  yield `a user selects ${nameOf(next)}`;
 }
 
 export function rest(stage: Stage, leader: Leader, play: Play, log: string[]): void {

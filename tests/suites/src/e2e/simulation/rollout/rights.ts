@@ -101,7 +101,7 @@ export async function readerCheck(
   const args = ['select', node, '--kubeconfig', kubeconfig, '-n', technicalID, '--yes'];
   const { code, output } = await landscape.programs.run(programOf('cli'), args);
   return {
-    title: 'rights: kubectl inplace tells a person who may only look, before it writes',
+    title: 'rights: kubectl inplace tells a user who may only look, before it writes',
     figures: output.split('\n')[0] ?? '',
     problems: [
       ...unless(code === 1, `exit code ${code}`),

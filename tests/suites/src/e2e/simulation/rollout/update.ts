@@ -68,7 +68,7 @@ export async function* updateChecks(stage: Stage): AsyncIterable<Check> {
     },
     afterKillSeconds,
   );
-  yield await eventually('rollout: the manual pool waits for a person', async () => {
+  yield await eventually('rollout: the manual pool waits for a user', async () => {
     const { nodes } = (await look(client)).report(manual);
     const others = nodes.filter(({ phase }) => phase !== 'Candidate');
     return {
