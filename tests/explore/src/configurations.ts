@@ -69,7 +69,7 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
       : []),
     ...(configuration.evictions === undefined ? [] : [`evictions ${configuration.evictions}`]),
     ...(configuration.deadlines === true ? ['deadlines'] : []),
-    ...(configuration.cancellations === true ? ['drains called off'] : []),
+    ...(configuration.cancellations === true ? ['drains canceled'] : []),
     ...(configuration.soak === true ? ['a canary with a soak'] : []),
     ...(configuration.isAgentClockBehind === true ? ['an agent whose clock is behind'] : []),
     ...(agent === 'silent' ? ['an agent that records nothing'] : []),

@@ -54,7 +54,7 @@ export function inPlacePoolConfigurations(isDeep: boolean): readonly InPlacePool
     inPlacePool({ hasCanary: false, nodes: 4, faults: one }, 'outage'),
     inPlacePool({ faults: one }, 'outage', 'join'),
     inPlacePool({ faults: one }, 'early outage'),
-    inPlacePool({ badKernel: 2, faults: two }, 'call-off'),
+    inPlacePool({ badKernel: 2, faults: two }, 'cancel'),
     inPlacePool({ replicas: 'DaemonSet', faults: two }, 'pause', 'late crash'),
   ];
 }

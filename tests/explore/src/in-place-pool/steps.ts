@@ -109,9 +109,9 @@ function cancelDrain(model: Model, world: World, name: string): Move {
     withHold(world, cancellingHold),
   );
   const isKept = isCordoned(hostNamed(later, name)) || hasOrder(hostNamed(later, name));
-  const problem = later.problem ?? (isKept ? `called off: ${name} is not given back` : undefined);
+  const problem = later.problem ?? (isKept ? `canceled: ${name} is not given back` : undefined);
   return [
-    `a user calls off the drain of ${name}, and releases it a minute later`,
+    `a user cancels the drain of ${name}, and releases it a minute later`,
     withHold({ ...later, problem }, null),
   ];
 }
@@ -152,7 +152,7 @@ const disturbances: Readonly<Record<Disturbance, (model: Model, world: World) =>
     'early outage': (model, world) => outages(model, world, (minutes) => minutes <= earlyMinutes),
     // A pause does not stop a node that has a slot, and its agent would time out.
     pause: (model, world) => (world.hosts.some(isCordoned) ? [] : [pause(model, world)]),
-    'call-off': (model, world) =>
+    cancel: (model, world) =>
       world.hosts
         .filter((host) => host.needsReboot && isCordoned(host) && !hasOrder(host))
         .map(({ name }) => cancelDrain(model, world, name)),

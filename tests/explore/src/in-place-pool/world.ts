@@ -11,7 +11,7 @@ export type Disturbance =
   | 'early outage'
   | 'pause'
   | 'late crash'
-  | 'call-off';
+  | 'cancel';
 
 export interface InPlacePoolConfiguration {
   readonly name: string;

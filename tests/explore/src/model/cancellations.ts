@@ -77,10 +77,10 @@ export const calledOff: Invariant = (before, { begins, next }, { configuration }
       const isOrdered = isReadyMarked && nodeNamed(before, name)?.isReadyMarked !== true;
       if (!isOrdered && begins !== name) return [];
       if (isCanceled(before, name)) {
-        return `7 called off: ${name} gets its update although its drain was called off`;
+        return `7 canceled: ${name} gets its update although its drain was canceled`;
       }
       return claim === undefined
-        ? `7 called off: ${name} gets its update although it was given back`
+        ? `7 canceled: ${name} gets its update although it was given back`
         : [];
     },
   );
@@ -92,4 +92,4 @@ export const notGivenBack = (state: State): readonly string[] =>
       ({ name, claim, cordonOwner }) =>
         isCanceled(state, name) && (claim ?? cordonOwner) !== undefined,
     )
-    .map(({ name }) => `9 progress: the drain of ${name} was called off, but it is not given back`);
+    .map(({ name }) => `9 progress: the drain of ${name} was canceled, but it is not given back`);

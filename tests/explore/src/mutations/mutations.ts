@@ -50,7 +50,7 @@ const encode = 'node-state/node/encode.ts';
 export const mutations: readonly Mutation[] = [
   mutation(
     'go on with a drain that a user has canceled',
-    '7 called off',
+    '7 canceled',
     'rollout/core/steps/cancel-drain.ts',
     ['if (cancelsDrain(member.node, now))', 'if (false)'],
     { cancellations: true },
