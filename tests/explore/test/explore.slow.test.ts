@@ -173,7 +173,7 @@ describe('conductors', () => {
       planConductor: (...given) => ({ ...stateMachine.planConductor(...given), reliesOn: [] }),
     };
     expect(exploreConductors(trusting, soaking).findings[0]?.problem).toBe(
-      'canary: node-1 is chosen although the canary is ill',
+      'canary: node-1 is chosen although the canary is unhealthy',
     );
   });
 

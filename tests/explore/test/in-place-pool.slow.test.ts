@@ -38,7 +38,11 @@ it.each([
   ],
   ['new round: n2 starts before n1 has soaked', withPolicy({ soak: '1m' }), {}],
   ['new round: n2 starts before n1 has passed its trial', ignoresCrashes, { badKernel: 2 }],
-  ['stop: n2 starts while n1 is ill', ignoresCrashes, { badKernel: 1, replicas: 'DaemonSet' }],
+  [
+    'stop: n2 starts while n1 is unhealthy',
+    ignoresCrashes,
+    { badKernel: 1, replicas: 'DaemonSet' },
+  ],
   ['harm: n3 starts before n2 is back', forgetsFaults, { badKernel: 1 }],
   [
     'complete: the round ends while n1 is unhealthy',

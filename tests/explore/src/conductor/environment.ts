@@ -69,14 +69,14 @@ const nodeEvents: readonly NodeEvent[] = [
   ['becomes a candidate again', ({ stage }) => stage === 'done', { stage: 'candidate' }, 'change'],
   [
     'stops being ready',
-    (node) => healthOf(node) === 'well',
+    (node) => healthOf(node) === 'healthy',
     { isDown: true, seen: undefined },
     'outage',
   ],
 ];
 
 const isHealthyCanary = (node: ModelNode): boolean =>
-  node.role === 'canary' && healthOf(node) === 'well';
+  node.role === 'canary' && healthOf(node) === 'healthy';
 const recovered: Change = (_, period) => ({
   isCrashing: false,
   isCacheStale: false,

@@ -57,11 +57,11 @@ export const isClean = (node: ModelNode): boolean =>
 /** Of a node that this rollout has updated. Only a canary's pods crash. */
 export const healthOf = ({ stage, role, isDown, isCrashing }: ModelNode): Health | null => {
   if (stage !== 'done' || role === undefined) return null;
-  return isDown || isCrashing ? 'ill' : 'well';
+  return isDown || isCrashing ? 'unhealthy' : 'healthy';
 };
 
 function describeCanaryProblem(canary: ModelNode): string | undefined {
-  if (healthOf(canary) === 'ill') return 'is ill';
+  if (healthOf(canary) === 'unhealthy') return 'is unhealthy';
   if (!canary.hasSoaked) return 'has not soaked';
   return undefined;
 }
@@ -74,11 +74,11 @@ export function lossOf(
   node: ModelNode,
   { disturbances }: ConductorConfiguration,
 ): ModelNode['loss'] {
-  if (isInUpdate(node) || node.seen === 'ill' || node.loss === 'lost') return 'lost';
+  if (isInUpdate(node) || node.seen === 'unhealthy' || node.loss === 'lost') return 'lost';
   if (node.role === 'canary' && disturbances.includes('gap')) {
     return node.hasSoaked ? undefined : 'lost after a gap';
   }
-  return node.seen === 'well' ? 'excused' : undefined;
+  return node.seen === 'healthy' ? 'excused' : undefined;
 }
 
 /**
@@ -173,7 +173,7 @@ export function judgeEvidence(
   const open = nodes.find((node) => isInUpdate(node) || node.stage === 'candidate');
   if (open !== undefined) return `done: ${open.name} is not updated`;
   if (lost.length > 0) return `done: ${lost[0]!.name} is lost, and has not been set aside`;
-  const down = nodes.find((node) => node.role === 'follower' && healthOf(node) === 'ill');
+  const down = nodes.find((node) => node.role === 'follower' && healthOf(node) === 'unhealthy');
   if (down !== undefined) return `done: ${down.name} is updated, but not ready`;
   return canaryProblem && `done: the canary ${canaryProblem}`;
 }

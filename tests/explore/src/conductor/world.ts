@@ -72,7 +72,7 @@ export interface ModelNode {
   readonly loss?: 'lost' | 'lost after a gap' | 'excused' | undefined;
 }
 
-export type Health = 'well' | 'ill';
+export type Health = 'healthy' | 'unhealthy';
 
 /** A request that has been decided but has not reached the API server. */
 export interface Request {

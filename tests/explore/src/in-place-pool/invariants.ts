@@ -58,7 +58,7 @@ function judgeStart(model: Model, world: World, host: Host): World {
   const { doubt } = world;
   const unhealthy = world.hosts.find((each) => isUnhealthy(world, each));
   if (unhealthy !== undefined) {
-    return broken(world, `stop: ${host.name} starts while ${unhealthy.name} is ill`);
+    return broken(world, `stop: ${host.name} starts while ${unhealthy.name} is unhealthy`);
   }
   if (doubt === undefined) return world;
   if (doubt.first === undefined || doubt.first === host.name) {
