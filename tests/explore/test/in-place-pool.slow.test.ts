@@ -43,7 +43,7 @@ it.each([
     ignoresCrashes,
     { badKernel: 1, replicas: 'DaemonSet' },
   ],
-  ['harm: n3 starts before n2 is back', forgetsFaults, { badKernel: 1 }],
+  ['past fault: n3 starts before n2 is back', forgetsFaults, { badKernel: 1 }],
   [
     'complete: the round ends while n1 is unhealthy',
     ignoresCrashes,

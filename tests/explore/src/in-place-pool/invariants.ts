@@ -55,18 +55,21 @@ function awaitedFrom({ configuration }: Model, world: World, first: Host): strin
 }
 
 function judgeStart(model: Model, world: World, host: Host): World {
-  const { doubt } = world;
+  const { firstNodeWait } = world;
   const unhealthy = world.hosts.find((each) => isUnhealthy(world, each));
   if (unhealthy !== undefined) {
     return broken(world, `stop: ${host.name} starts while ${unhealthy.name} is unhealthy`);
   }
-  if (doubt === undefined) return world;
-  if (doubt.first === undefined || doubt.first === host.name) {
-    return { ...world, doubt: { ...doubt, first: host.name } };
+  if (firstNodeWait === undefined) return world;
+  if (firstNodeWait.first === undefined || firstNodeWait.first === host.name) {
+    return { ...world, firstNodeWait: { ...firstNodeWait, first: host.name } };
   }
-  const awaited = awaitedFrom(model, world, hostNamed(world, doubt.first));
-  if (awaited === undefined) return { ...world, doubt: undefined };
-  return broken(world, `${doubt.after}: ${host.name} starts before ${doubt.first} ${awaited}`);
+  const awaited = awaitedFrom(model, world, hostNamed(world, firstNodeWait.first));
+  if (awaited === undefined) return { ...world, firstNodeWait: undefined };
+  return broken(
+    world,
+    `${firstNodeWait.after}: ${host.name} starts before ${firstNodeWait.first} ${awaited}`,
+  );
 }
 
 /**
@@ -113,7 +116,7 @@ export function judgeCompletion(before: World, world: World): World {
 
 export const noteFault = (world: World): World =>
   world.hosts.some((host) => isUnhealthy(world, host))
-    ? { ...world, doubt: { after: 'harm' } }
+    ? { ...world, firstNodeWait: { after: 'past fault' } }
     : world;
 
 /**
@@ -121,6 +124,6 @@ export const noteFault = (world: World): World =>
  * unhealthy.
  */
 export function noteRound({ configuration }: Model, world: World): World {
-  if (configuration.hasCanary) return { ...world, doubt: { after: 'new round' } };
-  return world.doubt?.first === undefined ? world : { ...world, doubt: undefined };
+  if (configuration.hasCanary) return { ...world, firstNodeWait: { after: 'new round' } };
+  return world.firstNodeWait?.first === undefined ? world : { ...world, firstNodeWait: undefined };
 }

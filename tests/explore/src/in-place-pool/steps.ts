@@ -77,7 +77,8 @@ function update(model: Model, world: World, { name, node }: Host): Move {
 function wait(model: Model, world: World): Move | undefined {
   for (const minutes of waits) {
     const next = after(model, world, minutes);
-    const isNews = next.problem !== undefined || next.doubt?.after !== world.doubt?.after;
+    const isNews =
+      next.problem !== undefined || next.firstNodeWait?.after !== world.firstNodeWait?.after;
     if (isNews || !isUnchanged(world, next)) return ['time passes', next];
   }
   return undefined;

@@ -57,7 +57,7 @@ export interface Replica {
 
 /** The oracle's memory that one node has to go first. */
 interface FirstNodeWait {
-  readonly after: 'new round' | 'harm';
+  readonly after: 'new round' | 'past fault';
   /** The node that has started since. */
   readonly first?: string;
 }
@@ -71,7 +71,7 @@ export interface World {
   readonly isRepaired: boolean;
   readonly faultsLeft: number;
   /** Set while one node has to go first: in a new round, or after a host was unhealthy. */
-  readonly doubt?: FirstNodeWait | undefined;
+  readonly firstNodeWait?: FirstNodeWait | undefined;
   /** The first invariant that was broken. */
   readonly problem?: string | undefined;
 }

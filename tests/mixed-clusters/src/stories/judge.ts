@@ -148,15 +148,15 @@ export class Judge {
     if (next === undefined) return;
     const aloneUntil = next.minute + story.reboot + (story.hasCanary ? soakMinutes : 0);
     const promise = story.hasCanary
-      ? 'after harm, the next node soaks'
-      : 'after harm, the next node goes alone';
+      ? 'after a fault, the next node soaks'
+      : 'after a fault, the next node goes alone';
     const detail = `${second?.node} follows ${next.node}`;
     this.hold(promise, second === undefined || second.minute >= aloneUntil, detail);
     if (!story.hasCanary || second?.minute !== world.minute) return;
     const isFailing = victims(world, story).some(
       ({ node, kind }) => node === next.node && kind !== 'Job',
     );
-    this.hold('after harm, the next node has a trial', !isFailing, detail);
+    this.hold('after a fault, the next node has a trial', !isFailing, detail);
   }
 
   private watchExpectedStop(): void {
