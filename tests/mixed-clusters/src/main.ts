@@ -17,8 +17,9 @@ if (!words.every((word) => /^\d{1,9}$/.test(word))) {
 const seeds = words.length > 0 ? words.map(Number) : defaultSeeds;
 let failed = 0;
 for (const seed of seeds) {
-  const { policy, breaches, reboots, stops, verdicts, longestWaitDays, events } = playYear(seed);
-  const figures = `${reboots} reboots, ${stops} stops for a preview, ${verdicts} for a bad kernel, longest wait ${longestWaitDays.toFixed(1)} days`;
+  const { policy, breaches, reboots, stops, versionStops, longestWaitDays, events } =
+    playYear(seed);
+  const figures = `${reboots} reboots, ${stops} stops for a preview, ${versionStops} for a bad kernel, longest wait ${longestWaitDays.toFixed(1)} days`;
   console.log(`seed ${seed}: ${figures}, policy ${JSON.stringify(policy)}`);
   if (breaches.length === 0) continue;
   failed += 1;

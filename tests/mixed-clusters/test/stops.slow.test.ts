@@ -64,8 +64,8 @@ describe('between them, the fixed seeds', () => {
   test('put every promise to the test', () => {
     expect([...new Set(fixedSeeds.flatMap((seed) => outcomeOf(seed).tested))].sort()).toEqual([
       'a fix finishes although no host with the bad version is left',
-      'a later version finishes once the verdict has lapsed',
-      'a retrial spares the last ready pods',
+      'a later version finishes once the stop has lapsed',
+      'a workload trial spares the last ready pods',
       'a stop outlasts a rescue that is undone',
       'a stop outlasts an outage',
       'a stop outlasts an overload of the survivors',
@@ -77,7 +77,7 @@ describe('between them, the fixed seeds', () => {
       'a stopped pool is not complete',
       'a stopped pool keeps asking for manual action',
       'an outage that is over excuses nothing',
-      'no node is updated after a verdict',
+      'no node is updated after a stop',
       'no pod is deleted',
       'no writes go round in a circle',
       'the rollout finishes after a fix',

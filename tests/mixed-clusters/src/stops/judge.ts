@@ -17,7 +17,7 @@ export class StopJudge {
   /** The stop that has to be active now. */
   expectedStop: ExpectedStop | undefined;
   /** How many stops have been expected so far. */
-  verdicts = 0;
+  versionStops = 0;
   private readonly setting: Setting;
   private readonly suspicion: Suspicion;
   /** What has happened last during this stop. */
@@ -53,7 +53,7 @@ export class StopJudge {
       status.needsPerson?.action?.workload === `apps/${this.setting.app.name}`,
     );
     if (this.expectedStop === undefined) return;
-    this.verdicts += 1;
+    this.versionStops += 1;
     this.happening = undefined;
   }
 
@@ -71,7 +71,7 @@ export class StopJudge {
     this.hold(
       this.promiseOfStop(),
       forbidden.length === 0,
-      `${forbidden.join(', ')} updated, verdict since minute ${stop.at}`,
+      `${forbidden.join(', ')} updated, stopped since minute ${stop.at}`,
     );
     if (stop.hasLaterVersion) return;
     // Once a pool has gone on, its drains are not workload trials.
@@ -88,7 +88,7 @@ export class StopJudge {
     if (this.happening !== undefined) return `a stop outlasts ${this.happening}`;
     return this.suspicion.hasHadOutage
       ? 'an outage that is over excuses nothing'
-      : 'no node is updated after a verdict';
+      : 'no node is updated after a stop';
   }
 
   private watchLastPods(stop: ExpectedStop): void {
@@ -99,7 +99,7 @@ export class StopJudge {
     }
     if (this.readyBefore.some(({ node }) => node !== first.node)) return;
     this.hold(
-      'a retrial spares the last ready pods',
+      'a workload trial spares the last ready pods',
       world.healthy(app.name).length > 0,
       `${first.name} is evicted from ${first.node}`,
     );

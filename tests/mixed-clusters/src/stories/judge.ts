@@ -177,7 +177,7 @@ export class Judge {
     if (!isOneOf(applicationFaults, story.fault)) return;
     const late = this.updatesAfter(this.expectedStop).filter(({ node }) => node !== deeds.mended);
     this.hold(
-      'no node is updated after a verdict',
+      'no node is updated after a stop',
       late.length === 0,
       `${late[0]?.node}, failed long enough at ${at}`,
     );
@@ -252,7 +252,7 @@ export class Judge {
       .map(({ node }) => node)
       .filter((node) => !this.hadBadVersion.has(node));
     this.hold(
-      'a verdict lasts until the application runs on the fix',
+      'a stop lasts until the application runs on the fix',
       canaries.length <= 1,
       canaries.join(', '),
     );

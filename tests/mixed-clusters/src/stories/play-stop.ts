@@ -158,7 +158,7 @@ class Performance {
     const { world, judge } = this.stage;
     this.deadline = world.minute + longestRollout;
     if (needsLapse(this.story)) {
-      this.promiseToFinish = 'a later version finishes once the verdict has lapsed';
+      this.promiseToFinish = 'a later version finishes once the stop has lapsed';
     } else if (judge.expectedStop?.lacksHost === true) {
       this.promiseToFinish = 'a fix finishes although no host with the bad version is left';
     } else {

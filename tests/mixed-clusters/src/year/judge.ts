@@ -101,7 +101,7 @@ export class YearJudge {
         this.breach('the accused kernel stays stopped', `${node}, in spite of ${app}`);
       }
       if (minute < blame.lastPodAt + week) {
-        this.breach('a verdict outlasts its workload by a week', `${node}, in spite of ${app}`);
+        this.breach('a stop outlasts its workload by a week', `${node}, in spite of ${app}`);
       }
     }
   }

@@ -24,7 +24,7 @@ export interface Year {
   /** How many previews have stopped the pool. */
   readonly stops: number;
   /** How often a bad kernel has had to stop it. */
-  readonly verdicts: number;
+  readonly versionStops: number;
   /** The promises about those stops that the year has put to the test. */
   readonly tested: readonly string[];
   readonly longestWaitDays: number;
@@ -95,7 +95,7 @@ export function playYear(seed: number, weeks = 52): Year {
     ),
     reboots: world.updates.length,
     stops: judge.blamed.size,
-    verdicts: stops?.judge.verdicts ?? 0,
+    versionStops: stops?.judge.versionStops ?? 0,
     tested: [...(stops?.judge.tested ?? [])],
     longestWaitDays: judge.longestWait / day,
     events,
