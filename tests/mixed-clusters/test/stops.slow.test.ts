@@ -65,7 +65,6 @@ describe('between them, the fixed seeds', () => {
     expect([...new Set(fixedSeeds.flatMap((seed) => outcomeOf(seed).tested))].sort()).toEqual([
       'a fix finishes although no host with the bad version is left',
       'a later version finishes once the stop has lapsed',
-      'a workload trial spares the last ready pods',
       'a stop outlasts a rescue that is undone',
       'a stop outlasts an outage',
       'a stop outlasts an overload of the survivors',
@@ -76,6 +75,7 @@ describe('between them, the fixed seeds', () => {
       'a stop outlasts two weeks of a bad fix',
       'a stopped pool is not complete',
       'a stopped pool keeps asking for manual action',
+      'a workload trial spares the last ready pods',
       'an outage that is over excuses nothing',
       'no node is updated after a stop',
       'no pod is deleted',

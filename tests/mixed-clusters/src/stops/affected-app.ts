@@ -34,7 +34,7 @@ export class AffectedApp {
   /** The pods that fail because of their node's version. */
   get victims(): ModelPod[] {
     return this.pods.filter(
-      (pod) => this.isBrokenByVersion(pod) && pod.container?.trouble === this.problem,
+      (pod) => this.isBrokenByVersion(pod) && pod.container?.problem === this.problem,
     );
   }
 

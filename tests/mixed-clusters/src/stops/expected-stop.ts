@@ -27,7 +27,7 @@ export interface Setting {
 }
 
 const isFailing = ({ container }: ModelPod): boolean =>
-  container?.trouble === 'crashes' || container?.trouble === 'unready';
+  container?.problem === 'crashes' || container?.problem === 'unready';
 
 /** The victims on nodes that the pool has updated, and still watches. */
 const watchedVictims = ({ world, app, takenAway }: Setting): ModelPod[] =>
@@ -73,7 +73,7 @@ export class ExpectedStop {
   /**
    * The hosts that have that version or a later one, or whose update could no longer be canceled.
    */
-  private readonly exposed: Set<string>;
+  private readonly affected: Set<string>;
   /** The versions that have been tried on an old node. */
   private readonly tried: Set<number>;
   private readonly failedPods = new Set<ModelPod>();
@@ -93,7 +93,7 @@ export class ExpectedStop {
     this.lastFailedVersion = version;
     this.version = version;
     this.tried = new Set([version]);
-    this.exposed = new Set([
+    this.affected = new Set([
       ...world.names.filter((name) => world.versionOf(name) >= version),
       ...setting.ordered(),
     ]);
@@ -107,7 +107,7 @@ export class ExpectedStop {
   get lacksHost(): boolean {
     const { world, seesVersion, takenAway } = this.setting;
     const isLeft = (name: string): boolean =>
-      this.exposed.has(name) && world.wasUpdatedByPool(name) && !takenAway.has(name);
+      this.affected.has(name) && world.wasUpdatedByPool(name) && !takenAway.has(name);
     return !seesVersion() && !world.names.some(isLeft);
   }
 
@@ -122,7 +122,7 @@ export class ExpectedStop {
       this.lastFailedVersion,
       ...victims.map(({ node }) => world.versionOf(node!)),
     );
-    for (const name of world.joined) if (this.hasJoinedWithVersion(name)) this.exposed.add(name);
+    for (const name of world.joined) if (this.hasJoinedWithVersion(name)) this.affected.add(name);
     if (victims.length > 0) this.lastFailureAt = world.minute;
     const old = app.pods.filter((pod) => !this.isOnVersion(pod));
     const failsOnOldNodes = old.length > 0 && 2 * old.filter(isFailing).length >= old.length;
@@ -143,13 +143,13 @@ export class ExpectedStop {
 
   /** Notes that a node's update has begun, and returns whether the stop allows that. */
   admit(node: string): boolean {
-    if (this.exposed.has(node)) return true;
+    if (this.affected.has(node)) return true;
     const { world, triesOtherHost } = this.setting;
     const isAllowed =
       this.lacksHost && triesOtherHost
         ? world.minute - this.lastTryAt >= sevenDays
         : !this.tried.has(world.target);
-    this.exposed.add(node);
+    this.affected.add(node);
     this.tried.add(world.target);
     this.lastTryAt = world.minute;
     return isAllowed;

@@ -19,7 +19,7 @@ function describeShop(world: World): string {
   return pods
     .map(
       (pod) =>
-        `${pod.node ?? 'no node'} ${pod.container?.trouble ?? (world.isHealthy(pod) ? 'ready' : 'starts')}`,
+        `${pod.node ?? 'no node'} ${pod.container?.problem ?? (world.isHealthy(pod) ? 'ready' : 'starts')}`,
     )
     .join(', ');
 }

@@ -189,7 +189,7 @@ export class Judge {
   private failingPods(): ModelPod[] {
     const { world, story } = this;
     return victims(world, story).filter(
-      ({ node, container }) => container?.trouble !== 'stuck' && world.wasUpdatedByPool(node!),
+      ({ node, container }) => container?.problem !== 'stuck' && world.wasUpdatedByPool(node!),
     );
   }
 

@@ -11,7 +11,7 @@ const toleration = 5;
 const diesAfter = 3;
 
 /** A pod is pending when it lands, whatever becomes of it. */
-const notCreated: ModelContainer = { restarts: 0, trouble: 'stuck' };
+const notCreated: ModelContainer = { restarts: 0, problem: 'stuck' };
 
 export function problemFromVersion({ fault }: Story, { app }: ModelPod): PodProblem | undefined {
   if (fault === 'the network agent crashes') return app === 'network' ? 'crashes' : 'stuck';
@@ -69,9 +69,9 @@ function afterExits(
     lastExit: { at: minute, isByReboot },
   });
   if (problem !== 'crashes') {
-    return before.trouble === 'lost' && problem !== 'lost' ? exited(1, true) : before;
+    return before.problem === 'lost' && problem !== 'lost' ? exited(1, true) : before;
   }
-  if (before.trouble !== 'crashes') return exited(2);
+  if (before.problem !== 'crashes') return exited(2);
   return minute - before.lastExit!.at >= Math.min(5, before.restarts - 1) ? exited(1) : before;
 }
 
@@ -80,11 +80,11 @@ function runPod(world: World, pod: ModelPod, problem: PodProblem | undefined): v
   const wasReady = pod.readyAt < world.minute;
   pod.container = {
     ...afterExits(world, before, problem),
-    trouble: problem,
+    problem,
     ...(problem !== undefined && wasReady && { unreadySince: world.minute }),
   };
   if (problem !== undefined) pod.readyAt = Infinity;
-  else if (before.trouble !== undefined) pod.readyAt = world.minute + (pod.start ?? 1) - 1;
+  else if (before.problem !== undefined) pod.readyAt = world.minute + (pod.start ?? 1) - 1;
 }
 
 /** One minute of all kubelets. */

@@ -16,8 +16,8 @@ export const victims = (world: World, story: Story): ModelPod[] =>
   world.names
     .filter((name) => isFaulty(world, name))
     .flatMap(world.podsOn)
-    .filter((pod) => pod.goneAt === undefined && pod.container?.trouble !== undefined)
-    .filter((pod) => pod.container?.trouble === problemFromVersion(story, pod));
+    .filter((pod) => pod.goneAt === undefined && pod.container?.problem !== undefined)
+    .filter((pod) => pod.container?.problem === problemFromVersion(story, pod));
 
 /**
  * Whether a node that the pool has updated is down, or has a pod that has failed for long enough.
@@ -25,7 +25,7 @@ export const victims = (world: World, story: Story): ModelPod[] =>
 export function hasUnhealthyNode(world: World, story: Story): boolean {
   function hasFailed({ node, container, landedAt = -Infinity }: ModelPod): boolean {
     const allowed =
-      container?.trouble === 'crashes' ? minutesUntilStop.crashes : minutesUntilStop.unready;
+      container?.problem === 'crashes' ? minutesUntilStop.crashes : minutesUntilStop.unready;
     return world.minute - Math.max(landedAt, world.bootsAt.get(node!)!) >= allowed;
   }
   const withFailedPod = victims(world, story).flatMap((pod) => (hasFailed(pod) ? pod.node! : []));

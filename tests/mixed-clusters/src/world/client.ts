@@ -27,10 +27,10 @@ const waits: Readonly<Partial<Record<PodProblem, string>>> = {
 
 function containerStatusOf(
   time: World['time'],
-  { trouble, restarts, lastExit }: ModelContainer,
+  { problem, restarts, lastExit }: ModelContainer,
   ready: boolean,
 ) {
-  const reason = trouble && waits[trouble];
+  const reason = problem && waits[problem];
   const exit = lastExit?.isByReboot
     ? { exitCode: 255, reason: 'Unknown' }
     : { exitCode: 1, reason: 'Error' };
@@ -63,7 +63,7 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
   const changedAt = isReady ? readyAt : (container?.unreadySince ?? createdAt);
   const isPending =
     container?.restarts === 0 &&
-    (container.trouble === 'stuck' || container.trouble === 'no-image');
+    (container.problem === 'stuck' || container.problem === 'no-image');
   const owner = ownerOf(pod);
   return {
     metadata: {

@@ -32,7 +32,7 @@ export type PodProblem = 'crashes' | 'no-image' | 'stuck' | 'unready' | 'lost';
 
 /** What a kubelet reports. Only worlds in which pods can fail have it. */
 export interface ModelContainer {
-  readonly trouble?: PodProblem | undefined;
+  readonly problem?: PodProblem | undefined;
   readonly restarts: number;
   readonly lastExit?: { readonly at: number; readonly isByReboot: boolean };
   /** When it stopped being ready. Absent if it never was. */
@@ -212,7 +212,7 @@ export class World {
       return refusal(code, `admission webhook "${pod.app}.example" denied the request: not now`);
     }
     const budget = this.currentBudgets().find((each) => covers(each, pod));
-    const isPending = pod.container?.trouble === 'stuck' || pod.container?.trouble === 'no-image';
+    const isPending = pod.container?.problem === 'stuck' || pod.container?.problem === 'no-image';
     const status = budget && !isPending && this.statusOf(budget);
     if (status && status.currentHealthy - Number(this.isHealthy(pod)) < status.desiredHealthy) {
       return refusal(429, "Cannot evict pod as it would violate the pod's disruption budget.");
