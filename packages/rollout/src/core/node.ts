@@ -168,8 +168,8 @@ export interface CanceledDrain extends DrainRefusal {
 
 /**
  * The past faults after which the node's update may have been undone. A later update rules that out
- * only if a new canary has been updated since the fault: before that, it may have brought the same
- * fault again.
+ * only once the fault needs no new canary any more (`isAnswered`): until then, the update may have
+ * brought the same fault again.
  */
 export const faultsSinceUpdate = (
   faults: readonly PastFault[],

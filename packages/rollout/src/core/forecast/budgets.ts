@@ -8,7 +8,7 @@ import type { ForecastInput } from './input.js';
 
 /**
  * How disruption budgets limit a simulated rollout. A pod uses its budget for as long as its node
- * is unavailable.
+ * is being updated.
  */
 export interface BudgetModel {
   /** The budgets that the node's drain needs, as `namespace/name`. */
@@ -16,7 +16,7 @@ export interface BudgetModel {
   /** Why the node can never be drained. */
   readonly impossible: (node: string) => Blocker | undefined;
   /** What these nodes take from the budgets. */
-  readonly reservedBy: (unavailable: Iterable<string>) => Reservations;
+  readonly reservedBy: (updating: Iterable<string>) => Reservations;
 }
 
 /**
@@ -46,6 +46,6 @@ export function modelBudgets({
       }
       return undefined;
     },
-    reservedBy: (unavailable) => new Reservations(evictions.on, unavailable),
+    reservedBy: (updating) => new Reservations(evictions.on, updating),
   };
 }

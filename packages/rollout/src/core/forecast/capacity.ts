@@ -93,7 +93,7 @@ export class Capacity {
   }
 
   /** The unavailable nodes: those that hold a slot or are down. */
-  get away(): readonly SimulatedNode[] {
+  get unavailable(): readonly SimulatedNode[] {
     return this.all.flatMap(({ selected, down }) => [...selected, ...down]);
   }
 

@@ -95,7 +95,7 @@ export function forecastGates(
     const then = { ...pool, now };
     return poolGates
       .map((gate) => gate(then, candidates))
-      .find((found) => found !== undefined && !modelled.has(found.code));
+      .find((blocker) => blocker !== undefined && !modelled.has(blocker.code));
   }
   return {
     ofPool: memoized(

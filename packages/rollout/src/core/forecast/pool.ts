@@ -159,12 +159,12 @@ export class SimulatedPool {
       nodes,
       isBlocked: (node) => this.nodes.get(nameOf(node))?.isBlocked === true,
       freeSlots: 0,
-      away: this.away,
+      away: this.unavailable,
     });
     const isAboutFailure =
       blocker?.code === 'CANARY_FAILED' || blocker?.code === 'TOO_MANY_FAILURES';
     const ofPool = this.capacity.surgeBlocker() ?? (isAboutFailure ? judged : undefined) ?? blocker;
-    const { away, stop, stopForUserSelection } = this;
+    const { unavailable, stop, stopForUserSelection } = this;
     const limits = new Map(
       this.input.groups.map((group) => [group, ofPool ?? this.capacity.limitBlocker(group)]),
     );
@@ -176,12 +176,13 @@ export class SimulatedPool {
         member.state === 'waiting'
           ? (requestGate(member.node, this.context) ??
             member.obstacle ??
-            this.findNodeWait(member, away))
+            this.findNodeWait(member, unavailable))
           : member.obstacle;
       const turn =
         skipped.get(name) ??
         (member.state === 'waiting'
-          ? (quorum(member.node) ?? labelLimitBlocker(this.context.policy, member.node, away))
+          ? (quorum(member.node) ??
+            labelLimitBlocker(this.context.policy, member.node, unavailable))
           : undefined);
       const selectionBlocker = isSelectedByUser(member) ? stopForUserSelection : stop;
       return (
@@ -218,9 +219,9 @@ export class SimulatedPool {
   }
 
   /** The unavailable nodes by name. A lost node has no Node object. */
-  private get away(): Map<string, Node | undefined> {
+  private get unavailable(): Map<string, Node | undefined> {
     const present = [
-      ...this.capacity.away,
+      ...this.capacity.unavailable,
       ...[...this.notBack.keys()].flatMap((name) => this.nodes.get(name) ?? []),
     ];
     return new Map([
@@ -283,7 +284,7 @@ export class SimulatedPool {
     const open = new Map(
       [...rooms].map(([group, { free, remaining }]) => [group, Math.min(free, remaining)]),
     );
-    const unavailable = this.away;
+    const unavailable = this.unavailable;
     const isOpen = (member: SimulatedNode): boolean => {
       const wait = this.findNodeWait(member, unavailable);
       // `decideStarts` applies holds itself, which saves a look at every held node.
@@ -306,7 +307,7 @@ export class SimulatedPool {
       ({ name }) => this.nodes.get(name) ?? [],
     );
     const offered = new Map(
-      [...surplus, ...behind, ...heads, ...capacity.away, ...closed]
+      [...surplus, ...behind, ...heads, ...capacity.unavailable, ...closed]
         .filter(isAutomatic)
         .map((each) => [each.node, each]),
     );
@@ -358,13 +359,15 @@ export class SimulatedPool {
     const taken = this.capacity.selected + this.notBack.size + this.missing.length;
     const room = (this.context.policy.manualMaximumParallel ?? Infinity) - taken;
     const quorum = controlPlaneGate(this.context, this.context.progress?.tracked ?? []);
-    const { away } = this;
+    const { unavailable } = this;
     const safe = [...this.chosen].filter(
-      (each) => quorum(each.node) === undefined && this.findNodeWait(each, away) === undefined,
+      (each) =>
+        quorum(each.node) === undefined && this.findNodeWait(each, unavailable) === undefined,
     );
     const asked = { ...this.context, gates: this.input.gates };
     const fits = (node: Node): boolean =>
-      neighbourBlocker(asked, node, away) === undefined && Boolean(away.set(nameOf(node), node));
+      neighbourBlocker(asked, node, unavailable) === undefined &&
+      Boolean(unavailable.set(nameOf(node), node));
     const nodes = oneControlPlaneNode(
       safe.map(({ node }) => node),
       (node) => node,

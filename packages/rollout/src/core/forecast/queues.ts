@@ -40,16 +40,16 @@ class SimulatedQueue {
 
   /**
    * The first `room` nodes that can be drained together, and the first few that can be drained
-   * beside those that are `unavailable`.
+   * beside those that are `updating`.
    */
-  head(room: number, unavailable: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
-    const together = this.fitting(room, this.budgets.reservedBy(unavailable), true, isOpen);
+  head(room: number, updating: readonly string[], isOpen: IsOpen): readonly SimulatedNode[] {
+    const together = this.fitting(room, this.budgets.reservedBy(updating), true, isOpen);
     if (this.users.size === 0) return together;
     return [
       ...new Set([
         ...this.fitting(
           together.length + substitutes,
-          this.budgets.reservedBy(unavailable),
+          this.budgets.reservedBy(updating),
           false,
           isOpen,
         ),
@@ -140,14 +140,14 @@ export class Queues {
    */
   heads(
     roomIn: (group: ForecastGroup) => number,
-    unavailable: readonly string[],
+    updating: readonly string[],
     isOpen: IsOpen,
   ): readonly SimulatedNode[] {
     return this.queues.flatMap((queue) => {
       const [first] = queue.nodes;
       if (first === undefined) return [];
       const room = first.isBlocked === true ? 0 : roomIn(first.group);
-      const head = room > 0 ? queue.head(room, unavailable, isOpen) : [];
+      const head = room > 0 ? queue.head(room, updating, isOpen) : [];
       return head.length > 0 ? head : [{ ...first, isBlocked: true }];
     });
   }

@@ -260,13 +260,13 @@ export function* fitting(
     // whose obstacle has gone is nearly empty, and gets one turn ahead.
     const isFreed = !resists && refusal !== undefined && drainNoteOf(member.node).obstacle;
     return {
-      each: member,
+      member,
       resists,
       rank: isFreed ? -1 : Date.parse(refusal?.at ?? '') || Number(resists),
     };
   });
   let isFirst = true;
-  for (const { each: member, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
+  for (const { member, resists } of ranked.sort((a, b) => a.rank - b.rank)) {
     // The first has been checked already, and may be forced.
     if (
       (!isFirst && (resists || reservations.shortage(member.name) !== undefined)) ||

@@ -18,7 +18,7 @@ import { poolBlocker } from './gates.js';
 import { nodeGroupOf, isCounted, minReadyWaits, slotHolders } from './limit.js';
 import { decideStarts, startContext } from './starts.js';
 
-/** Whether the node waits for a slot. A node that users select does so once it is selected. */
+/** Whether the node waits for a slot. If a user has to select it, it does so only after that. */
 const isInLine = (rollout: RolloutContext, member: RolloutNode): boolean =>
   rollout.driver.isInLine?.(member) ??
   ((member.phase === 'Selected' || (member.phase === 'Candidate' && !isSelectedByUser(member))) &&

@@ -1,6 +1,6 @@
 // etcd needs a majority of its members, so at most one control plane node is unavailable, whatever
 // the limit. gardenlet does the same (gardener#15030). Setting a node aside does not bring its vote
-// back, so that ends the wait only for a node that no longer exists.
+// back. It ends the wait for that node only if the node no longer exists.
 import { marks, type Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdsSlot } from '@gardener-inplace/node-state';

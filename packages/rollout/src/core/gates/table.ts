@@ -20,7 +20,7 @@ import {
   waveUpdating,
   windowClosed,
 } from './policy.js';
-import { calmingWorkload, versionStop } from './version-stop.js';
+import { stabilizingWorkload, versionStop } from './version-stop.js';
 
 /** The columns of the table, from left to right. */
 export const purposes = [
@@ -83,7 +83,7 @@ const rows: readonly Row[] = [
   [failingPods,            _,    _,   _,             _,      _,         _,     _,          _,     _,                  X,        _,   _],
   [unsettledNodes,         _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
   [confirmedUnhealthyNode, _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        _,   X],
-  [calmingWorkload,        X,    _,   X,             X,      _,         X,     _,          _,     _,                  X,        X,   _],
+  [stabilizingWorkload,    X,    _,   X,             X,      _,         X,     _,          _,     _,                  X,        X,   _],
   [nextCanaryAlone,        X,    X,   _,             X,      _,         _,     _,          _,     _,                  _,        _,   _],
   [podUnplaced,            _,    _,   _,             _,      _,         _,     _,          _,     _,                  _,        X,   _],
   [pauseBetweenWaves,      X,    X,   X,             _,      _,         _,     _,          _,     _,                  _,        _,   _],
@@ -106,5 +106,5 @@ export function blockerFor(
 
 /** Whether there is anything that a fix could end. */
 export const hasSomethingToFix = (observation: Observation): boolean =>
-  (versionStop(observation) ?? unhealthyNodes(observation) ?? calmingWorkload(observation)) !==
+  (versionStop(observation) ?? unhealthyNodes(observation) ?? stabilizingWorkload(observation)) !==
   undefined;

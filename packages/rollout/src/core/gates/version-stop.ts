@@ -197,7 +197,7 @@ function nextSteps(
 }
 
 /** A workload that has failed for less than five minutes, and now seems to run. */
-export function calmingWorkload({
+export function stabilizingWorkload({
   failedWorkloads,
   context,
 }: Observation): BlockerOfPolicy | undefined {
@@ -259,10 +259,7 @@ export const overdueStops = ({ context, stops }: Observation): readonly FailedWo
     (each) => context.time >= dueAt(each) && (parseTime(each.wellSince) ?? Infinity) > dueAt(each),
   );
 
-/**
- * The alert, the notifications that are still to be sent for it, and the workloads to
- * store.
- */
+/** The alert, the notifications that are still to be sent for it, and the workloads to store. */
 export function planAlert(observation: Observation) {
   const { context, progress } = observation;
   const overdue = overdueStops(observation);

@@ -98,8 +98,8 @@ function wasNeededForTrial(context: StartContext, { updated }: Health, name: str
 }
 
 /**
- * Whether a fault is over, and no new canary has been updated since. The next node is then updated
- * alone, as the next canary.
+ * Whether a fault is over, but still needs a new canary. The next node is then updated alone, as
+ * the next canary.
  */
 export const needsNextCanary = ({ harms, allowsOnlyFixes }: Health): boolean =>
   !allowsOnlyFixes && faultsAwaitingCanary(harms).length > 0;

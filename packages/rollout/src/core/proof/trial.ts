@@ -1,6 +1,6 @@
 // A canary soaks nearly empty. So the next node with pods goes alone, and is updated only once
-// those that have landed on updated nodes run. A workload that blocks the version, or may come to,
-// is tried in the same way, but its node is given back.
+// those that have landed on updated nodes run. A workload that blocks the version, or may soon
+// block it, is tried in the same way, but its node is given back.
 import type { Pod } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { podsToDrain } from '../../drain/pods.js';
@@ -197,8 +197,8 @@ function lastReadyPods(
 }
 
 /**
- * The workloads that block the version, unless one of them is on an updated node and so is
- * being tried already.
+ * The workloads that block the version, unless one of them is on an updated node and so is being
+ * tried already.
  */
 function absentWorkloads(context: StartContext, { stops, updated, harms = [] }: Health) {
   // Beside a pod that the version has spared, one more that runs would prove nothing. But that pod
