@@ -74,10 +74,10 @@ export function observeHealth(
   ).filter(isJudged);
   const onJudged = judged.flatMap((node): readonly Finding[] => {
     const { name, state, phase } = node;
-    const isUnavailable =
+    const isInUpdate =
       (state === 'updating' || state === 'failed' || holdsSlot(phase)) &&
       !tracking.unreleasedSlots.has(name);
-    if (isUnavailable) return wasUnhealthy(node) ? [{ ...unfinishedFix, node }] : [];
+    if (isInUpdate) return wasUnhealthy(node) ? [{ ...unfinishedFix, node }] : [];
     return findingsOn(context, progress, tracking, node).map((each) => ({ ...each, node }));
   });
   const hasMovedPods = context.progress !== undefined && progress.wasReady !== undefined;

@@ -51,9 +51,9 @@ interface TrackedNode<BaselineType = number> {
   readonly startedAt: string;
   /**
    * How it was last seen. `worse`: updated, but degraded compared with its baseline. `unhealthy`:
-   * back, but not ready or an unhealthy canary. `lost`: disappeared during its update.
-   * `lost-later`: disappeared afterwards. `waiting`: had a version that the pool has left, and
-   * needs another update.
+   * back, but not ready or a failing canary, which is not the same as being in `ill`. `lost`:
+   * disappeared during its update. `lost-later`: disappeared afterwards. `waiting`: had a version
+   * that the pool has left, and needs another update.
    */
   readonly state: (typeof trackStates)[number];
   /** Since when it has been degraded or lost. */
