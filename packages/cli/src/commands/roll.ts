@@ -69,16 +69,16 @@ export const execute = (call: Call): Promise<number> =>
       onFailure: warnOnce(call),
     };
     const work = async (cluster: Cluster): Promise<number> => {
-      const patiently = <T>(check: () => Promise<T>): Promise<T> =>
+      const despiteRestart = <T>(check: () => Promise<T>): Promise<T> =>
         outlastRestart(check, cluster, pool, policy, restart);
       try {
         if (call.flags.follow && dryRun === 'none') {
-          await patiently(() => warnOfMissingLease(call, cluster, pool));
+          await despiteRestart(() => warnOfMissingLease(call, cluster, pool));
         }
-        policy = await patiently(() => continuedPolicy(call, cluster, pool, policy));
+        policy = await despiteRestart(() => continuedPolicy(call, cluster, pool, policy));
         // The conductor itself warns of deletions.
         warnOfPolicy(call, forGardener(policy), 'KEY_IGNORED');
-        if (dryRun !== 'client') await patiently(() => requireRights(cluster, pool, policy));
+        if (dryRun !== 'client') await despiteRestart(() => requireRights(cluster, pool, policy));
         if (dryRun !== 'none') policy = withoutCalls(call, policy);
         return await roll(call, cluster, { ...probes, pool, policy, isFinal }, dryRun);
       } catch (error) {

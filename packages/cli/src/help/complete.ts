@@ -132,10 +132,10 @@ async function argumentChoices(
  * Prints nothing and fails with nothing: completion must not disturb the line that is being typed.
  */
 async function lookUp(call: Call, kinds: readonly string[]): Promise<readonly string[]> {
-  const { readCompletionNames: namesOf } = await import('./names.js');
+  const { readCompletionNames } = await import('./names.js');
   const limits =
     call.flags['request-timeout'] === undefined ? [AbortSignal.timeout(lookupMilliseconds)] : [];
   const signal = AbortSignal.any([...limits, ...(call.signal ? [call.signal] : [])]);
   const quiet: Call = { ...call, stdin: undefined, stderr: { write: () => undefined }, signal };
-  return [...new Set(await namesOf(quiet, kinds).catch(() => []))].sort();
+  return [...new Set(await readCompletionNames(quiet, kinds).catch(() => []))].sort();
 }

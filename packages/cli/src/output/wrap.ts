@@ -1,5 +1,5 @@
 // Fits human-readable text to a terminal. Everything that the plugin shows to a user is wrapped
-// here. Output that goes into a pipe is never wrapped.
+// here. Output that goes into a pipe is not wrapped, except for help.
 import type { Output } from '../run-options.js';
 
 /** The columns that tables and help are laid out for. */

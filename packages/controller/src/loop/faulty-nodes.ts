@@ -13,7 +13,7 @@ const shortestSkipMilliseconds = 15_000;
  */
 const longestSkipMilliseconds = 10 * 60_000;
 /** A restarting API server refuses writes too, but not for this long. */
-const permanentAfterMilliseconds = 90_000;
+const persistentAfterMilliseconds = 90_000;
 /**
  * With these codes, the server is usually failing every request. A rollout continues soon after
  * such an outage, so their pause does not grow.
@@ -38,12 +38,12 @@ export const patchedNodeOf = ({ resource, verb, object }: Write): string | undef
   resource.plural === resources.nodes.plural && verb === 'patch' ? object.name : undefined;
 
 /**
- * For one pool. Its state is safe to lose. `onPermanentFault` is called once, when a node's writes
+ * For one pool. Its state is safe to lose. `onPersistentFault` is called once, when a node's writes
  * have been refused for longer than a restart of the API server would explain.
  */
 export function createFaultyNodes(
   clock: Pick<Clock, 'monotonic'>,
-  onPermanentFault: (node: string, cause: string) => void,
+  onPersistentFault: (node: string, cause: string) => void,
 ) {
   const known = new Map<string, Fault>();
   const skipped = () => [...known].filter(([, { until }]) => until > clock.monotonic());
@@ -78,7 +78,7 @@ export function createFaultyNodes(
       const cause = isConflictOrGone
         ? 'the node changes faster than it can be written to; stop what keeps rewriting it'
         : `writes to the node fail with ${why}`;
-      const isPersistent = pause > 0 && now - since >= permanentAfterMilliseconds;
+      const isPersistent = pause > 0 && now - since >= persistentAfterMilliseconds;
       const isOutage = outageCodes.has(error?.code);
       const until =
         now + Math.min(pause, isOutage ? shortestSkipMilliseconds : longestSkipMilliseconds);
@@ -94,7 +94,7 @@ export function createFaultyNodes(
         denied,
         version,
       });
-      if (isPersistent && !before?.isPersistent) onPermanentFault(node, cause);
+      if (isPersistent && !before?.isPersistent) onPersistentFault(node, cause);
     },
     written(kind: Decision['kind'], writes: readonly Write[]): void {
       for (const node of writes.flatMap((write) => patchedNodeOf(write) ?? [])) {

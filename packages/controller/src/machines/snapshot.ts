@@ -72,7 +72,7 @@ export function buildPoolSnapshot(
     nodes.some(({ metadata }) => metadata.labels?.[marks.candidate] !== undefined);
   const awayElsewhere = findUnavailableNodes(caches).filter((name) => !names.has(name));
   const siblings = isRolling() ? findSiblingPods(caches, pods, deployments) : [];
-  const guarding = isRolling() ? valuesOf(caches.budgets.list()) : [];
+  const activeBudgets = isRolling() ? valuesOf(caches.budgets.list()) : [];
   const peers = nodes.some(isControlPlaneNode) ? controlPlaneAround(caches, key, names) : undefined;
   const elsewhere = [
     ...awayElsewhere,
@@ -81,7 +81,7 @@ export function buildPoolSnapshot(
   // A drain checks which nodes have free capacity for its pods, and whether another node takes
   // traffic.
   const needsOthers =
-    guarding.length > 0 ||
+    activeBudgets.length > 0 ||
     nodes.some(({ metadata }) => metadata.annotations?.[marks.target] !== undefined);
   return {
     deployments,
@@ -90,7 +90,11 @@ export function buildPoolSnapshot(
     nodes,
     pods,
     otherPods: [
-      ...new Set([...siblings, ...elsewhere.flatMap(podsOf), ...unplacedPods(caches, guarding)]),
+      ...new Set([
+        ...siblings,
+        ...elsewhere.flatMap(podsOf),
+        ...unplacedPods(caches, activeBudgets),
+      ]),
     ],
     budgets: caches.budgets.list(),
     volumes: volumesOn(caches.volumes, nodes),

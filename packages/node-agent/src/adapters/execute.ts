@@ -15,7 +15,7 @@ export interface Execution {
 const outputLimit = 1024 * 1024;
 
 /**
- * Runs a short-lived program without a shell and answers with its output. Rejects, with the end of
+ * Runs a short-lived program without a shell and resolves to its output. Rejects, with the end of
  * the output, unless it exits with 0.
  */
 export const execute = (

@@ -15,7 +15,10 @@ const usual = [
   '/var/lib/kubelet/kubeconfig',
 ];
 
-/** The default path means any of the usual locations. Any other path is used as it is. */
+/**
+ * With `inPlacePools`, the default path means any of the usual locations. Any other path is used as
+ * it is.
+ */
 export const listKubeconfigPaths = ({
   kubeconfig,
   inPlacePools,

@@ -19,7 +19,7 @@ export interface PoolFacts extends MonotonicMoment {
    */
   readonly unreadSince?: number | undefined;
   /** The pools that the node obeys, each with its work. Read only between runs. */
-  readonly duties?: readonly ObeyedPool[];
+  readonly obeyedPools?: readonly ObeyedPool[];
   /** Node and pools come from consistent reads that were made for this decision. */
   readonly isConfirmed?: boolean;
   /**

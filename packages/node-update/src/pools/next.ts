@@ -36,26 +36,26 @@ import { hour, minute, poolOf, type Work } from './work.js';
  * facts.
  */
 export function decidePoolAction(given: PoolFacts): PoolAction {
-  const { journal, node, duties = [], answers } = given;
+  const { journal, node, obeyedPools = [], answers } = given;
   if (journal.command !== undefined) return followCommand(given, journal.command);
   if (journal.run !== undefined) return continuePoolRun(given, journal.run);
   if (node === undefined) return wait(Infinity);
-  const obeyed = duties.map(({ work }) => poolOf(work));
+  const obeyed = obeyedPools.map(({ work }) => poolOf(work));
   const factsFor = (work: Work): PoolFacts => ({
     ...given,
     journal: journalFor(journal, poolOf(work), obeyed),
   });
-  const claimed = duties.find(({ isClaimed }) => isClaimed);
+  const claimed = obeyedPools.find(({ isClaimed }) => isClaimed);
   const run = claimed && orderedRun(factsFor(claimed.work), node, claimed);
   if (run !== undefined) return begin(given, { ...factsFor(run.work).journal, run });
-  const unasked = duties.find(
+  const unasked = obeyedPools.find(
     ({ work }) => answers.get(poolOf(work))?.report.revision !== work.revision,
   );
   if (unasked !== undefined) return { do: 'ask', work: unasked.work };
-  const pools = duties.map((obeyedPool) =>
+  const pools = obeyedPools.map((obeyedPool) =>
     assessPool(
       factsFor(obeyedPool.work),
-      poolView(node, poolOf(obeyedPool.work), duties.length > 1).node,
+      poolView(node, poolOf(obeyedPool.work), obeyedPools.length > 1).node,
       obeyedPool,
     ),
   );
@@ -87,7 +87,8 @@ function assessPool(
   const answer = facts.answers.get(poolOf(work))!;
   const report = shownReport(facts, answer.report, request);
   // The pool that has claimed the node must not wait for the downloads of another.
-  const isKeptBack = isPaused || (!isClaimed && facts.duties!.some((other) => other.isClaimed));
+  const isKeptBack =
+    isPaused || (!isClaimed && facts.obeyedPools!.some((other) => other.isClaimed));
   const { staging, dueIn = Infinity } = stagingFor(facts, node, work, report, isKeptBack);
   return {
     pool: poolOf(work),
@@ -155,7 +156,7 @@ const lostRun: PoolFailure =
 const looping: PoolFailure =
   'UPDATE_DOES_NOT_LAST: the host asked for the update again soon after each of two successful runs, so it was not run a third time; find out why upToDate exits with 1 again, then retry';
 
-/** The journal as a result of `upToDate` changes it. Undefined if nothing changes. */
+/** The journal after a result of `upToDate`. Undefined if the result changes nothing. */
 function afterAnswer(
   { journal, now }: PoolFacts,
   { revision, interval }: Work,

@@ -157,7 +157,7 @@ async function readCluster(
   if (problem === undefined) ports.problems?.clear('pools');
   else ports.problems?.report('pools', new ProblemError(problem));
   // A pool that cannot be read may name another Kubernetes version.
-  const duties = (problem?.code === 'POOL_UNREADABLE' ? [] : obeyed).map((pool) => {
+  const obeyedPools = (problem?.code === 'POOL_UNREADABLE' ? [] : obeyed).map((pool) => {
     const { revision = '', isClaimed, isClaimedOnRequest } = assignmentOf(node, [pool]);
     return {
       work: buildWork(pool, revision, nodeName),
@@ -167,7 +167,7 @@ async function readCluster(
       request: request?.pool === pool.metadata?.name ? request?.value : undefined,
     };
   });
-  return { node, duties, isConfirmed: read === 'all' };
+  return { node, obeyedPools, isConfirmed: read === 'all' };
 }
 
 async function readKubelet(

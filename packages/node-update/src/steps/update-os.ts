@@ -194,17 +194,17 @@ const redacted = (result: CommandResult): CommandResult => ({
 async function note(
   { ports, run, record }: StepContext,
   bootID: string,
-  moment: OsUpdateProgress,
+  progress: OsUpdateProgress,
 ): Promise<void> {
   const now = ports.clock.now();
   const ticks = monotonic(ports.clock);
   const { osUpdate, id } = run();
   const before = osUpdate?.bootID === bootID ? osUpdate : undefined;
-  const runs = (osUpdate?.runs ?? 0) + (moment.state === 'running' ? 1 : 0);
+  const runs = (osUpdate?.runs ?? 0) + (progress.state === 'running' ? 1 : 0);
   await record({
     osUpdate: {
       knownRuns: osUpdate?.knownRuns ?? 0,
-      ...moment,
+      ...progress,
       bootID,
       runs,
       attempt: `${id}/${runs}`,
