@@ -91,7 +91,7 @@ export interface WaitingPod {
 
 const leftForLast = 'is critical, so it stays until the other pods and their volumes are gone';
 
-/** Whether a pod is not asked to leave yet, because it is critical. */
+/** Whether a pod is not evicted yet, because it is critical. */
 export const isLeftForLast = ({ waiting }: DrainPlan, pod: Pod): boolean =>
   waiting.some((each) => each.why === leftForLast && each.pod === podName(pod));
 
@@ -102,13 +102,13 @@ interface Course {
   /** Pods that may be waiting for the critical ones, which therefore do not wait for them. */
   readonly passed: readonly Pod[];
   /**
-   * Pods that are said to be moving are asked too, no limit applies, and critical pods do not wait
-   * for volumes.
+   * Evictions are also attempted for protected pods that are said to be moving, `maximumParallel`
+   * does not apply, and critical pods do not wait for volumes.
    */
   readonly asksAll: boolean;
   /**
-   * When the timeout starts, if not with the drain: later by the time in which no pod was asked.
-   * RFC 3339.
+   * When the timeout starts, if not with the drain: it is postponed by the time in which no
+   * eviction was attempted. RFC 3339.
    */
   readonly countsFrom?: string;
 }
@@ -163,7 +163,7 @@ export function planDrain(
     maximumParallel - remaining.filter((pod) => !isTerminating(pod) && isMoving(pod)).length,
   );
   // The longest wait goes first, or ten pods that are always refused could keep the others from
-  // being asked.
+  // being evicted.
   const dueAt = ({ metadata }: Pod): number =>
     Date.parse(own(input.evictions, metadata?.uid ?? '')?.retryAt ?? '') || 0;
   const due = podsFor('evict').toSorted((a, b) => dueAt(a) - dueAt(b));
@@ -180,8 +180,8 @@ export function planDrain(
 }
 
 /**
- * A critical pod is evicted out of turn only if a refusal can end the drain. Its budget allows no
- * eviction, so the pod stays anyway.
+ * The eviction of a critical pod is attempted out of turn only if a refusal can end the drain. Its
+ * budget allows no eviction, so the pod stays anyway.
  */
 const isAskedFirst = (pod: Pod, hold: HeldPod | undefined): boolean =>
   hold?.isAskedFirst === true && (hold.isGuarded || !isCritical(pod));

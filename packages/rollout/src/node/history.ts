@@ -73,11 +73,11 @@ export function claimTime({ attempt, lastUpdate = '' }: NodeMarks, now: string):
   return latest > Date.parse(now) ? isoTime(latest) : now;
 }
 
-/** Records that a drain was abandoned because the node's pods could not be evicted. */
+/** Records that a drain was canceled because the node's pods could not be evicted. */
 export interface DrainRefusal {
   /** RFC 3339. */
   readonly at: string;
-  /** Number of consecutive abandoned drains. */
+  /** Number of consecutive canceled drains. */
   readonly count: number;
   readonly reason: string;
 }
@@ -97,7 +97,7 @@ export function parseDrainRefusal(node: Node | undefined): DrainRefusal | undefi
   return { at, count: Number(count), reason: text.slice(head.length) };
 }
 
-/** The text for the annotation `drain-refused` after so many abandoned drains. */
+/** The text for the annotation `drain-refused` after so many canceled drains. */
 export const formatRefusal = (count: number, reason: string): string =>
   count === 1 ? reason : `asked ${count} times: ${reason}`;
 

@@ -32,8 +32,8 @@ export interface LeasedPool extends Pick<
   /** Of checks and hooks, a Lease holds only the names. It holds no comparator. */
   readonly policy: PoolPolicy;
   /**
-   * The program's options. When read from a Lease, the gates and `isUpdated` repeat what the
-   * program's own last returned.
+   * The program's options. When read from a Lease, the gates and `isUpdated` repeat the
+   * results of the program's last plan.
    */
   readonly options: NodesOptions;
   /**

@@ -17,7 +17,7 @@ export interface Move {
   /** The budget that gains an eviction once the pod runs again. */
   readonly budget: PodDisruptionBudget | undefined;
   /** Whether that budget protects the pod, which can then leave only if the budget allows it. */
-  readonly isGuarded: boolean;
+  readonly isProtectedByBudget: boolean;
 }
 
 export interface Departure {
@@ -58,7 +58,7 @@ export function indexDepartures(
     const [only, another] = isReplaced(pod) ? budgetsOf(pod) : [];
     // More free capacity does not help against a budget that never allows an eviction.
     const budget = only && !another && maximumDisruptions(only) ? only : undefined;
-    return { pod, budget, isGuarded: budget !== undefined && asks(pod, [budget]) };
+    return { pod, budget, isProtectedByBudget: budget !== undefined && asks(pod, [budget]) };
   }
 
   function countSlack(budget: PodDisruptionBudget, node: string): number {
@@ -72,7 +72,7 @@ export function indexDepartures(
 
   const awaitedBy = (budget: PodDisruptionBudget): readonly Move[] =>
     lackingIn(budget).flatMap((pod) =>
-      pod.spec?.nodeName ? [] : { pod, budget, isGuarded: false },
+      pod.spec?.nodeName ? [] : { pod, budget, isProtectedByBudget: false },
     );
 
   return (node, pods) => {
@@ -90,8 +90,8 @@ export function indexDepartures(
 
 /** Whether the drain has to wait for a replacement before its last eviction. */
 export function needsReplacements({ moves, slacks }: Departure): boolean {
-  const protectedMoves = groupBy(moves, ({ budget, isGuarded }) =>
-    isGuarded ? budget : undefined,
+  const protectedMoves = groupBy(moves, ({ budget, isProtectedByBudget }) =>
+    isProtectedByBudget ? budget : undefined,
   );
   return [...protectedMoves].some(([budget, { length }]) => length > slacks.get(budget)!);
 }

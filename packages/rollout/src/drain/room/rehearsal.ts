@@ -20,9 +20,9 @@ export function rehearseDrain(
   const pending = new Map<Move, Refusals | undefined>();
 
   function evict(move: Move): boolean {
-    const { pod, budget, isGuarded } = move;
-    if (isGuarded && slacks.get(budget)! <= 0) return false;
-    if (isGuarded) slacks.set(budget, slacks.get(budget)! - 1);
+    const { pod, budget, isProtectedByBudget } = move;
+    if (isProtectedByBudget && slacks.get(budget)! <= 0) return false;
+    if (isProtectedByBudget) slacks.set(budget, slacks.get(budget)! - 1);
     staying.delete(move);
     scheduler.remove(pod);
     if (controllerOf(pod) !== undefined) pending.set(move, undefined);

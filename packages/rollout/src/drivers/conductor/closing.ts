@@ -71,7 +71,7 @@ export function closingWrites(
 
 /**
  * The writes with which a conductor that stops takes back its unused marks: it gives back the nodes
- * that it has not handed over, opens those that it has closed to new pods, releases their turns,
+ * that it has not handed over, opens those that it has closed to new pods, frees their slots,
  * withdraws its requests to stage, and returns nodes to their load balancers. Nothing else would
  * before its next run.
  * The writes are independent of each other. If one is refused, read again and ask again.

@@ -21,7 +21,7 @@ export interface DeploymentLimit extends Pick<NodeGroup, 'coversUnavailable'> {
   /** Nodes that may start now. */
   readonly free: number;
   /** The unavailable members, which use up the limit. */
-  readonly away: readonly Member[];
+  readonly unavailable: readonly Member[];
 }
 
 /** Whether one deployment may use the whole limit of its pool. */
@@ -60,7 +60,7 @@ export function deploymentLimits(
             limit: { maxUnavailable, surge },
             free,
             coversUnavailable: coversUnavailable(budget),
-            away: unavailable,
+            unavailable,
           },
         ];
       }),
@@ -113,7 +113,7 @@ export function deploymentGroups(
           ? usedUp(
               deployment,
               limit.limit,
-              limit.away.map(({ node, machine }) => nameOf(node ?? machine)),
+              limit.unavailable.map(({ node, machine }) => nameOf(node ?? machine)),
             )
           : undefined;
       return [

@@ -237,8 +237,8 @@ const cancelUnstartedUpdates = ({
  * A node with our claim that the pool does not know may have left while the record was lost. If it
  * may be half updated, it stays cordoned until a user acts.
  */
-const cleanUps = ({ rollout, strangers }: PoolRollout): readonly Decision[] =>
-  decideEach(strangers, (node) => {
+const cleanUps = ({ rollout, unbackedNodes }: PoolRollout): readonly Decision[] =>
+  decideEach(unbackedNodes, (node) => {
     const state = decodeNode(node);
     return isAtWork(state) || isHalfUpdated(state)
       ? undefined

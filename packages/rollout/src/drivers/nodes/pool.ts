@@ -117,7 +117,7 @@ export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: str
   } = { ...memory, ...record?.progress };
   const soak = classifySoak(record?.progress);
   const tracked = new Set([...tracks.map((each) => each.name), ...Object.keys(ill)]);
-  const unhealthy = new Set([
+  const unhealthyOrDegraded = new Set([
     ...tracks.filter(({ state }) => state === 'worse').map((each) => each.name),
     ...Object.keys(ill),
   ]);
@@ -190,10 +190,12 @@ export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: str
         track.name === nameOf(node) &&
         (track.state !== 'updating' || readMarks(node).attempt !== undefined),
     );
-  const isUnhealthy = (node: Node): boolean =>
-    unhealthy.has(nameOf(node)) && !isReregistered({ tracked: tracks }, node);
+  const isUnhealthyOrDegraded = (node: Node): boolean =>
+    unhealthyOrDegraded.has(nameOf(node)) && !isReregistered({ tracked: tracks }, node);
   const isKept = (node: Node): boolean =>
-    (isUnhealthy(node) || isUnproven(node)) && !setAside.has(nameOf(node)) && !hasMoved(node);
+    (isUnhealthyOrDegraded(node) || isUnproven(node)) &&
+    !setAside.has(nameOf(node)) &&
+    !hasMoved(node);
   const members = [
     ...selected.filter((node) => !leftAlone.has(node)),
     ...(tracked.size > 0 ? all.filter(isKept) : []),
@@ -409,7 +411,7 @@ export function createInPlacePoolRollout(snapshot: InPlacePoolSnapshot, now: str
     invalid,
     leftAlone: [...leftAlone],
     /** Nodes with our claim that the pool knows nothing of. */
-    strangers: all.filter((node) => isUnbacked(node) && hasOurClaim(node)),
+    unbackedNodes: all.filter((node) => isUnbacked(node) && hasOurClaim(node)),
     requests,
     onlyRequests,
     sharing,

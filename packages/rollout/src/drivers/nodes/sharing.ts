@@ -124,13 +124,13 @@ function readOverlappingPool(pool: InPlacePool, nodes: ReadonlyMap<string, Node>
     failedWorkloads === undefined
       ? []
       : activeStops({ setAside: readSetAsideNodes(pool, all) }, failedWorkloads);
-  const unhealthy = new Set([
+  const unhealthyOrDegraded = new Set([
     ...Object.keys(ill),
     ...tracked.flatMap((each) => (each.state === 'worse' ? each.name : [])),
   ]);
   const members = new Map(
     all
-      .filter((node) => selectsNode(pool, node) || unhealthy.has(nameOf(node)))
+      .filter((node) => selectsNode(pool, node) || unhealthyOrDegraded.has(nameOf(node)))
       .map((node) => [nameOf(node), node]),
   );
   const isProving =
