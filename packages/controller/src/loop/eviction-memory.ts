@@ -78,7 +78,7 @@ interface Answer {
 const notPassedOn = 'the eviction was answered with 404; a proxy may not be passing it on';
 
 function readMessage(result: EvictionOutcome): string {
-  if ('error' in result) return result.error.message;
+  if ('error' in result) return result.error.message ?? '';
   if ('message' in result) return result.message ?? '';
   return '';
 }
