@@ -113,11 +113,9 @@ function buildSecret(call: Call, file: FileObject): Secret {
   return secret;
 }
 
-/**
- * Limits of the API server, in bytes: for the data of a Secret, and for annotations, where
- * `kubectl apply` keeps a copy of the object.
- */
+/** The API server's limit for the data of a Secret, in bytes. */
 const largestData = 1024 * 1024;
+/** Its limit for annotations, where `kubectl apply` keeps a copy of the object. */
 const largestAnnotations = 256 * 1024;
 
 function checkSize(call: Call, file: FileObject, secret: Secret): void {

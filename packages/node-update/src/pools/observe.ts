@@ -95,8 +95,8 @@ const isRebootRequired = async ({ files }: PoolPorts): Promise<boolean> =>
   (await exists(files, '/run/reboot-required')) || exists(files, '/run/reboot-needed');
 
 /**
- * `shutdown -k` only warns. The file goes when the shutdown begins, so it is read first. @source
- * systemd, logind-dbus.c
+ * `shutdown -k` only warns. The file goes when the shutdown begins, so it is read first.
+ * @source systemd, logind-dbus.c
  */
 async function isGoingDown({ files, isStopping }: PoolPorts): Promise<boolean> {
   const scheduled = await readText(files, '/run/systemd/shutdown/scheduled');

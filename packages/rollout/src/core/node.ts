@@ -140,7 +140,7 @@ export const nodeInState = (
 export const kernelOf = ({ node }: RolloutNode): string | undefined =>
   node.status?.nodeInfo?.kernelVersion;
 
-export const isSelectedByUser = ({ selection }: Pick<NodeFacts, 'selection'>): boolean =>
+export const hasManualSelection = ({ selection }: Pick<NodeFacts, 'selection'>): boolean =>
   selection === 'by-person';
 
 /** Whether the node waits for the rollout's version, and not only for a requested update. */
@@ -149,7 +149,7 @@ export const awaitsVersion = ({ state, isOnRequest }: RolloutNode): boolean =>
 
 /** A node that may be half updated has to go on, and so has one whose time a user has chosen. */
 export const mayBeCanceled = (member: RolloutNode): boolean =>
-  !isSelectedByUser(member) && !hasOpenAttempt(member.marks);
+  !hasManualSelection(member) && !hasOpenAttempt(member.marks);
 
 export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
   marks.cordoned && marks.cordonOwner === wayBackOwner;
@@ -157,7 +157,7 @@ export const hasWayBackCordon = ({ marks }: RolloutNode): boolean =>
 /** The nodes that no user has to select. */
 export const automatic = <N extends Pick<NodeFacts, 'selection'>>(
   nodes: readonly N[],
-): readonly N[] => nodes.filter((each) => !isSelectedByUser(each));
+): readonly N[] => nodes.filter((each) => !hasManualSelection(each));
 
 /** A canceled drain whose node was given back. */
 export interface CanceledDrain extends DrainRefusal {
@@ -195,5 +195,5 @@ export interface Roles {
   /** The canaries, while a drain tries them. */
   readonly onTrial: readonly string[];
   /** The node that is drained only to try a workload. */
-  readonly retried: string | undefined;
+  readonly workloadTrialNode: string | undefined;
 }

@@ -308,6 +308,6 @@ export interface ResolvedPolicy extends CanonicalPolicy {
   readonly maximumRejectedResults: number;
   /** Maximum number of evictions in progress on one node. */
   readonly maximumParallelEvictions: number;
-  /** Whether the drain timeout was stated, or is the default. */
+  /** Whether the drain timeout was configured, or is the default. */
   readonly isDrainTimeoutStated?: boolean;
 }

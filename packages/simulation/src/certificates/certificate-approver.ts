@@ -37,7 +37,8 @@ interface SigningRequest extends KubeObject {
   };
 }
 
-/** Of a certificate, as kube-controller-manager bounds them; who asks for none gets the longest. */
+// kube-controller-manager keeps the lifetime of a certificate between these two. A request that
+// names no lifetime gets the longest.
 const shortestSeconds = 600;
 const longestSeconds = 365 * 86_400;
 const { certificateSigningRequests: requests } = resources;

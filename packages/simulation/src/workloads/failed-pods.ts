@@ -13,6 +13,7 @@ export interface FailedPodBackoff {
 
 /** @source Kubernetes, `failedPodsBackoff` of the DaemonSet controller */
 const firstMilliseconds = 1000;
+/** The limit of that backoff. */
 const longestMilliseconds = 900_000;
 
 /** A workload's first failure on a node is free. After that the delay doubles. */

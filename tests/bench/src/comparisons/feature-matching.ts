@@ -6,7 +6,7 @@ import { fleetOf, type Fleet } from './feature-fleet.js';
 /** Upstream's library, timed on the same nodes; undefined where it is not installed. */
 export type Library = (workload: Workload) => Timings;
 
-/** The size that goals are about. */
+// The goals are about this size.
 const goalNodes = 5_000;
 const goalSignatures = 64;
 

@@ -135,7 +135,7 @@ ${fields(canonical, ([, key]) => key.value.spelledType !== undefined)}}
 
 /** A policy with its defaults filled in, apart from those of the schedule. */
 export interface ResolvedPolicy extends CanonicalPolicy {
-${fields(required, ([, key]) => key.isResolved === true)}  /** Whether the drain timeout was stated, or is the default. */
+${fields(required, ([, key]) => key.isResolved === true)}  /** Whether the drain timeout was configured, or is the default. */
   readonly isDrainTimeoutStated?: boolean;
 }
 `;

@@ -9,7 +9,7 @@ import { reasons } from '../../objects/reasons.js';
 import { day } from '../../objects/time.js';
 import { startInput } from '../gates/candidates.js';
 import { type Limit, minReadyWait } from '../gates/limit.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import { failureReason } from '../status/reasons.js';
 import type { UpdateContext } from '../steps/driver.js';
 import { isOutdatedClaim } from '../steps/update.js';
@@ -160,7 +160,7 @@ function forecastFacts(rollout: UpdateContext, member: RolloutNode): Partial<For
 /** A failed node is tried again for a new target. */
 const isRetried = (member: RolloutNode): boolean =>
   member.phase === 'Failed' &&
-  !isSelectedByUser(member) &&
+  !hasManualSelection(member) &&
   !member.isPaused &&
   isOutdatedClaim(member);
 
@@ -181,7 +181,7 @@ function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<Forec
   const success = phase === 'Succeeded' ? rollout.driver.judgeSuccess(member) : undefined;
   if (success?.is === 'unconfirmed') return { obstacle: rollout.driver.whyUnconfirmed(member) };
   if (success !== undefined && success.is !== 'confirmed') return { stage: 'granted' };
-  const obstacle = isSelectedByUser(member) ? reasons.manual : permanentObstacle(rollout, member);
+  const obstacle = hasManualSelection(member) ? reasons.manual : permanentObstacle(rollout, member);
   return {
     since,
     stage: success && 'over',
@@ -196,7 +196,7 @@ export function permanentObstacle(
 ): Blocker | undefined {
   const obstacle = permanentGateBlocker(rollout, member);
   if (member.isPaused && member.phase === 'Idle') return reasons.paused;
-  if (obstacle !== undefined || !isSelectedByUser(member)) return obstacle;
+  if (obstacle !== undefined || !hasManualSelection(member)) return obstacle;
   if (rollout.isPaused) return reasons.paused;
   if (!member.marks.selected) return reasons.manual;
   // A user may select a node that is not ready, but it does not come back.

@@ -7,7 +7,7 @@ import { controlPlaneGate, oneControlPlaneNode } from '../gates/control-plane.js
 import { requestGate } from '../gates/gates.js';
 import { labelLimitBlocker, neighbourBlocker } from '../gates/neighbours.js';
 import { decideStarts } from '../gates/starts.js';
-import { isSelectedByUser, nodeInState } from '../node.js';
+import { hasManualSelection, nodeInState } from '../node.js';
 import { isLeftOut, setAsideBlocker } from '../record/set-aside.js';
 import type { Starts } from '../outcome.js';
 import type { UnavailableNodes, StartContext } from '../types.js';
@@ -74,7 +74,7 @@ export class SimulatedPool {
     for (const member of this.nodes.values()) this.capacity.count(member, 1);
     const waiting = [...this.nodes.values()].filter(({ state }) => state === 'waiting');
     for (const member of waiting) {
-      if (isSelectedByUser(member) && member.isBlocked !== true) this.chosen.add(member);
+      if (hasManualSelection(member) && member.isBlocked !== true) this.chosen.add(member);
     }
     const behind = new Set(
       context.progress?.tracked?.filter(({ state }) => state === 'waiting').map(({ name }) => name),
@@ -184,7 +184,7 @@ export class SimulatedPool {
           ? (quorum(member.node) ??
             labelLimitBlocker(this.context.policy, member.node, unavailable))
           : undefined);
-      const selectionBlocker = isSelectedByUser(member) ? stopForUserSelection : stop;
+      const selectionBlocker = hasManualSelection(member) ? stopForUserSelection : stop;
       return (
         own ??
         (turn?.code === 'HELD_BY_POD' ? turn : undefined) ??
@@ -399,4 +399,4 @@ export class SimulatedPool {
   }
 }
 
-const isAutomatic = (member: SimulatedNode): boolean => !isSelectedByUser(member);
+const isAutomatic = (member: SimulatedNode): boolean => !hasManualSelection(member);

@@ -11,7 +11,7 @@ import { formatRefusal, parseDrainRefusal, backoffUntil } from '../../node/histo
 import { blocked, type Blocker } from '../../objects/blocker.js';
 import { controllerOf, countWhere, isTerminating, nameOf, podName } from '../../objects/helpers.js';
 import { isoTime, shownTime, parseTime } from '../../objects/time.js';
-import { isSelectedByUser, type RolloutNode, type CanceledDrain } from '../node.js';
+import { hasManualSelection, type RolloutNode, type CanceledDrain } from '../node.js';
 import { drainStartOf } from '../observe/nodes.js';
 import type { RolloutContext } from '../types.js';
 import { wouldCloseAgain } from './reopened-budgets.js';
@@ -214,7 +214,7 @@ export function canceledDrainBlocker(
     obstacle?.budget !== undefined &&
     count < 3 &&
     !parseDrainRefusal(candidate.node) &&
-    (member.marks.selected || !isSelectedByUser(member)) &&
+    (member.marks.selected || !hasManualSelection(member)) &&
     !rollout.obstacleOf(member);
   const isOpen = (canceledDrain: CanceledDrain): boolean =>
     canceledDrain.obstacle?.room !== undefined ||

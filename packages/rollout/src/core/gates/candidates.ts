@@ -4,7 +4,7 @@ import { isUpdatedByGardenlet } from '@gardener-inplace/node-state/internal';
 import { type Blocker, needsManualAction } from '../../objects/blocker.js';
 import { lazy, nameOf, own } from '../../objects/helpers.js';
 import { needsHistory } from '../../policy/rules.js';
-import { automatic, isSelectedByUser, type RolloutNode } from '../node.js';
+import { automatic, hasManualSelection, type RolloutNode } from '../node.js';
 import { hasSlotInPool, isTracked, needsSlot } from '../observe/nodes.js';
 import { extractMemory } from '../observation.js';
 import { proofWithoutCanaries } from '../proof/state.js';
@@ -21,7 +21,7 @@ import { decideStarts, startContext } from './starts.js';
 /** Whether the node waits for a slot. If a user has to select it, it does so only after that. */
 const isInLine = (rollout: RolloutContext, member: RolloutNode): boolean =>
   rollout.driver.isInLine?.(member) ??
-  ((member.phase === 'Selected' || (member.phase === 'Candidate' && !isSelectedByUser(member))) &&
+  ((member.phase === 'Selected' || (member.phase === 'Candidate' && !hasManualSelection(member))) &&
     needsSlot(rollout, member));
 
 /** What keeps a waiting node back, whatever the pool and the policy say. */
@@ -95,7 +95,7 @@ export function planStarts(rollout: RolloutContext): Starts {
   const chosen =
     ours.length === candidates.length || poolBlocker(rollout, undefined) !== undefined
       ? []
-      : candidates.filter(isSelectedByUser);
+      : candidates.filter(hasManualSelection);
   const passed = new Set([...open, ...chosen].map(({ node }) => node));
   const surplus = lazy(() => surplusAmong(rollout, ours));
   const rules = rollout.rules();
@@ -219,7 +219,7 @@ function* admit(
 ): Iterable<Node> {
   const byNode = new Map(candidates.map((each) => [each.node, each]));
   const nodes = ordered.map((node) => byNode.get(node)!);
-  if (nodes.some(isSelectedByUser)) {
+  if (nodes.some(hasManualSelection)) {
     return yield* fitting(rollout, nodes, ({ node }) => mayGo(node));
   }
   const closed = closedNames(rollout.record?.progress, rollout.now);

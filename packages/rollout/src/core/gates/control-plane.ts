@@ -12,7 +12,7 @@ import { holdBlocker } from '../../node/hold.js';
 import { whyBeingRemoved } from '../../node/taints.js';
 import { because, blocked, type Blocker } from '../../objects/blocker.js';
 import { isReady, nameOf, own, parseJson } from '../../objects/helpers.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import type { RolloutProgress } from '../record/progress.js';
 import { readPoolRecord } from '../record/record.js';
 import type { BlockerOfPolicy, Starts } from '../outcome.js';
@@ -94,7 +94,7 @@ export function observeControlPlane(
   );
   const expectedSigns = expectations([...byName.values()], podsOn);
   const pair = etcdPair([...byName.values()], podsOn, expectedSigns);
-  const manual = new Set(members.filter(isSelectedByUser).map(({ node }) => nameOf(node)));
+  const manual = new Set(members.filter(hasManualSelection).map(({ node }) => nameOf(node)));
   const goesLast = isOrderOpen && byName.size === 1;
 
   const controlPlane = new Map<string, ControlPlaneNode>(

@@ -14,7 +14,7 @@ import { isReady, nameOf, own, zoneOf } from '../../objects/helpers.js';
 import { reasons, refusedWrites } from '../../objects/reasons.js';
 import { shownTime, timestamp } from '../../objects/time.js';
 import type { PoolPolicy } from '../../policy/policy.js';
-import { isSelectedByUser, type RolloutNode, type Selector } from '../node.js';
+import { hasManualSelection, type RolloutNode, type Selector } from '../node.js';
 import { isTracked } from '../observe/nodes.js';
 import { setAsideBlocker } from '../record/set-aside.js';
 import type { BlockerOfPolicy } from '../outcome.js';
@@ -232,7 +232,7 @@ export function gateBlocker(rollout: RolloutContext, member: RolloutNode): Block
 export function silenceBlocker(rollout: RolloutContext, member: RolloutNode): Blocker | undefined {
   const blocker = rollout.silenceOn(member.name);
   const isRepair = () =>
-    isSelectedByUser(member) ||
+    hasManualSelection(member) ||
     isTracked(rollout, member) ||
     own(rollout.record?.progress?.ill, member.name) !== undefined;
   return blocker && isRepair() && podsToDrain(rollout.podsOn(member.name)).length === 0

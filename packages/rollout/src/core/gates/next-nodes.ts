@@ -1,7 +1,7 @@
 // Whose turn it is: one queue for the nodes that we select, and one for those that users have
 // selected.
 import { countWhere } from '../../objects/helpers.js';
-import { automatic, isSelectedByUser } from '../node.js';
+import { automatic, hasManualSelection } from '../node.js';
 import type { Observation } from '../observation.js';
 import type { BlockerOfPolicy } from '../outcome.js';
 import type { StartContext } from '../types.js';
@@ -32,7 +32,7 @@ export function nextNodes(
     (name) => !['updating', 'failed'].includes(given.nodeNamed(name)?.state ?? ''),
   );
   const queue = {
-    nodes: waiting.filter(isSelectedByUser),
+    nodes: waiting.filter(hasManualSelection),
     selectionBlocker: undefined,
     free: given.freeForUsers - judged,
     ahead: ours.picked,
@@ -59,7 +59,7 @@ function run(
   given: StartContext,
 ) {
   const queue: Queue = {
-    isSelectedByUser: list === stagesForUserSelection,
+    hasManualSelection: list === stagesForUserSelection,
     ahead,
     nodes,
     skipped: emptyMap,

@@ -13,7 +13,7 @@ import { sortByTurn } from './order.js';
 
 /** The waiting nodes on their way through the stages. Each stage returns what it changes. */
 export interface Queue {
-  readonly isSelectedByUser: boolean;
+  readonly hasManualSelection: boolean;
   /** The nodes that an earlier queue has picked in this plan. They count as unavailable. */
   readonly ahead: readonly Track[];
   /** The nodes that have passed so far. */
@@ -89,7 +89,7 @@ export const createQueueSorter =
   (queue: Queue, observation: Observation) =>
   (nodes: readonly Node[]): readonly Node[] => {
     const rankOf = (node: Node): number => (isAnnounced(observation.context, nameOf(node)) ? 0 : 1);
-    return queue.isSelectedByUser
+    return queue.hasManualSelection
       ? nodes.toSorted((a, b) => rankOf(a) - rankOf(b))
       : sortByTurn(observation, nodes, queue);
   };

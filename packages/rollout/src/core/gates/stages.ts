@@ -3,7 +3,7 @@ import type { Node } from '@gardener-inplace/api';
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { holdBlocker } from '../../node/hold.js';
 import { isReady, nameOf } from '../../objects/helpers.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import type { Observation } from '../observation.js';
 import { createRoomCheck, newTrack } from '../observe/tracks.js';
 import { isCanaryNext, missingCanaries, needsNextCanary } from '../proof/canaries.js';
@@ -92,7 +92,8 @@ function neighbours(queue: Queue, observation: Observation, given: StartContext)
   const unavailable = collectUnavailable(queue, observation, given);
   const asked = {
     ...given,
-    gates: unavailable.size > (given.away?.size ?? 0) || queue.isSelectedByUser ? given.gates : [],
+    gates:
+      unavailable.size > (given.away?.size ?? 0) || queue.hasManualSelection ? given.gates : [],
   };
   if (
     unavailable.size === 0 ||
@@ -292,7 +293,7 @@ function restarts(queue: Queue, observation: Observation, given: StartContext) {
     .filter(
       (member) =>
         member.state === 'waiting' &&
-        isSelectedByUser(member) === queue.isSelectedByUser &&
+        hasManualSelection(member) === queue.hasManualSelection &&
         !given.isBlocked?.(member.node),
     )
     .filter(
@@ -351,7 +352,7 @@ function staging(queue: Queue, observation: Observation) {
     candidates: queue.again.length > 0 ? [] : eligible(queue),
     inOrder: createQueueSorter(queue, observation),
     places: queue.places,
-    freeSlots: queue.isSelectedByUser ? queue.free : observation.context.freeSlots,
+    freeSlots: queue.hasManualSelection ? queue.free : observation.context.freeSlots,
     blocker: queue.selectionBlocker,
   });
   const blocker = queue.blocker ?? (picked.length === 0 ? [...waits.values()][0] : undefined);

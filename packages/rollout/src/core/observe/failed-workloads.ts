@@ -378,11 +378,11 @@ function isBeingFixed(
   context: StartContext,
   { hasNewTarget, nodes }: FailedWorkload,
   { pods }: PodEvidence,
-  { retried }: Roles,
+  { workloadTrialNode }: Roles,
 ): boolean {
   const { nodeNamed, time } = context;
   const isUpdating = (member: RolloutNode | undefined): boolean =>
-    member?.state === 'updating' && member.name !== retried;
+    member?.state === 'updating' && member.name !== workloadTrialNode;
   if (hasNewTarget !== true) return nodes.map(nodeNamed).some(isUpdating);
   const problems = pods.map((pod) => diagnosePod(pod, time, undefined));
   return (

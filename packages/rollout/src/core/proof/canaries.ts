@@ -2,7 +2,7 @@
 // after a fault.
 import { isControlPlaneNode } from '@gardener-inplace/api/helpers';
 import { own } from '../../objects/helpers.js';
-import { automatic, awaitsVersion, isSelectedByUser } from '../node.js';
+import { automatic, awaitsVersion, hasManualSelection } from '../node.js';
 import type { Health } from '../observe/unhealthy-nodes.js';
 import { isNodeDown } from '../observe/known-versions.js';
 import type { Tracking } from '../observe/tracks.js';
@@ -121,12 +121,15 @@ function followNextCanary(
     return { ...progress, successor: undefined };
   }
   const after = { ...progress, successor: undefined, harms: markFaultsAnswered(progress.harms) };
-  const areOnlyManualNodesLeft = isSelectedByUser(member) && !automatic(nodes).some(awaitsVersion);
+  const areOnlyManualNodesLeft =
+    hasManualSelection(member) && !automatic(nodes).some(awaitsVersion);
   if (rules.canary === 0 || areOnlyManualNodesLeft) {
     return member.state === 'done' ? after : progress;
   }
   const isDue =
-    member.state !== 'waiting' && !isSelectedByUser(member) && runningTrial(progress) === undefined;
+    member.state !== 'waiting' &&
+    !hasManualSelection(member) &&
+    runningTrial(progress) === undefined;
   return isDue ? beginAgain(after, [member.name]) : progress;
 }
 
@@ -179,7 +182,7 @@ export function withRoles(
   isWorkloadTrial: boolean,
 ): RolloutProgress {
   const { context } = facts;
-  const ours = started.filter((name) => !isSelectedByUser(context.nodeNamed(name)!));
+  const ours = started.filter((name) => !hasManualSelection(context.nodeNamed(name)!));
   if (isWorkloadTrial && ours[0] !== undefined) return withWorkloadTrial(facts, progress, ours[0]);
   const isTrial = dueTrial(context, progress, facts);
   const tried = isTrial && ours.find(isTrial);

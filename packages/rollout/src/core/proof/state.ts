@@ -72,7 +72,7 @@ export function deriveProofRoles(progress: RolloutProgress, rules: Rules): Roles
   return {
     soaking: hasSoaked(progress, rules) ? [] : progress.canaries,
     onTrial: runningTrial(progress) === undefined ? [] : progress.canaries,
-    retried: workloadTrialNode(progress),
+    workloadTrialNode: workloadTrialNode(progress),
   };
 }
 

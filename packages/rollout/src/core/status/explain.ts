@@ -21,7 +21,7 @@ import { nodeBlocker } from '../gates/candidates.js';
 import { poolBlocker } from '../gates/gates.js';
 import { nodeGroupOf, minReadyWait, slotHolders } from '../gates/limit.js';
 import { isAboutHealth } from '../gates/policy.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import { isFitForRelease } from '../observe/nodes.js';
 import { isJustBack } from '../observe/unreleased-slots.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
@@ -150,7 +150,7 @@ function waitingReason(
   if (member.phase === 'Idle' && member.isPaused) return reasons.paused;
   const isPassedOver =
     member.phase === 'Idle' ||
-    (!isSelectedByUser(member) && (stop === undefined || isAboutNodes(stop)));
+    (!hasManualSelection(member) && (stop === undefined || isAboutNodes(stop)));
   const skipped =
     nodeBlocker(rollout, member) ??
     rollout.starts().skipped.get(member.name) ??
@@ -167,7 +167,7 @@ function waitingReason(
   }
   return (
     skipped ??
-    (isSelectedByUser(member)
+    (hasManualSelection(member)
       ? manualReason(rollout, member)
       : slotReason(rollout, member, stop)) ??
     blocked('SLOT', 'is about to be selected')

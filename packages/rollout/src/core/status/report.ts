@@ -197,7 +197,7 @@ export interface PoolWarning {
     /** The rollout ignores a node or workload because of `kubectl inplace set-aside`. */
     | 'SET_ASIDE'
     /**
-     * A person or a repair tool has requested the update of a node. The message says what it waits
+     * A user or a repair tool has requested the update of a node. The message says what it waits
      * for.
      */
     | 'UPDATE_REQUESTED'

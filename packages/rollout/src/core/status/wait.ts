@@ -8,7 +8,7 @@ import { type Blocker, hasTrait } from '../../objects/blocker.js';
 import { own } from '../../objects/helpers.js';
 import { minute } from '../../objects/time.js';
 import { maxSlots } from '../gates/limit.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { wasSoakRestarted } from '../proof/state.js';
 import type { Activity } from '../record/stall.js';
@@ -163,7 +163,7 @@ const isHeld = ({ now }: RolloutContext, { member }: Line): boolean =>
   member !== undefined && holdBlocker(member.node, now) !== undefined;
 
 const awaitsSelection = ({ member, phase }: Line): boolean =>
-  member !== undefined && isSelectedByUser(member) && phase === 'Candidate';
+  member !== undefined && hasManualSelection(member) && phase === 'Candidate';
 
 /** An agent's clock may be this far ahead. */
 const agentClockSkew = 5 * minute;

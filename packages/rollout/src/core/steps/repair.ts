@@ -9,7 +9,7 @@ import {
 import { isExclusionLeftOver } from '../../node/load-balancers.js';
 import { readyMarkSince } from '../../node/other-programs.js';
 import { decide, decideEach, type Decision } from '../../objects/write.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import { hasSlotInPool } from '../observe/nodes.js';
 import { markNode, type UpdateContext } from './driver.js';
 
@@ -53,7 +53,7 @@ function findRepair(rollout: UpdateContext, member: RolloutNode): Repair | undef
   ) {
     return ['the time at which the node became ready for update is missing', ['add ready']];
   }
-  if (!isSelectedByUser(member) && marks.selected && mayUnselect(rollout, member)) {
+  if (!hasManualSelection(member) && marks.selected && mayUnselect(rollout, member)) {
     return ['the selected label would make the machine controller drain the node', ['start over']];
   }
   const isNotBeingUpdated =

@@ -21,7 +21,7 @@ import { hasOnlyJobs } from '../gates/pod-marks.js';
 import { outsideWindow } from '../gates/policy.js';
 import { stagingFailure } from '../gates/staging.js';
 import { missesWindow } from '../gates/window.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import { unreleasedSlotBlocker } from '../observe/tracks.js';
 import { waitsForNextCanary } from '../proof/state.js';
 import type { RolloutProgress } from '../record/progress.js';
@@ -206,7 +206,7 @@ function isTooLate(rollout: UpdateContext, { node: member, slot }: Grant): boole
   if (progress?.checks !== undefined && Date.parse(now) - Date.parse(slot.since) > answerLifetime) {
     return true;
   }
-  if (isSelectedByUser(member)) return false;
+  if (hasManualSelection(member)) return false;
   const context = {
     rules: rules(),
     shootInfo: cluster.shootInfo,

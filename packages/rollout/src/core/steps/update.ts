@@ -10,7 +10,7 @@ import { annotateNode, decide, decideEach, type Decision } from '../../objects/w
 import { minute, parseTimeout } from '../../objects/time.js';
 import { awaitedTrial, whyCanceled, whyUnwanted } from './cancel-drain.js';
 import { quorumBlocker, rebootBlocker, rebootRequest } from '../gates/control-plane.js';
-import { isSelectedByUser, type RolloutNode } from '../node.js';
+import { hasManualSelection, type RolloutNode } from '../node.js';
 import { planDrainStep } from './drain.js';
 import { isDrainedElsewhere, markNode, mirror, transition, type UpdateContext } from './driver.js';
 
@@ -58,7 +58,7 @@ function cancelDrain(
  * The only step in a pool whose policy or record cannot be read: a user must still be able to
  * cancel a drain and get the node back.
  */
-export const planCanceled = (rollout: UpdateContext): readonly Decision[] =>
+export const planCancellationsByHold = (rollout: UpdateContext): readonly Decision[] =>
   decideEach(rollout.nodes, (member) => {
     const isOurDrain =
       member.phase === 'Draining' && member.marks.claim !== undefined && !member.isGoing;
@@ -85,7 +85,7 @@ export const planCanceledDrains = (rollout: UpdateContext): readonly Decision[] 
     const { why, then } = cancelTransition();
     // A user's selection stays, so that the node gets its next turn like any other.
     const effects = then.filter(
-      (effect) => effect !== 'remove selected' || !isSelectedByUser(member),
+      (effect) => effect !== 'remove selected' || !hasManualSelection(member),
     );
     return decide(
       'give-up',
@@ -192,7 +192,7 @@ function watchDeadline(rollout: UpdateContext, member: RolloutNode): Decision | 
 }
 
 function acceptFailure(rollout: UpdateContext, member: RolloutNode): Decision | undefined {
-  if (!isSelectedByUser(member) && isOutdatedClaim(member)) return retarget(rollout, member);
+  if (!hasManualSelection(member) && isOutdatedClaim(member)) return retarget(rollout, member);
   const retry =
     hasRetryRequest(member.node) && member.marks.claim !== undefined
       ? retarget(rollout, member)

@@ -139,10 +139,8 @@ export function drainStep(
     return releaseWrites(member, view.owner);
   }
 
-  const { plan, canceledDrain, stuck, refusal, isGuarded, deadline, before, after } = planDrainStep(
-    rollout,
-    member,
-  )!;
+  const { plan, canceledDrain, stuck, refusal, hasProtectedPod, deadline, before, after } =
+    planDrainStep(rollout, member)!;
   if (cluster.evictions === undefined) {
     // A conductor that may evict could be at work. If a pod is protected, only the end of that
     // drain shows that none is.
@@ -169,7 +167,7 @@ export function drainStep(
   // A conductor may not delete pods, so it leaves force to machine-controller-manager, which spares
   // none.
   const isForced =
-    !isGuarded &&
+    !hasProtectedPod &&
     plan.end.length + plan.remove.length > 0 &&
     waitForSuspectedFailure(rollout, member) === undefined;
   if (

@@ -18,7 +18,11 @@ import { planRepairs } from '../../core/steps/repair.js';
 import type { Selection } from '../../core/steps/select.js';
 import { planSoftTaints } from '../../core/steps/soft-taints.js';
 import { planStaging } from '../../core/steps/staging.js';
-import { planCanceled, planCanceledDrains, planUpdates } from '../../core/steps/update.js';
+import {
+  planCancellationsByHold,
+  planCanceledDrains,
+  planUpdates,
+} from '../../core/steps/update.js';
 import type { RolloutContext } from '../../core/types.js';
 import { planBareResult, planReplacedTarget } from './bare-results.js';
 import {
@@ -125,7 +129,7 @@ export function buildNodesPlan(
   const decisions =
     unreadable === undefined
       ? planNodeDecisions(nodesRollout, selection)
-      : compatible(rollout, planCanceled(rollout));
+      : compatible(rollout, planCancellationsByHold(rollout));
   return {
     record: unreadable === undefined ? next : snapshot.record!,
     decisions,

@@ -132,7 +132,7 @@ describe('at the deadline, under an override, the last pod that is tied to the n
 describe('a node that was given back, and whose budget is open again', () => {
   it.each<[string, number, number, readonly string[]]>([
     ['rests, since its drain would use the budget up again', 1, 29, []],
-    ['is retried after its rest', 1, 30, ['node-01']],
+    ['is retried after its backoff', 1, 30, ['node-01']],
     ['starts at once if the budget now lets all its pods go', 2, 1, ['node-01']],
   ])('%s', (_, most, minutes, cordoned) => {
     const pool = drive({

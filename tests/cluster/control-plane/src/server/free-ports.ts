@@ -2,10 +2,8 @@ import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:net';
 
-/**
- * Below the ports that the kernel gives to outgoing connections, which could take one before a
- * program listens or while it restarts.
- */
+// This range lies below the ports that the kernel gives to outgoing connections, which could take
+// one before a program listens or while it restarts.
 const first = 20_000;
 const last = 30_000;
 const mostAttempts = 3;

@@ -218,8 +218,8 @@ function progressing(
 }
 
 /**
- * Gardener's reconciliation fails if a machine is listed here, so preserved ones are not. @source
- * machine-controller-manager, deployment_sync.go
+ * Gardener's reconciliation fails if a machine is listed here, so preserved ones are not.
+ * @source machine-controller-manager, deployment_sync.go
  */
 function failedMachines(
   machines: MachinesBySet,
