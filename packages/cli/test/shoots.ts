@@ -67,8 +67,8 @@ export async function withFiles(
       if (typeof word === 'string') return word;
       const path = join(folder, 'folder' in word ? `${index}` : `${index}.yaml`);
       if ('folder' in word) await mkdir(path);
-      const [file, objects] =
-        'folder' in word ? [join(path, 'all.yaml'), word.folder] : [path, word];
+      const file = 'folder' in word ? join(path, 'all.yaml') : path;
+      const objects = 'folder' in word ? word.folder : word;
       await writeFile(file, objects.map((object) => stringify(object)).join('---\n'));
       return path;
     });

@@ -65,11 +65,10 @@ export async function execute(call: Call): Promise<void> {
     ]);
     const isInNoPool =
       pools.length > 0 && loaded.objects.nodes.some(({ metadata }) => metadata?.name === subject);
+    const subjectKind = meansNode(call) ? 'node' : 'in-place pool or node';
     throw new Problem('NODE_UNKNOWN', {
       where: subject,
-      detail: isInNoPool
-        ? 'no in-place pool has this node'
-        : `no ${meansNode(call) ? 'node' : 'in-place pool or node'} has this name`,
+      detail: isInNoPool ? 'no in-place pool has this node' : `no ${subjectKind} has this name`,
       help: unknownNodeHelp(loaded, subject, names),
     });
   }

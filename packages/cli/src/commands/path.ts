@@ -169,12 +169,11 @@ function pathBlocks(
   ]);
   const chain = table(['STEP', 'KUBERNETES', 'IMAGE', 'CHANGES', 'ALLOWED'], rows);
   const unasked = steps.flatMap(({ changes }) => changes).find((part) => asked[part] === undefined);
+  const unaskedTitle = unasked === 'image' ? 'the image' : 'Kubernetes';
   const remarks = [
     ...(unasked === undefined
       ? []
-      : [
-          `The target cannot be reached without changing ${unasked === 'image' ? 'the image' : 'Kubernetes'} too.`,
-        ]),
+      : [`The target cannot be reached without changing ${unaskedTitle} too.`]),
     ...steps.flatMap(({ controlPlane }, index) =>
       controlPlane === undefined
         ? []

@@ -65,7 +65,8 @@ export function warnOfDroppedCalls(
   const dropped = listActions(running).flatMap(({ title, when = 'both' }) => {
     const left = kept.get(title);
     if (left === when || left === 'both') return [];
-    return left === undefined ? title : `${title} ${left === 'before' ? 'after' : 'before'} a node`;
+    if (left === undefined) return title;
+    return `${title} ${left === 'before' ? 'after' : 'before'} a node`;
   });
   if (dropped.length === 0) return;
   const help = 'to keep them, use the policy file that defines them';

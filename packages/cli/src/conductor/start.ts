@@ -169,8 +169,9 @@ export const rolledByOthers = (
   name: string,
   kind: 'inplacepool' | 'lease',
   isManual = false,
-): Problem =>
-  new Problem('NOT_MANUAL', {
+): Problem => {
+  const namespace = kind === 'lease' ? undefined : '';
+  return new Problem('NOT_MANUAL', {
     where: `pool ${name}`,
     detail:
       kind === 'lease'
@@ -178,8 +179,9 @@ export const rolledByOthers = (
         : 'an InPlacePool is rolled by its controller, with the policy in its spec',
     help: isManual
       ? `set spec.orchestrationType to Auto, or select nodes as shown by ${commandsFor(call, '').status(name)}`
-      : `follow the rollout with ${commandsFor(call, kind === 'lease' ? undefined : '').watch(name)}`,
+      : `follow the rollout with ${commandsFor(call, namespace).watch(name)}`,
   });
+};
 
 /**
  * Refuses a pool whose MachineDeployments say that it is automatic. The owner of a Shoot sees none,

@@ -134,9 +134,8 @@ async function* readChunks(
         : Buffer.from(chunk.buffer, chunk.byteOffset, chunk.byteLength);
     }
   } catch (error) {
-    throw signal?.aborted
-      ? error
-      : unreadable(path === '-' ? 'stdin' : path, error as NodeJS.ErrnoException);
+    if (signal?.aborted) throw error;
+    throw unreadable(path === '-' ? 'stdin' : path, error as NodeJS.ErrnoException);
   }
 }
 

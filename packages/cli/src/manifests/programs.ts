@@ -168,7 +168,8 @@ const splitList = (flag: string | undefined): readonly string[] => flag?.split('
 /** `--memory` in MiB. A value in another form is passed on, for the generator to refuse. */
 export function parseMebibytes(memory: string | undefined): unknown {
   const [, amount, unit] = /^(\d+)(Mi|Gi)?$/.exec(memory ?? '') ?? [];
-  return amount === undefined ? memory : Number(amount) * (unit === 'Gi' ? 1024 : 1);
+  if (amount === undefined) return memory;
+  return Number(amount) * (unit === 'Gi' ? 1024 : 1);
 }
 
 function deploymentOptions({ flags }: Call): Readonly<Record<string, unknown>> {

@@ -56,10 +56,9 @@ export function commandsFor(call: Pick<Call, 'flags'>, namespace?: string) {
   ];
   // What came through stdin cannot be read again.
   const files = filename?.some((paths) => paths.split(',').includes('-')) ? undefined : filename;
+  const recursiveFlag = recursive ? ['-R'] : [];
   const source =
-    files === undefined
-      ? cluster
-      : [...files.flatMap((path) => ['-f', path]), ...(recursive ? ['-R'] : [])];
+    files === undefined ? cluster : [...files.flatMap((path) => ['-f', path]), ...recursiveFlag];
 
   const inCluster = (...words: Words): string =>
     formatCommand('kubectl', 'inplace', ...words, ...cluster);

@@ -39,9 +39,8 @@ export function createLiveView(output: Output): LiveView {
       const all = text === '' ? [] : text.replace(/\n$/, '').split('\n').map(sanitize);
       const lines = output.isTTY ? clipped(all, output) : all;
       if (joined(lines) === joined(shown)) return;
-      output.write(
-        output.isTTY ? erase() + draw(lines) : `${shown.length > 1 ? '\n' : ''}${joined(lines)}`,
-      );
+      const separator = shown.length > 1 ? '\n' : '';
+      output.write(output.isTTY ? erase() + draw(lines) : `${separator}${joined(lines)}`);
       shown = lines;
     },
     log(line, to = output) {

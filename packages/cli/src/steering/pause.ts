@@ -19,6 +19,7 @@ export async function setPaused(
   paused: boolean,
 ): Promise<boolean> {
   const dryRun = parseDryRunMode(call);
+  const verb = paused ? 'paused' : 'resumed';
   let isChanged = false;
   for (const object of pause.objects) {
     const changes =
@@ -26,10 +27,10 @@ export async function setPaused(
         ? isPaused(object, pause) !== paused
         : await write(cluster, pause, object, paused, dryRun === 'server');
     isChanged ||= changes;
-    const verb = changes ? `${paused ? 'paused' : 'resumed'}${dryRunSuffix(dryRun)}` : 'unchanged';
+    const outcome = changes ? `${verb}${dryRunSuffix(dryRun)}` : 'unchanged';
     writeLine(
       call.stdout,
-      `${pause.resource.kind.toLowerCase()}/${object.metadata?.name ?? ''} ${verb}`,
+      `${pause.resource.kind.toLowerCase()}/${object.metadata?.name ?? ''} ${outcome}`,
     );
   }
   return isChanged;
@@ -50,12 +51,13 @@ async function write(
   const client = cluster[pause.store];
   const { resource } = pause;
   const reference = { namespace: first.metadata?.namespace, name: first.metadata?.name ?? '' };
+  const annotationValue = paused ? 'true' : null;
   for (let attempt = 1, object = first; ; attempt += 1) {
     if (isPaused(object, pause) === paused) return false;
     const { uid, resourceVersion } = object.metadata ?? {};
     const body =
       resource === resources.leases
-        ? { metadata: { uid, annotations: { [marks.paused]: paused ? 'true' : null } } }
+        ? { metadata: { uid, annotations: { [marks.paused]: annotationValue } } }
         : { metadata: { uid, resourceVersion }, spec: { paused: paused || null } };
     try {
       await client.patch(

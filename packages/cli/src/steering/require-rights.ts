@@ -15,9 +15,9 @@ export async function requireNodeRights(
   patches: readonly (Pick<PatchWrite, 'subresource'> | undefined)[],
 ): Promise<void> {
   const resources = new Set(
-    patches.flatMap((patch) =>
-      patch === undefined ? [] : [patch.subresource === 'status' ? 'nodes/status' : 'nodes'],
-    ),
+    patches
+      .filter((patch) => patch !== undefined)
+      .map((patch) => (patch.subresource === 'status' ? 'nodes/status' : 'nodes')),
   );
   await requireAccess(
     target,

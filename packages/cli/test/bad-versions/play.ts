@@ -302,10 +302,10 @@ export async function play(
   };
 
   try {
+    const controllerPolicy = planner === 'controller' ? policy : {};
     // In a manual pool the controller replaces machine-controller-manager, and no faults are
     // injected into it.
-    const first =
-      planner === 'InPlacePool' ? inPlacePools : controller(planner === 'controller' ? policy : {});
+    const first = planner === 'InPlacePool' ? inPlacePools : controller(controllerPolicy);
     let programFaults = supervise(pool, first, planner === 'conductor' ? 0 : story.minutesAhead);
     await pool.time.runUntil(pool.isServing);
     if (pool.noise.prepare()) await runTo(elapsed() / minute + 1, undefined, false);

@@ -110,11 +110,10 @@ export const expand = (
 
 export function expandCommand(command: readonly string[], call: PoolCall): readonly string[] {
   const script = scriptIndex(command);
-  return command.map((word, at) =>
-    at === 0
-      ? word
-      : expand(word, call, at === script ? 'script' : 'argument', mayBeCode(command, at)),
-  );
+  return command.map((word, at) => {
+    if (at === 0) return word;
+    return expand(word, call, at === script ? 'script' : 'argument', mayBeCode(command, at));
+  });
 }
 
 export const buildHeaders = (call: PoolCall): Readonly<Record<string, string>> =>

@@ -78,6 +78,7 @@ export function unitStatesFrom(
     const wasSkipped =
       get('ConditionResult') === 'no' && Number(get('ConditionTimestampMonotonic')) > 0;
     const started = Number(get('InactiveExitTimestampMonotonic'));
+    const startTime = started > 0 ? String(started) : undefined;
     const becameActive = started > 0 && Number(get('ActiveEnterTimestampMonotonic')) >= started;
     return {
       unit,
@@ -91,7 +92,7 @@ export function unitStatesFrom(
       // A start that a condition skipped leaves only the time of the check.
       invocation: wasSkipped
         ? get('ConditionTimestampMonotonic')
-        : get('InvocationID') || (started > 0 ? String(started) : undefined),
+        : get('InvocationID') || startTime,
       restarts: Number(get('NRestarts')) || 0,
       wasStopped:
         !wasSkipped &&

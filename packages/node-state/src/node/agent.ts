@@ -88,13 +88,11 @@ export function resultPatch(
   requireOptions('resultPatch', outcome, ['result', 'attempt']);
   const failed = outcome.result === 'failed';
   const message = failed ? outcome.message.slice(0, messageLimit) : null;
-  const labels =
-    vocabulary === 'shipped'
-      ? { [marks.updateResult]: outcome.result }
-      : {
-          [marks.updateSuccessful]: failed ? null : 'true',
-          [marks.updateFailed]: failed ? 'true' : null,
-        };
+  const gepLabels = {
+    [marks.updateSuccessful]: failed ? null : 'true',
+    [marks.updateFailed]: failed ? 'true' : null,
+  };
+  const labels = vocabulary === 'shipped' ? { [marks.updateResult]: outcome.result } : gepLabels;
   const text = vocabulary === 'shipped' ? marks.updateFailedReason : marks.updateFailureMessage;
   return {
     metadata: {

@@ -64,10 +64,9 @@ export function buildPatch(node: Node, draft: Draft): NodePatch | undefined {
 function buildSpecPatch({ spec }: Node, { unschedulable, taints }: Draft): object | undefined {
   const hasCordon = unschedulable !== undefined && unschedulable !== (spec?.unschedulable ?? false);
   if (!hasCordon && taints === undefined) return undefined;
-  return {
-    ...(hasCordon ? { unschedulable } : {}),
-    ...(taints === undefined ? {} : { taints: taints.length === 0 ? null : taints }),
-  };
+  const cordon = hasCordon ? { unschedulable } : {};
+  if (taints === undefined) return cordon;
+  return { ...cordon, taints: taints.length === 0 ? null : taints };
 }
 
 function changed(

@@ -137,9 +137,8 @@ type WaitDecision = Extract<Next, { readonly do: 'wait' }>;
 /** Why a config is held back, for operators. Undefined if none is. */
 function describeHeldBack({ plan, problem }: WaitDecision, osHint = ''): string | undefined {
   if (problem !== undefined) return `${problem.code}: ${problem.detail}`;
-  return plan === undefined
-    ? undefined
-    : describeDisruptions(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
+  if (plan === undefined) return undefined;
+  return describeDisruptions(plan.flags).join(', ') + (plan.flags.operatingSystem ? osHint : '');
 }
 
 /** Returns false after a conflict. The change to the Node triggers another reconciliation. */

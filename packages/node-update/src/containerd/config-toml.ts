@@ -67,6 +67,7 @@ export function withSettings(
   const isSplit = readConfigVersion(config, release) >= 3;
   const images = isSplit ? imagesPlugin : criPlugin;
   const runtime = isSplit ? runtimePlugin : criPlugin;
+  const sandboxImagePath = isSplit ? ['pinned_images', 'sandbox'] : ['sandbox_image'];
   const isSystemd = cgroupDriver ? cgroupDriver === 'systemd' : undefined;
   const pluginEdits = plugins.map((plugin) => pluginEdit(plugin, runtime));
   const edits: readonly Edit[] = [
@@ -74,14 +75,7 @@ export function withSettings(
       ['disabled_plugins'],
       (present) => present && asList(present).filter((name) => !criNames.includes(name)),
     ],
-    ...(sandboxImage
-      ? [
-          set(
-            [images, ...(isSplit ? ['pinned_images', 'sandbox'] : ['sandbox_image'])],
-            sandboxImage,
-          ),
-        ]
-      : []),
+    ...(sandboxImage ? [set([images, ...sandboxImagePath], sandboxImage)] : []),
     ...(cgroupDriver
       ? [set([runtime, 'containerd', 'runtimes', 'runc', 'options', 'SystemdCgroup'], isSystemd)]
       : []),
@@ -137,6 +131,7 @@ function folderEdits(config: Table, release: string | undefined): readonly Edit[
   const takesList =
     isSplit &&
     (isAtLeast(release, 2, 2) ?? valueAt(config, ['plugins', ...cni, 'bin_dirs']) !== undefined);
+  const binDirs = takesList ? [cniPlugins] : undefined;
   return [
     [
       ['imports'],
@@ -144,7 +139,7 @@ function folderEdits(config: Table, release: string | undefined): readonly Edit[
     ],
     set([isSplit ? imagesPlugin : criPlugin, 'registry', 'config_path'], registries),
     set([...cni, 'bin_dir'], takesList ? undefined : cniPlugins),
-    ...(isSplit ? [set([...cni, 'bin_dirs'], takesList ? [cniPlugins] : undefined)] : []),
+    ...(isSplit ? [set([...cni, 'bin_dirs'], binDirs)] : []),
   ];
 }
 

@@ -43,10 +43,11 @@ const prefixes = { prepare: 'PREPARE', apply: 'APPLY' } as const;
 function failRun(facts: PoolFacts, run: PoolRun, failure: PoolFailure): PoolAction {
   const { journal, bootID } = facts;
   const { step } = run;
+  const unfinishedStep = step === 'reboot' ? step : 'apply';
   const left =
     step === 'ask' || step === 'prepare'
       ? journal.unfinished
-      : ({ step: step === 'reboot' ? step : 'apply', bootID, pool: poolOf(run.work) } as const);
+      : ({ step: unfinishedStep, bootID, pool: poolOf(run.work) } as const);
   const unfinished = step === 'verify' || step === 'report' ? undefined : left;
   return goTo({ ...facts, journal: { ...journal, unfinished } }, { ...run, failure }, 'report');
 }
@@ -78,9 +79,8 @@ export function continuePoolRun(facts: PoolFacts, run: PoolRun): PoolAction {
     return awaitShutdown(facts, run);
   }
   if (step === 'record' || step === 'report') {
-    return node === undefined
-      ? wait(Infinity)
-      : (step === 'record' ? record : deliver)(facts, run, node);
+    if (node === undefined) return wait(Infinity);
+    return step === 'record' ? record(facts, run, node) : deliver(facts, run, node);
   }
   // Deadlines start again with a boot. A boot is also the only way out of the step `reboot`, so no
   // run reboots twice.

@@ -201,10 +201,8 @@ function indexFeatures(
 
 /** One sentence for each kind of risk, about the first pod that has it. */
 export const summarizeRisks = (risks: readonly DrainRisk[]): readonly string[] =>
-  [...groupBy(risks, ({ kind, help }) => kind + help).values()].flatMap(([first, ...others]) =>
-    first
-      ? [
-          `pod ${first.pod} ${first.detail}${others.length === 0 ? '' : ` (${others.length} more like it)`}; ${first.help}`,
-        ]
-      : [],
-  );
+  [...groupBy(risks, ({ kind, help }) => kind + help).values()].flatMap(([first, ...others]) => {
+    if (!first) return [];
+    const more = others.length === 0 ? '' : ` (${others.length} more like it)`;
+    return [`pod ${first.pod} ${first.detail}${more}; ${first.help}`];
+  });

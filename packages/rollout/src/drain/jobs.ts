@@ -190,12 +190,17 @@ export function jobRisks(
       kind: 'RUNNING_JOB',
       effect: isSmall ? 'delays' : 'disrupts',
       detail: `belongs to ${name}, which ${facts.join(' ')}`,
-      help:
-        nodes.length > 1
-          ? 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then'
-          : `an eviction loses its unsaved work; ${members.every(hasOwnMark) ? adviceIfMarked : adviceIfUnmarked}`,
+      help: helpForJob(members, nodes),
       job: { name, nodes },
     };
   });
   return risks.sort((a, b) => (a.pod < b.pod ? -1 : 1));
+}
+
+function helpForJob(members: readonly Pod[], nodes: readonly string[]): string {
+  if (nodes.length > 1) {
+    return 'each of these drains can restart the whole job; let it finish or save a checkpoint, and hold its nodes until then';
+  }
+  const advice = members.every(hasOwnMark) ? adviceIfMarked : adviceIfUnmarked;
+  return `an eviction loses its unsaved work; ${advice}`;
 }

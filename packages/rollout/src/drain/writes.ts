@@ -60,9 +60,8 @@ export function checkDrained(
     verb: 'check-drained',
     cordonedSince,
   } as const;
-  return podSelector === 'none'
-    ? []
-    : [podSelector === undefined ? check : { ...check, podSelector }];
+  if (podSelector === 'none') return [];
+  return [podSelector === undefined ? check : { ...check, podSelector }];
 }
 
 const podWriteTarget = (pod: Pod) => ({

@@ -122,11 +122,11 @@ const readExcludedDays: Reader = (value) => {
 
 const readers: readonly (readonly [key: string, read: Reader])[] = [
   ['excludedDays', readExcludedDays],
-  ...keyRows.flatMap(([name, { value }]) =>
-    value === duration || value === windowsValue
-      ? [[name, value === duration ? readDurationKey : readWindows] as const]
-      : [],
-  ),
+  ...keyRows.flatMap(([name, { value }]) => {
+    if (value === duration) return [[name, readDurationKey] as const];
+    if (value === windowsValue) return [[name, readWindows] as const];
+    return [];
+  }),
 ];
 
 /**

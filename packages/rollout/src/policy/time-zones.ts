@@ -118,13 +118,11 @@ export function timeZoneNamed(name: string): TimeZone {
 }
 
 /** RFC 3339 with an offset, without milliseconds. */
-export const timestampAt = (time: number, offset: number): string =>
-  offset === 0
-    ? shownTime(time)
-    : shownTime(time + offset).replace(
-        'Z',
-        (offset < 0 ? '-' : '+') + timestamp(Math.abs(offset)).slice(11, 16),
-      );
+export const timestampAt = (time: number, offset: number): string => {
+  if (offset === 0) return shownTime(time);
+  const sign = offset < 0 ? '-' : '+';
+  return shownTime(time + offset).replace('Z', sign + timestamp(Math.abs(offset)).slice(11, 16));
+};
 
 /**
  * A time for users to read: RFC 3339 with the offset of a zone, followed by the zone's name. It is

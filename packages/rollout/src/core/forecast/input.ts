@@ -168,9 +168,8 @@ function updateFacts(rollout: UpdateContext, member: RolloutNode): Partial<Forec
   const { marks, phase, isUpdated } = member;
   const since = marks.claim?.since ?? marks.reasonSince;
   if (!holdsSlot(phase)) {
-    return isUpdated
-      ? { stage: 'over' }
-      : { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
+    if (isUpdated) return { stage: 'over' };
+    return { stage: 'granted', obstacle: rollout.isPaused ? reasons.paused : undefined };
   }
   // A drain is canceled if the pool has returned to the node's version.
   if (phase === 'Draining') {

@@ -160,11 +160,11 @@ function startingPoint(input: ForecastInput, now: string) {
       unreleasedSlotBlocker(name, unreleasedSlot),
     ]),
   );
-  const nodes = observation.context.nodes.map((member): RolloutNode =>
-    observation.unreleasedSlots.has(nameOf(member.node))
-      ? { ...member, state: unreleasedSlots.has(nameOf(member.node)) ? 'failed' : 'updating' }
-      : member,
-  );
+  const nodes = observation.context.nodes.map((member): RolloutNode => {
+    const name = nameOf(member.node);
+    if (!observation.unreleasedSlots.has(name)) return member;
+    return { ...member, state: unreleasedSlots.has(name) ? 'failed' : 'updating' };
+  });
   const { tracked, canaries } = observation.progress;
   const followed = tracked?.flatMap((track) => {
     if (track.state === 'waiting') return { ...track, baseline: undefined };

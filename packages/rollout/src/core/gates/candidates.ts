@@ -84,9 +84,8 @@ export function planStarts(rollout: RolloutContext): Starts {
     (selectionBlocker !== undefined && selectionBlocker.code !== 'NO_FREE_SLOT') ||
     changing !== undefined ||
     isDegradedNodeDue(rollout);
-  const free = isSelectionBlocked
-    ? -1
-    : Math.min(driver.limit.free, selectionBlocker === undefined ? Infinity : 0);
+  const allowedByBlocker = selectionBlocker === undefined ? Infinity : 0;
+  const free = isSelectionBlocked ? -1 : Math.min(driver.limit.free, allowedByBlocker);
   const ours = automatic(candidates);
   const open = ours.filter(
     (each) => nodeGroupOf(rollout, each).free > 0 || needsNoRoom(rollout, each),

@@ -163,13 +163,11 @@ const nodeGates: readonly Gate<NodeGateFacts>[] = [
  * 6. Whose turn it is: `zone` is the one being updated, and a pod's mark delays its node from
  *    `podHoldSince` on.
  */
-export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined =>
-  zone === undefined || zoneOf(node) === zone
-    ? undefined
-    : blocked(
-        'OTHER_ZONE_FIRST',
-        `the nodes ${zone === '' ? 'without a zone' : `in zone ${zone}`} are updated first`,
-      );
+export const zoneGate = (node: Node, zone: string | undefined): BlockerOfPolicy | undefined => {
+  if (zone === undefined || zoneOf(node) === zone) return undefined;
+  const place = zone === '' ? 'without a zone' : `in zone ${zone}`;
+  return blocked('OTHER_ZONE_FIRST', `the nodes ${place} are updated first`);
+};
 
 export function podMarkGate(
   context: StartContext,

@@ -392,10 +392,10 @@ function controlPlanePeers(queue: Queue, observation: Observation, given: StartC
   );
   const next = [...queue.picked, ...(queue.stored.closed ?? [])].map(({ name }) => name);
   const first = next.find((name) => peers.some((each) => each.name === name));
-  const gate: NodeGate = (node) =>
-    nameOf(node) === first
-      ? undefined
-      : (quorum(node) ?? (first === undefined ? undefined : goesFirst(first)));
+  const gate: NodeGate = (node) => {
+    if (nameOf(node) === first) return undefined;
+    return quorum(node) ?? (first === undefined ? undefined : goesFirst(first));
+  };
   return {
     skipped: new Map([
       ...sift({ nodes: peers, skipped: emptyMap }, gate).skipped,

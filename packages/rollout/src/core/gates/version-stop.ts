@@ -60,8 +60,8 @@ function describeStop(observation: Observation, workload: FailedWorkload): Block
   const pods = failing.flatMap(({ pod }) => pod ?? []);
   const intro = remediesFor(observation, workload, pods).join('; ');
   const isCanary = observation.progress.canaries.includes(node ?? '');
-  const place =
-    node === undefined ? 'an updated node' : `${isCanary ? 'canary' : 'updated node'} ${node}`;
+  const role = isCanary ? 'canary' : 'updated node';
+  const place = node === undefined ? 'an updated node' : `${role} ${node}`;
   const wayOut = advice({
     type: 'accept',
     ...(node !== undefined && { node }),

@@ -151,7 +151,8 @@ export function diagnosePod(
     created ?? 0,
     ...changes.filter((each) => each < time + startupAllowance),
   );
-  const since = isLoading ? created : latest || (changes[0] ? 0 : time);
+  const fallbackTime = changes[0] ? 0 : time;
+  const since = isLoading ? created : latest || fallbackTime;
   const until = since + (isLoading ? loadingAllowance : startupAllowance);
   const isSlow = hasError || time - since > startupAllowance;
   const stageBeforeTimeout = isSlow ? 'slow' : 'starting';

@@ -219,9 +219,10 @@ export function unhealthyNodeBlocker(
     until: end,
   };
   const shownAs = stage === 'starting' ? 'STARTING' : undefined;
+  const failureCause = pod === undefined ? ofNode : onNode;
   const blocker: Blocker =
     stage === 'failed'
-      ? blocked(code, pod === undefined ? ofNode : onNode, wayOut)
+      ? blocked(code, failureCause, wayOut)
       : blocked(code, onNode, { ...wait, shownAs });
   // The exported types list only the codes that they began with.
   return blocker as BlockerOfPolicy;

@@ -226,11 +226,10 @@ function cordon(node: Node): readonly string[] {
   const since = node.spec.taints?.find(
     ({ key }) => key === 'node.kubernetes.io/unschedulable',
   )?.timeAdded;
-  return who || since
-    ? [
-        `${nameOf(node)} was cordoned${who ? ` by ${quoted(who)}` : ''}${since ? ` at ${shownTime(since)}` : ''}`,
-      ]
-    : [];
+  if (!who && !since) return [];
+  const byWhom = who ? ` by ${quoted(who)}` : '';
+  const when = since ? ` at ${shownTime(since)}` : '';
+  return [`${nameOf(node)} was cordoned${byWhom}${when}`];
 }
 
 const fieldAt = (value: unknown, ...path: readonly string[]): unknown =>
@@ -245,11 +244,11 @@ function unhealthyPods(budget: PodDisruptionBudget, pods: readonly Pod[]): reado
   if (currentHealthy >= expectedPods) return [];
   const unready = inOrder(pods);
   const absent = expectedPods - currentHealthy - unready.length;
+  const absentPods =
+    absent === 1 ? '1 pod that was not found' : `${absent} pods that were not found`;
   const lacking = [
     ...(unready.length > 0 ? [listed(unready.map(podState), 3)] : []),
-    ...(absent > 0
-      ? [absent === 1 ? '1 pod that was not found' : `${absent} pods that were not found`]
-      : []),
+    ...(absent > 0 ? [absentPods] : []),
   ];
   const healthy = `${currentHealthy} of ${expectedPods} pods healthy`;
   const summary = `disruption budget ${budgetName(budget)} has ${healthy}, and lacks ${lacking.join(' and ')}`;

@@ -238,7 +238,8 @@ export function startWarnings(
   const help = canBeStopped
     ? 'check their events, and stop the rollout if the update is the cause'
     : 'check their events';
-  return nothingStarts(pods, pods.some(isActiveAndReady) ? 2 : 1) && pods.some(hasPersistentProblem)
+  const minimumWorkloads = pods.some(isActiveAndReady) ? 2 : 1;
+  return nothingStarts(pods, minimumWorkloads) && pods.some(hasPersistentProblem)
     ? [{ code: 'NOTHING_STARTS', detail, help }]
     : [];
 }

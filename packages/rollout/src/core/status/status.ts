@@ -176,9 +176,8 @@ function withStates(
     if (line.state !== 'done' && isLeftOut(setAside, line.name)) {
       return { ...line, state: 'waiting' };
     }
-    return unreleasedSlot === undefined
-      ? line
-      : { ...line, state: unreleasedSlot.isFailed ? 'failed' : 'updating' };
+    if (unreleasedSlot === undefined) return line;
+    return { ...line, state: unreleasedSlot.isFailed ? 'failed' : 'updating' };
   });
 }
 

@@ -195,13 +195,12 @@ function conductedPoolVersions(
       .filter((time) => !Number.isNaN(time));
   // An earlier candidate, and the record, may be left from the previous rollout.
   const labelled = readReasonTimes(outdated.filter(({ phase }) => phase === 'Candidate'));
-  const began =
-    labelled.length > 0
-      ? Math.max(...labelled)
-      : Math.min(
-          ...readReasonTimes(outdated),
-          record === undefined ? Infinity : Date.parse(record.startedAt),
-        );
+  const findEarliestTime = (): number =>
+    Math.min(
+      ...readReasonTimes(outdated),
+      record === undefined ? Infinity : Date.parse(record.startedAt),
+    );
+  const began = labelled.length > 0 ? Math.max(...labelled) : findEarliestTime();
   const idle = members.filter((member) => !isPending(member));
   const recent = idle.filter(({ updatedAt = '' }) => Date.parse(updatedAt) > began);
   const waiting = outdated.filter((member) => !hasBegunUpdate(member));

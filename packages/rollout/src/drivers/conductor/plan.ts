@@ -157,19 +157,12 @@ export function decideConductor(
     !hasSoaked(gate.progress, { soak: record?.canary?.soakMilliseconds ?? 0 });
   const soaking = isSoaking || gate.isTrialDue === true ? gate.progress!.canaries : [];
   const { open, close } = closingWrites(view, snapshot.pool, gate, now);
+  const readLeaseMetadata = () => (snapshot.lease ? readableMetadata(snapshot.lease) : undefined);
   const rest = [
     ...view.nodes
       .filter((observed) => observed.hasStraySelection)
       .map((observed) => labelWrite('remove-stray-selection', observed)),
-    ...(isChanged
-      ? [
-          recordWrite(
-            snapshot.pool,
-            snapshot.lease ? readableMetadata(snapshot.lease) : undefined,
-            record,
-          ),
-        ]
-      : []),
+    ...(isChanged ? [recordWrite(snapshot.pool, readLeaseMetadata(), record)] : []),
     ...starting.map((observed) =>
       drains ? cordonWrite(observed, view.owner, now) : labelWrite('select', observed),
     ),

@@ -227,6 +227,8 @@ export function reasonContext(
   const { isDrainTimeoutStated, drainTimeoutMilliseconds, updateTimeoutMilliseconds } = policy;
   const isDone = nodes.every(({ state }) => state === 'done');
   const unhealthy = blocker?.action?.type === 'accept' ? [blocker.action.node ?? ''] : [];
+  const listUnprovenNodes = (): readonly string[] =>
+    isDone ? [...rollout.starts().reliesOn, ...unhealthy] : unhealthy;
   return {
     facts: lazy(() =>
       drainFacts(cluster as NodePool['cluster'], {
@@ -242,9 +244,7 @@ export function reasonContext(
       ),
     blocker,
     conducted: new Map(nodes.map((node) => [node.name, node])),
-    unproven: new Set(
-      isAboutHealth(blocker) ? [...(isDone ? rollout.starts().reliesOn : []), ...unhealthy] : [],
-    ),
+    unproven: new Set(isAboutHealth(blocker) ? listUnprovenNodes() : []),
     unwritable: unwritableNodes(rollout),
     setAside,
     updateTimeoutMilliseconds,

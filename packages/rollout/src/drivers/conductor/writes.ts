@@ -82,12 +82,10 @@ export function autoscalerWrite(
   const current = node.metadata?.annotations ?? {};
   const replaced = current[protectionAnnotation];
   if (isSoaking ? current[key] === 'true' : replaced === undefined) return [];
+  const restoredKey = current[byController] === undefined ? key : autoscalerPrevious;
   const annotations = isSoaking
     ? { [key]: 'true', [protectionAnnotation]: replaced ?? current[key] ?? '' }
-    : {
-        [current[byController] === undefined ? key : autoscalerPrevious]: replaced || null,
-        [protectionAnnotation]: null,
-      };
+    : { [restoredKey]: replaced || null, [protectionAnnotation]: null };
   return [nodeWrite('autoscaler', { name, node }, { annotations })];
 }
 

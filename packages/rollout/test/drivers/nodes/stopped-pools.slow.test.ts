@@ -18,10 +18,11 @@ class WithApplications extends Shared {
   otherPods: readonly Pod[] = [];
 
   override snapshot(name?: string): InPlacePoolSnapshot {
-    const pods = Object.entries(this.places ?? {}).flatMap(([application, node]): readonly Pod[] =>
-      this.away().includes(node)
-        ? []
-        : [app(application, node, this.broken.has(application) ? crashing : undefined)],
+    const pods = Object.entries(this.places ?? {}).flatMap(
+      ([application, node]): readonly Pod[] => {
+        if (this.away().includes(node)) return [];
+        return [app(application, node, this.broken.has(application) ? crashing : undefined)];
+      },
     );
     return { ...super.snapshot(name), pods: [...pods, ...(this.otherPods ?? [])] };
   }

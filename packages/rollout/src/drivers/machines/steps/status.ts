@@ -156,9 +156,10 @@ function deploymentDecision(
   const areFailuresCurrent =
     serializeFailures(failed) === serializeFailures(object.status?.failedMachines ?? []);
   if (isSubset(numbers, object.status) && merged === undefined && areFailuresCurrent) return [];
+  const failuresPatch = failed.length === 0 ? null : failed;
   const status = {
     ...numbers,
-    ...(areFailuresCurrent ? {} : { failedMachines: failed.length === 0 ? null : failed }),
+    ...(areFailuresCurrent ? {} : { failedMachines: failuresPatch }),
     conditions: merged ?? object.status?.conditions,
   };
   return [
