@@ -227,15 +227,11 @@ export function namespacedCloudProfileHandler(
       firstRefusal(request, { kind: 'NamespacedCloudProfile', group: 'core.gardener.cloud' }, [
         () => errors,
       ]);
-    const judge = (parent: CloudProfile | undefined): Verdict =>
-      answer(
-        parent
-          ? validateNamespacedCloudProfile(
-              { profile, ...(old ? { old } : {}), parent },
-              optionsNow(optionsOf),
-            )
-          : [unknownProfile('spec.parent', profile.spec?.parent?.name)],
-      );
+    const judge = (parent: CloudProfile | undefined): Verdict => {
+      if (!parent) return answer([unknownProfile('spec.parent', profile.spec?.parent?.name)]);
+      const change = { profile, ...(old ? { old } : {}), parent };
+      return answer(validateNamespacedCloudProfile(change, optionsNow(optionsOf)));
+    };
     const malformed = structure('NamespacedCloudProfile', request);
     if (malformed.length > 0) return answer(malformed);
     const parentOrPromise = parentOf(profile);

@@ -207,8 +207,9 @@ export function webhookManifests(
   const at = target
     ? { url: `https://${program}.${namespace}.svc` }
     : { service: { namespace, name: program } };
+  const givenAuthority = selfSigned ? undefined : authority;
   const registration = config.inPlacePools
-    ? poolWebhookConfiguration(at, selfSigned ? undefined : authority)
+    ? poolWebhookConfiguration(at, givenAuthority)
     : (webhookConfiguration({
         at,
         authority,

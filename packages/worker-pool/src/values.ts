@@ -95,10 +95,11 @@ export const shown = (value: unknown): string =>
     ? String(value).slice(0, 200)
     : 'a non-string value';
 
-const isEmpty = (value: unknown): boolean =>
-  typeof value === 'object' && value !== null
-    ? (Array.isArray(value) ? value : Object.keys(value)).length === 0
-    : isAbsent(value);
+const isEmpty = (value: unknown): boolean => {
+  if (typeof value !== 'object' || value === null) return isAbsent(value);
+  const members = Array.isArray(value) ? value : Object.keys(value);
+  return members.length === 0;
+};
 
 /** Whether two JSON values mean the same. An empty list or object counts as absent. @internal */
 export const sameContent = (a: unknown, b: unknown): boolean => sameJson(a, b, isEmpty);

@@ -58,15 +58,16 @@ const readable = ({
   met,
   informs,
 }: Row): string => {
-  const verdict =
-    met === undefined || goal === undefined ? '' : `, goal ${goal}: ${met ? 'met' : 'NOT MET'}`;
+  const outcome = met ? 'met' : 'NOT MET';
+  const verdict = met === undefined || goal === undefined ? '' : `, goal ${goal}: ${outcome}`;
   if (Number.isNaN(ours)) return `${name} ${input}`;
   if (informs) return `${name} (${input}): ${ours} ${unit}${verdict}`;
   const other = peer === undefined ? floor : peer;
+  const otherName = peer === undefined ? 'floor' : 'peer';
   const against =
     other === undefined
       ? 'its peer is not installed'
-      : `${peer === undefined ? 'floor' : 'peer'} ${other} ${unit}, ratio ${ratio}`;
+      : `${otherName} ${other} ${unit}, ratio ${ratio}`;
   return `${name} (${input}): ${ours} ${unit}, ${against}${verdict}`;
 };
 

@@ -53,6 +53,8 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
     walks,
     withoutMachines,
   } = configuration;
+  const rarities =
+    withoutMachines === undefined ? 'scaling, switching modes, late pods' : 'late pods';
   return [
     counted(nodes, 'node'),
     ...(deployments === 1 ? [] : [counted(deployments, 'deployment')]),
@@ -64,9 +66,7 @@ const named = (configuration: Omit<Configuration, 'name'>): string => {
       : [`without Machines, updated ${withoutMachines}`]),
     ...(configuration.hasSecondCaller === true ? ['two callers'] : []),
     ...(configuration.decisions === 'in any order' ? ['decisions in any order'] : []),
-    ...(configuration.rarities === true
-      ? [`${withoutMachines === undefined ? 'scaling, switching modes, ' : ''}late pods`]
-      : []),
+    ...(configuration.rarities === true ? [rarities] : []),
     ...(configuration.evictions === undefined ? [] : [`evictions ${configuration.evictions}`]),
     ...(configuration.deadlines === true ? ['deadlines'] : []),
     ...(configuration.cancellations === true ? ['drains canceled'] : []),

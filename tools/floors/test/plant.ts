@@ -22,8 +22,11 @@ export const packageNames = readdirSync(join(root, 'packages'));
 export type Fault = readonly [where: string, text: string, ...rules: string[]];
 
 /** The file that a fault is planted in. */
-export const fileOf = ([where]: Fault, index: number): string =>
-  posix.extname(where) ? where : `${where}/fault-${index}${where === 'scripts' ? '.mjs' : '.ts'}`;
+export const fileOf = ([where]: Fault, index: number): string => {
+  if (posix.extname(where)) return where;
+  const extension = where === 'scripts' ? '.mjs' : '.ts';
+  return `${where}/fault-${index}${extension}`;
+};
 
 const configuration = [
   '.dependency-cruiser.mjs',

@@ -20,10 +20,10 @@ const mayBeNewer = ({ problem, path }: StructureProblem): boolean =>
   (problem === 'enum' && path.length > 1) ||
   (problem === 'missing' && !essential.includes(path.at(-1)));
 
-const walkFor = (kind: Kind, unknownFields: UnknownFields): Walk =>
-  unknownFields === 'error'
-    ? new Walk(true)
-    : new Walk(false, gardenKinds.includes(kind) ? mayBeNewer : undefined);
+const walkFor = (kind: Kind, unknownFields: UnknownFields): Walk => {
+  if (unknownFields === 'error') return new Walk(true);
+  return new Walk(false, gardenKinds.includes(kind) ? mayBeNewer : undefined);
+};
 
 /**
  * Checks a value against the schema of its kind and returns up to 1000 problems. `checkStructure`

@@ -36,7 +36,8 @@ export function nearestName(name: string, known: readonly string[]): string | un
   const written = letters(name);
   const distances = known.map((each) => editDistance(written, letters(each)));
   const least = Math.min(...distances);
-  return least <= (written.length < 4 ? 1 : 2) ? known[distances.indexOf(least)] : undefined;
+  const maxDistance = written.length < 4 ? 1 : 2;
+  return least <= maxDistance ? known[distances.indexOf(least)] : undefined;
 }
 
 /**

@@ -27,7 +27,8 @@ const maximumExponent = 1000;
 /** Rounds away from zero, so a tiny amount never becomes 0. */
 const divideUp = (dividend: bigint, divisor: bigint): bigint => {
   const quotient = dividend / divisor;
-  return dividend % divisor === 0n ? quotient : quotient + (dividend < 0n ? -1n : 1n);
+  if (dividend % divisor === 0n) return quotient;
+  return quotient + (dividend < 0n ? -1n : 1n);
 };
 
 /** `digits` × 10^power, in billionths. */

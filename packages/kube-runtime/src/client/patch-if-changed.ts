@@ -38,7 +38,8 @@ const difference = (before: Json, after: Json): Json =>
       const wanted = own(after, key);
       if (isEqual(old, wanted)) return [];
       if (wanted === undefined) return [[key, null]];
-      return [[key, isRecord(wanted) ? difference(isRecord(old) ? old : {}, wanted) : wanted]];
+      if (!isRecord(wanted)) return [[key, wanted]];
+      return [[key, difference(isRecord(old) ? old : {}, wanted)]];
     }),
   );
 

@@ -32,14 +32,14 @@ export const heldBy = (
   now: number,
 ): LeaseSpec => {
   const isRenewal = before?.holderIdentity === identity;
+  const newTransitions = isRenewal ? 0 : 1;
   return {
     ...before,
     holderIdentity: identity,
     leaseDurationSeconds,
     acquireTime: (isRenewal ? before.acquireTime : undefined) ?? microTime(now),
     renewTime: microTime(now),
-    leaseTransitions:
-      before === undefined ? 0 : (before.leaseTransitions ?? 0) + (isRenewal ? 0 : 1),
+    leaseTransitions: before === undefined ? 0 : (before.leaseTransitions ?? 0) + newTransitions,
   };
 };
 

@@ -108,12 +108,11 @@ export const startProbeServer = async (options: ProbeServerOptions = {}): Promis
     const lines = verdicts.map(({ name, reason }) =>
       reason === undefined ? `[+]${name} ok` : `[-]${name} failed: ${reason}`,
     );
+    const outcome = failed ? 'failed' : 'passed';
     send(
       response,
       failed ? 503 : 200,
-      failed || isVerbose
-        ? `${lines.join('\n')}\n${kind} check ${failed ? 'failed' : 'passed'}\n`
-        : 'ok',
+      failed || isVerbose ? `${lines.join('\n')}\n${kind} check ${outcome}\n` : 'ok',
     );
   };
 

@@ -84,7 +84,8 @@ describe('two replicas over the wire', () => {
     const a = await candidate('a');
     const b = await candidate('b');
     await until(() => [a.state(), b.state()].includes('leading'));
-    const [leader, other] = a.state() === 'leading' ? [a, b] : [b, a];
+    const leader = a.state() === 'leading' ? a : b;
+    const other = leader === a ? b : a;
     cluster.faults.add({
       match: { userAgent: leader === a ? 'a/1' : 'b/1' },
       effect: { type: 'hang' },

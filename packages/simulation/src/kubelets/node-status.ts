@@ -68,11 +68,10 @@ export function nodeStatus(
     sameList(before.declaredFeatures, declared) &&
     sameQuantities(before.allocatable, facts.allocatable);
   if (conditions.every(isPresent) && (!facts.isUp || isReported)) return undefined;
+  const features = declared === undefined ? {} : { declaredFeatures: declared };
   return {
     conditions,
-    ...(facts.isUp
-      ? { nodeInfo: info, ...(declared === undefined ? {} : { declaredFeatures: declared }) }
-      : {}),
+    ...(facts.isUp ? { nodeInfo: info, ...features } : {}),
     ...(addresses === undefined ? {} : { addresses }),
     ...(capacity === undefined ? {} : { capacity }),
     ...(allocatable === undefined ? {} : { allocatable }),

@@ -35,6 +35,7 @@ export function updatedNodeProblems(
   const was = objectAt(before, 'spec');
   const is = objectAt(after, 'spec');
   const addresses = arrayAt(objectAt(after, 'status'), 'addresses');
+  const providerIDChange = is['providerID'] ? 'modified' : 'cleared';
   return [
     ...addresses.flatMap((address, index) =>
       addresses.slice(0, index).some((other) => deepEqual(other, address))
@@ -54,7 +55,7 @@ export function updatedNodeProblems(
           invalidValue(
             'spec.providerID',
             is['providerID'] ?? null,
-            `field cannot be ${is['providerID'] ? 'modified' : 'cleared'} once set`,
+            `field cannot be ${providerIDChange} once set`,
           ),
         ]
       : []),

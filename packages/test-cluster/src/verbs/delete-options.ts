@@ -54,23 +54,23 @@ function readGracePeriod(seconds: unknown): number | undefined {
   return seconds < 0 ? 1 : seconds;
 }
 
-const propagationProblems = (policy: unknown, orphans: unknown): readonly FieldProblem[] =>
-  isText(policy)
-    ? [
-        ...(isFlag(orphans)
-          ? [
-              invalidValue(
-                'propagationPolicy',
-                policy,
-                'orphanDependents and deletionPropagation cannot be both set',
-              ),
-            ]
-          : []),
-        ...(propagationPolicies.some((each) => each === policy)
-          ? []
-          : [notSupportedValue('propagationPolicy', policy, propagationPolicies)]),
-      ]
-    : [];
+function propagationProblems(policy: unknown, orphans: unknown): readonly FieldProblem[] {
+  if (!isText(policy)) return [];
+  return [
+    ...(isFlag(orphans)
+      ? [
+          invalidValue(
+            'propagationPolicy',
+            policy,
+            'orphanDependents and deletionPropagation cannot be both set',
+          ),
+        ]
+      : []),
+    ...(propagationPolicies.some((each) => each === policy)
+      ? []
+      : [notSupportedValue('propagationPolicy', policy, propagationPolicies)]),
+  ];
+}
 
 /** The same as the body of a request, which says what it is. */
 export function readDeleteOptionsBody(sent: JsonObject): DeleteOptions {

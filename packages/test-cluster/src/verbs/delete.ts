@@ -56,9 +56,10 @@ export async function removeWith(
         return answerStored(code, after, warnings);
       }
       const isPod = storageKeyOf(resource) === '/pods';
+      const lastPodState = isPod ? deletion.object : undefined;
       const last = isDryRun(request)
         ? deletion.object
-        : erase(context, request, { before, last: isPod ? deletion.object : undefined });
+        : erase(context, request, { before, last: lastPodState });
       return isPod
         ? answerObject(200, last, warnings)
         : { ...answerStatus(goneStatus(resource, before), 200), warnings };

@@ -60,31 +60,34 @@ export function readListOptions(request: ApiRequest): ListOptions {
 const versionMatch = 'resourceVersionMatch';
 
 /** How a version is meant must be told only together with one, and in words the server knows. */
-function listProblems(query: URLSearchParams): readonly FieldProblem[] {
+function versionMatchProblems(query: URLSearchParams): readonly FieldProblem[] {
   const match = query.get(versionMatch);
+  if (!match) return [];
   const version = query.get('resourceVersion');
-  const ofMatch = match
-    ? [
-        ...(version
-          ? []
-          : [
-              forbiddenValue(
-                versionMatch,
-                'resourceVersionMatch is forbidden unless resourceVersion is provided',
-              ),
-            ]),
-        ...unlessContinued(query),
-        ...knownMatch(match, ['Exact', 'NotOlderThan']),
-        ...(match === 'Exact' && version === '0'
-          ? [
-              forbiddenValue(
-                versionMatch,
-                'resourceVersionMatch "exact" is forbidden for resourceVersion "0"',
-              ),
-            ]
-          : []),
-      ]
-    : [];
+  return [
+    ...(version
+      ? []
+      : [
+          forbiddenValue(
+            versionMatch,
+            'resourceVersionMatch is forbidden unless resourceVersion is provided',
+          ),
+        ]),
+    ...unlessContinued(query),
+    ...knownMatch(match, ['Exact', 'NotOlderThan']),
+    ...(match === 'Exact' && version === '0'
+      ? [
+          forbiddenValue(
+            versionMatch,
+            'resourceVersionMatch "exact" is forbidden for resourceVersion "0"',
+          ),
+        ]
+      : []),
+  ];
+}
+
+function listProblems(query: URLSearchParams): readonly FieldProblem[] {
+  const ofMatch = versionMatchProblems(query);
   return query.has('sendInitialEvents')
     ? [...ofMatch, forbiddenValue('sendInitialEvents', 'sendInitialEvents is forbidden for list')]
     : ofMatch;

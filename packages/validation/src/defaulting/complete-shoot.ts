@@ -226,11 +226,8 @@ const withStoredMetadata = (shoot: unknown, old: unknown): unknown =>
 
 function withGeneration(shoot: unknown, old: unknown, increases: boolean): unknown {
   const stored = memberAt(old, 'metadata', 'generation');
-  return withValueAt(
-    shoot,
-    ['metadata', 'generation'],
-    increases ? (typeof stored === 'number' ? stored : 0) + 1 : stored,
-  );
+  const nextGeneration = (typeof stored === 'number' ? stored : 0) + 1;
+  return withValueAt(shoot, ['metadata', 'generation'], increases ? nextGeneration : stored);
 }
 
 const asksToReconcile = (shoot: unknown): boolean =>

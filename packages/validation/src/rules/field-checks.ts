@@ -120,7 +120,8 @@ export function isAmount(value: unknown): boolean {
 
 const findLimitProblem = (value: unknown, limit: Limit): string | undefined => {
   if (limit === 'quantity') {
-    return isAmount(typeof value === 'string' ? value.trim() : value) ? undefined : 'quantity';
+    const trimmed = typeof value === 'string' ? value.trim() : value;
+    return isAmount(trimmed) ? undefined : 'quantity';
   }
   const [min, max] = limit;
   if (typeof min === 'number') {

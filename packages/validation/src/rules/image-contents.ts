@@ -109,10 +109,9 @@ function flavorFindings(
   const offered = capabilities.get('architecture') ?? [];
   const isDerived =
     given.length === 0 && (parent !== undefined || (isMigration && offered.length > 1));
+  const architectures = listed.length > 0 || !isMigration ? listed : ['amd64'];
   const flavors = isDerived
-    ? (listed.length > 0 || !isMigration ? listed : ['amd64']).map((architecture) => ({
-        architecture: [architecture],
-      }))
+    ? architectures.map((architecture) => ({ architecture: [architecture] }))
     : given;
   if (flavors.length === 0 && offered.length > 1) {
     return [required(at, undefined, { problem: 'flavor' })];
@@ -121,13 +120,12 @@ function flavorFindings(
   const covered =
     ofFlavors.flat().length === 0 && offered.length === 1 ? offered : ofFlavors.flat();
   return [
-    ...ofFlavors.flatMap(({ length }, index) =>
-      length > 1 || (length === 0 && offered.length > 1)
-        ? (length > 1 ? invalid : required)(at.index(index).child('architecture'), undefined, {
-            problem: 'flavor',
-          })
-        : [],
-    ),
+    ...ofFlavors.flatMap(({ length }, index) => {
+      const isAmbiguous = length > 1 || (length === 0 && offered.length > 1);
+      if (!isAmbiguous) return [];
+      const refuse = length > 1 ? invalid : required;
+      return refuse(at.index(index).child('architecture'), undefined, { problem: 'flavor' });
+    }),
     ...(listed.every((each) => covered.includes(each))
       ? []
       : [invalid(path.child('architectures'), listed, { problem: 'conflict' })]),

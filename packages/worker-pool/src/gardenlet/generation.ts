@@ -47,9 +47,8 @@ export function generationChange(oldInput: Input<Shoot>, shoot: Input<Shoot>): G
   const isAsked = entries.some(
     (entry) => entry === 'reconcile' || startsReconciliation.test(entry),
   );
+  const remainingOperation = left.length > 0 ? left.join(';') : undefined;
   const stored =
-    left.length === entries.length
-      ? normal
-      : withOperation(normal, left.length > 0 ? left.join(';') : undefined);
+    left.length === entries.length ? normal : withOperation(normal, remainingOperation);
   return { increased: isChanged || isDeleted || isAsked, shoot: stored };
 }

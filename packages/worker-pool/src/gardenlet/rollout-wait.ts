@@ -204,11 +204,9 @@ export function machineDeploymentHealth(
   const conditionProblems = expectations.flatMap(([type, wanted, isOptional]) => {
     const condition = listOf(status?.conditions).find((candidate) => candidate.type === type);
     if (condition === undefined) return isOptional ? [] : [`condition ${type} is missing`];
-    return condition.status === wanted
-      ? []
-      : [
-          `condition ${type} is ${shown(condition.status)}${condition.message ? `: ${shown(condition.message)}` : ''}`,
-        ];
+    if (condition.status === wanted) return [];
+    const detail = condition.message ? `: ${shown(condition.message)}` : '';
+    return [`condition ${type} is ${shown(condition.status)}${detail}`];
   });
   return {
     healthy: problems.length + conditionProblems.length === 0,

@@ -71,6 +71,7 @@ export function unclean(state: State, name: string): readonly string[] {
   if (node === undefined || content === undefined) return [];
   const { uid, annotations } = content.object.metadata;
   const annotation = annotations?.[autoscalerAnnotation];
+  const originalAnnotation = uid === 'uid-n1' ? 'false' : undefined;
   // A canary that someone cordoned cannot end its soak, and stays protected until it does.
   const isProtected =
     node.isCordoned && poolFacts(state).canaries.includes(name) && annotation === 'true';
@@ -82,7 +83,7 @@ export function unclean(state: State, name: string): readonly string[] {
     ...(node.isCordoned && state.hosts.byNode[name]?.isForeignCordon !== true ? ['a cordon'] : []),
     ...(hasOurTaint(state, name) ? ['the soft taint'] : []),
     ...(node.taintOwner === undefined ? [] : ['a taint owner']),
-    ...(isProtected || annotation === (uid === 'uid-n1' ? 'false' : undefined)
+    ...(isProtected || annotation === originalAnnotation
       ? []
       : [`the autoscaler annotation ${annotation}`]),
     ...(poolFacts(state).recorded.includes(name) ? ['an entry in the pool record'] : []),

@@ -29,16 +29,19 @@ export const budget: Invariant = (before, step) => {
   const grants = granted(before, next);
   // In a manual pool the user decides how many nodes are unavailable.
   if (!grants.some((name) => !isManual(deploymentOfNode(next, name)))) return [];
+  const controlViews = [
+    before.control,
+    ...before.pastControl,
+    ...(view === undefined ? [] : [view.control]),
+  ];
   const surge =
     step.actor === 'former orchestrator'
       ? pool.maxSurge
       : Math.max(
           0,
-          ...[
-            before.control,
-            ...before.pastControl,
-            ...(view === undefined ? [] : [view.control]),
-          ].map((control) => machinesOf({ control }).filter(isLiving).length - pool.replicas),
+          ...controlViews.map(
+            (control) => machinesOf({ control }).filter(isLiving).length - pool.replicas,
+          ),
         );
   const selected = slotsOf(next).size;
   const problems =

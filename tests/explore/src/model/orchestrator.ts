@@ -174,10 +174,11 @@ const takeOver = (orders: readonly Order[], faults: number): Deed => ({
   },
 });
 
-const wordsOf = ({ writes: [write] }: Order): string =>
-  write === undefined
-    ? ''
-    : `${write.verb} ${write.resource.kind}/${write.object.name}${write.verb === 'patch' ? ` (${changes(write.body).join(', ')})` : ''}`;
+const wordsOf = ({ writes: [write] }: Order): string => {
+  if (write === undefined) return '';
+  const detail = write.verb === 'patch' ? ` (${changes(write.body).join(', ')})` : '';
+  return `${write.verb} ${write.resource.kind}/${write.object.name}${detail}`;
+};
 
 /** What a patch changes, without prefixes of keys. */
 const changes = (body: unknown): readonly string[] =>

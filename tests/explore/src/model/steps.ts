@@ -11,24 +11,24 @@ import { after, type Change, type State } from './state.js';
 import type { Deed, Step } from './step.js';
 import { timeDeeds } from './time.js';
 
+const concurrentDeeds = (model: Model, state: State, faultsLeft: number): readonly Deed[] => [
+  ...agentDeeds(model, state, faultsLeft),
+  ...environmentDeeds(model, state, faultsLeft),
+  ...driverDeeds(model, state, faultsLeft),
+  ...choices(state),
+  ...cancellations(model, state, faultsLeft),
+  ...(faultsLeft > 0 ? nodeEdits(model, state) : []),
+  ...model.world.deeds(model, state, faultsLeft),
+  ...timeDeeds(model, state),
+];
+
 /** Everything that can happen next, in a fixed order. */
 export function stepsFrom(model: Model, state: State, faultsLeft: number): readonly Step[] {
   const { lag } = model.configuration;
   const undisturbed = undisturbedWrite(state);
   const deeds = [
     ...orchestratorDeeds(model, state, faultsLeft),
-    ...(undisturbed === undefined
-      ? [
-          ...agentDeeds(model, state, faultsLeft),
-          ...environmentDeeds(model, state, faultsLeft),
-          ...driverDeeds(model, state, faultsLeft),
-          ...choices(state),
-          ...cancellations(model, state, faultsLeft),
-          ...(faultsLeft > 0 ? nodeEdits(model, state) : []),
-          ...model.world.deeds(model, state, faultsLeft),
-          ...timeDeeds(model, state),
-        ]
-      : []),
+    ...(undisturbed === undefined ? concurrentDeeds(model, state, faultsLeft) : []),
     ...(faultsLeft > 0 &&
     (undisturbed === undefined || undisturbed.resource.kind === 'MachineDeployment')
       ? deploymentEdits(model, state)

@@ -64,6 +64,8 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
   const isPending =
     container?.restarts === 0 &&
     (container.problem === 'stuck' || container.problem === 'no-image');
+  const phase = isPending ? 'Pending' : 'Running';
+  const readyStatus = isReady ? 'True' : 'False';
   const owner = ownerOf(pod);
   return {
     metadata: {
@@ -107,13 +109,9 @@ function podOf({ time, minute }: World, pod: ModelPod): Pod {
             conditions: [{ type: 'PodScheduled', status: 'False', reason: 'Unschedulable' }],
           }
         : {
-            phase: isPending ? 'Pending' : 'Running',
+            phase,
             conditions: [
-              {
-                type: 'Ready',
-                status: isReady ? 'True' : 'False',
-                lastTransitionTime: time(changedAt),
-              },
+              { type: 'Ready', status: readyStatus, lastTransitionTime: time(changedAt) },
             ],
             ...(container && { containerStatuses: [containerStatusOf(time, container, isReady)] }),
           },

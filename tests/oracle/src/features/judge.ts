@@ -15,8 +15,10 @@ import type { Answer, Question } from './question.js';
 
 type Names = readonly string[];
 
-const sized = (names: Names): string =>
-  names.length === 0 ? 'none' : `${names.length} ${names.length === 1 ? 'feature' : 'features'}`;
+const sized = (names: Names): string => {
+  if (names.length === 0) return 'none';
+  return `${names.length} ${names.length === 1 ? 'feature' : 'features'}`;
+};
 
 /** Compares everything that was asked about one pod and one node. */
 export const judge =

@@ -232,12 +232,9 @@ const architectures = (random: Random) =>
 export function askProfile(random: Random): Change {
   const offered = architectures(random);
   const profile = drawing(random, random.pick([0.002, 0.01, 0.04])).profile(offered);
-  return random.chance(0.5)
-    ? { profile }
-    : {
-        profile,
-        old: drawing(random, 0).profile(random.chance(0.8) ? offered : architectures(random)),
-      };
+  if (random.chance(0.5)) return { profile };
+  const old = drawing(random, 0).profile(random.chance(0.8) ? offered : architectures(random));
+  return { profile, old };
 }
 
 /** @param isSound whether Gardener would have stored this parent */

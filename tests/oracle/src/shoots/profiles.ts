@@ -88,6 +88,7 @@ function machineType(name: string, format: Format, random: Random): Json {
     ...(format === 'two architectures' && { architecture: [architecture] }),
     ...boot(random),
   };
+  const architectureChance = name === 'arm' ? 1 : 0.5;
   return {
     name,
     cpu: random.pick(name === 'small' ? ['1', '1500m', '2', '4'] : ['3', '7', '96']),
@@ -95,7 +96,7 @@ function machineType(name: string, format: Format, random: Random): Json {
       name === 'small' ? ['900Mi', '2Gi', '3Gi', '4Gi', '7680Mi'] : ['15G', '64Gi', '384Gi'],
     ),
     ...(format === 'plain' || random.chance(0.1)
-      ? random.maybe(name === 'arm' ? 1 : 0.5, 'architecture', () => architecture)
+      ? random.maybe(architectureChance, 'architecture', () => architecture)
       : { capabilities }),
     ...random.maybe(0.03, 'usable', () => random.chance(0.5)),
     ...random.maybe(0.05, 'storage', () => ({ class: 'standard', type: 'fast', minSize: '55Gi' })),

@@ -25,9 +25,10 @@ export const command: Command = (args) => {
     options: { require: { type: 'boolean' }, help: { type: 'boolean', short: 'h' } },
   });
   if (values.help) return showUsage(usage);
-  const asked = positionals.flatMap((name) =>
-    name === 'simulation' ? ['life', 'rollout'] : [scenes.has(name) ? 'real-node' : name],
-  );
+  const asked = positionals.flatMap((name) => {
+    if (name === 'simulation') return ['life', 'rollout'];
+    return [scenes.has(name) ? 'real-node' : name];
+  });
   const unknown = asked.filter((name) => !known.includes(name));
   if (unknown.length > 0) throw new Error(`unknown suite ${unknown.join(', ')}\n${choice}`);
   const options: E2EOptions = {

@@ -23,14 +23,11 @@ const renderAccessRules = (place: string, rules: readonly AccessRule[]): string[
 ];
 
 const renderRoles = (manifests: readonly Manifest[], cluster = ''): string[] =>
-  manifests.flatMap(({ metadata, rules }) =>
-    rules
-      ? renderAccessRules(
-          `${metadata?.namespace ? `In \`${metadata.namespace}\`` : 'Cluster-wide'}${cluster}`,
-          rules as AccessRule[],
-        )
-      : [],
-  );
+  manifests.flatMap(({ metadata, rules }) => {
+    if (!rules) return [];
+    const scope = metadata?.namespace ? `In \`${metadata.namespace}\`` : 'Cluster-wide';
+    return renderAccessRules(`${scope}${cluster}`, rules as AccessRule[]);
+  });
 
 const samplePools = ['workers'];
 const config = {

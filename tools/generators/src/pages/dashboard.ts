@@ -336,7 +336,12 @@ export const dashboard = {
   },
   panels: panels.map(({ size, ...panel }, index) => {
     const gridPos = { x, y, ...size };
-    [x, y] = x + size.w < 24 ? [x + size.w, y] : [0, y + size.h];
+    if (x + size.w < 24) {
+      x += size.w;
+    } else {
+      x = 0;
+      y += size.h;
+    }
     return { id: index + 1, datasource, gridPos, ...panel };
   }),
 };

@@ -95,10 +95,8 @@ export const ignoredBy = (key: Key): string[] =>
 export function policyTypes({ keyRows, scheduleKeys, helpText }: PolicyTable): string {
   const optional = ([name, key]: Row): string => {
     const { maximum = Infinity, maxItems = maximum } = key.value.schema;
-    const limit =
-      maxItems < Number.MAX_SAFE_INTEGER
-        ? ` Limit: ${maxItems}${maxItems === maximum ? '' : ' entries'}.`
-        : '';
+    const unit = maxItems === maximum ? '' : ' entries';
+    const limit = maxItems < Number.MAX_SAFE_INTEGER ? ` Limit: ${maxItems}${unit}.` : '';
     const unused = key.ignoredBy ? ` No effect for ${ignoredBy(key).join(' or ')}.` : '';
     const tags = key.deprecated === undefined ? [] : [`@deprecated ${key.deprecated}`];
     return `${docComment([helpText(key) + limit + unused, ...tags])}  readonly ${name}?: ${key.value.spelledType ?? key.value.type};\n`;

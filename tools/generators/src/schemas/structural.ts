@@ -99,9 +99,8 @@ function typed(types: readonly string[], schema: Schema, definitions: Definition
   const values = (schema.const === undefined ? schema.enum : [schema.const])?.filter(
     (value) => value !== null,
   );
-  return type === undefined
-    ? open
-    : { type, ...pattern, ...(values === undefined ? {} : { enum: values }) };
+  if (type === undefined) return open;
+  return { type, ...pattern, ...(values === undefined ? {} : { enum: values }) };
 }
 
 function convertObject(schema: Schema, definitions: Definitions): object {

@@ -15,13 +15,9 @@ export const inClusterServer = async (
     () => true,
     () => false,
   );
-  return exists
-    ? {
-        url: `https://${host.includes(':') ? `[${host}]` : host}:${port}`,
-        tokenFile,
-        caFile: `${folder}/ca.crt`,
-      }
-    : undefined;
+  if (!exists) return undefined;
+  const urlHost = host.includes(':') ? `[${host}]` : host;
+  return { url: `https://${urlHost}:${port}`, tokenFile, caFile: `${folder}/ca.crt` };
 };
 
 /** The namespace the pod runs in. Undefined outside a pod. */

@@ -193,9 +193,9 @@ function workersFirst(
 /** `node a`, or `3 nodes (a, b, …)`. */
 export function someNodes(nodes: readonly Node[]): string {
   const names = nodes.map(({ metadata }) => metadata?.name ?? '').sort();
-  return names.length === 1
-    ? `node ${names[0]}`
-    : `${names.length} nodes (${names.slice(0, 2).join(', ')}${names.length > 2 ? ', …' : ''})`;
+  if (names.length === 1) return `node ${names[0]}`;
+  const ellipsis = names.length > 2 ? ', …' : '';
+  return `${names.length} nodes (${names.slice(0, 2).join(', ')}${ellipsis})`;
 }
 
 /** @param knowsPools whether `others` has all other pools */

@@ -194,10 +194,12 @@ function lostInSwitch(admission: ProfileAdmission, leavesNamespaced: boolean): r
   );
   const volumeTypes = volumeTypesIn(admission);
   const losesImages = leavesNamespaced && !isUnmanaged(shoot);
+  const isImageLost = (offer: Expirable | undefined): boolean =>
+    offer ? isUnavailable(offer) : losesImages;
   const ofPools = pools.flatMap(({ pool, offer, machineType }) => {
     const volumeType = volumeTypeOf(pool);
     return [
-      ...(pool.image && (offer ? isUnavailable(offer) : losesImages)
+      ...(pool.image && isImageLost(offer)
         ? [`image ${pool.image.name} ${pool.image.version}`]
         : []),
       ...(machineTypes.areListed && !machineType ? [`machine type ${pool.machineType}`] : []),

@@ -49,13 +49,14 @@ const controlPlaneSizeFindings = ({ spec }: ShootView, pool: Pool): Findings => 
       : [invalid(path.child(field), value, { problem: 'value', expected })];
   const minimum = memberAt(worker, 'minimum');
   const maximum = memberAt(worker, 'maximum');
+  const expectedMaximum = availability === undefined ? 1 : 3;
   const lacksZones =
     memberAt(availability, 'failureTolerance', 'type') === 'zone' && zonesOf(pool).length !== 3;
   return [
     ...((minimum ?? 1) === 1 && (maximum ?? 1) === 1
       ? []
       : [invalid(path.child('minimum'), minimum, { problem: 'single' })]),
-    ...(maximum === undefined ? [] : expect('maximum', availability === undefined ? 1 : 3)),
+    ...(maximum === undefined ? [] : expect('maximum', expectedMaximum)),
     ...(availability === undefined
       ? []
       : [...expect('maxSurge', 1), ...expect('maxUnavailable', 1)]),

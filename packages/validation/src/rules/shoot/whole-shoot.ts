@@ -39,13 +39,9 @@ export const workersOrWorkerless: Rule<ShootUpdate> = {
   check: ({ old, shoot }) => {
     const had = old.pools.length > 0;
     const has = shoot.pools.length > 0;
-    return had === has
-      ? []
-      : [
-          forbidden(fieldPath('spec', 'provider', 'workers'), undefined, {
-            problem: had ? 'removed' : 'added',
-          }),
-        ];
+    if (had === has) return [];
+    const problem = had ? 'removed' : 'added';
+    return [forbidden(fieldPath('spec', 'provider', 'workers'), undefined, { problem })];
   },
 };
 

@@ -89,10 +89,8 @@ const serverOf = ({ gateEnabled = true }: Question, release: Release) => ({
 
 const matching: Readonly<Record<string, Answer>> = {
   matchNode: ({ required, node, nodeFeatures }) => {
-    const subject =
-      node === null
-        ? null
-        : (node ?? { status: nodeFeatures === null ? {} : { declaredFeatures: nodeFeatures } });
+    const status = nodeFeatures === null ? {} : { declaredFeatures: nodeFeatures };
+    const subject = node === null ? null : (node ?? { status });
     const result = matchNode(required, subject);
     return result.ok ? { unsatisfied: [], ...result.value } : { error: result.error.detail };
   },

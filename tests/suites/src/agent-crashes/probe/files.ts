@@ -52,10 +52,10 @@ const observed =
   async (...args: never[]): Promise<unknown> =>
     operation(verb, args.slice(0, paths).map(String), () => perform(...args));
 
-const verbOfOpen = (flags: fs.OpenMode): string =>
-  (typeof flags === 'number' ? (flags & fs.constants.O_CREAT) === 0 : flags === 'r')
-    ? 'read'
-    : 'create';
+const verbOfOpen = (flags: fs.OpenMode): string => {
+  const isRead = typeof flags === 'number' ? (flags & fs.constants.O_CREAT) === 0 : flags === 'r';
+  return isRead ? 'read' : 'create';
+};
 
 /** The part of a FileHandle that the agent uses. */
 function open(path: string, flags: fs.OpenMode, mode?: number) {

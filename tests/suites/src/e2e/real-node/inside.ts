@@ -36,10 +36,10 @@ function report(check: Check): void {
   sent = new Promise((resolve) => process.send?.(check, resolve));
 }
 
-const problemsOf = (error: unknown): readonly string[] =>
-  error instanceof CheckFailed
-    ? error.problems
-    : String(error instanceof Error ? error.stack : error).split('\n');
+const problemsOf = (error: unknown): readonly string[] => {
+  if (error instanceof CheckFailed) return error.problems;
+  return String(error instanceof Error ? error.stack : error).split('\n');
+};
 
 const reportEnd = ({ name }: Orders, error: unknown): void =>
   report({ title: `cluster ${name} runs to its end`, problems: problemsOf(error) });

@@ -73,24 +73,23 @@ export function nodeOf(
     inPlace?.reason === 'SelectedForUpdate' ? (inPlace.lastTransitionTime ?? now) : ago(3600);
   const claim = { target, since };
   const orderedAt = machine?.status?.currentStatus?.lastUpdateTime ?? now;
-  const slot = isHeld
-    ? {
-        [marks.target]: target,
-        [marks.selectedSince]: since,
-        ...(form.spec?.unschedulable === true ? { [marks.cordonOwner]: 'gardener-inplace' } : {}),
-        ...(isOrdered ? { [marks.readyFor]: claimId(claim), [marks.readySince]: orderedAt } : {}),
-        ...(hasResult && (isOrdered || wasOrdered)
-          ? {
-              [marks.attempt]: formatAttempt({
-                target,
-                bootID: 'boot',
-                started: ago(60),
-                ended: now,
-              }),
-            }
-          : {}),
-      }
-    : {};
+  const buildSlotAnnotations = () => ({
+    [marks.target]: target,
+    [marks.selectedSince]: since,
+    ...(form.spec?.unschedulable === true ? { [marks.cordonOwner]: 'gardener-inplace' } : {}),
+    ...(isOrdered ? { [marks.readyFor]: claimId(claim), [marks.readySince]: orderedAt } : {}),
+    ...(hasResult && (isOrdered || wasOrdered)
+      ? {
+          [marks.attempt]: formatAttempt({
+            target,
+            bootID: 'boot',
+            started: ago(60),
+            ended: now,
+          }),
+        }
+      : {}),
+  });
+  const slot = isHeld ? buildSlotAnnotations() : {};
   const impliedConditions =
     isOrdered && inPlace === undefined
       ? [
