@@ -9,6 +9,7 @@ const property = 'no-restricted-properties';
 const clock = 'no-clock-or-randomness';
 const declared = 'no-declared-globals';
 const packed = 'no-packed-declaration';
+const inner = 'no-inner-conditional';
 const assignment = 'no-assignment-as-value';
 const impureNames = [
   'admission',
@@ -95,6 +96,11 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     [impure, 'export let a = 1; export let b = 2; [a, b] = [b, a];', packed],
     [impure, "export const [a, b] = 'a b'.split(' ');"],
     [impure, 'export const [first] = [...new Set([1])];'],
+    [impure, 'export const [a, b] = process.pid ? [1, 2] : [2, 1];', packed],
+    [impure, 'export const f = (a: number) => (a ? Math.abs(a > 1 ? 1 : 2) : 3);', inner],
+    [impure, 'export const f = (a: number) => ((a ? a > 1 : a < 1) ? 1 : 2);', inner],
+    [impure, 'export const f = (a: number) => (a ? [a].map((b) => (b ? 1 : 2)) : []);'],
+    [impure, 'export let a = 3; for (; a--; ) process.cwd();', assignment],
     [impure, 'export const a = 1, b = 2;', 'one-var'],
     [
       impure,
