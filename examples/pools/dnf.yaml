@@ -19,8 +19,7 @@ spec:
         dnf --quiet check-update >/dev/null
         case $? in 0) ;; 100) exit 1 ;; *) exit 2 ;; esac
       fi
-      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader
-      # has fallen back.
+      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader has fallen back.
       running=$(uname -r)
       flavour() { version=${1%%-[a-z]*}; echo "$(echo "$version" | tr -cd a-z | sed s/deb//)${1#"$version"}"; }
       newest=$({ echo "$running"; ls /boot/ 2>/dev/null | sed -n 's/^vmlinuz-//p'; } | while read -r each; do

@@ -16,8 +16,7 @@ spec:
     - -c
     - |
       test ! -e /run/reboot-required && test ! -e /run/reboot-needed || exit 1
-      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader
-      # has fallen back.
+      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader has fallen back.
       running=$(uname -r)
       flavour() { version=${1%%-[a-z]*}; echo "$(echo "$version" | tr -cd a-z | sed s/deb//)${1#"$version"}"; }
       newest=$({ echo "$running"; ls /boot/ 2>/dev/null | sed -n 's/^vmlinuz-//p'; } | while read -r each; do

@@ -15,14 +15,12 @@ spec:
     - |
       # At most once a day. Otherwise an update that appears during the node's turn would fail it.
       if [ -z "$(find /var/lib/pool-patched -mtime 0 2>/dev/null)" ]; then
-        # zypper exits with 100 or 101 if patches are needed, and with 7 while another program holds
-        # its lock.
+        # zypper exits with 100 or 101 if patches are needed, and with 7 while another program holds its lock.
         ZYPP_LOCK_TIMEOUT=60 zypper --non-interactive --quiet patch-check
         case $? in 0) ;; 100 | 101) exit 1 ;; *) exit 2 ;; esac
       fi
       test ! -e /run/reboot-needed || exit 1
-      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader
-      # has fallen back.
+      # The newest kernel of the running flavour in /boot must run. It does not if the boot loader has fallen back.
       running=$(uname -r)
       flavour() { version=${1%%-[a-z]*}; echo "$(echo "$version" | tr -cd a-z | sed s/deb//)${1#"$version"}"; }
       newest=$({ echo "$running"; ls /boot/ 2>/dev/null | sed -n 's/^vmlinuz-//p'; } | while read -r each; do
