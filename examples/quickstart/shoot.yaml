@@ -1,13 +1,11 @@
-# A cluster on machines that can't be replaced: one pool that the controller updates, one that a
-# person does.
+# A cluster on machines that can't be replaced. It has an automatic pool and a manual one.
 apiVersion: core.gardener.cloud/v1beta1
 kind: Shoot
 metadata:
   name: demo
   namespace: garden-dev
   annotations:
-    # What the observer of the example holds the controller to: a quarter of 4 nodes in each of 3
-    # zones.
+    # The limit that the example's observer checks: a quarter of 4 nodes in each of 3 zones.
     quickstart.example.com/budget-workers: '3'
 spec:
   cloudProfile:
@@ -59,8 +57,7 @@ spec:
           name: containerd
         zones:
           - rack-a
-        # The kubelets of this pool have the gate on already, so its nodes declare the feature from
-        # the start.
+        # These kubelets have the gate on, so their nodes declare the feature from the start.
         kubernetes:
           kubelet:
             featureGates:
