@@ -6,7 +6,7 @@ import ts from 'typescript';
 const senders: Readonly<Record<string, string>> = {
   orchestrator: 'Your controller',
   agent: "The node's agent",
-  user: "A person's tool",
+  user: "A user's tool",
 };
 const senderOf = new Map(
   transitions.flatMap(({ on, by }) =>
@@ -41,7 +41,7 @@ it('an editor says of each event who sends it, and when', () => {
   const hovers = calls.map((call) =>
     ts.displayPartsToString(editor.getQuickInfoAtPosition(file, text.indexOf(call))?.documentation),
   );
-  expect(hovers).toEqual(
+  expect(hovers.map((hover) => hover.replaceAll('\n', ' '))).toEqual(
     [...senderOf.values()].map((sender) =>
       expect.stringMatching(`^${sender} sends this.* (when|once|to|in place) `),
     ),
