@@ -1,4 +1,4 @@
-// What .oxlintrc.json refuses in the packages, and what it passes.
+// What .oxlintrc.json refuses, and what it passes.
 import { beforeAll, describe, expect, it } from '@jest/globals';
 import { type Fault, fileOf, packageNames, runOnFaults } from './plant.js';
 
@@ -89,6 +89,14 @@ const faults: Readonly<Record<string, readonly Fault[]>> = {
     ],
     ['packages/rollout/src/drivers', "export type { Machine } from '@gardener-inplace/api';"],
   ],
+  'a browser test waits without eval in the page': [
+    [
+      'tests/suites/src',
+      'export const wait = (page: Record<string, unknown>) => page.waitForFunction;',
+      property,
+    ],
+    ['tests/suites/src', 'export const wait = (page: Record<string, unknown>) => page.waitForURL;'],
+  ],
   'no line does several things to save space': [
     [impure, 'export const [a, b] = [1, 2];', packed],
     [impure, 'export const [a, b] = [1, 2] as const;', packed],
@@ -137,6 +145,7 @@ beforeAll(() => {
     'node_modules/oxlint/bin/oxlint',
     '--format=json',
     'packages',
+    'tests',
   );
   ({ diagnostics } = JSON.parse(stdout) as { diagnostics: typeof diagnostics });
 });

@@ -1,4 +1,5 @@
 import { join } from 'node:path';
+import { until } from '@gardener-inplace-tests/cluster/until';
 import { expect } from '@jest/globals';
 import type { Page } from 'playwright-core';
 import { findChromium } from '../browser/chromium.js';
@@ -18,6 +19,11 @@ export interface Reader {
   /** The text of the panel with this title. */
   panel(title: string): Promise<string>;
   fitsScreen(): Promise<boolean>;
+  /**
+   * Waits until the script is true in the page. Playwright's `waitForFunction` cannot do that here:
+   * from its second try on, the site's Content Security Policy refuses its `eval`.
+   */
+  waitUntil(what: string, script: string): Promise<void>;
   /** Also fails if the page scrolls sideways. */
   screenshot(name: string): Promise<void>;
 }
@@ -55,6 +61,7 @@ export async function readSite(
     await work({
       page,
       fitsScreen,
+      waitUntil: (what, script) => until(what, () => page.evaluate<boolean>(script)),
       open: async (path) => {
         await page.goto(url + path);
         // VitePress gives the switch its title once Vue has taken over.

@@ -76,9 +76,10 @@ async function lookUpFunction({ page, open }: Reader): Promise<void> {
   );
 }
 
-async function showHomePage({ page, open, screenshot }: Reader): Promise<void> {
+async function showHomePage({ page, open, waitUntil, screenshot }: Reader): Promise<void> {
   await open('');
-  await page.waitForFunction(
+  await waitUntil(
+    'the timeline has loaded',
     `document.querySelector('main img[alt^="Timeline"]').naturalWidth > 0`,
   );
   expect(await page.locator('main').innerText()).not.toContain('All pages');
@@ -153,7 +154,7 @@ describe.each([
   [1400, 'outline'],
 ])('at %i pixels', (width, form) => {
   test(`the ${form} leads to a heading of the page`, async () =>
-    readSite(await site.url, { ...desktop, width }, async ({ page, open }) => {
+    readSite(await site.url, { ...desktop, width }, async ({ page, open, waitUntil }) => {
       await open('control/health.html');
       const menu = page.getByRole('button', { name: 'On this page' });
       const outline = page.locator('.VPDocAsideOutline');
@@ -170,7 +171,7 @@ describe.each([
       await link.click({ trial: true });
       await page.screenshot({ path: screenshotPath('outline', width) });
       await link.click();
-      await page.waitForFunction(isInSight('unhealthy-nodes'));
+      await waitUntil('the heading is in sight', isInSight('unhealthy-nodes'));
     }));
 });
 
