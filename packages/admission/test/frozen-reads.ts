@@ -13,10 +13,7 @@ const frozen = <T>(value: T): T => {
   return value;
 };
 
-/**
- * A client whose objects can't be changed: whoever changes what a cache was filled with by it
- * fails.
- */
+/** A client that freezes the objects it reads, so that code which changes a cached one fails. */
 export const frozenReads = (client: KubeClient): KubeClient => ({
   ...client,
   list: async (resource, options) => frozen(await client.list(resource, options)),

@@ -152,7 +152,7 @@ describe('the program before an API server that never answers', () => {
     silent.close();
   });
 
-  it('is sane but not ready, and ends in order when it is told to', async () => {
+  it('is healthy but not ready, and shuts down cleanly on request', async () => {
     await start(`http://127.0.0.1:${(silent.address() as AddressInfo).port}`);
     const probes = await urlOf('Probes started');
     expect((await get(`${probes}/healthz`))[0]).toBe(200);

@@ -5,8 +5,8 @@ import { Problem } from '../problem/problem.js';
 import type { Input } from '../run-options.js';
 
 /**
- * Asks before something is done to a cluster: names what it touches, and goes on only on yes. With
- * `--yes` nothing is asked; without a terminal nobody could answer, so `--yes` is required.
+ * Asks the user to confirm a change to a cluster, and returns only if the answer is yes. `--yes`
+ * skips the question. Without a terminal the user cannot answer, so `--yes` is required.
  */
 export async function confirm(call: Call, what: string): Promise<void> {
   if (call.flags.yes) return;

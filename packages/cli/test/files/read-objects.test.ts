@@ -47,7 +47,7 @@ describe('objects of a file', () => {
     ['a key that comes twice', 'a: 1\na: 2\n', /\(NOT_YAML\)\n {2}where: stdin:2:1\n/],
     ['an alias of nothing', 'a: *b\n', /\(NOT_YAML\)\n {2}where: stdin:1/],
     [
-      'a text',
+      'a string',
       'hello\n',
       /^error: found a string where an object should be \(NOT_AN_OBJECT\)\n {2}where: stdin:1\n/,
     ],

@@ -68,7 +68,7 @@ describe('resizing a plain init container: InPlacePodVerticalScalingInitContaine
     ['another amount', withInit(one), withInit(two), [name]],
     ['nothing', withInit(one), withInit(one), []],
     [
-      'a number for a text, which are one thing once read',
+      'a quantity from a string to the same number',
       withInit(one),
       withInit(container({ requests: { cpu: 1 } })),
       [],
