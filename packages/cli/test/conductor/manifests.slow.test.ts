@@ -91,12 +91,14 @@ it('allows in its admission policy exactly the marks that a rollout with canarie
     });
   shoot.cluster.onWrite(({ name, userAgent, before, after }) => {
     if (!['a', 'b'].includes(name) || !userAgent?.includes('kubectl-inplace')) return;
-    const [old, now] = [before, after].map((node: Node | undefined) => ({
+    const labelsAndAnnotations = (node: Node | undefined) => ({
       ...node?.metadata?.labels,
       ...node?.metadata?.annotations,
-    }));
+    });
+    const old = labelsAndAnnotations(before);
+    const now = labelsAndAnnotations(after);
     for (const key of Object.keys({ ...old, ...now })) {
-      if (old?.[key] !== now?.[key]) written.add(key);
+      if (old[key] !== now[key]) written.add(key);
     }
   });
   const report = (state: string): void => {

@@ -58,10 +58,10 @@ describe.each(['status', 'plan', 'simulate', 'features', 'lint'])('the output of
   );
 
   it('has more columns in the wide table, and none less', async () => {
-    const [narrow, wide] = [
-      tableOf(await printed(command, 'table')),
-      tableOf(await printed(command, 'wide')),
-    ].map(([titles]) => titles?.split(/ +/));
+    const [narrowTitles] = tableOf(await printed(command, 'table'));
+    const [wideTitles] = tableOf(await printed(command, 'wide'));
+    const narrow = narrowTitles?.split(/ +/);
+    const wide = wideTitles?.split(/ +/);
     expect(wide).toEqual(expect.arrayContaining(narrow ?? []));
   });
 

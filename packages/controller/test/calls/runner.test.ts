@@ -119,9 +119,10 @@ it('lets a hook finish that is no longer listed, and starts no other meanwhile',
 
 it('sends one request for checks that start together, but lets none join a running one', async () => {
   const { runner, made, plan } = start();
-  const [a, b, c] = ['a', 'b', 'c'].map((node) =>
-    check(node, 'https://checks.invalid/$(POOL)'),
-  ) as [Call, Call, Call];
+  const url = 'https://checks.invalid/$(POOL)';
+  const a = check('a', url);
+  const b = check('b', url);
+  const c = check('c', url);
   plan(a, b);
   plan(a, c);
   await made[0]!.end(true);
