@@ -66,7 +66,17 @@ const sharedWithTests = {
 /** The parts of a folder, lowest first. A part imports only those before it. */
 const layers = {
   'node-state/src': ['objects', 'node', 'public', 'protocol'],
-  'rollout/src': ['objects', 'node', 'policy', 'drain', 'core', 'drivers', 'public', 'reading'],
+  'rollout/src': [
+    'objects',
+    'node',
+    'policy',
+    'drain',
+    'core',
+    'drivers',
+    'public',
+    'reading',
+    'replicas',
+  ],
   'rollout/src/core': [
     'record',
     'node.ts',

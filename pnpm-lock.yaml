@@ -287,7 +287,7 @@ importers:
         specifier: workspace:*
         version: link:../node-state
       '@gardener-inplace/rollout':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../rollout
       '@gardener-inplace/simulation':
         specifier: workspace:^
@@ -323,7 +323,7 @@ importers:
         specifier: workspace:*
         version: link:../node-state
       '@gardener-inplace/rollout':
-        specifier: workspace:^
+        specifier: workspace:*
         version: link:../rollout
     devDependencies:
       '@gardener-inplace/simulation':

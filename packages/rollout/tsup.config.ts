@@ -10,5 +10,6 @@ export default defineConfig(
     'src/conductor.ts',
     'src/nodes.ts',
     'src/reading.ts',
+    'src/internal.ts',
   ]),
 );
