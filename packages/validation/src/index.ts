@@ -2,22 +2,32 @@
  * Decides whether Gardener accepts a Shoot, a CloudProfile or a MachineDeployment, and which
  * versions a pool can reach in place.
  *
- * - Get the verdict on a Shoot: {@link judgeShoot}
+ * - Judge a Shoot: {@link judgeShoot}
  * - Fill a form and a progress bar: {@link versionChoices}, {@link updateProgress}
  * - Check other kinds: {@link checkStructure}, {@link validateCloudProfile},
  *   {@link validateNamespacedCloudProfile}, {@link validateMachineDeployment},
  *   {@link reviewInPlacePool}
  * - Plan updates: {@link planUpdatePath}, {@link nextMaintenance}
  * - Prepare the input: {@link asUpdateOf}, {@link mergeCloudProfile}
- * - Report errors: {@link forbidden}, {@link toStatus}
+ * - Report errors: {@link toStatus}
+ * - Write rules of your own: {@link forbidden}
  *
  * @packageDocumentation
  */
 
-export type { ShootRule } from './custom-rule.js';
-export { defaultPool, defaultShoot } from './defaulting/default-shoot.js';
-export { asUpdateOf } from './defaulting/edits.js';
-export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
+// Judge a Shoot
+export { judgeShoot, type ShootJudgement } from './verdict.js';
+export type { JudgeShootOptions, ShootRequest } from './verdict/request.js';
+export type { ValidationOptions } from './model/input.js';
+export type { ErrorType, FieldError } from './rule.js';
+
+// Fill a form and a progress bar
+export {
+  versionChoices,
+  type ImageVersionChoice,
+  type VersionChoice,
+  type VersionChoices,
+} from './form/version-choices.js';
 export type { ChoiceReason, ChoiceReasonCode } from './form/reasons.js';
 export {
   updateProgress,
@@ -25,28 +35,24 @@ export {
   type Progress,
   type UpdateProgress,
 } from './form/update-progress.js';
+
+// Check other kinds
+export { checkStructure, type StructureKind, type StructureOptions } from './rules/structure.js';
 export {
-  versionChoices,
-  type ImageVersionChoice,
-  type VersionChoice,
-  type VersionChoices,
-} from './form/version-choices.js';
-export type { ValidationOptions } from './model/input.js';
-export { mergeCloudProfile } from './model/profile-overrides.js';
-export { semanticallyEqual } from './model/semantic-equality.js';
+  validateCloudProfile,
+  validateNamespacedCloudProfile,
+  validateMachineDeployment,
+  validateOperatingSystemConfig,
+  validateWorkerResource,
+} from './validate.js';
 export {
-  shootState,
-  shootUpdate,
-  type PoolPair,
-  type ShootState,
-  type ShootUpdate,
-} from './model/shoot-update.js';
-export type { Pool, ShootView } from './model/shoot.js';
-export {
-  nextMaintenance,
-  type MaintainedVersion,
-  type MaintenanceUpdate,
-} from './planning/maintenance.js';
+  reviewInPlacePool,
+  type InPlacePoolReview,
+  type InPlacePoolSurroundings,
+} from './review-in-place-pool.js';
+
+// Plan updates
+export { planUpdatePath } from './planning/update-path.js';
 export type {
   PathReason,
   PoolVersions,
@@ -54,47 +60,55 @@ export type {
   UpdatePathRequest,
   UpdateStep,
 } from './planning/path-rules.js';
-export { planUpdatePath } from './planning/update-path.js';
 export {
-  reviewInPlacePool,
-  type InPlacePoolReview,
-  type InPlacePoolSurroundings,
-} from './review-in-place-pool.js';
+  nextMaintenance,
+  type MaintainedVersion,
+  type MaintenanceUpdate,
+} from './planning/maintenance.js';
+
+// Prepare the input
+export { asUpdateOf } from './defaulting/edits.js';
+export { mergeCloudProfile } from './model/profile-overrides.js';
+export { defaultShoot, defaultPool } from './defaulting/default-shoot.js';
+export { defaultMachineImages, type DefaultedImages } from './defaulting/machine-images.js';
+
+// Report errors
+export { toStatus, type Status, type StatusCause, type StatusKind } from './status.js';
+export { messages, ruleDescriptions, type RuleDescription } from './rules/all-rules.js';
+
+// Write rules of your own
+export type { ShootRule } from './custom-rule.js';
 export {
-  duplicate,
   fieldPath,
   forbidden,
   invalid,
-  notSupported,
   required,
-  runRules,
-  type Block,
-  type ErrorType,
-  type FieldError,
+  duplicate,
+  notSupported,
   type FieldPath,
   type Finding,
   type Params,
   type Rule,
 } from './rule.js';
-export { messages, ruleDescriptions, type RuleDescription } from './rules/all-rules.js';
-export { pendingLockRules, shootCreateRules, shootUpdateRules } from './rules/shoot-rules.js';
-export { checkStructure, type StructureKind, type StructureOptions } from './rules/structure.js';
-export { toStatus, type Status, type StatusCause, type StatusKind } from './status.js';
+export { semanticallyEqual } from './model/semantic-equality.js';
+export type { Pool, ShootView } from './model/shoot.js';
+
+// Run only a part of a Shoot's verdict
 export {
-  admitShoot,
-  validateCloudProfile,
-  validateMachineDeployment,
-  validateNamespacedCloudProfile,
-  validateOperatingSystemConfig,
   validateShootCreate,
   validateShootUpdate,
-  validateWorkerResource,
+  admitShoot,
   type ShootAdmissionRequest,
 } from './validate.js';
+export { runRules, type Block } from './rule.js';
+export { shootCreateRules, shootUpdateRules, pendingLockRules } from './rules/shoot-rules.js';
 export {
-  judgeShoot,
-  shootVerdict,
-  type JudgeShootOptions,
-  type ShootJudgement,
-  type ShootRequest,
-} from './verdict.js';
+  shootState,
+  shootUpdate,
+  type PoolPair,
+  type ShootState,
+  type ShootUpdate,
+} from './model/shoot-update.js';
+
+// Deprecated
+export { shootVerdict } from './verdict.js';

@@ -1,3 +1,5 @@
+// One function for each kind of object, which runs that kind's rules. For a Shoot these are only
+// parts of the verdict, which verdict.ts has.
 import {
   requireOptions,
   type CloudProfile,
@@ -29,11 +31,9 @@ interface ShootValidationOptions extends ValidationOptions {
 }
 
 /**
- * Without `options.cloudProfile`, this leaves out whether versions and machine types are offered,
- * and whether an image supports in-place updates. It returns the errors of a new Shoot, and never
- * throws on a malformed one.
- *
- * For a verdict, use `judgeShoot`, which also checks the structure and fills in defaults.
+ * Returns the errors of a new Shoot, but leaves out the structure and the defaults, and without
+ * `options.cloudProfile` also whether versions and machine types are offered and whether an image
+ * supports in-place updates. It never throws on a malformed Shoot. For a verdict, use `judgeShoot`.
  */
 export function validateShootCreate(
   shoot: Input<Shoot>,
@@ -50,12 +50,10 @@ export function validateShootCreate(
 }
 
 /**
- * Without `options.cloudProfile`, this leaves out `minVersionForUpdate`, whether an image supports
- * in-place updates, and whether versions and machine types are offered. It returns the errors of a
- * Shoot update. Pools are matched by name, and `status` is read from the new Shoot.
- *
- * For a verdict, use `judgeShoot`, which also checks the structure and the provider's rules, and
- * fills in defaults.
+ * Returns the errors of a Shoot update, but leaves out the structure, the defaults and the
+ * provider's rules, and without `options.cloudProfile` also `minVersionForUpdate`, whether an image
+ * supports in-place updates, and whether versions and machine types are offered. Pools are matched
+ * by name, and `status` is read from the new Shoot. For a verdict, use `judgeShoot`.
  *
  * ```ts
  * for (const { field, detail } of validateShootUpdate(old, shoot, { cloudProfile }))
@@ -108,10 +106,10 @@ export interface ShootAdmissionRequest extends AdmissionRequest {
 }
 
 /**
- * Checks a Shoot's versions, images, machine types and zones against its CloudProfile. Call it
- * after {@link validateShootCreate} or {@link validateShootUpdate} has passed. `options.now`
- * determines which versions have expired. For a verdict, use `judgeShoot`: this is only its last
- * step.
+ * Checks a Shoot's versions, images, machine types and zones against its CloudProfile, but leaves
+ * out the structure, the defaults and all other rules. Call it after {@link validateShootCreate} or
+ * {@link validateShootUpdate} has passed. `options.now` determines which versions have expired. For
+ * a verdict, use `judgeShoot`: this is only its last step.
  */
 export function admitShoot(
   request: Pick<ShootAdmissionRequest, 'operation'> &

@@ -19,7 +19,10 @@ import { runBlocks, runRules, type FieldError } from '../rule.js';
 import { readRequest } from '../rules/kinds.js';
 import { admissionRules, shootUpdateRules } from '../rules/shoot-rules.js';
 import { providerRules } from '../rules/shoot/providers.js';
-import { checkOptions, creationErrors, forAnyRelease, type JudgeShootOptions } from '../verdict.js';
+import { forAnyRelease } from '../verdict/any-release.js';
+import { requireValidOptions } from '../verdict/mistakes.js';
+import type { JudgeShootOptions } from '../verdict/request.js';
+import { creationErrors } from '../verdict/steps.js';
 import { judgeOffers, type VersionChoice } from './choice-list.js';
 import { createRunners, type Subject } from './choice-rules.js';
 import {
@@ -317,7 +320,7 @@ export function versionChoices(
   >,
 ): VersionChoices {
   checkRequest(request, options);
-  const { vocabulary } = checkOptions(options);
+  const { vocabulary } = requireValidOptions(options);
   const old = toPlain(request.old) ?? undefined;
   const shoot = toPlain(request.shoot);
   const poolName = request.pool ?? undefined;

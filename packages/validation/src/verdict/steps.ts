@@ -1,0 +1,158 @@
+// The steps of a verdict that follow the check of the structure: the defaults, the rules and the
+// CloudProfile.
+import { type ShootRule, untyped } from '../custom-rule.js';
+import { completeShoot, completeStoredShoot } from '../defaulting/complete-shoot.js';
+import { buildAdmission, isTouched } from '../model/admission.js';
+import { resolveSettings, type Settings } from '../model/input.js';
+import {
+  buildShootState,
+  buildShootUpdate,
+  type ShootState,
+  type ShootUpdate,
+} from '../model/shoot-update.js';
+import { readShoot } from '../model/shoot.js';
+import { type FieldError, runBlocks, runRules } from '../rule.js';
+import { admissionRules, shootCreateRules, shootUpdateRules } from '../rules/shoot-rules.js';
+import { knownFeatures } from '../rules/shoot/kubernetes-minors.js';
+import { providerRules } from '../rules/shoot/providers.js';
+import { forAnyRelease } from './any-release.js';
+import type { JudgeShootOptions, ShootObjects } from './request.js';
+
+type Options = JudgeShootOptions<ShootRule>;
+
+/** The objects with the values that the API server would fill in. */
+interface DefaultedObjects extends ShootObjects {
+  /** The paths of the fields that cannot be filled in without a CloudProfile. */
+  readonly unresolved: readonly string[];
+  /** Why other fields could not be filled in. */
+  readonly errors: readonly FieldError[];
+}
+
+/** The objects as the rules see them. They are read once, for all steps. */
+interface Subject {
+  readonly objects: ShootObjects;
+  readonly settings: Settings;
+  /** The stored Shoot beside the new one. For a creation, the stored Shoot is empty. */
+  readonly change: ShootUpdate;
+  /** The same as `change` for an update. For a creation, it has no `old`. */
+  readonly state: ShootUpdate | (ShootState & { readonly old: undefined });
+}
+
+/** Fills in the defaults of both Shoots, unless the options turn that off. */
+export function fillInDefaults(objects: ShootObjects, options: Options): DefaultedObjects {
+  const { defaults = true } = options;
+  if (!defaults) return { ...objects, unresolved: [], errors: [] };
+
+  const { cloudProfile } = objects;
+  const old = objects.old && completeStoredShoot(objects.old, cloudProfile, options);
+  const completed = completeShoot({ shoot: objects.shoot, old, cloudProfile }, options);
+  return { old, cloudProfile, ...completed };
+}
+
+export function readForRules(objects: ShootObjects, settings: Settings): Subject {
+  const old = readShoot(objects.old ?? {}, settings.vocabulary);
+  const shoot = readShoot(objects.shoot, settings.vocabulary);
+  const change = buildShootUpdate(old, shoot, settings);
+  const state =
+    objects.old === undefined
+      ? { ...buildShootState(change.shoot, settings), old: undefined }
+      : change;
+  return { objects, settings, change, state };
+}
+
+/** The step `rules`: Gardener's rules, then the provider's, then the caller's. */
+export function checkRules(
+  subject: Subject,
+  defaulted: DefaultedObjects,
+  { unknownFields = 'error', rules }: Options,
+): readonly FieldError[] {
+  const gardenerErrors =
+    unknownFields === 'error' ? checkForKnownRelease(subject) : checkForAnyRelease(subject);
+  const isUpdate = subject.objects.old !== undefined;
+  return [
+    ...withoutUnfilledFields(gardenerErrors, defaulted),
+    ...(isUpdate ? runRules(providerRules, subject.change) : []),
+    ...runRules(untyped(rules ?? []), subject.change, subject.settings.strict),
+  ];
+}
+
+/** The step `cloudProfile`: whether the profile offers what the Shoot asks for. */
+export function checkAgainstProfile(
+  subject: Subject,
+  defaulted: DefaultedObjects,
+): readonly FieldError[] {
+  return withoutUnfilledFields(runProfileRules(subject), defaulted);
+}
+
+/**
+ * The errors of `judgeShoot` with `{ unknownFields: 'ignore' }` for a new Shoot. It skips the check
+ * of the structure, so that the bundle of a form needs no schemas.
+ */
+export function creationErrors(
+  shoot: unknown,
+  cloudProfile: unknown,
+  callerOptions: Options,
+): readonly FieldError[] {
+  const settings = resolveSettings(callerOptions);
+  const options: Options = { ...callerOptions, unknownFields: 'ignore', defaults: true };
+  const defaulted = fillInDefaults(
+    { shoot, old: undefined, cloudProfile } as ShootObjects,
+    options,
+  );
+  const subject = readForRules(defaulted, settings);
+  return [
+    ...defaulted.errors,
+    ...checkRules(subject, defaulted, options),
+    ...checkAgainstProfile(subject, defaulted),
+  ];
+}
+
+/** Runs the rules of Gardener's API server that need no CloudProfile. */
+export function runGardenerRules({ state, settings }: Subject): readonly FieldError[] {
+  return state.old === undefined
+    ? runBlocks(shootCreateRules, state, settings.strict)
+    : runBlocks(shootUpdateRules, state, settings.strict);
+}
+
+/** Runs the rules of Gardener's admission plugin, which compare the Shoot with its CloudProfile. */
+export function runProfileRules({ objects, state, settings }: Subject): readonly FieldError[] {
+  const { shoot, old, cloudProfile } = objects;
+  if (cloudProfile === undefined) return [];
+  const errors = runBlocks(admissionRules, buildAdmission(state, cloudProfile), settings.strict);
+  if (errors.length === 0) return [];
+
+  // Gardener does not check an update that changes neither spec nor metadata. Comparing whole
+  // Shoots is slow, so that is only done if there are errors.
+  return old === undefined || isTouched(old, shoot) ? errors : [];
+}
+
+/** Also refuses the names of features that the Gardener release of our rules does not know. */
+function checkForKnownRelease(subject: Subject): readonly FieldError[] {
+  return [...runGardenerRules(subject), ...runRules([knownFeatures], subject.state)];
+}
+
+function checkForAnyRelease(subject: Subject): readonly FieldError[] {
+  return forAnyRelease(runGardenerRules(subject), () => errorsOfStoredShoot(subject));
+}
+
+/** The errors that an update would get if it changed nothing. */
+function errorsOfStoredShoot({ objects, settings }: Subject): readonly FieldError[] {
+  const { old, cloudProfile } = objects;
+  if (old === undefined) return [];
+  return runGardenerRules(readForRules({ shoot: old, old, cloudProfile }, settings));
+}
+
+/** A field that could not be filled in would fail every rule about it, all for the same cause. */
+function withoutUnfilledFields(
+  errors: readonly FieldError[],
+  defaulted: DefaultedObjects,
+): readonly FieldError[] {
+  const unfilledPaths = [...defaulted.unresolved, ...defaulted.errors.map(unfilledPathOf)];
+  const isUnfilled = (field: string): boolean =>
+    unfilledPaths.some((path) => field === path || field.startsWith(`${path}.`));
+  return errors.filter(({ field }) => !isUnfilled(field));
+}
+
+/** Rule M-01 reports a whole pool, but only the pool's image is missing. */
+const unfilledPathOf = ({ rule, field }: FieldError): string =>
+  rule === 'M-01' ? `${field}.machine.image` : field;
