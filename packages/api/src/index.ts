@@ -13,6 +13,61 @@
  * @packageDocumentation
  */
 
+// Name things in a cluster
+export { resources, type ResourceType } from './resources.js';
+export { marks, operations, inPlaceReasons, type InPlaceReason } from './marks.js';
+export { customResources, type CustomResourceTraits } from './custom-resources.js';
+
+// Read a Shoot or a CloudProfile
+export { isInPlace, isManualInPlace } from './shoot/update-strategy.js';
+export { effectiveKubernetesVersion, effectiveKubelet } from './shoot/effective-kubernetes.js';
+export { pendingWorkersOf, type PendingWorkers } from './vocabulary/pending-workers.js';
+export { inPlaceConfigOf, type InPlaceUpdateConfig } from './vocabulary/image-in-place-updates.js';
+export { forceReading } from './vocabulary/force.js';
+export type { Reading, Vocabulary, VocabularyConflict } from './vocabulary/vocabulary.js';
+
+// Compare and parse values
+export {
+  comparisonResult,
+  orderVersions,
+  minorSkipResult,
+  type VersionOperator,
+} from './values/version-comparison.js';
+export { parseVersion, normalizeVersion, majorMinor, type Version } from './values/version.js';
+export {
+  parseQuantity,
+  compareQuantities,
+  canonicalQuantity,
+  formatQuantity,
+  type Quantity,
+  type QuantityFormat,
+} from './values/quantity.js';
+export { durationMilliseconds, parseDuration, formatDuration } from './values/duration.js';
+export { isIntOrPercent, resolveIntOrPercent } from './values/int-or-percent.js';
+export { timeOf } from './input/time.js';
+export type { Order, Result, ValueError } from './values/result.js';
+
+// Work with whole objects
+export { schemas } from './schemas/schemas.generated.js';
+export { openSchema } from './schemas/open-schema.js';
+export type { JsonSchema } from './schemas/json-schema.js';
+export { inPlacePoolDefinition } from './schemas/in-place-pool-definition.generated.js';
+export { toPlain, type Input } from './input/input.js';
+
+// Read a Worker, an OperatingSystemConfig or a MachineDeployment
+export { kubeletConfigOf } from './vocabulary/kubelet-config.js';
+export { inPlaceSpecOf, osUpdateOf } from './vocabulary/operating-system-config.js';
+export { orchestrationTypeOf } from './vocabulary/orchestration-type.js';
+
+// Write a field in one of the two vocabularies
+export { writeInPlaceConfig } from './vocabulary/image-in-place-updates.js';
+export { writePendingWorkers } from './vocabulary/pending-workers.js';
+export { writeForce } from './vocabulary/force.js';
+export { writeKubeletConfig } from './vocabulary/kubelet-config.js';
+export { writeInPlaceSpec, writeOsUpdate } from './vocabulary/operating-system-config.js';
+export { writeOrchestrationType } from './vocabulary/orchestration-type.js';
+
+// The types of the objects
 export type * from './kinds/meta.js';
 export type * from './kinds/cloud-profile.js';
 export type * from './kinds/kubelet.js';
@@ -29,56 +84,12 @@ export type * from './kinds/node.js';
 export type * from './kinds/pod.js';
 export type * from './kinds/pod-disruption-budget.js';
 export type * from './kinds/secret.js';
-export { toPlain, type Input } from './input/input.js';
-export { nearestName, nearMisses } from './input/near-misses.js';
+
+// Plumbing of this project's packages
+export { nearMisses, nearestName } from './input/near-misses.js';
 export { requireOptions, type InputOptions } from './input/options.js';
-export { requireTime, requireTimestamp, timeOf } from './input/time.js';
-export { inPlaceReasons, marks, operations, type InPlaceReason } from './marks.js';
-export { customResources, type CustomResourceTraits } from './custom-resources.js';
-export { resources, type ResourceType } from './resources.js';
-export type { Order, Result, ValueError } from './values/result.js';
-export { majorMinor, normalizeVersion, parseVersion, type Version } from './values/version.js';
-export {
-  comparisonResult,
-  orderVersions,
-  minorSkipResult,
-  type VersionOperator,
-} from './values/version-comparison.js';
-export {
-  canonicalQuantity,
-  compareQuantities,
-  formatQuantity,
-  parseQuantity,
-  type Quantity,
-  type QuantityFormat,
-} from './values/quantity.js';
-export { isIntOrPercent, resolveIntOrPercent } from './values/int-or-percent.js';
-export { durationMilliseconds, formatDuration, parseDuration } from './values/duration.js';
-export { isInPlace, isManualInPlace } from './shoot/update-strategy.js';
-export { effectiveKubelet, effectiveKubernetesVersion } from './shoot/effective-kubernetes.js';
-export type { Reading, Vocabulary, VocabularyConflict } from './vocabulary/vocabulary.js';
-export {
-  inPlaceConfigOf,
-  type InPlaceUpdateConfig,
-  writeInPlaceConfig,
-} from './vocabulary/image-in-place-updates.js';
-export {
-  inPlaceSpecOf,
-  osUpdateOf,
-  writeInPlaceSpec,
-  writeOsUpdate,
-} from './vocabulary/operating-system-config.js';
-export {
-  pendingWorkersOf,
-  writePendingWorkers,
-  type PendingWorkers,
-} from './vocabulary/pending-workers.js';
-export { forceReading, writeForce } from './vocabulary/force.js';
-export { kubeletConfigOf, writeKubeletConfig } from './vocabulary/kubelet-config.js';
-export { orchestrationTypeOf, writeOrchestrationType } from './vocabulary/orchestration-type.js';
-export type { JsonSchema } from './schemas/json-schema.js';
-export { openSchema } from './schemas/open-schema.js';
-export { inPlacePoolDefinition } from './schemas/in-place-pool-definition.generated.js';
-export { schemas } from './schemas/schemas.generated.js';
+export { requireTime, requireTimestamp } from './input/time.js';
 export { isRecord } from './values/record.js';
+
+// Deprecated
 export { compareVersions, isUpdateForced, isVersionLowerThan, skipsMinor } from './deprecated.js';

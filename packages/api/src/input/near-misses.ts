@@ -30,7 +30,7 @@ const sorted = (word: string): string => word.split('').toSorted().join('');
 
 /**
  * Suggests the known name for one that is certainly wrong: the same but for letter case, separators
- * and up to two letters.
+ * and up to two letters. This is plumbing for the messages of our own packages.
  */
 export function nearestName(name: string, known: readonly string[]): string | undefined {
   const written = letters(name);
@@ -53,7 +53,7 @@ function isTypo(written: string, meant: string): boolean {
 
 /**
  * Reports the keys of an object that are probably typos of known keys, where other unknown keys are
- * allowed.
+ * allowed. This is plumbing: our own packages check their options with it.
  *
  * ```ts
  * nearMisses({ stict: true, mine: 1 }, ['strict'], 'option');

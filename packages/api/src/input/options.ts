@@ -2,14 +2,14 @@ import type { Input } from './input.js';
 
 /**
  * Options whose members `Key` hold objects or times from a client. The other options keep their
- * exact types.
+ * exact types. This is plumbing for the signatures of our own packages.
  */
 export type InputOptions<Options, Key extends keyof Options> = Omit<Options, Key> &
   Input<Pick<Options, Key>>;
 
 /**
  * Checks that a caller passed the required options. A misspelt option shows as the missing one;
- * unknown options are ignored.
+ * unknown options are ignored. This is plumbing: our own packages check their arguments with it.
  *
  * @param caller Name of the function, for the error.
  * @param required Options that need a value.

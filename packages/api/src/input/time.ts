@@ -56,7 +56,8 @@ export function timeOf(value: unknown): number | undefined {
 }
 
 /**
- * {@link timeOf} for an argument that must be a time.
+ * {@link timeOf} for an argument that must be a time. This is plumbing: our own packages check
+ * their arguments with it.
  *
  * @param name What the error calls the argument, such as `planPool: options.now`.
  * @throws TypeError if the value is missing or not a time.
@@ -79,7 +80,7 @@ const rfc3339 = /^\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d(?:\.\d+)?(?:Z|[+-]\d\d:\d\d)$/;
 
 /**
  * {@link requireTime} for a time that is written into objects: returns RFC 3339. A string is
- * returned as is.
+ * returned as is. This is plumbing: our own packages check their arguments with it.
  */
 export function requireTimestamp(value: unknown, name: string): string {
   const time = requireTime(value, name);
