@@ -10,6 +10,7 @@ import {
   type ProjectReflection,
   ReflectionKind,
 } from 'typedoc';
+import { groupByPurpose, readSections, type Section } from './export-groups.js';
 import { content, repository, site } from './folders.js';
 
 interface Manifest {
@@ -69,8 +70,9 @@ function findMainApi(entry: DeclarationReflection): DeclarationReflection[] {
 
 function firstSentenceOf(declaration: DeclarationReflection): string {
   const target = declaration.isReference() ? declaration.getTargetReflectionDeep() : declaration;
-  const comment =
-    target.comment ?? (target.isDeclaration() ? target.signatures?.[0]?.comment : undefined);
+  const signatures = target.isDeclaration() ? (target.signatures ?? []) : [];
+  // The last overload is the most general one.
+  const comment = target.comment ?? signatures.findLast((each) => each.hasComment())?.comment;
   const [sentence = ''] = (comment?.summary ?? [])
     .map(({ text }) => text)
     .join('')
@@ -112,6 +114,7 @@ export async function writeApiReference(base: string): Promise<string> {
     entryPoints: [...entries.keys()],
     tsconfig: join(site, 'typedoc.tsconfig.json'),
     readme: 'none',
+    navigation: { includeGroups: true },
     navigationLinks: { Manual: base },
     disableSources: true,
     excludeExternals: true,
@@ -128,12 +131,13 @@ export async function writeApiReference(base: string): Promise<string> {
     validation: { notExported: false },
     logLevel: 'Warn',
   });
+  const sections = new Map<DeclarationReflection, readonly Section[]>();
   app.converter.on(Converter.EVENT_CREATE_DECLARATION, (context, reflection) => {
     if (!reflection.kindOf(ReflectionKind.Module)) return;
-    const file = context
-      .getSymbolFromReflection(reflection)
-      ?.valueDeclaration?.getSourceFile().fileName;
-    reflection.name = entries.get(file ?? '') ?? reflection.name;
+    const source = context.getSymbolFromReflection(reflection)?.valueDeclaration?.getSourceFile();
+    if (source === undefined) return;
+    reflection.name = entries.get(source.fileName) ?? reflection.name;
+    sections.set(reflection, readSections(source, context.checker));
   });
   // Without it, browsers ask for /favicon.ico, which is outside the site.
   app.renderer.hooks.on('head.end', () =>
@@ -143,6 +147,7 @@ export async function writeApiReference(base: string): Promise<string> {
   if (project === undefined) {
     throw new Error('typedoc could not read the packages; see its messages above');
   }
+  for (const [entry, entrySections] of sections) groupByPurpose(entry, entrySections);
   app.validate(project);
   warnOfBareExports(app, project);
   await app.generateDocs(project, join(content, 'public/api'));

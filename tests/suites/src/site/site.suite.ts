@@ -69,6 +69,8 @@ async function drawDiagrams({ page, open, screenshot }: Reader): Promise<void> {
 async function lookUpFunction({ page, open }: Reader): Promise<void> {
   await open('reference/apis.html');
   await page.locator('#gardener-inplacevalidation ~ p a').first().click();
+  const firstGroup = page.locator('.tsd-member-group').first();
+  expect(await firstGroup.innerText()).toMatch(/^\s*Judge a Shoot\s+judgeShoot\s/);
   await page.locator('.tsd-comment').getByRole('link', { name: 'judgeShoot' }).first().click();
   await page.getByRole('heading', { name: 'Function judgeShoot' }).waitFor();
   expect(await page.locator('.col-content').innerText()).toContain(
