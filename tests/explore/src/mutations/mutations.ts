@@ -120,8 +120,8 @@ export const mutations: readonly Mutation[] = [
     '2 order: a machine controller',
     'node-state/node/transitions.ts',
     [
-      "['claim', 'cordon'],\n    'maxUnavailable",
-      "['add selected', 'claim', 'cordon'],\n    'maxUnavailable",
+      "['claim', 'cordon'],\n    why: 'maxUnavailable",
+      "['add selected', 'claim', 'cordon'],\n    why: 'maxUnavailable",
     ],
     {},
   ),
@@ -190,7 +190,7 @@ export const mutations: readonly Mutation[] = [
     'give the slot of a failed node back',
     '6 halt',
     'node-state/node/transitions.ts',
-    ["'Failed',\n    ['close gate']", "'Failed',\n    ['close gate', 'drop claim']"],
+    ["'Failed',\n    then: ['close gate']", "'Failed',\n    then: ['close gate', 'drop claim']"],
     { faults: 1 },
   ),
   mutation(
