@@ -1,3 +1,4 @@
+// The annotation in which a node agent records its attempt to update the node.
 import { isRecord, requireOptions, toPlain } from '@gardener-inplace/api';
 import { parseJson } from '@gardener-inplace/api/helpers';
 
@@ -13,29 +14,36 @@ export interface Attempt {
   readonly checksum?: string;
   /** Boot in which the run began. */
   readonly bootID: string;
-  /** RFC 3339. */
+  /** When the run began, in RFC 3339. */
   readonly started: string;
-  /** RFC 3339. Absent until the run ends. */
+  /** When the run ended, in RFC 3339. Absent until then. */
   readonly ended?: string;
 }
 
-const isText = (value: unknown): value is string => typeof value === 'string' && value !== '';
-
-/** Parses an attempt annotation. Undefined if it is absent or malformed. */
+/** Parses an attempt annotation. Returns undefined if it is absent or malformed. */
 export function parseAttempt(annotation: string | undefined): Attempt | undefined {
   const value = parseJson(annotation);
   if (!isRecord(value)) return undefined;
+
   const { target, checksum, bootID, started, ended } = value;
-  if (!isText(bootID) || !isText(started)) return undefined;
+  if (!isNonEmptyString(bootID) || !isNonEmptyString(started)) return undefined;
+
+  // Every plan parses the attempt of every node, so the result is built without spreads.
   const attempt: { -readonly [Key in keyof Attempt]?: Attempt[Key] } = {};
-  if (isText(target)) attempt.target = target;
-  if (isText(checksum)) attempt.checksum = checksum;
-  return Object.assign(attempt, isText(ended) ? { bootID, started, ended } : { bootID, started });
+  if (isNonEmptyString(target)) attempt.target = target;
+  if (isNonEmptyString(checksum)) attempt.checksum = checksum;
+  return Object.assign(
+    attempt,
+    isNonEmptyString(ended) ? { bootID, started, ended } : { bootID, started },
+  );
 }
 
-/** Writes an attempt annotation; keys in a fixed order. */
+/** Formats an attempt annotation as JSON, with its keys in a fixed order. */
 export function formatAttempt(attempt: Attempt): string {
   requireOptions('An attempt', attempt, ['started'], ['bootID']);
   const { target, checksum, bootID, started, ended } = toPlain<Attempt>(attempt);
   return JSON.stringify({ target, checksum, bootID, started, ended });
 }
+
+const isNonEmptyString = (value: unknown): value is string =>
+  typeof value === 'string' && value !== '';

@@ -1,16 +1,46 @@
-// What a drain notes on its node, for the next process and for readers, which do not see the
-// eviction responses.
+// The annotation in which a drain stores its progress on the node. The next process and programs
+// that only read need it, because they do not see the eviction responses.
 import { marks, type Node } from '@gardener-inplace/api';
 import { parseJson } from '@gardener-inplace/api/helpers';
 import { amount, flag, list, moment, object, text } from '../objects/shape.js';
 
+/** The content of the annotation `drain`. All times are in RFC 3339. */
+export interface DrainNote {
+  /** When the drain began. It identifies the drain that the note is about. */
+  readonly since?: string | undefined;
+  /** The fewest steps that were left so far. A pod takes two: its eviction and its termination. */
+  readonly steps?: number | undefined;
+  /** When `steps` reached its value. */
+  readonly at?: string | undefined;
+  /** When evictions were last known to be attempted. Kept only if the drain may end by force. */
+  readonly askedAt?: string | undefined;
+  /** The periods before `askedAt` in which no evictions were attempted, oldest first. */
+  readonly gaps?: readonly { readonly from: string; readonly to: string }[] | undefined;
+  /** A refused eviction, with the response that it got. */
+  readonly refusal?:
+    | { readonly pod: string; readonly outcome: string; readonly detail: string }
+    | undefined;
+  /**
+   * The budgets that could not let all their pods go. After the first eviction, nothing else shows
+   * that.
+   */
+  readonly deadlocks?: readonly string[] | undefined;
+  /** The marks of earlier updates that the node had when a conductor selected it. */
+  readonly handedOver?: {
+    readonly reasonSince?: string | undefined;
+    readonly lastUpdate?: string | undefined;
+  };
+  /** What kept a pod on the node, if the drain was canceled. */
+  readonly obstacle?: Obstacle | undefined;
+}
+
 /** What kept a pod on a node that was given back. */
 export interface Obstacle {
-  /** `namespace/name`. */
+  /** The pod, as `namespace/name`. */
   readonly pod: string;
-  /** The disruption budget that refused it. */
+  /** The disruption budget that refused its eviction. */
   readonly budget?: string | undefined;
-  /** Otherwise the UID of its controller, if something else refused it. */
+  /** The UID of the pod's controller, if something other than a budget refused the eviction. */
   readonly workload?: string | undefined;
   /**
    * The budget became exhausted during the drain, so it may allow evictions again only because the
@@ -28,37 +58,6 @@ export interface Obstacle {
  */
 export type Room = Readonly<Record<'nodes' | 'pods' | 'hash', number>>;
 
-export interface DrainNote {
-  /** The start of the drain that it is about. */
-  readonly since?: string | undefined;
-  /**
-   * The least that was left to do so far, and since when. A pod takes two steps: its eviction and
-   * its end.
-   */
-  readonly steps?: number | undefined;
-  readonly at?: string | undefined;
-  /**
-   * When the pods were last known to be asked to leave. Kept only if the drain may end by force.
-   */
-  readonly askedAt?: string | undefined;
-  /** The times before that in which they were not asked, oldest first. */
-  readonly gaps?: readonly { readonly from: string; readonly to: string }[] | undefined;
-  readonly refusal?:
-    | { readonly pod: string; readonly outcome: string; readonly detail: string }
-    | undefined;
-  /**
-   * The budgets that could not let all their pods go. After the first eviction, nothing else shows
-   * that.
-   */
-  readonly deadlocks?: readonly string[] | undefined;
-  /** The traces of earlier updates that the node had when a conductor selected it. */
-  readonly handedOver?: {
-    readonly reasonSince?: string | undefined;
-    readonly lastUpdate?: string | undefined;
-  };
-  readonly obstacle?: Obstacle | undefined;
-}
-
 const room = object({ nodes: amount, pods: amount, hash: amount }, ['nodes', 'pods', 'hash']);
 const noteShape = object({
   since: moment,
@@ -73,13 +72,18 @@ const noteShape = object({
 });
 
 /**
- * Empty if the note is missing or damaged, or about another drain than the one that began at
- * `since`.
+ * Reads the node's drain note. The result is empty if the note is missing or malformed.
+ *
+ * @param since the start of a drain. If it is passed, a note about another drain is ignored too.
  */
 export function drainNoteOf({ metadata }: Node, since?: string): DrainNote {
-  const stored = metadata?.annotations?.[marks.drain];
-  const value = stored === undefined ? undefined : parseJson(stored);
-  const note = value !== undefined && noteShape.fits(value) ? (value as DrainNote) : {};
+  const annotation = metadata?.annotations?.[marks.drain];
+  if (annotation === undefined) return {};
+
+  const value = parseJson(annotation);
+  if (!noteShape.fits(value)) return {};
+
+  const note = value as DrainNote;
   return since === undefined || note.since === since ? note : {};
 }
 
@@ -89,7 +93,7 @@ export function drainNoteOf({ metadata }: Node, since?: string): DrainNote {
  */
 export const isDenial = (message: string): boolean => /denied (the )?request/.test(message);
 
-/** A conductor owns its cordon under the name of its Lease. */
+/** A conductor owns its cordon under the name of its Lease, which begins with this prefix. */
 export const conductorPrefix = 'inplace-conductor-';
 
 /** The owner of the cordons with which a user keeps a failing application on old nodes. */

@@ -1,6 +1,7 @@
+// The annotation in which a node agent reports whether its host is up to date for an InPlacePool.
 import { type Input, marks, type Node } from '@gardener-inplace/api';
-import { isMoment, parseJson, warnOfKind } from '@gardener-inplace/api/helpers';
-import { flag, integer, object, scalar, text } from '../objects/shape.js';
+import { parseJson, warnOfKind } from '@gardener-inplace/api/helpers';
+import { flag, integer, object, oneOf, text, timestamp } from '../objects/shape.js';
 
 const hostStates = ['up-to-date', 'outdated', 'error'] as const;
 
@@ -18,24 +19,24 @@ export interface HostReport {
   /** For `error`: what went wrong. */
   readonly detail?: string | undefined;
   /**
-   * Which policy keys the agent can work with. From 3 on it obeys several pools, and from 5 on
-   * requests. Absent means 1.
+   * Which policy keys the agent can work with. From level 3 it obeys several pools, and from level
+   * 5 it obeys requests for an update. Absent means 1.
    */
   readonly agentLevel?: number | undefined;
   /**
-   * The node's latest claim that the agent has seen, or empty. No pod is evicted before that.
-   * Absent if the agent is too old to say.
+   * The node's latest claim that the agent has seen, or empty. No pod is evicted until the agent
+   * has seen the claim. Absent if the agent is too old to report it.
    */
   readonly heard?: string | undefined;
   /** For `outdated`: the host is up to date, but the node has a request for an update. */
   readonly onRequest?: boolean | undefined;
 }
 
-const shape = object(
+const reportShape = object(
   {
     revision: text,
-    state: scalar(hostStates.join(' or '), (value) => hostStates.some((state) => state === value)),
-    at: scalar('a time', (value) => typeof value === 'string' && isMoment(value)),
+    state: oneOf(hostStates),
+    at: timestamp,
     detail: text,
     agentLevel: integer,
     heard: text,
@@ -44,23 +45,26 @@ const shape = object(
   ['revision', 'state', 'at'],
 );
 
+/** Longer strings in a report are cut to this length. */
 const longestText = 1000;
 
 /**
- * What the node's agent last reported for an InPlacePool. Undefined if the annotation is absent or
- * malformed.
+ * Reads what the node's agent last reported for an InPlacePool. Returns undefined if the annotation
+ * is absent or malformed.
  */
 export function hostReportOf(node: Input<Node>): HostReport | undefined {
   warnOfKind(node, 'Node');
   const value = parseJson(node.metadata?.annotations?.[marks.hostReport]);
-  if (!shape.fits(value)) return undefined;
+  if (!reportShape.fits(value)) return undefined;
+
   const { revision, state, at, detail, agentLevel, heard, onRequest } = value as HostReport;
+  const isOutdatedOnRequest = onRequest === true && state === 'outdated';
   return {
     revision: revision.slice(0, longestText),
     state,
     at,
     ...(detail && { detail: detail.slice(0, longestText) }),
-    ...(onRequest === true && state === 'outdated' && { onRequest }),
+    ...(isOutdatedOnRequest && { onRequest }),
     ...(agentLevel && { agentLevel }),
     ...(typeof heard === 'string' && { heard: heard.slice(0, longestText) }),
   };

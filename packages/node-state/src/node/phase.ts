@@ -1,3 +1,5 @@
+// The phases of a node's update. decode.ts derives them, and transitions.ts connects them.
+
 /**
  * The phases of a node in an in-place update. `phaseMeanings` describes them.
  *
@@ -13,6 +15,7 @@ export const phases = [
   'Succeeded',
   'Failed',
 ] as const;
+
 /**
  * Where a node is in an in-place update. `decodeNode` derives it from the node's marks, and
  * `phaseMeanings` describes each.

@@ -1,62 +1,85 @@
-// An agent's report, its staging and the request for that each belong to one InPlacePool. On a node
-// with several pools, the names of these annotations end in the pool's.
+// Three annotations belong to one InPlacePool each: the host report, the staging report and the
+// staging request. On a node with several pools, their keys end in the pool's name, as in
+// `inplace.gardener.cloud/staging.reboot`.
 import { type Input, marks, type Node, toPlain } from '@gardener-inplace/api';
 import { annotationsOf, fnv32a } from '@gardener-inplace/api/helpers';
 
-const notes: readonly string[] = [marks.hostReport, marks.staging, marks.stagingRequest];
-/** What the 63 characters of an annotation's name leave. */
-const longestSuffix = 47;
+const plainKeys: readonly string[] = [marks.hostReport, marks.staging, marks.stagingRequest];
 
-/** The pool whose id, revision or target an annotation holds, by itself or as a string in JSON. */
-export const poolNamedIn = (annotation: string | undefined): string | undefined =>
-  /(?:^|"(?:target|revision|checksum)":")pool:([^:"]+)/.exec(annotation ?? '')?.[1];
-
-const hasSuffix = (key: string): boolean =>
-  notes.some((note) => key.startsWith(note) && key[note.length] === '.');
-
-export const suffixedKeys = (node: Node): readonly string[] =>
-  Object.keys(annotationsOf(node)).filter(hasSuffix);
-
-const buildPoolSuffix = (pool: string): string =>
-  pool.length > longestSuffix ? `${pool.slice(0, 39)}-${fnv32a(pool).toString(36)}` : pool;
+interface PoolView {
+  /** The node, with that pool's report, staging and request under their plain keys. */
+  readonly node: Node;
+  /** Returns the key under which to write one of these three annotations. */
+  readonly keyOf: (mark: string) => string;
+  /** The keys of these annotations that the node has, for any pool. */
+  readonly keys: readonly string[];
+}
 
 /**
- * A client that makes Dates makes one here. Plans ask for every node's view, so other nodes are not
- * searched.
- */
-const hasDates = ({ metadata }: Input<Node>): boolean =>
-  typeof metadata?.creationTimestamp === 'object';
-
-/**
- * A node as one of its InPlacePools sees it.
+ * Returns a node as one of its InPlacePools sees it.
  *
  * @param isShared whether the node obeys several pools. Default: whether its annotations show that.
  * @example hostReportOf(poolView(node, 'reboot').node)
  */
-export function poolView(
-  given: Input<Node>,
-  pool: string,
-  isShared?: boolean,
-): {
-  /** Has that pool's report, staging and request under their plain names. */
-  readonly node: Node;
-  /** The name under which to write one of the three. */
-  readonly keyOf: (mark: string) => string;
-  /** The names of these annotations that the node has, for any pool. */
-  readonly keys: readonly string[];
-} {
-  const node = hasDates(given) ? toPlain<Node>(given) : (given as Node);
+export function poolView(input: Input<Node>, pool: string, isShared?: boolean): PoolView {
+  const node = hasDates(input) ? toPlain<Node>(input) : (input as Node);
+  const annotations = annotationsOf(node);
+  const keysWithSuffix = suffixedKeys(node);
+  const hasSuffixes = keysWithSuffix.length > 0;
+
+  const writesSuffixes = isShared ?? hasSuffixes;
+  const readsSuffixes = isShared === true || hasSuffixes;
+  return {
+    node: readsSuffixes ? withAnnotationsOfPool(node, pool) : node,
+    keyOf: (mark) => (writesSuffixes ? addPoolSuffix(mark, pool) : mark),
+    keys: [...plainKeys.filter((key) => key in annotations), ...keysWithSuffix],
+  };
+}
+
+/** Lists the keys of the node's annotations that end in the name of a pool. */
+export const suffixedKeys = (node: Node): readonly string[] =>
+  Object.keys(annotationsOf(node)).filter(hasPoolSuffix);
+
+/**
+ * Returns the pool that an annotation is about. A pool's id, revisions and targets begin with
+ * `pool:NAME`. The annotation is either such a value, or JSON that has one in a known field.
+ */
+export const poolNamedIn = (annotation: string | undefined): string | undefined =>
+  /(?:^|"(?:target|revision|checksum)":")pool:([^:"]+)/.exec(annotation ?? '')?.[1];
+
+/**
+ * Whether the node comes from a client that parses times into Dates. Only one field is checked,
+ * because a plan needs the view of every node.
+ */
+const hasDates = ({ metadata }: Input<Node>): boolean =>
+  typeof metadata?.creationTimestamp === 'object';
+
+/** Copies the pool's annotations to their plain keys, and drops plain ones of other pools. */
+function withAnnotationsOfPool(node: Node, pool: string): Node {
   const existing = annotationsOf(node);
-  const suffixed = suffixedKeys(node);
-  const ownKey = (mark: string): string => `${mark}.${buildPoolSuffix(pool)}`;
-  const keyOf = (isShared ?? suffixed.length > 0) ? ownKey : (mark: string): string => mark;
-  const keys = [...notes.filter((note) => note in existing), ...suffixed];
-  if (suffixed.length === 0 && isShared !== true) return { node, keyOf, keys };
   const annotations = { ...existing };
-  for (const note of notes) {
-    const value = existing[ownKey(note)];
-    if (value !== undefined) annotations[note] = value;
-    else if (poolNamedIn(existing[note]) !== pool) Reflect.deleteProperty(annotations, note);
+
+  for (const key of plainKeys) {
+    const value = existing[addPoolSuffix(key, pool)];
+    if (value !== undefined) annotations[key] = value;
+    else if (poolNamedIn(existing[key]) !== pool) Reflect.deleteProperty(annotations, key);
   }
-  return { node: { ...node, metadata: { ...node.metadata, annotations } }, keyOf, keys };
+  return { ...node, metadata: { ...node.metadata, annotations } };
+}
+
+const hasPoolSuffix = (key: string): boolean =>
+  plainKeys.some((plainKey) => key.startsWith(plainKey) && key[plainKey.length] === '.');
+
+/** The name of an annotation may have 63 characters, and `staging-request.` takes 16 of them. */
+const longestSuffix = 47;
+
+/** A dash and a 32-bit hash in base 36 take up to 8 characters. */
+const hashLength = 8;
+
+/** Appends the pool's name to a key. A name that is too long is cut, and ends in its hash. */
+function addPoolSuffix(key: string, pool: string): string {
+  if (pool.length <= longestSuffix) return `${key}.${pool}`;
+
+  const start = pool.slice(0, longestSuffix - hashLength);
+  return `${key}.${start}-${fnv32a(pool).toString(36)}`;
 }

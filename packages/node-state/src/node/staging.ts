@@ -1,18 +1,19 @@
+// The two annotations about staging: the agent's report of what it has downloaded before the drain,
+// and a rollout's request to download it now.
 import { marks, type Node } from '@gardener-inplace/api';
-import { isMoment, parseJson } from '@gardener-inplace/api/helpers';
-import { object, scalar, text } from '../objects/shape.js';
+import { parseJson } from '@gardener-inplace/api/helpers';
+import { object, oneOf, scalar, text, timestamp } from '../objects/shape.js';
 
 const stagingStates = ['waiting', 'staging', 'staged', 'skipped', 'failed'] as const;
 const osStates = ['wanted', 'begun'] as const;
 
 /**
- * How far a node's agent has come with fetching what a held-back config needs. The agent writes it
- * as JSON.
+ * The agent's progress in fetching what a held-back config needs. The agent writes it as JSON.
  */
 export interface StagingReport {
   /**
-   * `waiting`: for its delay to pass, or for a request. `skipped`: the update fetches what is
-   * missing. `failed`: it is retried.
+   * `waiting`: the agent waits for its delay to pass, or for a request. `skipped`: the update
+   * itself fetches what is missing. `failed`: the agent will try again.
    */
   readonly state: (typeof stagingStates)[number];
   /** Checksum of the held-back config. */
@@ -34,7 +35,7 @@ interface StagingRequest {
   readonly owner: string;
   /** The request counts only for this config. */
   readonly checksum: string;
-  /** RFC 3339. */
+  /** When the request was made, in RFC 3339. */
   readonly since: string;
 }
 
@@ -47,52 +48,65 @@ export interface Staging {
   readonly request?: StagingRequest;
 }
 
-const oneOf = (values: readonly string[]) =>
-  scalar(values.join(' or '), (value) => values.some((each) => each === value));
-const short = scalar('a short string', (value) => typeof value === 'string' && value.length <= 200);
-const timestamp = scalar('a time', (value) => typeof value === 'string' && isMoment(value));
+const shortText = scalar(
+  'a short string',
+  (value) => typeof value === 'string' && value.length <= 200,
+);
 const reportShape = object(
   {
     state: oneOf(stagingStates),
-    checksum: short,
+    checksum: shortText,
     applied: text,
     detail: text,
     os: oneOf(osStates),
   },
   ['state', 'checksum'],
 );
-const requestShape = object({ owner: text, checksum: short, since: timestamp }, [
+const requestShape = object({ owner: text, checksum: shortText, since: timestamp }, [
   'owner',
   'checksum',
   'since',
 ]);
 
+/** Longer strings in a report or request are cut to this length. */
 const longestText = 1000;
-const unreadable: StagingReport = {
+
+const malformedReport: StagingReport = {
   state: 'failed',
   checksum: '',
   detail: `the annotation ${marks.staging} is malformed`,
 };
-const nothing: Staging = {};
 
-/** A stale report is left out, and one that cannot be read counts as a failure. */
+const noStaging: Staging = {};
+
+/**
+ * Reads the report and the request. A stale report is left out, and a malformed one counts as a
+ * failure.
+ */
 export function stagingOf({ metadata }: Node): Staging {
   const annotations = metadata?.annotations;
-  const reported = annotations?.[marks.staging];
-  const requested = annotations?.[marks.stagingRequest];
-  if (reported === undefined && requested === undefined) return nothing;
-  const report =
-    reported === undefined
-      ? undefined
-      : readReport(parseJson(reported), annotations?.[marks.appliedChecksum]);
-  const request = requested === undefined ? undefined : readRequest(parseJson(requested));
+  const reportJson = annotations?.[marks.staging];
+  const requestJson = annotations?.[marks.stagingRequest];
+  if (reportJson === undefined && requestJson === undefined) return noStaging;
+
+  const report = readReport(reportJson, annotations?.[marks.appliedChecksum]);
+  const request = readRequest(requestJson);
   return { ...(report && { report }), ...(request && { request }) };
 }
 
-function readReport(value: unknown, nowApplied: string | undefined): StagingReport | undefined {
-  if (!reportShape.fits(value)) return unreadable;
+function readReport(
+  json: string | undefined,
+  appliedChecksum: string | undefined,
+): StagingReport | undefined {
+  if (json === undefined) return undefined;
+
+  const value = parseJson(json);
+  if (!reportShape.fits(value)) return malformedReport;
+
   const { state, checksum, applied, detail, os } = value as StagingReport;
-  if ((applied ?? undefined) !== nowApplied) return undefined;
+  const isStale = applied !== appliedChecksum;
+  if (isStale) return undefined;
+
   return {
     state,
     checksum,
@@ -102,8 +116,10 @@ function readReport(value: unknown, nowApplied: string | undefined): StagingRepo
   };
 }
 
-function readRequest(value: unknown): StagingRequest | undefined {
+function readRequest(json: string | undefined): StagingRequest | undefined {
+  const value = parseJson(json);
   if (!requestShape.fits(value)) return undefined;
+
   const { owner, checksum, since } = value as StagingRequest;
   return { owner: owner.slice(0, longestText), checksum, since };
 }

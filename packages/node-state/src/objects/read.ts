@@ -1,4 +1,5 @@
-// Objects from outside are checked once, on arrival.
+// Checks a Kubernetes object from outside once, on arrival, and keeps the parts that are usable.
+// After that, its type can be trusted.
 import type { Input, Node, ObjectMeta } from '@gardener-inplace/api';
 import { warnOfKind } from '@gardener-inplace/api/helpers';
 import {
@@ -15,6 +16,7 @@ import {
   time,
 } from './shape.js';
 
+/** The fields of `metadata` that decisions read. */
 export const metadata = object({
   name: text,
   namespace: text,
@@ -32,6 +34,7 @@ export const metadata = object({
   ),
 });
 
+/** A list of conditions, as in `status.conditions`. */
 export const conditions = list(
   object(
     {
@@ -74,7 +77,10 @@ export const nodeShape = object({
 /** The kinds that `readObject` takes. */
 type Kind = 'MachineDeployment' | 'MachineSet' | 'Machine' | 'Node' | 'Pod' | 'PodDisruptionBudget';
 
-/** JSON cannot forge a symbol, and the ESM and CommonJS builds share a registered one. */
+/**
+ * The key that marks an object as checked. It is a symbol, so that JSON cannot forge it, and it is
+ * registered, so that the ESM and CommonJS builds share it.
+ */
 export const checkedAs: unique symbol = Symbol.for('gardener-inplace.checked-object');
 
 /** The result of `readObject` in `@gardener-inplace/rollout/reading`. */
@@ -90,9 +96,24 @@ export interface CheckedObject<T> extends Reading<T> {
 /** An object as a client provides it, or one that `readObject` has already checked. */
 export type ObjectInput<T> = Input<T> | CheckedObject<T>;
 
-const checkedKindOf = (input: unknown): string | undefined =>
-  (input as Partial<CheckedObject<unknown>> | undefined)?.[checkedAs];
+/**
+ * Reads a node for an exported function. A node that cannot be read at all counts as an empty one,
+ * with whatever metadata is readable.
+ */
+export const readableNode = (input: ObjectInput<Node>): Node =>
+  readingOf<Node>('Node', nodeShape, input).value ?? { metadata: readableMetadata(input) };
 
+/** Returns the usable part of an object's metadata, which is empty if there is none. */
+export function readableMetadata(input: unknown): ObjectMeta {
+  const unchecked = (input as { readonly metadata?: unknown } | undefined)?.metadata;
+  return readAs<ObjectMeta>(unchecked, metadata).value ?? {};
+}
+
+/**
+ * Checks an object against the shape of its kind, unless `readObject` has done that already.
+ *
+ * @throws TypeError if the object was checked as another kind.
+ */
 export function readingOf<T>(kind: Kind, shape: Shape, input: unknown): Reading<T> {
   if (input === undefined || input === null) {
     return {
@@ -100,21 +121,15 @@ export function readingOf<T>(kind: Kind, shape: Shape, input: unknown): Reading<
       problems: [{ path: '', detail: 'expected an object, found nothing' }],
     };
   }
-  const checked = checkedKindOf(input);
-  if (checked === undefined) {
+
+  const checkedKind = (input as Partial<CheckedObject<unknown>>)[checkedAs];
+  if (checkedKind === undefined) {
     warnOfKind(input, kind);
     return readAs(input, shape);
   }
-  if (checked !== kind) {
-    throw new TypeError(`Expected a ${kind}, but the object was read as a ${checked}`);
+
+  if (checkedKind !== kind) {
+    throw new TypeError(`Expected a ${kind}, but the object was read as a ${checkedKind}`);
   }
   return input as Reading<T>;
 }
-
-export const readableMetadata = (input: unknown): ObjectMeta =>
-  readAs<ObjectMeta>((input as { readonly metadata?: unknown } | undefined)?.metadata, metadata)
-    .value ?? {};
-
-/** For exported functions: a node that cannot be read at all counts as an empty one. */
-export const readableNode = (input: ObjectInput<Node>): Node =>
-  readingOf<Node>('Node', nodeShape, input).value ?? { metadata: readableMetadata(input) };

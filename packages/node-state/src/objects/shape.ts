@@ -1,5 +1,7 @@
+// Shapes describe the types that we rely on in data from outside. `readAs` checks a value against a
+// shape, and leaves out the parts that do not fit.
 import { isRecord, timeOf, toPlain } from '@gardener-inplace/api';
-import { own } from '@gardener-inplace/api/helpers';
+import { isMoment, own } from '@gardener-inplace/api/helpers';
 
 /** A part of a value that has the wrong type. */
 interface Problem {
@@ -11,6 +13,7 @@ interface Problem {
 
 /** The usable part of a value, and why the rest was left out. */
 export interface Reading<T = unknown> {
+  /** Undefined if the value is absent, or if no part of it is usable. */
   readonly value: T | undefined;
   readonly problems: readonly Problem[];
 }
@@ -26,113 +29,178 @@ export interface Shape {
   readonly salvage: (value: unknown, path: string) => Reading;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
+/**
+ * Returns the value itself if it fits. Otherwise returns a copy with strings for Dates and without
+ * the parts that do not fit.
+ */
+export function readAs<T>(value: unknown, shape: Shape): Reading<T> {
+  if (value === undefined || shape.fits(value)) return accepted(value) as Reading<T>;
 
-const noProblems: Reading['problems'] = [];
-const accepted = (value: unknown): Reading => ({ value, problems: noProblems });
-const rejected = (path: string, detail: string): Reading => ({
-  value: undefined,
-  problems: [{ path, detail }],
-});
-const isAbsent = (value: unknown): boolean => value === undefined || value === null;
-const child = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
+  // Some clients parse times into Dates, which may be all that is wrong.
+  const plain = toPlain(value);
+  if (plain !== value && shape.fits(plain)) return accepted(plain) as Reading<T>;
 
-function describeType(value: unknown): string {
-  if (Array.isArray(value)) return 'a list';
-  return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
+  return shape.salvage(plain, '') as Reading<T>;
 }
 
-function mismatch(value: unknown, path: string, expected: string): Reading {
-  if (isAbsent(value)) return accepted(undefined);
-  return rejected(path, `expected ${expected}, found ${describeType(value)}`);
+// Shapes of single values
+
+/**
+ * Makes the shape of a value that is kept or left out as a whole.
+ *
+ * @param expected describes the value in a problem, such as `a string`
+ */
+export function scalar(expected: string, fits: Shape['fits']): Shape {
+  return {
+    fits,
+    salvage: (value, path) =>
+      value !== null && fits(value) ? accepted(value) : mismatch(value, path, expected),
+  };
 }
 
-export const scalar = (expected: string, fits: Shape['fits']): Shape => ({
-  fits,
-  salvage: (value, path) =>
-    value !== null && fits(value) ? accepted(value) : mismatch(value, path, expected),
-});
+/** Makes the shape of a string that must be one of the listed ones. */
+export function oneOf(choices: readonly string[]): Shape {
+  return scalar(choices.join(' or '), (value) => choices.some((choice) => choice === value));
+}
 
 export const text = scalar('a string', (value) => typeof value === 'string');
-export const integer = scalar('an integer', Number.isSafeInteger);
-/** A time that can be read, for records: a deadline could not be counted from any other. */
-export const moment = scalar(
-  'a time',
-  (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value)),
-);
 
-/** A count or a number of milliseconds, for records. */
-export const amount = scalar(
-  'a number that is not negative',
-  (value) => typeof value === 'number' && value >= 0 && value < 1e13,
-);
+export const integer = scalar('an integer', Number.isSafeInteger);
 
 export const flag = scalar('true or false', (value) => typeof value === 'boolean');
+
 /** An integer or a string such as `25%`. */
 export const limit = scalar(
   'an integer or a string',
   (value) => typeof value === 'string' || Number.isSafeInteger(value),
 );
-/** JSON without cycles and of bounded size, which is safe to compare and copy. */
-export const data = scalar(
-  'JSON of a bounded size',
-  (value) => countValues(value, maximumValues, maximumDepth) <= maximumValues,
+
+/** A time in one of our records. It must be parsable, because deadlines are counted from it. */
+export const moment = scalar(
+  'a time',
+  (value) => typeof value === 'string' && !Number.isNaN(Date.parse(value)),
 );
-/** A time that is only passed on. A Date is converted; no other value is an error. */
+
+/** A time that must be parsable, like a `moment`, and also of limited length. */
+export const timestamp = scalar('a time', (value) => typeof value === 'string' && isMoment(value));
+
+/**
+ * A time that is only passed on, so any value is accepted. An object does not fit, which makes
+ * `readAs` convert a Date to a string.
+ */
 export const time: Shape = {
   fits: (value) => typeof value !== 'object' || value === null,
   salvage: accepted,
 };
 
+/** In milliseconds, this is more than 300 years. */
+const amountLimit = 1e13;
+
+/** A count or a number of milliseconds in one of our records. */
+export const amount = scalar(
+  'a number that is not negative',
+  (value) => typeof value === 'number' && value >= 0 && value < amountLimit,
+);
+
 /**
- * Ten times the nodes that Kubernetes supports. Far above it machine names run out, and a plan
- * would never end.
+ * This is ten times the number of nodes that Kubernetes supports. Far above it, machine names run
+ * out, and planning would never end.
  */
 const maximumCount = 50_000;
-const natural = scalar(
+
+const nonNegativeInteger = scalar(
   'an integer that is not negative',
   (value) => Number.isSafeInteger(value) && Number(value) >= 0,
 );
+
 const isTooMany = (value: unknown): value is number =>
   typeof value === 'number' && value > maximumCount;
+
 /** A number of machines. */
 export const count: Shape = {
-  fits: (value) => natural.fits(value) && !isTooMany(value),
+  fits: (value) => nonNegativeInteger.fits(value) && !isTooMany(value),
   salvage: (value, path) =>
     isTooMany(value)
       ? rejected(path, `expected at most ${maximumCount}, found ${value}`)
-      : natural.salvage(value, path),
+      : nonNegativeInteger.salvage(value, path),
 };
 
-export const list = ({ fits, salvage }: Shape): Shape => ({
-  fits: (value) => Array.isArray(value) && value.every(fits),
-  salvage: (value, path) => {
-    if (!Array.isArray(value)) return mismatch(value, path, 'a list');
-    const entries = value.map((entry, index) =>
-      entry === null
-        ? rejected(`${path}[${index}]`, 'expected an entry, found null')
-        : salvage(entry, `${path}[${index}]`),
-    );
-    return {
-      value: entries.flatMap((entry) => entry.value ?? []),
-      problems: entries.flatMap(({ problems }) => problems),
-    };
-  },
-});
+const maximumDepth = 100;
+const maximumValues = 100_000;
 
-export const map = (entry: Shape): Shape => ({
-  fits: (value) => {
-    if (!isRecord(value)) return false;
-    for (const key in value) if (!entry.fits(value[key])) return false;
-    return true;
-  },
-  salvage: (value, path) =>
-    isRecord(value) ? salvageFields(value, path, () => entry) : mismatch(value, path, 'an object'),
-});
+/** JSON without cycles and of bounded size, which is safe to compare and copy. */
+export const data = scalar(
+  'JSON of a bounded size',
+  (value) => countValues(value, maximumValues, maximumDepth) <= maximumValues,
+);
 
 /**
- * Fields that are not named are kept unchecked. An object that lacks a required field is left out
- * as a whole.
+ * Counts the values in a JSON value. Returns Infinity if the value is not JSON, is too deep, or has
+ * too many values.
+ */
+function countValues(value: unknown, valuesLeft: number, depthLeft: number): number {
+  if (valuesLeft <= 0 || depthLeft === 0) return Infinity;
+  if (typeof value !== 'object' || value === null) return isJsonPrimitive(value) ? 1 : Infinity;
+
+  const isDate = timeOf(value) !== undefined;
+  if (isDate) return Infinity;
+
+  let size = 1;
+  for (const entry of Object.values(value)) {
+    size += countValues(entry, valuesLeft - size, depthLeft - 1);
+  }
+  return size;
+}
+
+function isJsonPrimitive(value: unknown): boolean {
+  if (typeof value === 'number') return Number.isFinite(value);
+  return isAbsent(value) || typeof value === 'string' || typeof value === 'boolean';
+}
+
+// Shapes of lists and objects
+
+type Fields = Readonly<Record<string, unknown>>;
+
+/** Makes the shape of a list. Entries that do not fit are left out. */
+export function list({ fits, salvage }: Shape): Shape {
+  return {
+    fits: (value) => Array.isArray(value) && value.every(fits),
+    salvage: (value, path) => {
+      if (!Array.isArray(value)) return mismatch(value, path, 'a list');
+
+      const readings = value.map((entry, index) => {
+        const entryPath = `${path}[${index}]`;
+        if (entry === null) return rejected(entryPath, 'expected an entry, found null');
+        return salvage(entry, entryPath);
+      });
+      return {
+        value: readings.flatMap((reading) => reading.value ?? []),
+        problems: readings.flatMap(({ problems }) => problems),
+      };
+    },
+  };
+}
+
+/** Makes the shape of an object with any keys, such as labels, whose values have one shape. */
+export function map(entry: Shape): Shape {
+  return {
+    fits: (value) => {
+      if (!isRecord(value)) return false;
+      for (const key in value) {
+        if (!entry.fits(value[key])) return false;
+      }
+      return true;
+    },
+    salvage: (value, path) =>
+      isRecord(value)
+        ? salvageFields(value, path, () => entry)
+        : mismatch(value, path, 'an object'),
+  };
+}
+
+/**
+ * Makes the shape of an object with named fields. Other fields are kept unchecked. An object that
+ * lacks a required field is left out as a whole.
  */
 export function object(
   fields: Readonly<Record<string, Shape>>,
@@ -143,89 +211,93 @@ export function object(
     fits,
     isRequired: required.includes(name),
   }));
+
   return {
     fits: (value) => {
       if (!isRecord(value)) return false;
       for (const { name, fits, isRequired } of checks) {
-        const entry = value[name];
-        if (entry === undefined ? isRequired : !fits(entry)) return false;
+        const field = value[name];
+        const isUsable = field === undefined ? !isRequired : fits(field);
+        if (!isUsable) return false;
       }
       return true;
     },
     salvage: (value, path) => {
       if (!isRecord(value)) return mismatch(value, path, 'an object');
-      const kept = salvageFields(value, path, (key) => own(fields, key));
-      const missing = required.find((field) => kept.value?.[field] === undefined);
-      if (missing === undefined) return kept;
-      const absence = isAbsent(value[missing])
-        ? [{ path: child(path, missing), detail: 'is required' }]
-        : [];
-      return { value: undefined, problems: [...kept.problems, ...absence] };
+
+      const reading = salvageFields(value, path, (key) => own(fields, key));
+      const missing = required.find((name) => reading.value?.[name] === undefined);
+      if (missing === undefined) return reading;
+
+      // A required field that is there but does not fit has been reported already.
+      if (!isAbsent(value[missing])) return { value: undefined, problems: reading.problems };
+
+      const problem = { path: fieldPath(path, missing), detail: 'is required' };
+      return { value: undefined, problems: [...reading.problems, problem] };
     },
   };
 }
 
-/** An `object` whose other fields must be `data`. */
+/** Makes the shape of an `object` that must also be `data` as a whole, with all its fields. */
 export function objectOfData(
   fields: Readonly<Record<string, Shape>>,
   required: readonly string[] = [],
 ): Shape {
-  const named = object(fields, required);
+  const namedFields = object(fields, required);
   return {
-    fits: (value) => named.fits(value) && data.fits(value),
-    salvage: (value, path) =>
-      (isRecord(value) && !data.fits(value) ? data : named).salvage(value, path),
+    fits: (value) => namedFields.fits(value) && data.fits(value),
+    salvage: (value, path) => {
+      if (isRecord(value) && !data.fits(value)) return data.salvage(value, path);
+      return namedFields.salvage(value, path);
+    },
   };
 }
 
+/** Copies the usable fields of an object. A field without a shape is kept as it is. */
 function salvageFields(
-  value: Fields,
+  fields: Fields,
   path: string,
   shapeOf: (key: string) => Shape | undefined,
 ): Reading<Fields> {
-  const fields = Object.entries(value).map(([key, entry]) => ({
-    key,
-    ...(shapeOf(key)?.salvage ?? accepted)(entry, child(path, key)),
-  }));
+  const readings = Object.entries(fields).map(([key, field]) => {
+    const salvage = shapeOf(key)?.salvage ?? accepted;
+    return { key, ...salvage(field, fieldPath(path, key)) };
+  });
+
+  const usable = readings.filter(({ value }) => value !== undefined);
   return {
-    value: Object.fromEntries(
-      fields.filter((field) => field.value !== undefined).map((field) => [field.key, field.value]),
-    ),
-    problems: fields.flatMap(({ problems }) => problems),
+    value: Object.fromEntries(usable.map(({ key, value }) => [key, value])),
+    problems: readings.flatMap(({ problems }) => problems),
   };
 }
 
-const maximumDepth = 100;
-const maximumValues = 100_000;
+// Readings and their problems
 
-/**
- * Counts the values in a JSON value. Infinity if it is not JSON, is too deep, or has more than
- * `most`.
- */
-function countValues(value: unknown, most: number, depth: number): number {
-  if (most <= 0 || depth === 0) return Infinity;
-  if (typeof value !== 'object' || value === null) {
-    return isAbsent(value) ||
-      typeof value === 'string' ||
-      typeof value === 'boolean' ||
-      Number.isFinite(value)
-      ? 1
-      : Infinity;
-  }
-  if (timeOf(value) !== undefined) return Infinity;
-  let size = 1;
-  for (const entry of Object.values(value)) size += countValues(entry, most - size, depth - 1);
-  return size;
+const noProblems: readonly Problem[] = [];
+
+function accepted(value: unknown): Reading {
+  return { value, problems: noProblems };
 }
 
-/**
- * Returns the value itself if it fits. Otherwise returns a copy with strings for Dates and without
- * the parts that do not fit.
- */
-export function readAs<T>(value: unknown, shape: Shape): Reading<T> {
-  if (value === undefined || shape.fits(value)) return accepted(value) as Reading<T>;
-  const plain = toPlain(value);
-  return (
-    plain !== value && shape.fits(plain) ? accepted(plain) : shape.salvage(plain, '')
-  ) as Reading<T>;
+function rejected(path: string, detail: string): Reading {
+  return { value: undefined, problems: [{ path, detail }] };
+}
+
+/** Rejects a value of the wrong type. An absent value is not a problem. */
+function mismatch(value: unknown, path: string, expected: string): Reading {
+  if (isAbsent(value)) return accepted(undefined);
+  return rejected(path, `expected ${expected}, found ${describeType(value)}`);
+}
+
+function describeType(value: unknown): string {
+  if (Array.isArray(value)) return 'a list';
+  return typeof value === 'object' ? 'an object' : `a ${typeof value}`;
+}
+
+function isAbsent(value: unknown): boolean {
+  return value === undefined || value === null;
+}
+
+function fieldPath(path: string, key: string): string {
+  return path === '' ? key : `${path}.${key}`;
 }

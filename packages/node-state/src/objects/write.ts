@@ -1,3 +1,4 @@
+// The form of a patch that a caller sends, and a way to apply one without an API server.
 import type { ResourceType } from '@gardener-inplace/api';
 import { mergePatch } from '@gardener-inplace/api/helpers';
 
@@ -13,6 +14,7 @@ export interface ObjectName {
  */
 export type Store = 'control' | 'target';
 
+/** Where a request goes. */
 export interface Addressed {
   /** The API server to send it to: `control` has the machines, `target` the nodes and pods. */
   readonly store: Store;
@@ -32,15 +34,23 @@ export type PatchWrite = Addressed & {
   readonly body: object;
 };
 
-/** As a merge patch, but conditions merge by type, as the API server does for nodes. */
+interface HasConditions {
+  readonly status?: { readonly conditions?: readonly { readonly type: string }[] };
+}
+
+/**
+ * Applies a strategic merge patch to a copy of a node. It works like a JSON merge patch, except
+ * that conditions are replaced by type, and an entry with `$patch` only deletes those of its type.
+ */
 export function strategicPatch(target: object, patch: object): object {
-  const merged = mergePatch(target, patch) as {
-    status?: { conditions?: readonly { readonly type: string }[] };
-  };
-  const before = (target as typeof merged).status?.conditions ?? [];
-  const wanted = (patch as typeof merged).status?.conditions;
-  if (wanted === undefined) return merged;
-  const kept = before.filter(({ type }) => !wanted.some((condition) => condition.type === type));
-  const conditions = [...kept, ...wanted.filter((condition) => !('$patch' in condition))];
-  return { ...merged, status: { ...merged.status, conditions } };
+  const merged = mergePatch(target, patch) as HasConditions;
+  const patchEntries = (patch as HasConditions).status?.conditions;
+  if (patchEntries === undefined) return merged;
+
+  const existing = (target as HasConditions).status?.conditions ?? [];
+  const untouched = existing.filter(
+    ({ type }) => !patchEntries.some((entry) => entry.type === type),
+  );
+  const written = patchEntries.filter((entry) => !('$patch' in entry));
+  return { ...merged, status: { ...merged.status, conditions: [...untouched, ...written] } };
 }
